@@ -45,11 +45,11 @@ export const localCommand = defineCommand({
       "Arguments after the file, such as --input FILE, go to the topology's own function, except local's own options in their long " +
       "form. After --, all arguments go to the topology.\n" +
       "A jar needs Java 17, and the class whose main submits the topology or makes a LocalCluster. The run ends when main has " +
-      "returned and nothing has moved for five seconds. A Java source file or a folder is compiled first (storm-lab docs java-sources).",
+      "returned and no data moves any more. A Java source file or a folder is compiled first (storm-lab docs java-sources).",
     zh:
       "运行一个 TypeScript、JavaScript 或 YAML 的 topology 文件，直到 spout 没有更多数据，也没有在途的 tuple。\n" +
       "写在文件后面的参数（例如 --input FILE）都交给 topology 自己的函数，只有 local 自己的长选项除外；-- 后面的全部交给它。\n" +
-      "运行 jar 需要 Java 17，并写明类名：它的 main 提交 topology，或者创建 LocalCluster。main 返回后，五秒内没有任何变化，运行就结束。" +
+      "运行 jar 需要 Java 17，并写明类名：它的 main 提交 topology，或者创建 LocalCluster。main 返回后，一旦不再有数据流动，运行就结束。" +
       "Java 源文件或文件夹会先被编译（storm-lab docs java-sources）。",
   },
   args: [

@@ -32,7 +32,7 @@ const refusedNames = [
 ];
 /** Frames of Java itself, of Storm and its Kryo, of the launcher, of the bridge and of a check. */
 const foreignFrame =
-  /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLab(Launcher|LocalMode|Bridge|OldStorm)[\w$]*)\./;
+  /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLab(Launcher|Local|Monitor|Bridge|OldStorm)[\w$]*)\./;
 
 /** Keeps a part of Java's standard error: the exception of `main` if there is one, otherwise the last lines. */
 export class ErrorOutput {

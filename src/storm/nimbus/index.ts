@@ -1,5 +1,5 @@
 /** The nimbus daemon takes topologies, places them, keeps their code and answers Storm's clients. */
 export { type RunningNimbus, startNimbus } from "./nimbus.ts";
 export type { SchedulerListener, SchedulerRequest, SchedulerThread } from "./scheduling/scheduler-file.ts";
-export { readNumbers, type TopologyTotals } from "./stats/read-numbers.ts";
+export { aggregateTopologyStats } from "./stats/topology-stats.ts";
 export { validateTopology } from "./validate-topology.ts";

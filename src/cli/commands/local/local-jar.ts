@@ -57,6 +57,7 @@ export async function runLocalJar(
         stormHome,
         jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
         onOutput: screen.printed,
+        onEnding: ({ isComplete, reason }) => screen.printNote(`${isComplete ? "" : "! "}${reason[screen.t.language]}`),
         onOpenPort: (port) => screen.printNote(`! ${screen.t("opensZooKeeper", { port })}`),
       },
     );

@@ -4,7 +4,6 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.management.ManagementFactory;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,11 +22,15 @@ import org.apache.storm.utils.Time;
 /**
  * Runs the main method of the class that the first argument names.
  *
- * Without arguments, it waits for the file in the property storm-lab.program.file, which names the jars, the class and its arguments.
  * If main throws, Java ends with exit code 1. By itself it would wait for ever for the threads of a LocalCluster.
- * When the file in the property storm-lab.stop.file appears, the workers of all LocalClusters close their spouts and bolts, and Java ends.
- * When the file in the property storm-lab.ticks.file appears, the bolts get their last ticks, and the file is removed. See last-ticks.ts.
  * Windows has no SIGTERM. There, Java makes the file that STORM_LAB_STOP_FILE begins to name, and exits in order when it is removed.
+ *
+ * In a local run, storm-lab gives orders as files in the folder that the property storm-lab.run.folder names. Each but the first is removed
+ * when it is done.
+ * - `program` names the jars, the class and its arguments. Without arguments, the launcher waits for it.
+ * - `ticks`: the bolts get their last ticks. See last-ticks.ts.
+ * - `hurry`: the spouts are called without a pause for a while. See StormLabLocalNimbus.java.
+ * - `stop`: all workers close their spouts and bolts, and Java ends.
  */
 public final class StormLabLauncher implements Runnable {
     private static final long POLL_MS = 50;
@@ -43,6 +46,11 @@ public final class StormLabLauncher implements Runnable {
 
     private static final FileInputStream INPUT = new FileInputStream(FileDescriptor.in);
 
+    /** Null: this is no local run. */
+    private static final String RUN_FOLDER = System.getProperty("storm-lab.run.folder");
+
+    /** How often the file `hurry` has come. */
+    static volatile int hurryRounds;
     private static volatile boolean exiting;
 
     /** True: this thread watches for the end of storm-lab, not for the stop file. */
@@ -58,25 +66,40 @@ public final class StormLabLauncher implements Runnable {
             signalFile.createNewFile();
             signalFile.deleteOnExit();
         }
-        if (System.getProperty("storm-lab.stop.file") != null) {
+        if (RUN_FOLDER != null) {
             ignoreInterrupt();
             startWatcher(true);
         }
         startWatcher(false);
         try {
-            if (args.length == 0) args = awaitProgram(new File(System.getProperty("storm-lab.program.file")));
+            if (args.length == 0) args = awaitProgram(getRunFile("program"));
+            if (RUN_FOLDER != null) StormLabMonitor.start();
             Method main = Class.forName(args[0]).getMethod("main", String[].class);
             main.setAccessible(true);
             // Unlike reflection, a method handle neither wraps the exception nor adds frames to it.
             MethodHandles.lookup().unreflect(main).asFixedArity().invoke(Arrays.copyOfRange(args, 1, args.length));
+            if (RUN_FOLDER != null) StormLabMonitor.hasReturned = true;
         } catch (Throwable thrown) {
-            synchronized (System.err) {
-                System.err.print("Exception in thread \"main\" ");
-                thrown.printStackTrace();
-            }
-            exiting = true;
-            System.exit(1);
+            exitWith(thrown);
         }
+    }
+
+    /** Ends Java as if main had thrown this. */
+    static void exitWith(Throwable thrown) {
+        synchronized (System.err) {
+            System.err.print("Exception in thread \"main\" ");
+            thrown.printStackTrace();
+        }
+        exiting = true;
+        System.exit(1);
+    }
+
+    static File getRunFile(String name) {
+        return new File(RUN_FOLDER, name);
+    }
+
+    private static boolean hasOrder(String name) {
+        return RUN_FOLDER != null && getRunFile(name).exists();
     }
 
     /** In the local mode, StormTimer calls this in place of Time.sleep, and so finds new events sooner. See short-sleeps.ts. */
@@ -146,36 +169,27 @@ public final class StormLabLauncher implements Runnable {
         }
     }
 
-    /** The file has fields with a NUL between them: for each bolt in turn, its id and its seconds between ticks. */
+    /** The file has fields with a NUL between them: the topology's id, and for each bolt in turn its id and its seconds between ticks. */
     private static void sendLastTicks(File file) {
         try {
             String[] fields = new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8).split("\0");
-            List<WorkerState> workers = listWorkers();
-            for (int i = 0; i < fields.length; i += 2) {
+            List<WorkerState> workers = new ArrayList<>();
+            for (Worker worker : StormLabMonitor.listWorkers()) workers.add(StormLabMonitor.getState(worker));
+            workers.removeIf(worker -> !worker.getTopologyId().equals(fields[0]));
+            for (int i = 1; i < fields.length; i += 2) {
                 int seconds = Integer.parseInt(fields[i + 1]);
                 if (seconds > 0) Thread.sleep(TRANSIT_MS);
                 for (WorkerState worker : workers) finishBolt(worker, fields[i], seconds);
             }
-        } catch (IOException | ReflectiveOperationException | InterruptedException | RuntimeException | LinkageError thrown) {
+        } catch (IOException | InterruptedException | RuntimeException | LinkageError thrown) {
             System.err.println("The bolts get no last tick: " + thrown);
         }
         file.delete();
-    }
-
-    private static List<WorkerState> listWorkers() throws ReflectiveOperationException {
-        Field state = Worker.class.getDeclaredField("workerState");
-        state.setAccessible(true);
-        List<WorkerState> workers = new ArrayList<>();
-        Object processes = Class.forName("org.apache.storm.ProcessSimulator").getMethod("getAllProcessHandles").invoke(null);
-        for (Object process : (Iterable<?>) processes) {
-            if (process instanceof Worker) workers.add((WorkerState) state.get(process));
-        }
-        return workers;
+        StormLabMonitor.tickRounds++;
     }
 
     /** Sends the bolt's executors a tick unless seconds is 0. Returns when they have executed all they had, or when the run stops. */
     private static void finishBolt(WorkerState worker, String id, int seconds) throws InterruptedException {
-        File stopFile = new File(System.getProperty("storm-lab.stop.file"));
         for (Map.Entry<List<Long>, JCQueue> executor : worker.getExecutorReceiveQueueMap().entrySet()) {
             if (!id.equals(worker.getTaskToComponent().get(executor.getKey().get(0).intValue()))) continue;
             JCQueue queue = executor.getValue();
@@ -183,7 +197,7 @@ public final class StormLabLauncher implements Runnable {
             // The first flush sends what the bolt has emitted. When the executor takes the second, it has done that.
             for (int i = 0; i < 2; i++) queue.publish(createSystemTuple(worker, Constants.SYSTEM_FLUSH_STREAM_ID));
             queue.flush();
-            while (queue.size() > 0 && !stopFile.exists()) Thread.sleep(1);
+            while (queue.size() > 0 && !hasOrder("stop")) Thread.sleep(1);
         }
     }
 
@@ -209,20 +223,21 @@ public final class StormLabLauncher implements Runnable {
             watchParent();
             return;
         }
-        String stopFile = System.getProperty("storm-lab.stop.file");
-        String ticksFile = System.getProperty("storm-lab.ticks.file");
         try {
-            while (!exiting && (stopFile == null || !new File(stopFile).exists())) {
+            while (!exiting && !hasOrder("stop")) {
                 if (signalFile != null && !signalFile.exists() && !isShuttingDown()) System.exit(TERMINATED);
-                if (ticksFile != null && new File(ticksFile).exists()) sendLastTicks(new File(ticksFile));
-                Thread.sleep(POLL_MS);
+                if (hasOrder("ticks")) sendLastTicks(getRunFile("ticks"));
+                if (hasOrder("hurry") && getRunFile("hurry").delete()) hurryRounds++;
+                Thread.sleep(POLL_MS / 5);
             }
             if (exiting) Thread.sleep(EXIT_MS);
-            else Class.forName("org.apache.storm.ProcessSimulator").getMethod("killAllProcesses").invoke(null);
-        } catch (ReflectiveOperationException | InterruptedException thrown) {
+            else StormLabMonitor.callProcessSimulator("killAllProcesses");
+        } catch (IllegalStateException | InterruptedException thrown) {
             thrown.printStackTrace();
         }
         System.out.flush();
+        // Java waits 300 ms for the thread that reads its input. storm-lab need not.
+        if (!exiting && hasOrder("stop")) getRunFile("stop").delete();
         Runtime.getRuntime().halt(exiting ? 1 : 0);
     }
 }

@@ -5,10 +5,10 @@ import type { BoltOutline } from "./tick-emits.ts";
 const tickKey = "topology.tick.tuple.freq.secs";
 
 /**
- * Returns the text of the launcher's file: each bolt's id and its seconds between ticks (0: none), with a NUL between all fields. A bolt
- * comes after the bolts that it reads from. Returns null if no bolt has asked for ticks.
+ * Returns the plan for the launcher: each bolt's id and its seconds between ticks (0: none), with a NUL between all fields. A bolt
+ * comes after the bolts that it reads from.
  */
-export function planLastTicks({ bolts }: StormTopology, conf: Readonly<Record<string, unknown>>): string | null {
+export function planLastTicks({ bolts }: StormTopology, conf: Readonly<Record<string, unknown>>): string {
   const seen = new Set<string>();
   const steps: (readonly [id: string, seconds: number])[] = [];
   const visit = (id: string): void => {
@@ -19,7 +19,7 @@ export function planLastTicks({ bolts }: StormTopology, conf: Readonly<Record<st
     steps.push([id, getTickSeconds(common, conf)]);
   };
   for (const id of bolts.keys()) visit(id);
-  return steps.some(([, seconds]) => seconds > 0) ? steps.flat().join("\0") : null;
+  return steps.flat().join("\0");
 }
 
 /** Lists the bolts for `TickEmits`. */

@@ -5,9 +5,11 @@ import { launcherClass, writeLauncher } from "../jar-launcher/shared-files.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
 import { findRewriter } from "../rewriter/rewrite-classes.ts";
 import type { Toolchain } from "../support/support-classes.ts";
+import { emptyCallsMin } from "./end-detector.ts";
 import { openLocalArchive } from "./local-archive.ts";
 import { localAddress, writeLoopbackJar } from "./loopback-jar.ts";
 import { writeShortSleeps } from "./short-sleeps.ts";
+import { writeStandInJar } from "./stand-in-jar.ts";
 
 /** What Java runs in the local mode. */
 export interface LocalProgram {
@@ -18,6 +20,8 @@ export interface LocalProgram {
 }
 
 export interface LocalCommand {
+  /** True means that Storm's own LocalCluster runs, with nimbus and supervisors. */
+  readonly hasDaemons: boolean;
   /** True: a LocalCluster of the program's own listens only on loopback. */
   readonly isLoopbackOnly: boolean;
   /** Returns the arguments of `java`. `flags`: further options for it. */
@@ -26,8 +30,12 @@ export interface LocalCommand {
   finish(): Promise<void>;
 }
 
-/** Storm counts only some of the tuples by default, and tells the counts once a minute. */
-const exactNumbers = ["topology.stats.sample.rate=1.0", "executor.metrics.frequency.secs=1"];
+/** Storm counts only some of the tuples by default. The end of a run is found from the counts, so nothing overrides this. */
+const exactCounts = { "topology.stats.sample.rate": 1 };
+/** A program that asks nimbus for its counts would get them once a minute. */
+const promptCounts = "executor.metrics.frequency.secs=1";
+/** Only daemons read these keys. */
+const daemonKey = /^(nimbus|supervisor|storm\.(scheduler|local\.mode))\b/;
 /** Only Storm's UI reads the stored metrics, and their store unpacks RocksDB at each start. */
 const noMetricStore = "storm.metricstore.class=org.apache.storm.metricstore.NoOpMetricStore";
 /** A nimbus and workers that listen on loopback must be called there. */
@@ -42,28 +50,52 @@ export async function prepareLocalCommand(
   context: Pick<Toolchain, "runtime" | "labHome" | "onEvent">,
   java: string,
   home: string,
-  conf: Conf = {},
+  { conf = {}, needsDaemons = false }: { readonly conf?: Conf | undefined; readonly needsDaemons?: boolean },
 ): Promise<LocalCommand> {
   const { runtime, labHome } = context;
   const toolchain = { ...context, java, stormHome: home };
   const launcher = await writeLauncher(toolchain);
   const rewriter = await findRewriter(toolchain);
   const shortSleeps = rewriter && (await writeShortSleeps(runtime, labHome, home, rewriter));
-  const loopback = rewriter && (await writeLoopbackJar(runtime, labHome, home, rewriter));
-  const replacements = [shortSleeps, loopback].filter((jar) => jar !== null);
-  const given = Object.entries(conf).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
-  const givenKeys = `-Dstorm-lab.conf.keys=${Object.keys(conf).join(",")}`;
-  const overrides = [...exactNumbers, ownName, ...(shortSleeps === null ? [] : [noMetricStore]), ...given];
+  const isAsked =
+    runtime.processes.environment.STORM_LAB_LOCAL_DAEMONS === "1" ||
+    Object.keys(conf).some((key) => daemonKey.test(key));
+  // The stand-ins are for the same version of Storm as the short sleeps.
+  const hasDaemons = needsDaemons || isAsked || shortSleeps === null;
+  const cluster = hasDaemons
+    ? rewriter && (await writeLoopbackJar(runtime, labHome, home, rewriter))
+    : await writeStandInJar(toolchain);
+  const replacements = [shortSleeps, cluster].filter((jar) => jar !== null);
+  const forced = { ...conf, ...exactCounts };
+  const given = Object.entries(forced).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
+  const properties = [
+    `-Dstorm-lab.conf.keys=${Object.keys(forced).join(",")}`,
+    `-Dstorm-lab.hurry.calls=${emptyCallsMin}`,
+  ];
+  const overrides = [
+    ...(hasDaemons ? [promptCounts] : []),
+    ownName,
+    ...(shortSleeps === null ? [] : [noMetricStore]),
+    ...given,
+  ];
   const archive = await openLocalArchive(runtime, labHome, java, [...replacements, ...listStormJars(home, "lib")]);
   return {
-    isLoopbackOnly: loopback !== null,
+    hasDaemons,
+    isLoopbackOnly: cluster !== null,
     // An empty entry of a class path would mean the working directory.
     buildArgs: ({ jars: [jar = launcher, ...jars], argv }, flags) =>
       buildJarProcess({
         ...{ home, library: "lib", launcher, jar, jars, artifacts: {}, config: null, overrides, replacements },
-        flags: [noUploads, givenKeys, ...quickStart, ...listListenOptions(localAddress), ...archive.flags, ...flags],
-        mainClass: "org.apache.storm.LocalCluster",
-        args: [launcherClass, ...argv],
+        flags: [
+          noUploads,
+          ...properties,
+          ...quickStart,
+          ...listListenOptions(localAddress),
+          ...archive.flags,
+          ...flags,
+        ],
+        mainClass: hasDaemons ? "org.apache.storm.LocalCluster" : "StormLabLocalNimbus",
+        args: hasDaemons ? [launcherClass, ...argv] : argv,
       }).args,
     finish: archive.finish,
   };

@@ -3,13 +3,15 @@ import type { Conf } from "../../topology/index.ts";
 import type { JarOptions, JavaContext, LinkEvent } from "../context.ts";
 import { listJarClasses } from "../jar-classes.ts";
 import { prepareProgram } from "../program/prepare-program.ts";
+import { ProgramCode } from "../program/program-code.ts";
 import { programFailedError } from "../program-failure.ts";
 import { prepareLocalCommand } from "./local-command.ts";
 import { isOwnLogger } from "./local-log.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
+import { isSelfContained, needsDaemons } from "./program-needs.ts";
 import type { LocalStandby } from "./standby.ts";
 
-export interface LocalJarOptions extends JarOptions, Pick<JavaRunOptions, "onOutput" | "onOpenPort"> {
+export interface LocalJarOptions extends JarOptions, Pick<JavaRunOptions, "onOutput" | "onOpenPort" | "onEnding"> {
   /** Overrides keys of storm.yaml and of the topology's conf. Default: none. */
   readonly conf?: Conf;
   /** A Java that waits for its program. Default: none; a new one starts. */
@@ -29,8 +31,14 @@ export interface LocalJar {
 export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: LocalJarOptions): Promise<LocalJar> {
   const { runtime } = context;
   const { argv, jvmOptions = [], onOutput, onOpenPort } = options;
-  const { java, home, linked, run } = await prepareProgram(context, "local", options);
-  const command = await prepareLocalCommand(context, java, home, options.conf);
+  const prepared = await prepareProgram(context, "local", options);
+  const { java, home, linked, run } = prepared;
+  const code = await ProgramCode.read(runtime.fs, prepared);
+  const command = await prepareLocalCommand(context, java, home, {
+    conf: options.conf,
+    needsDaemons: needsDaemons(code),
+  });
+  const description = { mainClass: run.mainClass, isSelfContained: !command.hasDaemons && isSelfContained(code) };
   const classes = new Set((await listJarClasses(runtime.fs, linked.paths[0] ?? options.jar)).keys());
   const program = { jars: linked.paths, argv };
   const runOptions: JavaRunOptions = {
@@ -38,6 +46,9 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
     java,
     workingFolder: options.workingFolder ?? null,
     argsWith: (flags) => command.buildArgs(program, [...jvmOptions, ...flags]),
+    hasDaemons: command.hasDaemons,
+    describeProgram: () => description,
+    onEnding: options.onEnding,
     onOutput,
     onOpenPort: command.isLoopbackOnly ? () => {} : onOpenPort,
     isOwnLogger: (name) => isOwnLogger(name, run.mainClass, classes),

@@ -41,10 +41,6 @@ export const logging = `<configuration>
       </Filters>
       <PatternLayout pattern="${linePattern}"/>
     </Console>
-    <Console name="STARTED" target="SYSTEM_ERR">
-      <RegexFilter regex="(Opened spout|Prepared bolt) .*" useRawMsg="true" onMatch="ACCEPT" onMismatch="DENY"/>
-      <PatternLayout pattern="${mark}%msg%n"/>
-    </Console>
     <Console name="TOLD" target="SYSTEM_ERR"><PatternLayout pattern="${mark}%replace{%msg}{\\s+}{ }%n"/></Console>
   </appenders>
   <loggers>
@@ -58,8 +54,6 @@ export const logging = `<configuration>
     <logger name="org.apache.storm.shade.org.apache.curator.framework.imps.CuratorFrameworkImpl" level="off"/>
     <logger name="org.apache.storm.LocalCluster" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
     <logger name="org.apache.storm.zookeeper.Zookeeper" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
-    ${formatLogger("executor.spout.SpoutExecutor", "STARTED")}
-    ${formatLogger("executor.bolt.BoltExecutor", "STARTED")}
     ${formatLogger("executor.Executor", "TUPLES")}
     ${formatLogger("daemon.Task", "TUPLES")}
     <root level="info"><appender-ref ref="SHOWN"/></root>

@@ -1,38 +1,30 @@
-/**
- * Runs a Java program in Apache Storm's own local mode, in a Java process. It reads how far the topology is from the ZooKeeper servers of
- * that mode. Source: LocalCluster of Storm 2.8.
- */
-
-import { gunzipSync } from "node:zlib";
-import type { StormLabError } from "../../../platform/base/index.ts";
-import { type ComponentAggregateStats, gzipThrift, StormTopology } from "../../../platform/wire/thrift/index.ts";
-import {
-  type Child,
-  pause,
-  type Runtime,
-  replaceFile,
-  stretchTimeout,
-  waitFor,
-  withTimeout,
-} from "../../../runtime/index.ts";
+/** Runs a Java program in Apache Storm's own workers, in one Java process, and follows its counts until it has done its work. */
+import { must, type StormLabError } from "../../../platform/base/index.ts";
+import { type Child, type Runtime, Scope, stretchTimeout, waitFor } from "../../../runtime/index.ts";
 import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../tools/index.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
-import { type ClusterState, NodePaths, openClusterState, stormDistFiles } from "../../cluster-state/index.ts";
-import { closeTimeoutError, type LocalRun, sortByFlow, type TopologyReport } from "../../local/index.ts";
-import { readNumbers, type TopologyTotals } from "../../nimbus/index.ts";
+import { closeTimeoutError, type LocalRun, sortByFlow } from "../../local/index.ts";
 import { parseTopologyName } from "../../topology/index.ts";
 import { ErrorOutput } from "../program-failure.ts";
+import { countActivity } from "./activity.ts";
+import { EndDetector, type Ending, idleMs, sourceMs } from "./end-detector.ts";
 import { outlineBolts, planLastTicks } from "./last-ticks.ts";
 import type { LocalProgram } from "./local-command.ts";
 import { LocalLog, logging, mark } from "./local-log.ts";
-import { noTuplesError } from "./no-tuples.ts";
-import { TickEmits } from "./tick-emits.ts";
+import { describeNoTopology, noTuplesError } from "./no-tuples.ts";
+import { buildReport, type RunStatus, readCode, readStatus, type TopologyCode } from "./run-status.ts";
 
 export interface JavaRunOptions {
   readonly runtime: Runtime;
   readonly java: string;
   /** The folder in which Java runs. Null means this process's own. */
   readonly workingFolder: string | null;
+  /** True means that Java runs nimbus and supervisors. */
+  readonly hasDaemons: boolean;
+  /** A Java that is started ahead learns this later, so it is not called before there is a program. */
+  readonly describeProgram: () => { readonly mainClass: string; readonly isSelfContained: boolean };
+  /** Called for each topology that storm-lab ends, in contrast to the program or the user; and if there is no topology. */
+  readonly onEnding: (ending: Ending) => void;
   /** Makes the arguments of `java`. `flags`: options that the local mode needs. */
   readonly argsWith: (flags: readonly string[]) => readonly string[];
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
@@ -40,334 +32,246 @@ export interface JavaRunOptions {
   readonly onOpenPort: (port: number) => void;
   /** True if this logger, below `org.apache`, belongs to the program. */
   readonly isOwnLogger: (name: string) => boolean;
-  /** Called at the end of each `stop`, when Java has ended. */
+  /** Called when Java has ended. */
   readonly onStopped: () => PromiseLike<void>;
   /** The error of a program that ended with this exit code. `errors` is the text of its `ErrorOutput`. */
   readonly failed: (code: number | null, errors: string) => StormLabError;
 }
 
-interface TopologyCode {
-  readonly conf: Readonly<Record<string, unknown>>;
-  readonly topology: StormTopology;
-}
-
-interface FoundTopology extends TopologyCode {
-  readonly state: ClusterState;
-  readonly id: string;
-}
-
-const pollIntervalMs = 500;
-/** A topology in which nothing has moved for this time has done its work. */
-const idleMs = 5000;
-/** A source may need some seconds to connect. */
-const firstTupleMs = 15_000;
-/** Tuples that are still pending may fail, and come again. Storm's time-out for them is 30 s. Executors get as long to start. */
-const pendingIdleMs = 40_000;
-/** Executors report their counts each second, and their worker passes them on each second. */
-const countsDelayMs = 2500;
 /** Longer than anybody waits. This process ends the program before. */
 const ttlSecs = 10 ** 7;
 /** The time for `close` and `cleanup` of all components. */
 const closeMs = 15_000;
-const empty = new Uint8Array();
-
-function createLocalRun(program: JavaProgram, { id, topology, conf }: FoundTopology): LocalRun {
-  const components = [
-    ...[...topology.spouts].map(([component, { common }]) => ({ id: component, kind: "spout" as const, common })),
-    ...[...topology.bolts].map(([component, { common }]) => ({ id: component, kind: "bolt" as const, common })),
-  ].map(({ common, ...rest }) => ({ ...rest, inputs: common.inputs.map(([input]) => input) }));
-  return {
-    name: parseTopologyName(id),
-    workers: 1,
-    warnings: [],
-    conf,
-    hasOwnCluster: program.hasOwnCluster,
-    flow: sortByFlow(components),
-    completed: program.waitForCompletion(),
-    open: async () => {},
-    describePending: () => ({ en: "the Java program", zh: "Java 程序" }),
-    report: () => program.report,
-    fail: () => {},
-    stop: () => program.stop(),
-  };
-}
+/** The time from Storm's line about a halt to Java's exit, in which the cause is printed. */
+const haltMs = 5000;
 
 export class JavaProgram {
-  report: TopologyReport = { results: {}, components: {} };
-  /** True once the program has made a LocalCluster of its own. */
-  hasOwnCluster = false;
   readonly #errors = new ErrorOutput();
   readonly #log: LocalLog;
   readonly #options: JavaRunOptions;
+  readonly #scope: Scope;
+  /** StormLabLauncher.java takes its orders from this folder. */
   readonly #folder: string;
-  readonly #states = new Map<number, ClusterState>();
-  /** The code of each topology that was seen, by its id. */
-  readonly #codes = new Map<string, TopologyCode>();
-  /** The tasks whose `open` or `prepare` has returned. */
-  readonly #startedTasks = new Set<number>();
+  /** In the order of the status. */
+  readonly #topologies: (TopologyCode & { readonly detector: EndDetector })[] = [];
   #child: Child | null = null;
   #exitCode: number | null | undefined;
-  #hasReturned = false;
-  /** When the last task has started. */
-  #startedMs = Number.POSITIVE_INFINITY;
-  /** True means that the report was read when the program ended its topology. */
-  #hasLastCounts = false;
-  #stopServer = async (): Promise<void> => {};
+  #status: RunStatus | null = null;
+  #hasOwnZooKeeper = false;
+  #orderedTickRounds = 0;
+  #closeError: StormLabError | null = null;
 
   constructor(options: JavaRunOptions) {
     const { fs, random } = options.runtime;
     this.#options = options;
     this.#log = new LocalLog(options.isOwnLogger);
     this.#folder = `${fs.temporaryDirectory}/storm-lab-${random.uint32().toString(16)}`;
+    this.#scope = new Scope(options.runtime);
+    this.#scope.defer(options.onStopped);
   }
 
-  /** Resolves when the program has submitted a topology. Returns null if it has ended without one that was seen. */
+  /** Resolves when a topology has a worker. Returns null after `stop`, or if the program submits none. Throws SL-JAR-FAILED. */
   async run(): Promise<LocalRun | null> {
-    if (this.#child === null) await this.start();
-    const found = await this.#findTopology();
-    return found === null ? null : createLocalRun(this, found);
-  }
-
-  /** Gives the program to a Java that was started without one. Returns false if Java has ended. */
-  async sendProgram({ jars, argv }: LocalProgram): Promise<boolean> {
-    if (this.#exitCode !== undefined) return false;
-    const { fs } = this.#options.runtime;
-    const file = `${this.#folder}/program`;
-    await fs.writeFile(`${file}.new`, Buffer.from([jars.length, ...jars, ...argv].join("\0")));
-    await fs.rename(`${file}.new`, file);
-    return true;
-  }
-
-  /** Starts Java before `run`. */
-  async start(): Promise<void> {
-    const { runtime, java, argsWith, onOutput } = this.#options;
-    const folder = this.#folder;
-    await runtime.fs.makeDirectory(`${folder}/tmp`);
-    await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));
-    const port = await this.#serveZooKeeper();
-    this.#states.set(port, this.#open(port));
-    const flags = [
-      ...listUtf8Options(),
-      // On Windows, Storm puts the names of its folders right behind this path.
-      `-Djava.io.tmpdir=${folder}/tmp/`,
-      `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
-      `-Dstorm.local.sleeptime=${ttlSecs}`,
-      `-Dstorm-lab.stop.file=${folder}/stop`,
-      `-Dstorm-lab.ticks.file=${folder}/ticks`,
-      `-Dstorm-lab.counts.file=${folder}/counts`,
-      `-Dstorm-lab.program.file=${folder}/program`,
-      `-Dstorm.local.zookeeper=127.0.0.1:${port}`,
-    ];
-    const env = { PATH: await addStormLabToPath(runtime, `${folder}/bin`) };
-    const cwd = this.#options.workingFolder ?? ".";
-    const child = await runtime.processes.spawn({ program: java, args: argsWith(flags), env, cwd, output: "pipe" });
-    this.#child = child;
-    child.onOutput((stream, line) => {
-      if (line.startsWith(mark)) this.#handleOutputLine(line.slice(mark.length));
-      else if (stream === "stdout") return onOutput(stream, line);
-      for (const shown of this.#log.add(line)) {
-        this.#errors.add(shown);
-        onOutput(stream, shown);
-      }
-    });
-    void child.exited.then(({ code }) => {
-      this.#exitCode = code;
-    });
-  }
-
-  /** Resolves when the program has a topology. Returns null if it ended without one, or its `main` did. Rejects when it failed. */
-  async #findTopology(): Promise<FoundTopology | null> {
-    let busyChecks = 0;
-    const wait = {
-      what: "the program's topology",
-      intervalMs: pollIntervalMs,
-      timeoutMs: idleMs,
-      isExact: true,
-      progress: () => busyChecks,
-    };
-    let found = null as FoundTopology | null;
-    await waitFor(this.#options.runtime, wait, async () => {
-      found = await this.#find();
-      if (found !== null) return true;
-      if (!this.#hasReturned || (await this.#hasTopology())) busyChecks++;
-      return this.#isOver();
-    });
-    if (found === null) this.#throwIfFailed();
-    return found;
-  }
-
-  /** Rejects with SL-JAR-FAILED if the program or a worker has failed, and with SL-JAR-NO-TUPLES if nothing was emitted. */
-  async waitForCompletion(): Promise<void> {
-    await this.#waitForEnd();
-    // A topology also disappears when its worker dies.
-    this.#throwIfFailed();
-    // If the program exits right after the start, the counts have not come yet.
-    const isCounted = this.#hasLastCounts || this.#options.runtime.clock.monotonicMs() - this.#startedMs > idleMs;
-    if (isCounted && !hasTuples(this.report)) throw noTuplesError(this.#log.firstWarning);
-  }
-
-  /** Resolves when the program has ended, or when its `main` has returned and nothing moves any more. */
-  async #waitForEnd(): Promise<void> {
-    const { timers, clock, fs } = this.#options.runtime;
-    // StormLabLocalMode.java makes this file before it ends a topology, and waits until it is gone.
-    const countsFile = `${this.#folder}/counts`;
-    let before = "";
-    let movedMs = clock.monotonicMs();
-    /** The counts after the last ticks. If they change again, the bolts have got more, and need another tick. */
-    let afterTicks = "";
-    let hasJustTicked = false;
-    const tickEmits = new TickEmits(idleMs);
-    let withoutTicks = this.report;
-    while (!this.#isOver()) {
-      const isEnding = (await fs.stat(countsFile)) !== null;
-      const found = await this.#find();
-      if (found === null && this.#hasReturned) return;
-      const counted = found && (await readNumbers(found.state, found.id, found.conf, found.topology).catch(() => null));
-      const report = buildReport(counted);
-      // A cluster that is closing has fewer tasks at each poll.
-      if (countTasks(report) >= countTasks(this.report)) this.report = report;
-      if (isEnding) {
-        this.#hasLastCounts = counted !== null;
-        await fs.remove(countsFile);
-      }
-      const counts = serializeCounts(this.report);
-      if (counted !== null) withoutTicks = buildReport({ ...counted, bolts: counted.boltsWithoutTicks });
-      const bolts = found === null ? [] : outlineBolts(found.topology, found.conf);
-      const withoutTickEmits = tickEmits.omitFrom(withoutTicks, bolts, clock.monotonicMs());
-      // The bolts behind such emits show work, too, while the launcher empties their queues.
-      const isDraining = await this.#isSendingTicks();
-      const now = `${serializeCounts(isDraining ? withoutTicks : withoutTickEmits)} ${this.#startedTasks.size}`;
-      if (hasJustTicked) afterTicks = now;
-      if (hasJustTicked && !isDraining) before = now;
-      if (now !== before || counts === "" || !this.#hasReturned) {
-        before = now;
-        movedMs = clock.monotonicMs();
-      }
-      const isStarting = counted?.executors.some((task) => !this.#startedTasks.has(task)) === true;
-      const settledMs = hasTuples(withoutTicks) ? idleMs : firstTupleMs;
-      const idleTimeoutMs = isStarting || (counted?.pending ?? 0) > 0 ? pendingIdleMs : settledMs;
-      const isIdle = clock.monotonicMs() - movedMs > idleMs && !isStarting;
-      hasJustTicked = isIdle && now !== afterTicks && found !== null && (await this.#sendLastTicks(found));
-      if (hasJustTicked) continue;
-      if (clock.monotonicMs() - movedMs > idleTimeoutMs) return;
-      await pause(timers, pollIntervalMs);
+    if (this.#child === null) await this.start(() => this.#serveComponents());
+    await this.#waitForTopology();
+    if (this.#scope.signal.aborted) return null;
+    const [code] = this.#topologies;
+    if (code === undefined) {
+      const reason = describeNoTopology(this.#options.describeProgram().mainClass);
+      this.#options.onEnding({ kind: "end", isComplete: false, reason });
+      return null;
     }
+    const getFirst = () => must(this.#status?.topologies[0], "the status of the first topology");
+    return {
+      name: parseTopologyName(getFirst().id),
+      workers: 1,
+      warnings: [],
+      conf: code.conf,
+      hasOwnCluster: this.#hasOwnZooKeeper || this.#status?.hasOwnCluster === true,
+      flow: listFlow(code),
+      completed: this.#waitForCompletion(),
+      open: async () => {},
+      describePending: () => ({ en: "the Java program", zh: "Java 程序" }),
+      report: () => buildReport(getFirst()),
+      fail: () => {},
+      stop: () => this.stop(),
+    };
   }
 
-  /** Resolves when the counts show what the ticks have done. Returns false if no bolt has asked for ticks. */
-  async #sendLastTicks({ topology, conf }: TopologyCode): Promise<boolean> {
-    const plan = planLastTicks(topology, conf);
-    if (plan === null) return false;
-    const { fs, timers } = this.#options.runtime;
-    await replaceFile(fs, `${this.#folder}/ticks`, Buffer.from(plan), ".new");
-    const wait = { what: "the last ticks", intervalMs: pollIntervalMs, timeoutMs: pendingIdleMs };
-    await waitFor(this.#options.runtime, wait, async () => !(await this.#isSendingTicks()) || this.#isOver());
-    await pause(timers, countsDelayMs);
-    return true;
+  get hasEnded(): boolean {
+    return this.#exitCode !== undefined;
   }
 
-  /** The launcher removes the file when it has sent the last ticks. */
-  async #isSendingTicks(): Promise<boolean> {
-    return (await this.#options.runtime.fs.stat(`${this.#folder}/ticks`)) !== null;
+  /** Gives the program to a Java that was started without one. */
+  async sendProgram({ jars, argv }: LocalProgram): Promise<void> {
+    await this.#scope.start(() => this.#serveComponents());
+    await this.#order("program", [jars.length, ...jars, ...argv].join("\0"));
+  }
+
+  /** Starts Java before `run`. `prepare` is called when the folder exists. */
+  start(prepare = async () => {}): Promise<void> {
+    const { runtime, java, argsWith, hasDaemons, workingFolder } = this.#options;
+    const folder = this.#folder;
+    return this.#scope.start(async () => {
+      await runtime.fs.makeDirectory(`${folder}/tmp`);
+      this.#scope.defer(() => runtime.fs.remove(folder));
+      await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));
+      await prepare();
+      const flags = [
+        ...listUtf8Options(),
+        // On Windows, Storm puts the names of its folders right behind this path.
+        `-Djava.io.tmpdir=${folder}/tmp/`,
+        `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
+        `-Dstorm.local.sleeptime=${ttlSecs}`,
+        `-Dstorm-lab.run.folder=${folder}`,
+        ...(hasDaemons ? [`-Dstorm.local.zookeeper=127.0.0.1:${await this.#serveZooKeeper()}`] : []),
+      ];
+      const env = { PATH: await addStormLabToPath(runtime, `${folder}/bin`) };
+      const child = await runtime.processes.spawn({
+        program: java,
+        args: argsWith(flags),
+        env,
+        cwd: workingFolder ?? ".",
+        output: "pipe",
+      });
+      this.#child = child;
+      child.onOutput((stream, line) => this.#handleOutput(stream, line));
+      void child.exited.then(({ code }) => {
+        this.#exitCode = code;
+      });
+      this.#scope.defer(() => this.#endJava());
+    });
   }
 
   /** Lets the components close, and ends Java. Returns SL-CLOSE-LATE if they have not closed in time. May be called repeatedly. */
   async stop(): Promise<StormLabError | null> {
-    const late = await this.#closeComponents();
-    this.#child?.signal("SIGKILL");
-    await this.#child?.exited;
-    for (const state of this.#states.values()) await state[Symbol.asyncDispose]();
-    this.#states.clear();
-    await this.#stopServer();
-    await this.#options.runtime.fs.remove(this.#folder);
-    await this.#options.onStopped();
-    return late;
+    await this.#scope.close();
+    return this.#closeError;
   }
 
-  /** The launcher watches for the stop file. */
-  async #closeComponents(): Promise<StormLabError | null> {
-    if (this.#child === null || this.#exitCode !== undefined || this.#codes.size === 0) return null;
-    const { fs, timers } = this.#options.runtime;
-    await fs.writeFile(`${this.#folder}/stop`, empty);
-    const closed = this.#child.exited.then((): StormLabError | null => null);
-    return withTimeout(timers, stretchTimeout(timers, closeMs), closed, () =>
-      closeTimeoutError({ en: "a Java spout or bolt", zh: "一个 Java 组件" }, closeMs),
-    );
+  /** A daemon, or another thread of the program, may start a worker after `main` has returned. */
+  async #waitForTopology(): Promise<void> {
+    const { runtime, hasDaemons, describeProgram } = this.#options;
+    const threadMs = describeProgram().isSelfContained ? 0 : idleMs;
+    const lateMs = hasDaemons ? stretchTimeout(runtime.timers, sourceMs) : threadMs;
+    let returnedMs: number | undefined;
+    await this.#watch("the program's topology", ({ topologies, hasReturned, timeMs }) => {
+      if (hasReturned) returnedMs ??= timeMs;
+      return topologies.length > 0 || (returnedMs !== undefined && timeMs - returnedMs >= lateMs);
+    });
   }
 
-  /** Throws when the program has failed. */
-  #isOver(): boolean {
-    if (this.#exitCode === undefined) return false;
-    this.#throwIfFailed();
-    return true;
+  /** Rejects with SL-JAR-FAILED if the program or a worker has failed, and with SL-JAR-NO-TUPLES if no spout has emitted. */
+  async #waitForCompletion(): Promise<void> {
+    let endings = null as Ending[] | null;
+    await this.#watch("the end of the topology", async (status) => {
+      endings = status.hasReturned ? await this.#advance(status) : null;
+      return endings !== null;
+    });
+    if (this.#scope.signal.aborted) return;
+    const hasTuples = this.#status?.topologies.some((each) => countActivity(each).spoutEmits > 0) === true;
+    for (const ending of new Set(endings)) if (hasTuples || !ending.isComplete) this.#options.onEnding(ending);
+    if (!hasTuples) throw noTuplesError(this.#log.firstWarning);
   }
 
-  #throwIfFailed(): void {
-    const code = this.#exitCode;
-    if (code !== undefined && code !== 0) throw this.#options.failed(code, this.#errors.text);
-    if (this.#log.isHalting) throw this.#options.failed(1, this.#errors.text);
-  }
-
-  #handleOutputLine(outputLine: string): void {
-    const port = Number(/^Starting inprocess zookeeper at port (\d+)/.exec(outputLine)?.[1] ?? 0);
-    if (port > 0) {
-      this.hasOwnCluster = true;
-      this.#options.onOpenPort(port);
-      this.#states.set(port, this.#open(port));
+  /** Takes the next step of each topology. Returns null while one of them goes on. */
+  async #advance({ topologies, timeMs, tickRounds }: RunStatus): Promise<Ending[] | null> {
+    const running = topologies.filter(({ isKilled, hasWorkers }) => hasWorkers || !isKilled);
+    const endings: Ending[] = [];
+    for (const status of running) {
+      const { detector, topology, conf } = must(this.#topologies[topologies.indexOf(status)], "the code of a topology");
+      // Nobody calls the spouts of a killed topology.
+      const activity = { ...countActivity(status), ...(status.isKilled ? { emptyCalls: [] } : {}) };
+      const step = detector.observe(activity, timeMs, tickRounds < this.#orderedTickRounds);
+      if (step.kind === "end") endings.push(step);
+      if (step.kind === "hurry") await this.#order("hurry");
+      if (step.kind !== "ticks") continue;
+      this.#orderedTickRounds++;
+      await this.#order("ticks", `${status.id}\0${planLastTicks(topology, conf)}`);
     }
-    const [, tasks] = /^(?:Opened spout|Prepared bolt) .*:\[([\d, ]+)\]$/.exec(outputLine) ?? [];
-    for (const task of tasks?.split(",") ?? []) this.#startedTasks.add(Number(task));
-    if (tasks !== undefined) this.#startedMs = this.#options.runtime.clock.monotonicMs();
-    if (/^\s*RUNNING LOCAL CLUSTER/.test(outputLine)) this.#hasReturned = true;
-    if (outputLine.startsWith("Shutting down in process zookeeper")) this.#closeLast();
+    if (endings.length < running.length) return null;
+    return endings.filter(({ isComplete }, index) => !isComplete || running[index]?.isKilled === false);
   }
 
-  #closeLast(): void {
-    const [port, state] = [...this.#states].at(-1) ?? [];
-    if (port === undefined) return;
-    this.#states.delete(port);
-    void state?.[Symbol.asyncDispose]();
+  /** Gives each new status to `isDone`, until that says so, Java ends, or the user stops the run. Throws SL-JAR-FAILED. */
+  async #watch(what: string, isDone: (status: RunStatus) => boolean | Promise<boolean>): Promise<void> {
+    const { runtime, failed } = this.#options;
+    const { signal } = this.#scope;
+    const intervalMs = (waitedMs: number) => (waitedMs < 3000 ? 20 : 100);
+    await waitFor(runtime, { what, intervalMs, timeoutMs: Number.POSITIVE_INFINITY, signal }, async () => {
+      // Java writes its last status before it ends.
+      const isOver = this.hasEnded || this.#log.isHalting;
+      const status = await this.#readNewStatus();
+      return isOver || (status !== null && !status.isExiting && isDone(status));
+    });
+    if (this.#log.isHalting)
+      await waitFor(runtime, { what: "the end of Java", intervalMs, timeoutMs: haltMs, signal }, () => this.hasEnded);
+    if (signal.aborted) return;
+    if (this.#exitCode !== undefined && this.#exitCode !== 0) throw failed(this.#exitCode, this.#errors.text);
+    if (this.#log.isHalting) throw failed(1, this.#errors.text);
   }
 
-  /** Also counts a topology whose code no supervisor has yet. */
-  async #hasTopology(): Promise<boolean> {
-    const lists = await Promise.all([...this.#states.values()].map((state) => state.listTopologyIds().catch(() => [])));
-    return lists.flat().length > 0;
-  }
-
-  /** A program that makes a LocalCluster has a second cluster, with the topology. */
-  async #find(): Promise<FoundTopology | null> {
-    for (const state of this.#states.values()) {
-      const ids = await state.listTopologyIds().catch(() => []);
-      for (const id of ids) {
-        const code = this.#codes.get(id) ?? (await this.#readCode(id));
-        if (code === null) continue;
-        this.#codes.set(id, code);
-        return { state, id, ...code };
-      }
-    }
-    return null;
-  }
-
-  /** Returns null while no supervisor has the code. */
-  async #readCode(id: string): Promise<TopologyCode | null> {
+  async #readNewStatus(): Promise<RunStatus | null> {
     const { fs } = this.#options.runtime;
-    for (const name of await fs.list(`${this.#folder}/tmp`)) {
-      const folder = new NodePaths(`${this.#folder}/tmp/${name}`, "").stormDist(id);
-      const paths = [`${folder}/${stormDistFiles.code}`, `${folder}/${stormDistFiles.conf}`];
-      if ((await Promise.all(paths.map((path) => fs.stat(path)))).includes(null)) continue;
-      const [code = empty, conf = empty] = await Promise.all(paths.map((path) => fs.readFile(path)));
-      return {
-        topology: gzipThrift(StormTopology).decode(code),
-        conf: JSON.parse(gunzipSync(conf).toString()) as TopologyCode["conf"],
-      };
+    const status = await readStatus(fs, this.#folder);
+    if (status === null) return null;
+    while (this.#topologies.length < status.topologies.length) {
+      const { topology, conf } = await readCode(fs, this.#folder, this.#topologies.length);
+      const detector = new EndDetector(outlineBolts(topology, conf), this.#options.describeProgram().isSelfContained);
+      this.#topologies.push({ topology, conf, detector });
     }
-    return null;
+    const isNew = status.timeMs !== this.#status?.timeMs;
+    this.#status = status;
+    return isNew ? status : null;
   }
 
-  #open(port: number): ClusterState {
-    const times = { sessionTimeoutMs: 20_000, connectionTimeoutMs: 2000 };
-    return openClusterState(this.#options.runtime, { servers: `127.0.0.1:${port}`, root: "/storm", ...times });
+  async #order(name: "program" | "hurry" | "ticks" | "stop", text = ""): Promise<void> {
+    const { fs } = this.#options.runtime;
+    await fs.writeFile(`${this.#folder}/${name}.new`, Buffer.from(text));
+    await fs.rename(`${this.#folder}/${name}.new`, `${this.#folder}/${name}`);
+  }
+
+  async #endJava(): Promise<void> {
+    const { runtime } = this.#options;
+    try {
+      // A worker may have started since the last status.
+      if (this.hasEnded || (await runtime.fs.stat(`${this.#folder}/code-0`)) === null) return;
+      await this.#order("stop");
+      const wait = { what: "close and cleanup", intervalMs: 10, timeoutMs: closeMs };
+      const isClosed = await waitFor(
+        runtime,
+        wait,
+        async () => this.hasEnded || !(await runtime.fs.list(this.#folder)).includes("stop"),
+      );
+      if (isClosed === undefined)
+        this.#closeError = closeTimeoutError({ en: "a Java spout or bolt", zh: "一个 Java 组件" }, closeMs);
+    } finally {
+      this.#child?.signal("SIGKILL");
+      await this.#child?.exited;
+    }
+  }
+
+  #handleOutput(stream: "stdout" | "stderr", line: string): void {
+    const { onOutput, onOpenPort } = this.#options;
+    if (line.startsWith(`${mark}Starting inprocess zookeeper at port `)) {
+      this.#hasOwnZooKeeper = true;
+      onOpenPort(Number(/\d+/.exec(line)?.[0]));
+    }
+    if (stream === "stdout") onOutput(stream, line);
+    else
+      for (const shown of this.#log.add(line)) {
+        this.#errors.add(shown);
+        onOutput(stream, shown);
+      }
+  }
+
+  /** Trident and some spouts keep their positions in the cluster's ZooKeeper. */
+  async #serveComponents(): Promise<void> {
+    const { runtime, hasDaemons, describeProgram } = this.#options;
+    if (hasDaemons || describeProgram().isSelfContained) return;
+    await runtime.fs.writeFile(`${this.#folder}/zookeeper-port`, Buffer.from(String(await this.#serveZooKeeper())));
+    // The components must close before their server, even if Java has started first.
+    this.#scope.defer(() => this.#endJava());
   }
 
   /** Storm's local mode can use a ZooKeeper server that only this machine reaches. */
@@ -378,52 +282,15 @@ export class JavaProgram {
     const lines = ["tickTime=2000", `dataDir=${this.#folder}/zookeeper`, "clientPort=0", "clientPortAddress=127.0.0.1"];
     await runtime.fs.writeFile(file, Buffer.from(`${[...lines, "admin.enableServer=false"].join("\n")}\n`));
     const server = await startServer(runtime, await readZooConfig(runtime, file));
-    this.#stopServer = () => server.stop();
+    this.#scope.defer(() => server.stop());
     return server.clientPort ?? 0;
   }
 }
 
-/** Latencies and capacities change even when nothing moves. */
-function serializeCounts({ components }: TopologyReport): string {
-  return Object.values(components)
-    .map(({ emitted, executed, acked, failed }) => `${emitted} ${executed} ${acked} ${failed}`)
-    .join();
-}
-
-function hasTuples({ components }: TopologyReport): boolean {
-  return Object.values(components).some(({ emitted, executed }) => emitted + executed > 0);
-}
-
-function countTasks({ components }: TopologyReport): number {
-  return Object.values(components).reduce((sum, { tasks }) => sum + tasks, 0);
-}
-
-function buildReport(counted: TopologyTotals | null): TopologyReport {
+function listFlow({ topology }: TopologyCode): LocalRun["flow"] {
   const components = [
-    ...[...(counted?.spouts ?? [])].map(([id, stats]) => [id, computeMetrics("spout", stats)] as const),
-    ...[...(counted?.bolts ?? [])].map(([id, stats]) => [id, computeMetrics("bolt", stats)] as const),
-  ];
-  return { results: {}, components: Object.fromEntries(components) };
-}
-
-function computeMetrics(
-  kind: "spout" | "bolt",
-  { common_stats: common, specific_stats: specific }: ComponentAggregateStats,
-): TopologyReport["components"][string] {
-  return {
-    kind,
-    tasks: common?.num_tasks ?? 0,
-    emitted: common?.emitted ?? 0,
-    transferred: common?.transferred ?? 0,
-    acked: common?.acked ?? 0,
-    failed: common?.failed ?? 0,
-    executed: specific?.bolt?.executed ?? 0,
-    executeLatencyMs: specific?.bolt?.execute_latency_ms ?? 0,
-    processLatencyMs: specific?.bolt?.process_latency_ms ?? 0,
-    completeLatencyMs: specific?.spout?.complete_latency_ms ?? 0,
-    completeLatencyP99Ms: 0,
-    capacity: specific?.bolt?.capacity ?? 0,
-    counters: {},
-    gauges: {},
-  };
+    ...[...topology.spouts].map(([component, { common }]) => ({ id: component, kind: "spout" as const, common })),
+    ...[...topology.bolts].map(([component, { common }]) => ({ id: component, kind: "bolt" as const, common })),
+  ].map(({ common, ...rest }) => ({ ...rest, inputs: common.inputs.map(([input]) => input) }));
+  return sortByFlow(components);
 }

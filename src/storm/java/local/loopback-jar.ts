@@ -49,7 +49,7 @@ export async function writeLoopbackJar(
     loadExtensionFiles(rewriter),
     loadSupportClasses(rewriter, "local-mode"),
   ]);
-  const files = new Map([...extension, ...own]);
+  const files = new Map([...extension, ...[...own].filter(([path]) => path.startsWith("StormLab"))]);
   const localMode = new ClassFile(must(own.get("StormLabLocalMode.class"), "the class for the local mode"));
   const redirects = new Map(daemons.flatMap((owner) => listRedirects(localMode, owner)));
   const jobs: RewriteJob[] = [];

@@ -1,5 +1,6 @@
-/** The error of a local run in which nothing has happened. This code is pure. */
+/** What a local run says if nothing has happened. This code is pure. */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 
 /** `warning`: the first one in the log. Null means that there was none. */
 export const noTuplesError = defineError({
@@ -21,3 +22,11 @@ export const noTuplesError = defineError({
         : { en: `the first warning was: ${warning}`, zh: `第一条警告是：${warning}` },
   }),
 });
+
+/** This is no error, since a project may also have a `main` that only makes data. */
+export function describeNoTopology(mainClass: string): Text {
+  return {
+    en: `${mainClass} has submitted no topology. Name the class that calls submitTopology, and give it the arguments that it needs`,
+    zh: `${mainClass} 没有提交任何 topology。请写出调用 submitTopology 的那个类，并给出它需要的参数`,
+  };
+}

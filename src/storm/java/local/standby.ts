@@ -11,7 +11,7 @@ import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
 /** Disposing ends Java. */
 export interface LocalStandby extends AsyncDisposable {
   /**
-   * Gives Java its program. Returns null if this Java has ended, so the caller starts another, whose error then shows. Call it at most
+   * Gives Java its program. Returns null if this Java has ended or does not fit, so the caller starts another. Call it at most
    * once.
    */
   take(program: LocalProgram, options: JavaRunOptions): Promise<JavaProgram | null>;
@@ -33,13 +33,16 @@ export async function startLocalStandby(
   const { java: found, javaNeeded = javaMin } = await readLocalJavaFacts(runtime, [software]);
   if (typeof found === "string" || found.version < javaNeeded) return null;
   const java = `${found.home}/bin/java`;
-  const command = await prepareLocalCommand(context, java, software.home, conf);
+  const command = await prepareLocalCommand(context, java, software.home, { conf });
   const earlyOutput: Parameters<JavaRunOptions["onOutput"]>[] = [];
   let taker: JavaRunOptions | null = null;
   const waiting = new JavaProgram({
     runtime,
     java,
     workingFolder,
+    hasDaemons: command.hasDaemons,
+    describeProgram: () => must(taker, "the program of a standby").describeProgram(),
+    onEnding: (ending) => taker?.onEnding(ending),
     argsWith: (flags) => command.buildArgs({ jars: [], argv: [] }, [openClassLoader, ...jvmOptions, ...flags]),
     onOutput: (...output) => (taker === null ? void earlyOutput.push(output) : taker.onOutput(...output)),
     onOpenPort: (port) => taker?.onOpenPort(port),
@@ -48,16 +51,15 @@ export async function startLocalStandby(
     failed: (code, errors) => must(taker, "the program of a standby").failed(code, errors),
   });
   const stop = async () => void (await waiting.stop());
-  await waiting.start().catch(async (error: unknown) => {
-    await stop();
-    throw error;
-  });
+  await waiting.start();
   return {
     take: async (program, options) => {
-      const isSame = options.java === java && options.workingFolder === workingFolder;
-      if (!isSame || !(await waiting.sendProgram(program))) return stop().then(() => null);
+      const isSame =
+        options.java === java && options.workingFolder === workingFolder && options.hasDaemons === command.hasDaemons;
+      if (!isSame || waiting.hasEnded) return stop().then(() => null);
       taker = options;
       for (const output of earlyOutput) options.onOutput(...output);
+      await waiting.sendProgram(program);
       return waiting;
     },
     [Symbol.asyncDispose]: stop,

@@ -2,7 +2,7 @@
  * A bolt that emits at every tick keeps the counts of a Java topology moving for ever. This file finds such bolts, so that a local run can
  * end. The launcher empties the queues behind them when it sends the last ticks.
  */
-import type { TopologyReport } from "../../local/index.ts";
+import type { ComponentCounts } from "./activity.ts";
 
 /** What the search needs to know of a bolt. */
 export interface BoltOutline {
@@ -29,19 +29,19 @@ export class TickEmits {
     this.#idleMs = idleMs;
   }
 
-  /** Takes each report of a run in turn, with no ticks among its inputs. Omits the emits of such bolts, and the bolts behind them. */
-  omitFrom(report: TopologyReport, bolts: readonly BoltOutline[], nowMs: number): TopologyReport {
-    for (const { id, hasTicks } of bolts) if (hasTicks) this.#observe(id, report, nowMs);
-    const components = { ...report.components };
+  /** Takes the counts of a run in turn. Omits the emits of such bolts, and the bolts behind them. */
+  omitFrom(counts: ComponentCounts, bolts: readonly BoltOutline[], nowMs: number): ComponentCounts {
+    for (const { id, hasTicks } of bolts) if (hasTicks) this.#observe(id, counts, nowMs);
+    const components = { ...counts };
     for (const id of this.#emitting) {
       const metrics = components[id];
       if (metrics !== undefined) components[id] = { ...metrics, emitted: 0 };
     }
     for (const id of findDownstream(this.#emitting, bolts)) delete components[id];
-    return { ...report, components };
+    return components;
   }
 
-  #observe(id: string, { components }: TopologyReport, nowMs: number): void {
+  #observe(id: string, components: ComponentCounts, nowMs: number): void {
     const metrics = components[id];
     if (metrics === undefined) return;
     const { emitted, executed, acked, failed } = metrics;

@@ -2,10 +2,10 @@
 export type { BuildEvent, JarOptions, JavaContext } from "../context.ts";
 export { formatJavaException, readJavaException } from "../java-exception.ts";
 export { parseJavaOptions } from "../jvm.ts";
-export { accessFlags, ClassFile } from "../link/class-file.ts";
 export { openLocalArchive } from "../local/local-archive.ts";
 export { ErrorOutput, mainFailed, programFailedError } from "../program-failure.ts";
 export type { CallRedirects } from "../rewriter/rewrite-classes.ts";
-export { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
+export { loadWithStandIns } from "../stand-ins/stand-in-classes.ts";
+export type { Toolchain } from "../support/support-classes.ts";
 export { type PreparedProgram, prepareProgram } from "./prepare-program.ts";
 export { ProgramCode } from "./program-code.ts";

@@ -1,4 +1,4 @@
-/** The Java sources that belong to storm-lab itself. Each folder of them becomes one support jar. */
+/** The Java sources that belong to storm-lab itself. Each support jar has a folder of them, and some also have shared ones. */
 import { createHash } from "node:crypto";
 import { type FileSystem, getPackageFolder } from "../../../runtime/index.ts";
 
@@ -13,6 +13,12 @@ export const supportFolders = {
 
 export type SupportJar = keyof typeof supportFolders;
 
+const standIns = "src/storm/java/stand-ins";
+const sharedFolders: Partial<Record<SupportJar, readonly string[]>> = {
+  "local-mode": [standIns, supportFolders.launcher],
+  "check-agent": [standIns],
+};
+
 export interface SupportSources {
   readonly paths: readonly string[];
   /** The jar's name with a digest of the sources, so that a jar of other sources is never taken. */
@@ -22,9 +28,11 @@ export interface SupportSources {
 }
 
 export async function findSupportSources(fs: FileSystem, jar: SupportJar): Promise<SupportSources> {
-  const folder = `${getPackageFolder()}/${supportFolders[jar]}`;
-  const names = (await fs.list(folder)).filter((name) => name.endsWith(".java"));
-  const paths = names.sort().map((name) => `${folder}/${name}`);
+  const paths: string[] = [];
+  for (const each of [...(sharedFolders[jar] ?? []), supportFolders[jar]]) {
+    const folder = `${getPackageFolder()}/${each}`;
+    for (const name of (await fs.list(folder)).toSorted()) if (name.endsWith(".java")) paths.push(`${folder}/${name}`);
+  }
   const hash = createHash("sha256");
   for (const path of paths) hash.update(await fs.readFile(path));
   const id = `${jar}-${hash.digest("hex").slice(0, 12)}`;

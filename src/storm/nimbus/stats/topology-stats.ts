@@ -16,7 +16,11 @@ import {
 } from "./totals.ts";
 
 /** `includeSys`: counts the system's components and streams, too. */
-export function aggregateTopologyStats(beats: readonly ExecutorBeat[], window: string, includeSys: boolean) {
+export function aggregateTopologyStats(
+  beats: readonly Omit<ExecutorBeat, "node" | "host" | "port">[],
+  window: string,
+  includeSys: boolean,
+) {
   const spouts = new Map<string, Totals>();
   const bolts = new Map<string, Totals>();
   const seen = beats.filter(({ componentId }) => includeSys || !isSystemId(componentId));
@@ -35,7 +39,7 @@ export function aggregateTopologyStats(beats: readonly ExecutorBeat[], window: s
   };
 }
 
-function aggregateAllWindows(beats: readonly ExecutorBeat[], includeSys: boolean): TopologyStats {
+function aggregateAllWindows(beats: readonly Pick<ExecutorBeat, "stats">[], includeSys: boolean): TopologyStats {
   const sums = new Map(windows.map((window) => [window, createEmptyTotals()]));
   for (const { stats } of beats) {
     for (const [window, sum] of sums) {

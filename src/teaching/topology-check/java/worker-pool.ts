@@ -1,12 +1,9 @@
 /** Starts the Java processes of a check, and keeps the warm ones. New ones start ahead, while the run before them still waits. */
 
-import { must } from "../../../platform/base/index.ts";
 import { delimiter } from "../../../platform/base/paths.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import {
-  accessFlags,
-  ClassFile,
-  loadSupportClasses,
+  loadWithStandIns,
   openLocalArchive,
   type PreparedProgram,
   type Toolchain,
@@ -180,11 +177,7 @@ interface AgentJars {
 
 async function writeAgent(toolchain: Toolchain, folder: string): Promise<AgentJars> {
   const { fs } = toolchain.runtime;
-  const classes = await loadSupportClasses(toolchain, "check-agent");
-  // LocalCluster.java says why only its source is abstract.
-  const localCluster = must(classes.get("org/apache/storm/LocalCluster.class"), "the agent's LocalCluster");
-  const { flags, constantsEnd } = new ClassFile(localCluster);
-  localCluster.writeUInt16BE(flags & ~accessFlags.abstract, constantsEnd);
+  const classes = await loadWithStandIns(toolchain, "check-agent");
   const write = async (file: string, prefix: string) => {
     await fs.writeFile(file, await zipFiles(new Map([...classes].filter(([path]) => path.startsWith(prefix)))));
     return file;

@@ -103,3 +103,26 @@ it("a local run ends although a bolt emits at every tick, and the slow bolt behi
   await local.assertExit(0, timeouts.largeCluster);
   assert.match(local.stdout, /^word 40$.*^count 40$/ms);
 });
+
+for (const [title, argv, exitCode, pattern] of [
+  [
+    "ends at once, but only after a sparse spout and a slow bolt",
+    ["Endings", "one", "two"],
+    0,
+    /calls of nextTuple gave no more.*^slow +3 +0 +9 /ms,
+  ],
+  ["ends although Trident goes on with empty batches", ["EmptyBatches"], 0, /^total 3$.*no data has moved/ms],
+  ["says that main has submitted nothing", ["Endings"], 0, /^! Endings has submitted no topology/m],
+  [
+    "fails if only ticks have moved",
+    ["Endings", "silent", "--conf", "topology.tick.tuple.freq.secs=2"],
+    exitCodes.refused,
+    /SL-JAR-NO-TUPLES/,
+  ],
+] as const)
+  it(`a local run ${title}`, { skip: interopSkipped }, async () => {
+    await using folder = await createTemporaryDirectory();
+    await using local = await startLocal(folder, apacheStormVersion, "endings.java", argv);
+    await local.assertExit(exitCode, timeouts.largeCluster);
+    assert.match(local.stdout + local.stderr, pattern);
+  });

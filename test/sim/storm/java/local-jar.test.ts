@@ -2,6 +2,8 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { gzipSync } from "node:zlib";
+import { pause, replaceFile } from "../../../../src/runtime/index.ts";
 import { prepareLocalJar } from "../../../../src/storm/java/local/index.ts";
 import { posixOnly } from "../../../kit/index.ts";
 import { createMachine, failingJava, type Java, jarOptions, readProperty } from "./machine.ts";
@@ -11,7 +13,7 @@ async function setUp(java: Java) {
   const lines: string[] = [];
   const prepared = prepareLocalJar(
     { runtime: machine.runtime, labHome: "/lab", onEvent: () => assert.fail("Storm is installed already") },
-    { ...jarOptions, onOutput: (_stream, line) => lines.push(line), onOpenPort: () => {} },
+    { ...jarOptions, onOutput: (_stream, line) => lines.push(line), onOpenPort: () => {}, onEnding: () => {} },
   );
   const { program } = await machine.world.finish(prepared, { what: "the checks" });
   return { ...machine, program, lines };
@@ -33,9 +35,12 @@ describe("a jar in local mode", { skip: posixOnly("sh to find Java") }, () => {
   });
 
   it("ends when main has returned without a topology, although Storm's local mode waits on", async () => {
-    const { world, program } = await setUp(({ log }) => {
-      log.info("storm-lab: RUNNING LOCAL CLUSTER");
-      return new Promise(() => {});
+    const { world, program } = await setUp(async ({ fs, timers, clock }, args) => {
+      for (;;) {
+        const status = JSON.stringify({ timeMs: clock.monotonicMs(), hasReturned: true, topologies: [] });
+        await replaceFile(fs, `${readProperty(args, "storm-lab.run.folder")}/status`, gzipSync(status));
+        await pause(timers, 1000);
+      }
     });
     assert.equal(await world.finish(program.run(), { what: "the run" }), null);
   });
@@ -59,12 +64,12 @@ describe("a jar in local mode", { skip: posixOnly("sh to find Java") }, () => {
 
   it("leaves no process and no file when it is stopped before it has a topology", async () => {
     const { world, runtime, program, started } = await setUp(() => new Promise(() => {}));
-    const failed = assert.rejects(program.run(), { code: "SL-JAR-FAILED" });
+    const run = program.run();
     await world.run({ forMs: 3000 });
     const listFolders = () => world.finish(runtime.fs.list(runtime.fs.temporaryDirectory), { what: "the list" });
     assert.deepEqual([started.length, world.processes.length, (await listFolders()).length], [1, 2, 1]);
     assert.equal(await world.finish(program.stop(), { what: "the stop" }), null);
     assert.deepEqual([world.processes.length, await listFolders()], [1, []]);
-    await world.finish(failed, { what: "the end of the run" });
+    assert.equal(await world.finish(run, { what: "the end of the run" }), null);
   });
 });

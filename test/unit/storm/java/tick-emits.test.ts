@@ -1,8 +1,8 @@
 /** Tests which counts of a Java program's local run do not show work. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
+import type { ComponentCounts } from "../../../../src/storm/java/local/activity.ts";
 import { TickEmits } from "../../../../src/storm/java/local/tick-emits.ts";
-import type { TopologyReport } from "../../../../src/storm/local/index.ts";
 
 type Counts = { readonly emitted: number; readonly executed: number; readonly acked: number };
 
@@ -18,9 +18,9 @@ function watch(hasTicks: boolean, countsAt: (second: number) => Counts): Record<
   const reports = Array.from({ length: 9 }, (_, second) => {
     const still = { emitted: 3 };
     const components = { words: still, counts: countsAt(second), rank: still, store: still, other: still };
-    return tickEmits.omitFrom({ results: {}, components } as unknown as TopologyReport, bolts, second * 1000);
+    return tickEmits.omitFrom(components as unknown as ComponentCounts, bolts, second * 1000);
   });
-  return Object.fromEntries(Object.entries(reports[8]?.components ?? {}).map(([id, { emitted }]) => [id, emitted]));
+  return Object.fromEntries(Object.entries(reports[8] ?? {}).map(([id, { emitted }]) => [id, emitted]));
 }
 
 it("omits the emits of a bolt that has only ticks, and the bolts behind it", () => {

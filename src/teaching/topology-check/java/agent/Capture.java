@@ -4,7 +4,6 @@ import java.io.File;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,21 +14,19 @@ import org.apache.storm.Config;
 import org.apache.storm.daemon.StormCommon;
 import org.apache.storm.drpc.DRPCSpout;
 import org.apache.storm.drpc.ReturnResults;
-import org.apache.storm.generated.ClusterSummary;
 import org.apache.storm.generated.ComponentCommon;
 import org.apache.storm.generated.GlobalStreamId;
 import org.apache.storm.generated.Grouping;
-import org.apache.storm.generated.Nimbus;
-import org.apache.storm.generated.NotAliveException;
 import org.apache.storm.generated.StormTopology;
+import org.apache.storm.generated.SubmitOptions;
 import org.apache.storm.grouping.PartialKeyGrouping;
 import org.apache.storm.tuple.Fields;
-import org.apache.storm.utils.NimbusClient;
 import org.apache.storm.utils.ObjectReader;
 import org.apache.storm.utils.Utils;
+import stormlab.standins.NimbusStandIn;
 
 /** Runs the user's main until it submits a topology, and stores that in a folder. Arguments: the folder, the class, its arguments. */
-public final class Capture {
+public final class Capture extends NimbusStandIn {
     static final String TOPOLOGY_FILE = "topology.ser";
     static final String CONF_FILE = "conf.ser";
 
@@ -38,9 +35,7 @@ public final class Capture {
     public static void main(String[] args) {
         Channel.open();
         folder = new File(args[0]);
-        // Each client of nimbus in this process gets this object, so the program cannot reach a cluster.
-        Class<?>[] types = {Nimbus.Iface.class};
-        new NimbusClient.LocalOverride((Nimbus.Iface) Proxy.newProxyInstance(Capture.class.getClassLoader(), types, Capture::answer));
+        new Capture().install();
         try {
             Method main = Class.forName(args[1]).getMethod("main", String[].class);
             main.setAccessible(true);
@@ -52,7 +47,8 @@ public final class Capture {
     }
 
     /** Never returns: what main does after its submission, such as a sleep or a kill, is no part of the topology. */
-    public static void submit(String name, Map<String, Object> conf, StormTopology topology) {
+    @Override
+    public void submit(String name, Map<String, Object> conf, StormTopology topology, SubmitOptions options) {
         try {
             StormCommon.validateBasic(topology);
             StormCommon.validateStructure(topology);
@@ -66,17 +62,6 @@ public final class Capture {
         } catch (Throwable thrown) {
             Channel.exitWith(thrown);
         }
-    }
-
-    /** Answers as the nimbus of an empty cluster. */
-    private static Object answer(Object nimbus, Method method, Object[] args) throws NotAliveException {
-        Class<?> type = method.getReturnType();
-        if (method.getName().startsWith("submitTopology"))
-            submit((String) args[0], Utils.parseJson((String) args[2]), (StormTopology) args[3]);
-        if (Arrays.asList(method.getExceptionTypes()).contains(NotAliveException.class))
-            throw new NotAliveException(args[0] + " is not alive");
-        if (type == ClusterSummary.class) return new ClusterSummary(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        return type == boolean.class ? (Object) true : type == String.class ? "" : type == List.class ? new ArrayList<>() : null;
     }
 
     private static Object describe(String id, Object component, StormTopology topology, Map<String, Object> conf) throws Exception {

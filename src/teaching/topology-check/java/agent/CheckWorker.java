@@ -2,13 +2,11 @@ package stormlab.check;
 
 import java.io.File;
 import java.io.PrintStream;
-import java.lang.reflect.Proxy;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,21 +16,18 @@ import org.apache.storm.Constants;
 import org.apache.storm.daemon.StormCommon;
 import org.apache.storm.daemon.worker.Worker;
 import org.apache.storm.daemon.worker.WorkerState;
-import org.apache.storm.generated.Assignment;
 import org.apache.storm.generated.Bolt;
 import org.apache.storm.generated.ComponentObject;
-import org.apache.storm.generated.NodeInfo;
 import org.apache.storm.generated.SpoutSpec;
 import org.apache.storm.generated.StormTopology;
-import org.apache.storm.generated.Supervisor;
 import org.apache.storm.serialization.KryoValuesSerializer;
 import org.apache.storm.tuple.AddressedTuple;
 import org.apache.storm.tuple.TupleImpl;
 import org.apache.storm.tuple.Values;
 import org.apache.storm.utils.ConfigUtils;
 import org.apache.storm.utils.ObjectReader;
-import org.apache.storm.utils.SupervisorIfaceFactory;
 import org.apache.storm.utils.Utils;
+import stormlab.standins.SupervisorStandIn;
 
 /**
  * Runs Storm's own worker for a check. It starts ahead of its run, and waits for the command `start`.
@@ -40,7 +35,6 @@ import org.apache.storm.utils.Utils;
  */
 public final class CheckWorker {
     static final String TOPOLOGY_ID = "check-1-0";
-    private static final String NODE = "check";
     /** Spouts keep pending tuples in two buckets, and each tick drops the older one. Source: SpoutExecutor of Storm 2.8. */
     private static final int SPOUT_BUCKETS = 2;
 
@@ -97,17 +91,7 @@ public final class CheckWorker {
     }
 
     private static void configure(Map<String, Object> conf, StormTopology topology, String folder) {
-        conf.put(Config.STORM_CLUSTER_MODE, "local");
-        conf.put(Config.STORM_LOCAL_DIR, folder);
-        conf.put(Config.STORM_ID, TOPOLOGY_ID);
-        conf.put(Config.STORM_CLUSTER_STATE_STORE, Plugins.Storage.class.getName());
-        // StormSubmitter adds a login, for which Storm would want further keys.
-        conf.keySet().removeIf(key -> key.matches("storm\\.zookeeper\\.(topology\\.)?auth\\..*"));
-        // A component that looks for the cluster must not find the user's. Nothing listens on port 1.
-        conf.put(Config.STORM_ZOOKEEPER_SERVERS, Arrays.asList("127.0.0.1"));
-        conf.put(Config.NIMBUS_SEEDS, Arrays.asList("127.0.0.1"));
-        conf.put(Config.STORM_ZOOKEEPER_PORT, 1);
-        conf.put(Config.NIMBUS_THRIFT_PORT, 1);
+        SupervisorStandIn.configure(conf, TOPOLOGY_ID, folder);
         conf.put(Config.TOPOLOGY_ACKER_EXECUTORS, Math.min(1, ObjectReader.getInt(conf.get(Config.TOPOLOGY_ACKER_EXECUTORS), 1)));
         // storm-lab decides when tuples time out, so a slow machine fails none.
         hasTimeouts = conf.put(Config.TOPOLOGY_ENABLE_MESSAGE_TIMEOUTS, false);
@@ -150,8 +134,7 @@ public final class CheckWorker {
         conf.put(Config.TOPOLOGY_NAME, scenario.get("name"));
         conf.put(Config.TOPOLOGY_WORKERS, scenario.get("workers"));
         wrapComponents(topology);
-        Assignment assignment = new Assignment("");
-        assignment.put_to_node_host(NODE, "127.0.0.1");
+        SupervisorStandIn supervisor = new SupervisorStandIn(conf, topology);
         List<Object> tasks = new ArrayList<>();
         Map<String, Integer> counts = new HashMap<>();
         for (Map.Entry<Integer, String> task : new TreeMap<>(StormCommon.stormTaskInfo(topology, conf)).entrySet()) {
@@ -160,21 +143,13 @@ public final class CheckWorker {
             int worker = ObjectReader.getInt(getPlacement(component).get(taskIndex));
             long id = task.getKey();
             // A worker's number serves as its port.
-            assignment.put_to_executor_node_port(Arrays.asList(id, id), new NodeInfo(NODE, Collections.singleton((long) worker)));
+            supervisor.assign(id, id, worker);
             if (worker != index) Activity.REMOTE_TASKS.add(task.getKey());
             if (!Utils.isSystemId(component))
                 tasks.add(Json.object("id", id, "component", component, "index", taskIndex, "worker", worker));
         }
-        String code = ConfigUtils.supervisorStormDistRoot(conf, TOPOLOGY_ID);
-        new File(code).mkdirs();
-        Files.write(new File(ConfigUtils.supervisorStormCodePath(code)).toPath(), Utils.serialize(topology));
-        Files.write(new File(ConfigUtils.supervisorStormConfPath(code)).toPath(), Utils.toCompressedJsonConf(conf));
-        Class<?>[] types = {Supervisor.Iface.class};
-        Object supervisor = Proxy.newProxyInstance(CheckWorker.class.getClassLoader(), types, (proxy, method, args) -> assignment);
-        SupervisorIfaceFactory factory = () -> (Supervisor.Iface) supervisor;
         Relay relay = new Relay();
-        worker = new Worker(conf, relay, TOPOLOGY_ID, NODE, 0, index, "worker", () -> factory);
-        worker.start();
+        worker = supervisor.startWorker(relay, index, "worker");
         state = (WorkerState) Json.read(Worker.class.getDeclaredField("workerState"), worker);
         Channel.send("ready", "tasks", tasks);
         // The relay is ready at once. Storm's timer would notice that up to a second later.

@@ -4,25 +4,14 @@ import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import org.apache.storm.cluster.ClusterStateContext;
-import org.apache.storm.cluster.ClusterUtils;
-import org.apache.storm.cluster.IStateStorage;
-import org.apache.storm.cluster.StateStorageFactory;
-import org.apache.storm.generated.StormBase;
-import org.apache.storm.generated.TopologyStatus;
 import org.apache.storm.hooks.BaseTaskHook;
 import org.apache.storm.hooks.info.BoltExecuteInfo;
 import org.apache.storm.hooks.info.EmitInfo;
 import org.apache.storm.policy.IWaitStrategy;
 import org.apache.storm.task.GeneralTopologyContext;
 import org.apache.storm.tuple.TupleImpl;
-import org.apache.storm.utils.Utils;
 
 /** The classes that Storm's worker finds by their names in its conf. */
 public final class Plugins {
@@ -73,24 +62,6 @@ public final class Plugins {
             int task = input.readInt();
             String stream = input.readString();
             return new TupleImpl(context, kryo.readObject(input, ArrayList.class), context.getComponentId(task), task, stream);
-        }
-    }
-
-    /** Takes the place of ZooKeeper. A worker only needs to read there that its topology is active. */
-    public static final class Storage implements StateStorageFactory {
-        @Override
-        public IStateStorage mkStore(Map<String, Object> conf, Map<String, Object> login, ClusterStateContext context) {
-            Class<?>[] types = {IStateStorage.class};
-            return (IStateStorage) Proxy.newProxyInstance(Storage.class.getClassLoader(), types, Storage::answer);
-        }
-
-        private static Object answer(Object storage, Method method, Object[] args) {
-            Class<?> type = method.getReturnType();
-            if (type != byte[].class || !ClusterUtils.stormPath(CheckWorker.TOPOLOGY_ID).equals(args[0]))
-                return type == boolean.class ? (Object) false : type == List.class ? new ArrayList<>() : null;
-            StormBase base = new StormBase(CheckWorker.TOPOLOGY_ID, TopologyStatus.ACTIVE, 1);
-            base.set_component_debug(new HashMap<>());
-            return Utils.serialize(base);
         }
     }
 }

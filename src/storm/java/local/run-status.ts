@@ -1,0 +1,105 @@
+/** Reads the files that StormLabMonitor.java writes into the folder of a local run. */
+import { gunzipSync } from "node:zlib";
+import { type ComponentAggregateStats, ExecutorStats, StormTopology } from "../../../platform/wire/thrift/index.ts";
+import { type FileSystem, FsError } from "../../../runtime/index.ts";
+import type { TopologyReport } from "../../local/index.ts";
+import { aggregateTopologyStats } from "../../nimbus/index.ts";
+
+/** The file `status` has this as JSON with gzip, and the stats as Thrift in base64. */
+export interface RunStatus<Stats = ExecutorStats> {
+  /** Java's own monotonic clock, so that old counts never look like a rest. */
+  readonly timeMs: number;
+  /** True once the program's `main` has returned. */
+  readonly hasReturned: boolean;
+  readonly hasOwnCluster: boolean;
+  /** True while Java's shutdown hooks run. */
+  readonly isExiting: boolean;
+  /** How often the launcher has finished sending last ticks. */
+  readonly tickRounds: number;
+  /** All that have ever had a worker, in that order. */
+  readonly topologies: readonly TopologyStatus<Stats>[];
+}
+
+export interface TopologyStatus<Stats = ExecutorStats> {
+  readonly id: string;
+  readonly hasWorkers: boolean;
+  /** True once the program has killed it, or closed its cluster. */
+  readonly isKilled: boolean;
+  /** The tasks whose `open` or `prepare` has not returned. */
+  readonly startingTasks: number;
+  /** Ackers and Storm's other system components are left out. */
+  readonly executors: readonly {
+    readonly componentId: string;
+    readonly executor: readonly [first: number, last: number];
+    readonly uptimeSecs: number;
+    readonly stats: Stats;
+    /** A spout's calls of `nextTuple` since its last emit. */
+    readonly emptyCalls?: number;
+  }[];
+}
+
+export interface TopologyCode {
+  readonly conf: Readonly<Record<string, unknown>>;
+  readonly topology: StormTopology;
+}
+
+/** Storm's name for the counts since the start. */
+export const allTime = ":all-time";
+
+/** Returns null if there is none yet, or if Windows is replacing it just now. */
+export async function readStatus(fs: FileSystem, folder: string): Promise<RunStatus | null> {
+  const bytes = await fs.readFile(`${folder}/status`).catch((error: unknown) => {
+    if (error instanceof FsError) return null;
+    throw error;
+  });
+  if (bytes === null) return null;
+  const status = JSON.parse(gunzipSync(bytes).toString()) as RunStatus<string>;
+  const topologies = status.topologies.map((topology) => ({
+    ...topology,
+    executors: topology.executors.map((each) => ({
+      ...each,
+      stats: ExecutorStats.decode(Buffer.from(each.stats, "base64")),
+    })),
+  }));
+  return { ...status, topologies };
+}
+
+/** `index`: the topology's place in a status. */
+export async function readCode(fs: FileSystem, folder: string, index: number): Promise<TopologyCode> {
+  return {
+    topology: StormTopology.decode(await fs.readFile(`${folder}/code-${index}`)),
+    conf: JSON.parse(gunzipSync(await fs.readFile(`${folder}/conf-${index}`)).toString()) as TopologyCode["conf"],
+  };
+}
+
+/** Returns the numbers that Storm's UI would show. */
+export function buildReport({ executors }: TopologyStatus): TopologyReport {
+  const { spouts, bolts } = aggregateTopologyStats(executors, allTime, false);
+  const components = [
+    ...[...spouts].map(([id, stats]) => [id, computeMetrics("spout", stats)] as const),
+    ...[...bolts].map(([id, stats]) => [id, computeMetrics("bolt", stats)] as const),
+  ];
+  return { results: {}, components: Object.fromEntries(components) };
+}
+
+function computeMetrics(
+  kind: "spout" | "bolt",
+  { common_stats: common, specific_stats: specific }: ComponentAggregateStats,
+): TopologyReport["components"][string] {
+  return {
+    kind,
+    tasks: common?.num_tasks ?? 0,
+    emitted: common?.emitted ?? 0,
+    transferred: common?.transferred ?? 0,
+    acked: common?.acked ?? 0,
+    failed: common?.failed ?? 0,
+    executed: specific?.bolt?.executed ?? 0,
+    executeLatencyMs: specific?.bolt?.execute_latency_ms ?? 0,
+    processLatencyMs: specific?.bolt?.process_latency_ms ?? 0,
+    completeLatencyMs: specific?.spout?.complete_latency_ms ?? 0,
+    completeLatencyP99Ms: 0,
+    capacity: specific?.bolt?.capacity ?? 0,
+    counters: {},
+    gauges: {},
+  };
+}

@@ -1,0 +1,99 @@
+/** Tests when the local run of a Java topology ends. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import type { Activity } from "../../../../src/storm/java/local/activity.ts";
+import { EndDetector } from "../../../../src/storm/java/local/end-detector.ts";
+
+const toCounts = (emitted: number, executed: number) => ({
+  components: { sum: { emitted, executed, acked: 0, failed: 0 } },
+});
+
+/** Looks once a second, for at most 100. The spout is called 10,000 times a second. Returns each step but the waits, with its second. */
+function watch(
+  change: (second: number) => Partial<Activity>,
+  { isSelfContained = false, hasTicks = false } = {},
+): string {
+  const detector = new EndDetector([{ id: "sum", hasTicks, sources: ["words"] }], isSelfContained);
+  const rest = { ...toCounts(0, 3), spoutEmits: 3, inFlight: 0, pending: 0, startingTasks: 0, batches: [] };
+  const steps: string[] = [];
+  for (let second = 0; second < 100; second++) {
+    const step = detector.observe({ ...rest, emptyCalls: [second * 10_000], ...change(second) }, second * 1000, false);
+    if (step.kind === "end") return [...steps, step.isComplete ? `end ${second}` : step.reason.en].join(", ");
+    if (step.kind !== "wait") steps.push(`${step.kind} ${second}`);
+  }
+  return steps.join(", ");
+}
+
+describe("the local run of a Java topology", () => {
+  const isSelfContained = true;
+
+  it("ends at once only if it is self-contained, and each spout was asked often enough", () => {
+    assert.equal(
+      watch(() => ({}), { isSelfContained }),
+      "hurry 1, end 2",
+    );
+    assert.equal(
+      watch(() => ({})),
+      "end 6",
+    );
+    assert.equal(
+      watch((second) => ({ emptyCalls: [second * 10_000, second] }), { isSelfContained }),
+      "hurry 1, end 6",
+    );
+    assert.equal(
+      watch((second) => ({ spoutEmits: second < 2 ? 3 : 4 }), { isSelfContained }),
+      "hurry 1, hurry 3, end 4",
+    );
+  });
+
+  it("waits longer for the first tuple", () => {
+    assert.equal(
+      watch(() => ({ spoutEmits: 0 })),
+      "end 16",
+    );
+  });
+
+  it("says which work is left when it gives up", () => {
+    assert.match(
+      watch(() => ({ inFlight: 2 }), { isSelfContained }),
+      /^the run ends after 40 s .* execute 2 tuples$/,
+    );
+    assert.match(
+      watch(() => ({ pending: 1 })),
+      /acked or failed 1 tuple$/,
+    );
+    assert.match(
+      watch(() => ({ startingTasks: 1 })),
+      /open or prepare$/,
+    );
+    assert.match(
+      watch(() => ({ emptyCalls: [0] })),
+      /15 s .* nextTuple has not returned$/,
+    );
+  });
+
+  it("sends the last ticks again only after more input", () => {
+    const options = { isSelfContained, hasTicks: true };
+    assert.equal(
+      watch((second) => toCounts(0, second < 7 ? 3 : 4), options),
+      "ticks 6, end 8",
+    );
+    assert.equal(
+      watch((second) => ({ spoutEmits: second < 7 ? 3 : 4 }), options),
+      "ticks 6, ticks 13, end 15",
+    );
+    assert.equal(
+      watch((second) => toCounts(second, 3), options),
+      "ticks 12, end 14",
+    );
+  });
+
+  it("takes Trident's empty batches for no movement, but waits for the last one with data", () => {
+    const commitFrom = (first: number) => (second: number) => ({
+      ...toCounts(second, second),
+      batches: [{ started: second + 1, committed: second < first ? 0 : second }],
+    });
+    assert.equal(watch(commitFrom(0), { hasTicks: true }), "end 6");
+    assert.equal(watch(commitFrom(60)), "end 65");
+  });
+});
