@@ -71,17 +71,47 @@ describe("storm-lab check", () => {
     const { stdout } = await folder.run(8, "--seeds", "0", "--calls", "calls.txt", file, "shuffle");
     assert.match(
       stdout.replaceAll(/\s+/g, " "),
-      /The shuffle grouping spreads .* "bolt1": the answer for "[ab]" is "\d" instead of "\d"/,
+      /The shuffle grouping spreads .* "[A-Z]\w+": the answer for "[ab]" is "\d" instead of "\d"/,
     );
   });
 
-  it("writes nothing outside without --yes", async () => {
+  it("starts no program without --yes", async () => {
     await using folder = await createCheckFolder();
-    await folder.writeTopology('try { fs.appendFileSync("sent.log", "x"); } catch {} collector.ack(tuple);');
+    await folder.writeTopology('try { execSync("mkdir sent"); } catch {} collector.ack(tuple);');
     const { stderr } = await folder.run(2, "topology.mjs");
     assertThreeLines(stderr, "SL-CHECK-OUTSIDE");
-    assert.match(stderr, /file sent\.log/);
+    assert.match(stderr, /process mkdir/);
     assert.deepEqual(await readdir(folder.directory.path), ["topology.mjs"]);
+  });
+
+  it("neither sees nor changes the file of an earlier run, and names the line of an early ack", async () => {
+    await using folder = await createCheckFolder();
+    await writeFile(folder.directory.join("sent.log"), "earlier\n");
+    await folder.writeTopology('collector.ack(tuple); fs.appendFileSync("sent.log", tuple.getString(0) + "\\n");');
+    const { stdout } = await folder.run(8, "--tuples", "3", "--seeds", "0", "--output", "json", "topology.mjs");
+    const { outcome, properties } = JSON.parse(stdout) as CheckReport;
+    assert.deepEqual(outcome.stored, { "sent.log": ["1", "2", "3"] });
+    assert.deepEqual(
+      properties[2]?.findings.map(({ cause, site }) => [cause, site]),
+      [["early-ack", "topology.mjs:5"]],
+    );
+    assert.equal(await readFile(folder.directory.join("sent.log"), "utf8"), "earlier\n");
+  });
+
+  it("calls a stream of Trident in a program that has its own LocalDRPC", async () => {
+    await using folder = await createCheckFolder();
+    const { stdout } = await folder.run(
+      8,
+      "--seed",
+      "0",
+      "--call",
+      "spent ann bo cy di",
+      join(corpusFolder, "..", "spent.ts"),
+    );
+    assert.match(
+      stdout.replaceAll(/\s+/g, " "),
+      /4 partitions of "total": the answer for "ann bo cy di" .* where \S*spent\.ts:\d+ change Put groupBy/,
+    );
   });
 
   it("shows the user's own error, with its component and line", async () => {

@@ -1,47 +1,85 @@
 /** Tests `storm-lab check` with code that reaches outside, hangs, or ends its process. */
+
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { copyFile, mkdir, readdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { describe, it } from "node:test";
+import { pathToFileURL } from "node:url";
 import type { CheckReport } from "../../src/index.ts";
-import { eventually, linuxOnly, timeouts } from "../kit/index.ts";
-import { createCheckFolder } from "./check-runs.ts";
+import { eventually, linuxOnly, repositoryRoot, timeouts } from "../kit/index.ts";
+import { corpusFolder, createCheckFolder } from "./check-runs.ts";
 import { isAlive, listDescendants } from "./local-runs.ts";
 
-const append = 'fs.appendFileSync("sent.log", tuple.getString(0) + "\\n");';
+/** A program is outside of the simulator. The file that it makes shows that a real worker runs. */
+const startProgram = 'globalThis.started ??= execSync("echo > started");';
 
 describe("storm-lab check on real workers", () => {
-  it("blames no bolt that writes before it acks, and cannot tell what a second write does", async () => {
+  it("cannot tell whether a bolt loses a result that it does not show", async () => {
     await using folder = await createCheckFolder();
-    await folder.writeTopology(`${append} collector.ack(tuple);`);
-    const { stdout, stderr } = await folder.run(0, "--yes", "--seeds", "0", "--output", "json", "topology.mjs");
-    const { engine, runs, properties } = JSON.parse(stdout) as CheckReport;
-    assert.match(stderr, /reaches outside: file sent\.log/);
-    assert.deepEqual(
-      [engine, ...properties.map(({ verdict }) => verdict)],
-      ["processes", "holds", "holds", "holds", "unknown"],
-    );
-    // A killed worker has written some orders twice.
-    assert.ok((await readFile(folder.directory.join("sent.log"), "utf8")).trim().split("\n").length > 200 * runs);
+    await folder.writeTopology(`${startProgram} collector.ack(tuple);`);
+    const { stdout, stderr } = await folder.run(7, "--yes", "--seed", "10", "--output", "json", "topology.mjs");
+    const { engine, properties } = JSON.parse(stdout) as CheckReport;
+    assert.match(stderr, /reaches outside: process echo/);
+    assert.equal(engine, "processes");
+    assert.match(properties[2]?.reason?.en ?? "", /does not see the result of "work"/);
   });
 
   it("kills a bolt between its ack and its write", async () => {
     await using folder = await createCheckFolder();
-    await folder.writeTopology(`collector.ack(tuple); ${append}`);
+    await folder.writeTopology(
+      `${startProgram} collector.ack(tuple); fs.appendFileSync("sent.log", tuple.getString(0) + "\\n");`,
+    );
     const { stdout } = await folder.run(8, "--yes", "--seed", "14", "topology.mjs");
     assert.match(
       stdout.replaceAll(/\s+/g, " "),
-      /"work" acks a tuple before its work is done, .* writes 199 times instead of 200/,
+      /"work" acks a tuple before its work is done, .* sent\.log lacks "\d+"/,
     );
+  });
+
+  it("compares the file of a bolt in Python, and leaves its folder as it is", {
+    skip: linuxOnly("python3"),
+  }, async () => {
+    await using folder = await createCheckFolder();
+    const { directory } = folder;
+    await mkdir(directory.join("resources"));
+    await copyFile(
+      join(repositoryRoot, "labs/12-python/starter/resources/storm.py"),
+      directory.join("resources", "storm.py"),
+    );
+    await writeFile(
+      directory.join("resources", "save.py"),
+      `import storm
+file = open("ids.txt", "w")
+class Save(storm.BasicBolt):
+    def process(self, tup):
+        print(tup.values[0], file=file, flush=True)
+Save().run()`,
+    );
+    await writeFile(
+      directory.join("topology.mjs"),
+      `import { ShellBolt } from "storm-lab";
+import { defineTopology, OrderSpout } from "${pathToFileURL(join(corpusFolder, "parts.ts"))}";
+export default defineTopology((builder) => {
+  builder.setSpout("orders", new OrderSpout());
+  builder.setBolt("save", new ShellBolt("python3", "-u", "save.py")).shuffleGrouping("orders");
+});`,
+    );
+    const { stdout } = await folder.run(8, "--yes", "--seed", "10", "--tuples", "4", "topology.mjs");
+    assert.match(
+      stdout.replaceAll(/\s+/g, " "),
+      /The file of "save" is emptied at each start, .* resources\/ids\.txt lacks "1"/,
+    );
+    assert.deepEqual((await readdir(directory.join("resources"))).sort(), ["save.py", "storm.py"]);
   });
 
   it("leaves no worker behind after Ctrl-C", { skip: linuxOnly("/proc") }, async () => {
     await using folder = await createCheckFolder();
-    await folder.writeTopology(`${append} collector.ack(tuple);`);
+    await folder.writeTopology(`${startProgram} collector.ack(tuple);`);
     await using check = folder.start("--yes", "topology.mjs");
     await eventually(
-      () => readFile(folder.directory.join("sent.log")).catch(() => undefined),
+      async () => (await readdir(folder.directory.path)).find((name) => name === "started"),
       timeouts.cluster,
-      "the first write",
+      "the first tuple",
     );
     const workers = listDescendants(check.pid);
     assert.notDeepEqual(workers, []);

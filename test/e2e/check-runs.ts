@@ -22,7 +22,7 @@ export async function createCheckFolder() {
     writeTopology: (body: string) =>
       writeFile(
         directory.join("topology.mjs"),
-        `import fs from "node:fs";
+        `import fs from "node:fs"; import { execSync } from "node:child_process";
 import { createBolt, defineTopology, OrderSpout } from "${pathToFileURL(join(corpusFolder, "parts.ts"))}";
 export default defineTopology((builder) => {
   builder.setSpout("orders", new OrderSpout());

@@ -232,7 +232,7 @@ export const modules: readonly Module[] = [
     job: "micro-batches, each of which counts once: streams, states and the planner that makes components of them; the published " +
       "package `storm-lab/trident`",
     mayImport: ["base", "runtime", "i18n", "topology", "coordination", "drpc", "stateful", "connectors"],
-    entryPoints: ["index.ts"],
+    entryPoints: ["index.ts", "components.ts"],
   },
   {
     path: "src/index.ts",
@@ -350,7 +350,7 @@ export const modules: readonly Module[] = [
       " and `java/`), and names the cause of each difference (`analysis/`)",
     mayImport: [
       "stateful", "base", "runtime", "i18n", "topology", "results", "user-code", "transport", "executor", "worker", "drpc", "local",
-      "java", "tools", "checker",
+      "java", "tools", "checker", "trident",
     ],
     entryPoints: ["index.ts", "published.ts", "node/check-process.ts", "java/index.ts"],
   },

@@ -35,12 +35,12 @@ export const checkCommand = defineCommand({
     en:
       "Runs the topology once with one task for each component. Then it runs it with its own parallelism, kills workers, loses tuples, " +
       "and compares the outcomes. It names the cause of each difference, and draws the run (storm-lab docs check).\n" +
-      "It needs no cluster, and changes no saved state. Arguments after the file go to the topology, as with storm-lab local.\n" +
+      "It needs no cluster, and changes no file or saved state. Arguments after the file go to the topology, as with storm-lab local.\n" +
       "The exit code is 0 if the expected guarantee holds, 8 if it does not, and 7 if check cannot tell.",
     zh:
       "先让每个组件只用一个 task 运行一次 topology，再按它自己的并行度运行，杀掉 worker、丢掉 tuple，然后比较结果。" +
       "它会指出每个差别的原因，并画出那次运行（storm-lab docs check）。\n" +
-      "它不需要集群，也不会改动已保存的状态。文件后面的参数交给 topology，和 storm-lab local 一样。\n" +
+      "它不需要集群，也不会改动文件或已保存的状态。文件后面的参数交给 topology，和 storm-lab local 一样。\n" +
       "期望的保证成立时退出码是 0，不成立是 8，无法判断是 7。",
   },
   args: [
@@ -62,8 +62,8 @@ export const checkCommand = defineCommand({
     {
       flags: "--result <name>",
       summary: {
-        en: "the only result that counts: a published name, the id of a last bolt, or bolt.field",
-        zh: "唯一算数的结果：发布的名字、末端 bolt 的 id，或 bolt.field",
+        en: "the only result that counts: a published name, the id of a last bolt, bolt.field, or a file",
+        zh: "唯一算数的结果：发布的名字、末端 bolt 的 id、bolt.field，或一个文件",
       },
     },
     {
@@ -116,8 +116,8 @@ export const checkCommand = defineCommand({
     {
       flags: "-y, --yes",
       summary: {
-        en: "do not ask before code runs that writes to databases or files",
-        zh: "运行会写数据库或文件的代码之前不再询问",
+        en: "do not ask before code runs that uses databases, sockets or other programs",
+        zh: "运行会用到数据库、socket 或其他程序的代码之前不再询问",
       },
     },
     ...fluxOptions,

@@ -6,6 +6,7 @@ import { DRPCSpout } from "../../storm/drpc/topology/index.ts";
 import {
   BaseRichSpout,
   type Conf,
+  type IRichSpout,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type TopologyContext,
@@ -26,7 +27,8 @@ interface Call {
 const callsOfTask = 2 ** 32;
 
 export class CallSpout extends BaseRichSpout {
-  private readonly spout: DRPCSpout;
+  readonly functionName: string;
+  private spout: IRichSpout;
   private readonly plan: SegmentPlan;
   private collector!: SpoutOutputCollector;
   private targets: readonly number[] = [];
@@ -35,7 +37,14 @@ export class CallSpout extends BaseRichSpout {
   constructor({ functionName, drpc }: Calls, plan: SegmentPlan) {
     super();
     this.spout = new DRPCSpout(functionName, drpc);
+    this.functionName = functionName;
     this.plan = plan;
+  }
+
+  /** Takes the calls from another spout, and numbers them from `first` on. Call it before `open`. */
+  replaceSource(spout: IRichSpout, first: number): void {
+    this.spout = spout;
+    this.next = first;
   }
 
   override declareOutputFields(declarer: OutputFieldsDeclarer): void {
@@ -43,7 +52,7 @@ export class CallSpout extends BaseRichSpout {
   }
 
   getComponentConfiguration(): Conf {
-    return this.spout.getComponentConfiguration();
+    return this.spout.getComponentConfiguration?.() ?? {};
   }
 
   override open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
@@ -51,9 +60,9 @@ export class CallSpout extends BaseRichSpout {
     // A call changes no state.
     toSystemContext(context).savepoints.add({ keepsRunning: true });
     this.targets = this.plan.groups.flatMap(({ targets }) => targets.flatMap((id) => context.getComponentTasks(id)));
-    this.next = context.thisTaskId * callsOfTask;
+    this.next += context.thisTaskId * callsOfTask;
     const emit = (values: Values, messageId: unknown): readonly number[] => this.begin(values, messageId);
-    this.spout.open(conf, context, { ...collector, emit: emit as SpoutOutputCollector["emit"] });
+    void this.spout.open(conf, context, { ...collector, emit: emit as SpoutOutputCollector["emit"] });
   }
 
   override activate(): void {
@@ -65,7 +74,7 @@ export class CallSpout extends BaseRichSpout {
   }
 
   override nextTuple(): void {
-    this.spout.nextTuple();
+    void this.spout.nextTuple();
   }
 
   override ack(messageId: unknown): void {
@@ -81,8 +90,8 @@ export class CallSpout extends BaseRichSpout {
     this.spout.fail(call.messageId);
   }
 
-  override close(): Promise<void> {
-    return this.spout.close();
+  override async close(): Promise<void> {
+    await this.spout.close();
   }
 
   private begin(values: Values, messageId: unknown): readonly number[] {

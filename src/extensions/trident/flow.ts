@@ -1,6 +1,12 @@
 /** A flow is a place in the user's plan where tuples come out, and where further operations can be added. */
 import { findNearest, type StormLabError } from "../../platform/base/index.ts";
-import { copyComponent, type FieldList, fieldUnknownError, toFieldNames } from "../../storm/topology/index.ts";
+import {
+  copyComponent,
+  type FieldList,
+  fieldUnknownError,
+  locateDeclaration,
+  toFieldNames,
+} from "../../storm/topology/index.ts";
 import { tridentFieldError } from "./errors.ts";
 import type { Edge, Node, Repartition } from "./plan/node.ts";
 import { ProjectStep } from "./steps/join-step.ts";
@@ -30,7 +36,7 @@ export function begin(nodes: Node[], draft: Draft): Flow {
 function addNode(nodes: Node[], inputs: readonly Edge[], draft: Draft): Node {
   const twice = draft.fields.find((field, index) => draft.fields.indexOf(field) !== index);
   if (twice !== undefined) throw repeatedFieldError(twice, [...new Set(draft.fields)]);
-  const node: Node = { ...draft, number: nodes.length, inputs };
+  const node: Node = { ...draft, number: nodes.length, inputs, site: locateDeclaration() };
   nodes.push(node);
   return node;
 }

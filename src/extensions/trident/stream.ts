@@ -107,9 +107,12 @@ export class Stream<F extends string = string> {
     functionFields: FieldList<O>,
   ): Stream<F | O>;
   each(inputFields: FieldList, operation: FilterLike | FunctionLike, functionFields?: FieldList): Stream {
-    if (functionFields === undefined)
-      return this.apply(inputFields, () => toFilterFunction(operation as FilterLike), [], true);
-    return this.apply(inputFields, () => toFunction(operation as FunctionLike), toFieldNames(functionFields), true);
+    const isFilter = functionFields === undefined;
+    const make = () => (isFilter ? toFilterFunction(operation as FilterLike) : toFunction(operation as FunctionLike));
+    const stream = this.apply(inputFields, make, toFieldNames(functionFields ?? []), true);
+    const name = typeof operation === "function" ? operation.name : (operation?.constructor?.name ?? "");
+    stream.flow.node.operation = { name: name === "Object" ? "" : name, isFilter };
+    return stream;
   }
 
   /**

@@ -1,5 +1,7 @@
 /** What a process needs to run other people's code in a simulated world. Other processes do not load it. */
+export { FileOverlay } from "./file-overlay.ts";
 export { type OutsideAccess, observeOutsideAccess } from "./outside-access.ts";
+export { type FileListener, RedirectedFiles, redirectFiles } from "./redirected-files.ts";
 export { waitForPendingWork } from "./settle.ts";
 export { SqliteConnection } from "./sqlite-connection.ts";
 export { VirtualGlobals } from "./virtual-globals.ts";

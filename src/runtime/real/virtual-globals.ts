@@ -49,11 +49,12 @@ export class VirtualGlobals {
   }
 
   readNowMs(): number {
-    return this.#clock.nowMs() + Math.floor(++this.#reads / readsPerMs);
+    // A real clock asks the very functions that are replaced here.
+    return current.exit(() => this.#clock.nowMs()) + Math.floor(++this.#reads / readsPerMs);
   }
 
   readMonotonicMs(): number {
-    return this.#clock.monotonicMs() + ++this.#reads / readsPerMs;
+    return current.exit(() => this.#clock.monotonicMs()) + ++this.#reads / readsPerMs;
   }
 
   /** Moves the clock of this code on, as if it had slept. */
@@ -63,7 +64,7 @@ export class VirtualGlobals {
   }
 
   drawFloat(): number {
-    return this.#random.float();
+    return current.exit(() => this.#random.float());
   }
 
   startTimer(callback: () => void, delayMs: number, repeats: boolean): VirtualTimer {

@@ -5,7 +5,7 @@ import { dirname } from "../../platform/base/paths.ts";
 import { detectLanguage } from "../../platform/i18n/language.ts";
 import { createRealRuntime, type Runtime, stretchTimeout } from "../../runtime/index.ts";
 import { type ConfLike, type StormTopology, toConf, validateConf, validateTopologyName } from "../topology/index.ts";
-import { beginLocalRun } from "../user-code/index.ts";
+import { beginLocalRun, getLocalSubmissionReceiver } from "../user-code/index.ts";
 import type { TopologyReport } from "../worker/index.ts";
 import { completeWithin } from "./deadline.ts";
 import { InProcessTopology } from "./in-process.ts";
@@ -65,6 +65,8 @@ export class LocalCluster implements AsyncDisposable {
     validateTopologyName(name);
     const plain = toConf(conf);
     validateConf(plain, { en: "the topology's conf", zh: "topology 的配置" });
+    const receive = getLocalSubmissionReceiver();
+    if (receive !== null) await receive({ name, conf, topology, progressBar: false });
     if (this.#running.has(name)) throw topologyExistsError(name);
     const language = detectLanguage(undefined, this.#runtime.processes.environment);
     for (const warning of topology.description.warnings) this.#runtime.log.warn(warning[language]);

@@ -1,8 +1,10 @@
 /** Storm's `TopologyBuilder`. It collects components, their parallelism and their groupings. */
+
 import type { Text } from "../../platform/i18n/index.ts";
 import { copyComponent } from "./component-copy.ts";
 import type { AnyComponent, BoltComponent, HostedBolt, SpoutComponent } from "./components.ts";
 import { type Conf, type ConfLike, toConf } from "./config.ts";
+import { addDeclaration, locateDeclaration } from "./declarations.ts";
 import { type FieldList, toFieldNames } from "./fields.ts";
 import { withFrames } from "./frames.ts";
 import type { CustomStreamGrouping, GroupingSpec } from "./groupings.ts";
@@ -124,6 +126,7 @@ export class TopologyBuilder {
     const make = given === undefined ? undefined : () => toTaskComponent(given());
     const draft = createDraft(call, id, make ?? toTaskComponent(component as ComponentArg), hint);
     this.drafts.push(draft);
+    addDeclaration(id, { site: locateDeclaration() });
     return draft;
   }
 }
@@ -400,6 +403,7 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
     const index = known === -1 ? inputs.length : known;
     if (known !== -1) replaced.set(`${componentId} ${streamId}`, describeStream({ componentId, streamId }));
     inputs[index] = { componentId, streamId, grouping };
+    addDeclaration(this.id, { groupingSites: { [componentId]: locateDeclaration() } });
     if (custom === undefined) groupings.delete(index);
     else groupings.set(index, custom);
     return this;

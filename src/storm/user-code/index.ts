@@ -55,3 +55,4 @@ export async function zipFiles(files: ReadonlyMap<string, Uint8Array>): Promise<
 export async function readZipEntry(archive: Uint8Array, path: string): Promise<Uint8Array | null> {
   return (await import("./archive/zip.ts")).unzipEntry(archive, path);
 }
+export { getLocalSubmissionReceiver, receiveLocalSubmissions } from "./submit/submission-receiver.ts";

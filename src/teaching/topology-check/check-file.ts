@@ -4,7 +4,14 @@
  */
 import { fromErrorData } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
-import { type Runtime, Scope, spawnChild, stretchTimeout, waitForAbort } from "../../runtime/index.ts";
+import {
+  createTemporaryFolder,
+  type Runtime,
+  Scope,
+  spawnChild,
+  stretchTimeout,
+  waitForAbort,
+} from "../../runtime/index.ts";
 import type { CheckContext, CheckOptions } from "./check.ts";
 import { outsideRefusedError, workerEndedError } from "./errors.ts";
 import type { SimulationResult, Simulator, SimulatorListener } from "./node/messages.ts";
@@ -24,11 +31,17 @@ const silenceMsMax = 120_000;
 /** Throws SL-CHECK-OUTSIDE, SL-CHECK-STOPPED, the errors of the user's code, and the signal's reason. */
 export async function checkFile(
   runtime: Runtime,
-  given: Omit<TopologyFile, "calls">,
+  given: Omit<TopologyFile, "calls" | "folder">,
   options: CheckOptions,
   context: FileCheckContext,
 ): Promise<CheckReport> {
-  const source = { file: resolve(given.file), args: given.args, calls: options.calls ?? [] };
+  await using folder = await createTemporaryFolder(runtime, "storm-lab-check-");
+  const source = {
+    file: resolve(given.file),
+    args: given.args,
+    calls: options.calls ?? [],
+    folder: resolve(folder.path),
+  };
   const last = await simulate(runtime, source, options, context);
   if ("report" in last) return last.report;
   if (!(await context.confirmOutside([last.outside]))) throw outsideRefusedError([last.outside]);

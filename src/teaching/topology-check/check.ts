@@ -1,7 +1,9 @@
 /** The course of a check, on any runner, as docs/check.md specifies it: the reference, the parallel runs, and the runs with faults. */
 import type { Text } from "../../platform/i18n/index.ts";
+
 import type { Baseline } from "./analysis/diagnosis.ts";
 import { listCompared } from "./analysis/view.ts";
+import { applyLabels } from "./labels.ts";
 import * as texts from "./reasons.ts";
 import type { CheckReport, Guarantee } from "./report.ts";
 import type { DrpcCall, Runner } from "./runner.ts";
@@ -14,7 +16,7 @@ import { CheckSession } from "./stages/session.ts";
 export interface CheckOptions {
   /** The guarantee that decides the report's `verdict`. Default: `at-least-once`. */
   readonly expect?: Guarantee | undefined;
-  /** The only result that counts: a published name, the id of a last bolt, `bolt.field`, or a database. Default: `check` infers it. */
+  /** The only result that counts: a published name, the id of a last bolt, `bolt.field`, a file or a database. Default: it is inferred. */
   readonly result?: string | undefined;
   /** The calls that a DRPC topology gets. Default: none. */
   readonly calls?: readonly DrpcCall[] | undefined;
@@ -45,7 +47,7 @@ export interface CheckContext {
 
 /** Rejects with the user's own error if the topology fails without a fault, and with the signal's reason. */
 export async function runCheck(runner: Runner, options: CheckOptions, context: CheckContext): Promise<CheckReport> {
-  const session = new CheckSession(runner, options, context);
+  const session = new CheckSession(applyLabels(runner), options, context);
   const reference = await runReference(session);
   let baseline = await judgeReference(session, reference);
   let singleFaults: number | null = null;

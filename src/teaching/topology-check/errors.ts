@@ -33,12 +33,12 @@ export const workerEndedError = defineError({
 export const outsideRefusedError = defineError({
   code: "SL-CHECK-OUTSIDE",
   meaning: {
-    en: "The topology uses a socket, a database or a program, or writes a file. check would repeat that in each run, so it asks first.",
-    zh: "这个 topology 会用到 socket、数据库或其他程序，或者会写文件。check 每次运行都会重复这些操作，所以先询问你。",
+    en: "The topology uses a socket, a database or a program. check would repeat that in each run, so it asks first.",
+    zh: "这个 topology 会用到 socket、数据库或其他程序。check 每次运行都会重复这些操作，所以先询问你。",
   },
   hint: {
-    en: "let it use a test database or file, and add --yes to the same command",
-    zh: "让它使用测试用的数据库或文件，再在同一条命令后加上 --yes",
+    en: "let it use a test database, and add --yes to the same command",
+    zh: "让它使用测试用的数据库，再在同一条命令后加上 --yes",
   },
   exitCode: exitCodes.usage,
   describe: (outside: readonly string[]) => ({

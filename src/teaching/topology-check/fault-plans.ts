@@ -13,6 +13,8 @@ export type PlannedFaults = Pick<Scenario, "faults" | "pauses">;
 const overtakenLosses = 4;
 /** A checkpoint writes twice. Those after the last tuple all look the same. */
 const idleWritesMax = 4;
+/** One batch may have nothing for a state. */
+const failedCommits = 2;
 
 /** Returns the faults that are always tried. The kills at rest come first, since they name their cause most surely. */
 export function planDecisiveFaults(baseline: Baseline, pausesMax: number): PlannedFaults[] {
@@ -43,11 +45,15 @@ export function planDecisiveFaults(baseline: Baseline, pausesMax: number): Plann
     ),
     ...spouts.map((id) => killAtRest(id, [], true)),
     ...[...distinct.values()].map(toPlan),
+    ...(isTransactional
+      ? listCommitFailures(baseline, failedCommits)
+      : listSpouts(reference.nodes).flatMap((id) => loseReplay(reference, id))),
   ].filter((plan) => plan.faults.length > 0);
 }
 
 /** Returns each kill before a step, each kill at rest, and each lost, late or failing tuple. */
-export function listEveryFault({ reference, isTransactional }: Baseline): PlannedFaults[] {
+export function listEveryFault(baseline: Baseline): PlannedFaults[] {
+  const { reference, isTransactional } = baseline;
   const bolts = listWorkingBolts(reference);
   const spouts = listMortalSpouts(reference);
   const mayRebalance = spouts.length === listSpouts(reference.nodes).length;
@@ -63,6 +69,7 @@ export function listEveryFault({ reference, isTransactional }: Baseline): Planne
     ...(mayRebalance ? spouts.slice(0, 1).concat(bolts.slice(-1)).flatMap(strike("rebalance")) : []),
     ...bolts.flatMap(strike("loss")),
     ...bolts.flatMap(strike("timeout")),
+    ...listCommitFailures(baseline, Number.POSITIVE_INFINITY),
     ...messages.map(({ component, index }) => toPlan({ kind: "failures", component, taskIndex: 0, message: index })),
   ];
 }
@@ -130,7 +137,8 @@ function killAtRest(component: string, pauses: readonly number[], diesAtEnd: boo
 
 /** A kill at the end would leave a cache empty, and so hide what the earlier kills have done to it. */
 function hasCache({ views, reference }: Baseline, component: string): boolean {
-  return views.some((view) => view.component === component && mayBeCache(view, reference));
+  const own = views.filter((view) => view.component === component);
+  return own.some((view) => mayBeCache(view, reference)) && !own.some(({ kind }) => kind === "file");
 }
 
 /** What a bolt remembers matters most just before a message for which it emits or prints, such as the second payment of a fraud. */
@@ -158,6 +166,28 @@ function listLastLosses(reference: RunSummary, component: string): Fault[] {
     own.map(({ event }) => [`${event.source} ${event.stream} ${event.isTracked}`, event.input]),
   );
   return [...lastByKind.values()].map((tuple) => ({ kind: "loss", component, taskIndex: 0, tuple }));
+}
+
+/** Loses the spout's last tuple, and then the first that the reference does not have, which is its replay. */
+function loseReplay(reference: RunSummary, spout: string): PlannedFaults[] {
+  const last = getTrace(reference).executions.findLast(
+    ({ emit, event }) => emit?.component === spout && event.isTracked,
+  );
+  if (last === undefined) return [];
+  const { component, event } = last;
+  const tuples = [event.input, reference.get(component).executed.length];
+  return [{ faults: tuples.map((tuple) => ({ kind: "loss", component, taskIndex: 0, tuple })), pauses: [] }];
+}
+
+/** A stream without a repartitioning shows no tuples, but it has a first batch. */
+function listCommitFailures({ reference, coordinators }: Baseline, countMax: number): PlannedFaults[] {
+  const txids = new Set([
+    1,
+    ...getTrace(reference).emits.flatMap(({ message, event }) => (message === null ? [] : (event.batch?.txid ?? []))),
+  ]);
+  return coordinators.flatMap((component) =>
+    spread([...txids], countMax).map((txid) => toPlan({ kind: "commit-failure", component, taskIndex: 0, txid })),
+  );
 }
 
 /** The message is the last of those that get furthest. A runner then knows which values the spout repeats. */

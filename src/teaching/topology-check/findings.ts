@@ -1,7 +1,11 @@
 /** Gathers what the runs show about each property, and gives the verdicts. This code is pure. */
+
 import type { Text } from "../../platform/i18n/index.ts";
+import { chooseAdvice } from "./analysis/advice.ts";
 import type { Diagnosis } from "./analysis/diagnosis.ts";
 import { toRun } from "./analysis/diagram-rows.ts";
+import type { RunSummary } from "./analysis/run-summary.ts";
+import { findSite } from "./analysis/sites.ts";
 import { reasons } from "./reasons.ts";
 import type { Cause, CheckReport, Finding, Guarantee, PropertyName, PropertyResult, Verdict } from "./report.ts";
 
@@ -33,6 +37,7 @@ const labs: Partial<Record<Cause, string>> = {
   "state-not-put": "exactly-once",
   "state-in-memory": "exactly-once",
   "replay-ignored": "sink",
+  "file-overwritten": "sink",
   "late-replay": "trending",
   "replay-counted": "exactly-once",
 };
@@ -66,12 +71,26 @@ export class Findings {
     return this.#found.has(toKey(diagnosis));
   }
 
+  blames(component: string): boolean {
+    return [...this.#found.values()].some((each) => each.component === component && each.property === "nothing-lost");
+  }
+
   /** `seed`: that of the run in which the mistake showed first. */
-  add(diagnosis: Diagnosis, seed: number): void {
+  add(diagnosis: Diagnosis, seed: number, reference: RunSummary): void {
     const { property, cause, component, sentence } = diagnosis;
     const lab = labs[cause] ?? (property === "same-in-parallel" ? "parallelism" : "acking");
     if (!this.has(diagnosis))
-      this.#found.set(toKey(diagnosis), { property, cause, component, sentence, seed, lab, run: toRun(diagnosis) });
+      this.#found.set(toKey(diagnosis), {
+        property,
+        cause,
+        component,
+        sentence,
+        site: findSite(diagnosis, reference),
+        advice: chooseAdvice(diagnosis),
+        seed,
+        lab,
+        run: toRun(diagnosis),
+      });
   }
 
   judge(expected: Guarantee): Pick<CheckReport, "expected" | "verdict" | "guarantee" | "properties"> {

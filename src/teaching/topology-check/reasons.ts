@@ -1,6 +1,6 @@
 /** Says why a check cannot tell, and what limits it. This code is pure. */
 
-import { pluralize } from "../../platform/base/index.ts";
+import { pluralize, quoteTypedArg } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { shorten } from "./analysis/sentences.ts";
 import { type ComparedView, type Instability, readsTuples } from "./analysis/view.ts";
@@ -58,8 +58,8 @@ export function explainHarmlessDrops(bolt: string): Text {
 
 export function explainSplitReport(bolt: string): Text {
   return {
-    en: `The tasks of "${bolt}" print other numbers than one task does. check cannot tell whether they add up. Publish the result.`,
-    zh: `"${bolt}" 的多个 task 打印的数和单个 task 不同。check 无法判断它们合起来对不对。请把结果发布出来。`,
+    en: `The tasks of "${bolt}" report other numbers than one task does. check cannot tell whether they add up. Publish the result.`,
+    zh: `"${bolt}" 的多个 task 给出的数和单个 task 不同。check 无法判断它们合起来对不对。请把结果发布出来。`,
   };
 }
 
@@ -74,6 +74,46 @@ export function explainOutsideWriter(bolt: string): Text {
   return {
     en: `A replayed tuple reaches "${bolt}" again. check cannot see whether its write outside counts twice.`,
     zh: `重发的 tuple 会再次到达 "${bolt}"。check 看不到它对外部的写入是否重复计算。`,
+  };
+}
+
+export function explainHeldTuples(bolt: string): Text {
+  return {
+    en: `After a fault, "${bolt}" holds a tuple for ever. That may follow from its loss, so mend that first.`,
+    zh: `故障之后，"${bolt}" 一直留着一个 tuple。这可能是它丢失数据造成的，请先解决那个问题。`,
+  };
+}
+
+export function explainUnseenResult(bolt: string): Text {
+  return {
+    en: `check does not see the result of "${bolt}". Let it write a file, or compare the tuples that reach it: --result ${quoteTypedArg(bolt)}`,
+    zh: `check 看不到 "${bolt}" 的结果。让它写一个文件，或者比较到达它的 tuple：--result ${quoteTypedArg(bolt)}`,
+  };
+}
+
+export function explainUnreadFile(bolt: string, file: string, isEmpty: boolean): Text {
+  if (isEmpty)
+    return {
+      en: `"${bolt}" leaves ${file} empty, even without faults. Flush each line before its ack.`,
+      zh: `即使没有故障，"${bolt}" 留下的 ${file} 也是空的。请在 ack 之前 flush 每一行。`,
+    };
+  return {
+    en: `check cannot compare ${file}, which "${bolt}" writes. It is no text, or too long.`,
+    zh: `check 无法比较 "${bolt}" 写的 ${file}。它不是文本，或者太长。`,
+  };
+}
+
+export function noteSilentBolt(bolt: string): Text {
+  return {
+    en: `"${bolt}" never acks. Nothing times out only because its inputs are not anchored. When you anchor them, ack them, too.`,
+    zh: `"${bolt}" 从不 ack。没有 tuple 超时，只是因为它的输入没有锚定。加上锚定时，也要加上 ack。`,
+  };
+}
+
+export function noteRewrittenFile(component: string, file: string): Text {
+  return {
+    en: `"${component}" rewrites ${file} in place. check has tried no kill in the middle of that. Write another file, and rename it.`,
+    zh: `"${component}" 原地重写 ${file}。check 没有试过在重写的中途杀掉它。请先写另一个文件，再改名。`,
   };
 }
 
@@ -157,7 +197,7 @@ function describeView(view: ComparedView): Text {
   const { component, kind, name } = view;
   if (readsTuples(view) || kind === "answers")
     return { en: `what reaches "${component}"`, zh: `到达 "${component}" 的 tuple ` };
-  if (kind === "published" || kind === "stored" || kind === "fields")
+  if (kind === "published" || kind === "stored" || kind === "fields" || kind === "file")
     return { en: `${shorten(name)} of "${component}"`, zh: `"${component}" 的 ${shorten(name)} ` };
   return { en: `what "${component}" prints`, zh: `"${component}" 打印的内容` };
 }

@@ -18,10 +18,12 @@ export type Cause =
   | "no-message-id"
   | "missing-ack"
   | "no-replay"
+  | "replay-changed"
   | "unanchored-emit"
   | "early-ack"
   | "replay-ignored"
   | "late-replay"
+  | "file-overwritten"
   | "state-in-memory"
   | "state-not-put"
   | "replay-counted"
@@ -59,9 +61,9 @@ export interface CheckReport {
 export interface ComparedResult {
   /** The id of the bolt that has it. */
   readonly component: string;
-  /** A published value, a database or state, a map in a field, the tuples that reach the bolt, what it prints, or DRPC's answers. */
-  readonly kind: "published" | "stored" | "fields" | "tuples" | "printed" | "answers";
-  /** The name of the value, the database or the field. For the other kinds it is the bolt's id. */
+  /** A published value, a database or state, a file, a field, the tuples that reach the bolt, what it prints, or DRPC's answers. */
+  readonly kind: "published" | "stored" | "file" | "fields" | "tuples" | "printed" | "answers";
+  /** The name of the value, the database, the file or the field. For the other kinds it is the bolt's id. */
   readonly name: string;
 }
 
@@ -86,10 +88,14 @@ export interface PropertyResult {
 export interface Finding {
   /** The kind of the mistake. */
   readonly cause: Cause;
-  /** The id of the component that most likely has it. */
+  /** The id of the component that most likely has it. In Trident and DRPC it is the name of a stream, a state or a class. */
   readonly component: string;
   /** What went wrong and why, with the values of this run. */
   readonly sentence: Text;
+  /** The line of the emit, the ack or the grouping, or else the one that adds the component, as `file:line`. Null if none is known. */
+  readonly site: string | null;
+  /** What to change. */
+  readonly advice: Text;
   /** `check --seed` repeats the run with this number. */
   readonly seed: number;
   /** The id of the lab that teaches it. */
@@ -108,7 +114,7 @@ export interface Outcome {
   readonly fields: Readonly<Record<string, ResultValue>>;
   /** `published` and `fields`, as they were before each bolt's first tuple. */
   readonly initial: Pick<Outcome, "published" | "fields">;
-  /** What storm-lab's own connectors and states have written, by the database's address or by `state of BOLT`. */
+  /** What connectors and states have written, by the database's address or by `state of BOLT`, and the lines of each written file. */
   readonly stored: Readonly<Record<string, ResultValue>>;
   /** The lines that each component has printed. */
   readonly printed: Readonly<Record<string, readonly string[]>>;

@@ -28,6 +28,13 @@ export interface ComponentNode {
   readonly kind: "spout" | "bolt";
   /** The number of tasks that the topology asks for. */
   readonly tasks: number;
+  /** What the user calls a component whose id Trident or the builder for DRPC has made up. */
+  readonly label?: string | undefined;
+  /** Where the user's code adds the component, as `file:line`. For Trident, it is the line of its state, or of its first operation. */
+  readonly site?: string | undefined;
+  /** Only for Trident: the line of its last filter, or else of its last function. */
+  readonly operationSite?: string | undefined;
+
   /** True for a windowed bolt, and so for a JoinBolt. */
   readonly isWindowed?: boolean;
   /** `calls`: the spout emits the calls of a check, as `args` and `return-info`. `answers`: the bolt gets their results. */
@@ -36,6 +43,8 @@ export interface ComponentNode {
     readonly componentId: string;
     readonly streamId: string;
     readonly grouping: GroupingSpec;
+    /** The line that chooses the grouping. */
+    readonly site?: string | undefined;
   }[];
 }
 
@@ -84,6 +93,8 @@ export interface Scenario {
    * makes anew for a replay stays its own.
    */
   readonly recordedInput: Readonly<Record<string, readonly string[]>>;
+  /** The run does not see these files of the user, since they are the results of an earlier one. Default: none. */
+  readonly hiddenFiles?: readonly string[];
 }
 
 /** A message is a tuple of a spout that is no replay. `index` counts those of one task from 0. */
@@ -127,6 +138,11 @@ export type Fault = { readonly component: string; readonly taskIndex: number } &
       readonly kind: "failures";
       readonly message: number;
     }
+  | {
+      /** Trident's coordinator hears that the commit of this batch has failed, after all states have written it. */
+      readonly kind: "commit-failure";
+      readonly txid: number;
+    }
 );
 
 /** The seed of the run with one task for each component, and without faults. */
@@ -167,15 +183,36 @@ export interface RunRecord {
   readonly limitedSpouts: readonly string[];
   /** True means that the code reaches outside, and not each of its writes has an event. The check sets it. */
   readonly mayWriteUnseen?: boolean;
-  /** What the simulated databases and files hold at the end, by a name for people. */
+  /** What the databases hold at the end, by a name for people. */
   readonly stored: Readonly<Record<string, ResultValue>>;
+  /** The text of each file that a task has written. Null means that it is no text, or too long. Default: none. */
+  readonly files?: Readonly<Record<string, string | null>>;
+  /** Those of the opened files that the user has already. Default: none. */
+  readonly existingFiles?: readonly string[];
+}
+
+/** An attempt of one of Trident's batches. */
+export interface BatchRef {
+  readonly txid: number;
+  readonly attempt: number;
 }
 
 /**
  * `input` numbers the tuples that a task has executed since its last start, from 0. `source` is a task's id. `start` comes after `open` or
  * `prepare` has returned.
  */
-export type TaskEvent = { readonly task: number } & (
+export type TaskEvent = {
+  readonly task: number;
+  /** The line of the user's code that has made the call, as `file:line`. A runner may leave it out where the reference has the same. */
+  readonly site?: string | undefined;
+  /** Only for a tuple of Trident, whose `values` are then those of the user, and for `commit-failure`. */
+  readonly batch?: BatchRef;
+} /** `subprocess`: the component is a program in another language, and starts it. */ & (
+  | { readonly kind: "commit-failure" | "subprocess" }
+  /** The task opens a file. `replace` empties it, and `move` puts another file in its place. Task 0 is the code that builds the topology. */
+  | { readonly kind: "open"; readonly text: string; readonly mode: "read" | "append" | "replace" | "move" }
+  /** A stream of Trident answers the call of the check with this index. */
+  | { readonly kind: "answer"; readonly call: number; readonly args: string; readonly text: string }
   | { readonly kind: "start" | "death" }
   | {
       readonly kind: "emit";
@@ -208,7 +245,7 @@ export type TaskEvent = { readonly task: number } & (
   /** The spout's `ack` or `fail` was called. `isForced`: by the fault `failures`. */
   | { readonly kind: "spout-ack" | "spout-fail"; readonly messageId: string; readonly isForced?: boolean }
   /** `print`: a line of the task's standard output. `write`: the task writes to the file, socket or database that `text` names. */
-  | { readonly kind: "print" | "write"; readonly text: string }
+  | { readonly kind: "print" | "write"; readonly text: string; readonly isFile?: boolean }
   /** The user's code threw after a fault. The worker dies, and starts again. */
   | { readonly kind: "error"; readonly text: string }
   /**

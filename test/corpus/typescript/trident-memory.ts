@@ -1,5 +1,5 @@
 /** Counts with Trident, but in memory. */
-// check: fails state-in-memory in b-1-sold
+// check: fails state-in-memory in sold
 import { Count, FixedBatchSpout, MemoryMapStateFactory, TridentTopology } from "storm-lab/trident";
 import { orders } from "./parts.ts";
 

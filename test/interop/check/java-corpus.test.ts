@@ -3,7 +3,7 @@
  * warm and in new processes. STORM_LAB_CORPUS is a pattern that selects some of them.
  */
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { after, before, describe, it } from "node:test";
 import type { CheckReport } from "../../../src/index.ts";
 import { interopSkipped } from "../interop.ts";
@@ -43,6 +43,17 @@ describe("check on Java's workers", { skip: interopSkipped }, () => {
       JSON.stringify(twice),
     );
     await check.assertNothingLeft();
+  });
+
+  it("compares a file without leaving it behind, and names the lines that empty it and that replay without an id", async () => {
+    const before = readdirSync(corpusFolder);
+    const { properties } = await check.assertExpectation("fines-overwritten.java", "--seeds", "0");
+    const lines = readFileSync(`${corpusFolder}/fines-overwritten.java`, "utf8").split("\n");
+    assert.deepEqual(
+      properties[2]?.findings.map(({ site }) => lines[Number(site?.split(":")[1]) - 1]?.trim()),
+      ['writer = new FileWriter("fines/all.txt");', "collector.emit(read((Integer) id));"],
+    );
+    assert.deepEqual(readdirSync(corpusFolder), before);
   });
 
   for (const file of files.filter((name) => name.endsWith(".java") && selected.test(name)))

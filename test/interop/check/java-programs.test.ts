@@ -1,12 +1,12 @@
 /** Runs `storm-lab check` on Java programs that it cannot judge, calls a DRPC function, and interrupts a check. */
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { CheckReport } from "../../../src/index.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { corpusFolder, createJavaCheck, type JavaCheck } from "./java-check.ts";
+import { createJavaCheck, type JavaCheck } from "./java-check.ts";
 
 const programs = join(import.meta.dirname, "programs.java");
 
@@ -26,10 +26,7 @@ describe("check of a Java program", { skip: interopSkipped }, () => {
   it("shows the exception of a bolt, with its line", () =>
     assertError("Throws", /SL-JAR-FAILED .*IllegalStateException: no price\n.*Throws\.execute\(programs\.java:25\)/));
 
-  it("asks before a bolt writes a file", async () => {
-    await assertError("WritesFile", /SL-CHECK-OUTSIDE[\s\S]*file writes/);
-    assert.equal(existsSync(join(corpusFolder, "written.txt")), false);
-  });
+  it("asks before a bolt opens a socket", () => assertError("OpensSocket", /SL-CHECK-OUTSIDE[\s\S]*java\.net/));
 
   it("says that main has submitted nothing", () => assertError("SubmitsNothing", /SL-CHECK-JAVA .*no topology/));
 
@@ -51,7 +48,7 @@ describe("check of a Java program", { skip: interopSkipped }, () => {
     const [parallel, , lost] = (JSON.parse(run.stdout) as CheckReport).properties;
     assert.match(
       parallel?.findings[0]?.sentence.en ?? "",
-      /shuffle .* "bolt1": the answer for "aaaaaaab" is "3" instead of "2"/,
+      /shuffle .* "[A-Z]\w+": the answer for "aaaaaaab" is "3" instead of "2"/,
     );
     assert.equal(lost?.verdict, "holds");
   });

@@ -30,9 +30,9 @@ class Throws extends LastBolt {
     }
 }
 
-class WritesFile extends LastBolt {
+class OpensSocket extends LastBolt {
     public void execute(Tuple tuple, BasicOutputCollector collector) {
-        try (Writer writer = new FileWriter("written.txt", true)) {
+        try (Writer writer = new OutputStreamWriter(new java.net.Socket("127.0.0.1", 1).getOutputStream())) {
             writer.write(tuple.getString(0));
         } catch (IOException thrown) {
             throw new UncheckedIOException(thrown);
@@ -40,7 +40,7 @@ class WritesFile extends LastBolt {
     }
 
     public static void main(String[] args) throws Exception {
-        new WritesFile().submit();
+        new OpensSocket().submit();
     }
 }
 

@@ -109,12 +109,14 @@ function renderFinding(
     [t("repeat"), formatRepeat(finding.seed)],
     [t("lab"), `${getShellCommand()} lab start ${finding.lab}`],
   ] as const;
-  const width = Math.max(...hints.map(([label]) => displayWidth(label)));
+  const width = Math.max(...[t("site"), t("advice"), ...hints.map(([label]) => label)].map(displayWidth));
   return [
     ...wrapText(finding.sentence[language], diagramColumns).map((line) => stdout.style("bold", line)),
     "",
     ...diagram.map((line) => (globals.ascii ? toAsciiDiagram(line) : line)),
     "",
+    ...(finding.site === null ? [] : [`  ${padEnd(t("site"), width)}  ${escapeControls(finding.site)}`]),
+    ...wrapText(finding.advice[language], diagramColumns, { first: `  ${padEnd(t("advice"), width)}  ` }),
     ...hints.map(([label, value]) => `  ${padEnd(label, width)}  ${value}`),
     "",
   ];

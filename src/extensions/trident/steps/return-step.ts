@@ -4,6 +4,8 @@ import { ResultSenders } from "../../../storm/drpc/topology/index.ts";
 import { ReportedFailedException, toSystemContext, type Values } from "../../../storm/topology/index.ts";
 import { type Batch, Step, type StepContext } from "./step.ts";
 
+type Senders = Pick<ResultSenders, "send" | "close">;
+
 interface CallResult {
   readonly results: Values[];
   returnInfo: unknown;
@@ -11,11 +13,17 @@ interface CallResult {
 
 /** The first input has the results. The second has the call: its arguments, and where the answer goes. */
 export class ReturnStep extends Step {
-  private senders!: ResultSenders;
+  private senders!: Senders;
+
+  /** `senders` take the answers. Default: they go to the servers of their calls. */
+  constructor(senders?: Senders) {
+    super();
+    if (senders !== undefined) this.senders = senders;
+  }
 
   override async open(step: StepContext): Promise<void> {
     await super.open(step);
-    this.senders = new ResultSenders(toSystemContext(step.context).runtime, step.conf);
+    this.senders ??= new ResultSenders(toSystemContext(step.context).runtime, step.conf);
   }
 
   execute(batch: Batch, values: Values, input: number): void {

@@ -13,6 +13,7 @@ import {
   type IBatchBolt,
 } from "../../coordination/index.ts";
 import {
+  addDeclaration,
   type BoltComponent,
   type BoltDeclarer,
   type Conf,
@@ -22,6 +23,7 @@ import {
   type IBasicBolt,
   type IRichBolt,
   type IRichSpout,
+  locateDeclaration,
   type StormTopology,
   type StreamFields,
   TopologyBuilder,
@@ -49,6 +51,10 @@ interface Draft {
   readonly parallelism: number;
   conf: Conf;
   readonly groupings: Grouping[];
+  /** The class of the user's bolt, and the lines that add it and choose its grouping. */
+  readonly label: string;
+  readonly site: string | undefined;
+  groupingSite?: string | undefined;
 }
 
 const spoutId = "spout";
@@ -81,7 +87,13 @@ export class LinearDRPCTopologyBuilder {
 
   /** `bolt`: an object, or a function that makes one for each task (for a batch bolt, for each request). Throws SL-DRPC-TOPOLOGY-BOLT. */
   addBolt(bolt: LinearBolt | (() => LinearBolt), parallelism = 1): LinearDRPCInputDeclarer {
-    const draft: Draft = { ...toRichBoltDraft(this.functionName, bolt), parallelism, conf: {}, groupings: [] };
+    const draft: Draft = {
+      ...toRichBoltDraft(this.functionName, bolt),
+      parallelism,
+      conf: {},
+      groupings: [],
+      site: locateDeclaration(),
+    };
     this.drafts.push(draft);
     return new LinearDRPCInputDeclarer(draft);
   }
@@ -111,6 +123,8 @@ export class LinearDRPCTopologyBuilder {
       .fieldsGrouping(formatBoltId(count - 1), result.streamId, [result.requestField])
       .fieldsGrouping(prepareId, prepareStreams.return, ["request"]);
     builder.setBolt(formatBoltId(count + 1), new ReturnResults()).noneGrouping(formatBoltId(count));
+    addDeclaration(formatBoltId(count), { label: "JoinResult" });
+    addDeclaration(formatBoltId(count + 1), { label: "ReturnResults" });
     const topology = builder.createTopology();
     const ungrouped = this.drafts.flatMap(({ groupings }, index) =>
       index > 0 && groupings.length === 0 ? [formatBoltId(index)] : [],
@@ -124,7 +138,7 @@ export class LinearDRPCTopologyBuilder {
   private setBolt(
     builder: TopologyBuilder,
     index: number,
-    { bolt, example, parallelism, conf, groupings }: Draft,
+    { bolt, example, parallelism, conf, groupings, label, site, groupingSite = site }: Draft,
   ): void {
     const before = index === 0 ? prepareId : formatBoltId(index - 1);
     const isDetecting = index === this.drafts.length - 1 && hasFinishedCallback(example);
@@ -140,6 +154,7 @@ export class LinearDRPCTopologyBuilder {
     if (groupings.length === 0) declarer.noneGrouping(before);
     for (const group of groupings) group(declarer, before);
     if (index > 0) declarer.directGrouping(before, coordinatedStreamId);
+    addDeclaration(formatBoltId(index), { label, site, groupingSites: { [before]: groupingSite } });
   }
 }
 
@@ -224,6 +239,7 @@ export class LinearDRPCInputDeclarer {
 
   private group(grouping: Grouping): this {
     this.draft.groupings.push(grouping);
+    this.draft.groupingSite = locateDeclaration();
     return this;
   }
 }
@@ -232,10 +248,13 @@ function formatBoltId(index: number): string {
   return `bolt${index}`;
 }
 
-function toRichBoltDraft(functionName: string, bolt: LinearBolt | (() => LinearBolt)): Pick<Draft, "bolt" | "example"> {
+function toRichBoltDraft(
+  functionName: string,
+  bolt: LinearBolt | (() => LinearBolt),
+): Pick<Draft, "bolt" | "example" | "label"> {
   if (typeof bolt !== "function") {
     const rich = toRichBolt(functionName, bolt);
-    return { bolt: rich, example: rich };
+    return { bolt: rich, example: rich, label: bolt.constructor.name };
   }
   // Users may pass a class by mistake, where an object of it was meant.
   if (Function.prototype.toString.call(bolt).startsWith("class"))
@@ -243,9 +262,17 @@ function toRichBoltDraft(functionName: string, bolt: LinearBolt | (() => LinearB
   const example = bolt();
   if (example.componentKind === "batch-bolt") {
     const make = bolt as () => IBatchBolt;
-    return { bolt: () => new BatchBoltExecutor(make), example: new BatchBoltExecutor(make) };
+    return {
+      bolt: () => new BatchBoltExecutor(make),
+      example: new BatchBoltExecutor(make),
+      label: example.constructor.name,
+    };
   }
-  return { bolt: () => toRichBolt(functionName, bolt()), example: toRichBolt(functionName, example) };
+  return {
+    bolt: () => toRichBolt(functionName, bolt()),
+    example: toRichBolt(functionName, example),
+    label: example.constructor.name,
+  };
 }
 
 function toRichBolt(functionName: string, bolt: LinearBolt): IRichBolt {

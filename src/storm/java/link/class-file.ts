@@ -2,7 +2,7 @@
 
 /** The tags of the constant pool (4.4). */
 const tags = {
-  ...{ utf8: 1, long: 5, double: 6, class: 7, field: 9, method: 10, interfaceMethod: 11, nameAndType: 12 },
+  ...{ utf8: 1, long: 5, double: 6, class: 7, string: 8, field: 9, method: 10, interfaceMethod: 11, nameAndType: 12 },
   ...{ methodHandle: 15, invokeDynamic: 18 },
 } as const;
 export const accessFlags = { private: 0x2, static: 0x8, abstract: 0x400 } as const;
@@ -64,6 +64,8 @@ export class ClassFile {
   /** Where the constant pool ends. */
   readonly constantsEnd: number;
   /** The constants that each bootstrap method gets, such as the body of a lambda. */
+  /** The name of its source file, without a folder. Null means that the compiler has left it out. */
+  readonly sourceFile: string | null;
   readonly #bootstrapArgs: number[][] = [];
   #at = 8;
 
@@ -79,6 +81,10 @@ export class ClassFile {
     this.interfaces = this.#readList(() => this.#getClassName(this.#next()));
     for (const member of [...this.#readList(() => this.#readMember()), ...this.#readList(() => this.#readMember())])
       this.members.set(getSignature(member), member);
+    const attributesAt = this.#at;
+    const sourceAt = this.#findAttribute("SourceFile");
+    this.sourceFile = sourceAt === null ? null : this.#getText(bytes.readUInt16BE(sourceAt));
+    this.#at = attributesAt;
     this.#at = this.#findAttribute("BootstrapMethods") ?? 0;
     if (this.#at > 0) this.#bootstrapArgs = this.#readList(() => [this.#next(), ...this.#readList(() => this.#next())]);
   }
@@ -130,6 +136,22 @@ export class ClassFile {
       return this.#next();
     });
     return types.filter((type) => type !== 0).map((type) => this.#getClassName(type));
+  }
+
+  /** Returns null for a constant that is no string. */
+  getString(index: number): string | null {
+    return this.getTag(index) === tags.string ? this.#getText(this.#read(index, 1)) : null;
+  }
+
+  /** Returns where the code of each line begins, in the order of the code. `at` is that of an instruction. */
+  listLines(member: Member): { readonly at: number; readonly line: number }[] {
+    const { codeAt } = member;
+    if (codeAt === null) return [];
+    // The attributes of the code come after its handlers.
+    this.listCaught(member);
+    this.#at = this.#findAttribute("LineNumberTable") ?? 0;
+    if (this.#at === 0) return [];
+    return this.#readList(() => ({ at: codeAt + 8 + this.#next(), line: this.#next() })).sort((a, b) => a.at - b.at);
   }
 
   #readConstants(): void {

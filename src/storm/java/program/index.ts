@@ -7,5 +7,7 @@ export { ErrorOutput, mainFailed, programFailedError } from "../program-failure.
 export type { CallRedirects } from "../rewriter/rewrite-classes.ts";
 export { loadWithStandIns } from "../stand-ins/stand-in-classes.ts";
 export type { Toolchain } from "../support/support-classes.ts";
+export { findRewriter } from "../rewriter/rewrite-classes.ts";
 export { type PreparedProgram, prepareProgram } from "./prepare-program.ts";
+export type { LocatedCall } from "./program-code.ts";
 export { ProgramCode } from "./program-code.ts";

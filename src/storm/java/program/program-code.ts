@@ -9,6 +9,16 @@ import { findReachable } from "../link/reachability.ts";
 import { type CallRedirects, findRewriter, formatCall, hasCall, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 import type { PreparedProgram } from "./prepare-program.ts";
 
+/** A call in the program's own code. */
+export interface LocatedCall {
+  readonly owner: string;
+  readonly name: string;
+  /** The constant strings that the code has loaded since its last call. */
+  readonly strings: readonly string[];
+  /** `file:line`. Undefined means that the class has no lines. */
+  readonly site: string | undefined;
+}
+
 export class ProgramCode {
   /** The calls of the program's own classes, and those of its libraries, in the form of the keys of `CallRedirects`. */
   readonly calls = { own: new Set<string>(), libraries: new Set<string>() };
@@ -42,6 +52,24 @@ export class ProgramCode {
   /** The names of the program's own classes, as Java prints them: `org.example.Count$1`. */
   get ownClassNames(): string[] {
     return this.#ownClasses.map(({ name }) => name.replaceAll("/", "."));
+  }
+
+  /** Returns the calls of the program's own classes, in the order of their code. */
+  listLocatedCalls(): LocatedCall[] {
+    return this.#ownClasses.flatMap((file) =>
+      [...file.members.values()].flatMap((member) => {
+        const lines = file.listLines(member);
+        const strings: string[] = [];
+        return file.listInstructions(member).flatMap(({ at, index }) => {
+          const text = file.getString(index);
+          if (text !== null) strings.push(text);
+          const line = lines.findLast((each) => each.at <= at)?.line;
+          const site = line === undefined || file.sourceFile === null ? undefined : `${file.sourceFile}:${line}`;
+          const calls = file.listReferences(index).filter(({ descriptor }) => descriptor.startsWith("("));
+          return calls.map(({ owner, name }) => ({ owner, name, strings: strings.splice(0), site }));
+        });
+      }),
+    );
   }
 
   /** Returns a copy of the program's first jar. Null: its own classes make none of these calls, or its Storm has no ASM. */

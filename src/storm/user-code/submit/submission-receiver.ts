@@ -16,6 +16,7 @@ export interface Submission {
 export type SubmissionReceiver = (submission: Submission) => Promise<void>;
 
 let receiver: SubmissionReceiver | null = null;
+let receivesLocalRuns = false;
 
 /** Stays in force as long as the process, since a late call must not really submit. */
 export function receiveSubmissions(next: SubmissionReceiver): void {
@@ -24,4 +25,13 @@ export function receiveSubmissions(next: SubmissionReceiver): void {
 
 export function getSubmissionReceiver(): SubmissionReceiver | null {
   return receiver;
+}
+
+/** From now on, a LocalCluster of this process runs nothing, and gives its topology to the receiver. */
+export function receiveLocalSubmissions(): void {
+  receivesLocalRuns = true;
+}
+
+export function getLocalSubmissionReceiver(): SubmissionReceiver | null {
+  return receivesLocalRuns ? receiver : null;
 }

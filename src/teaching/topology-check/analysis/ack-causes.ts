@@ -10,14 +10,29 @@ const property = "acked-or-failed";
 /** Returns one diagnosis for each spout whose tuples have no tree. */
 export function findUntracked(run: RunSummary): Diagnosis[] {
   const trace = getTrace(run);
-  const settling = new Set(trace.executions.filter(({ isSettled }) => isSettled).map(({ component }) => component));
-  const silent = [...new Set(trace.executions.map(({ component }) => component))].filter((id) => !settling.has(id));
+  const silent = listSilentBolts(run);
   return listSpouts(run.nodes).flatMap((component) => {
     const witness = trace.executions.find(({ emit, event }) => emit?.component === component && !event.isTracked);
     if (witness?.emit == null) return [];
     const sentence = describeUntracked(witness.emit, silent);
-    return [{ property, cause: "no-message-id", component, sentence, run, listWitnesses: () => [witness] }];
+    return [
+      {
+        property,
+        cause: "no-message-id",
+        component,
+        emit: witness.emit,
+        sentence,
+        run,
+        listWitnesses: () => [witness],
+      },
+    ];
   });
+}
+
+/** Returns the bolts that get tuples, and neither ack nor fail any. */
+export function listSilentBolts(run: RunSummary): string[] {
+  const byBolt = Map.groupBy(getTrace(run).executions, ({ component }) => component);
+  return [...byBolt].filter(([, own]) => !own.some(({ isSettled }) => isSettled)).map(([id]) => id);
 }
 
 /** Returns one diagnosis for each bolt that still holds a tuple whose message has failed. */
@@ -36,7 +51,11 @@ export function findMissingAcks(run: RunSummary): Diagnosis[] {
       listPath(emit)[0]?.response?.isAck === false,
   );
   if (held.length === 0 && !run.hasFault) return findEmitAfterAck(run);
-  return [...Map.groupBy(held, ({ component }) => component)].flatMap(([component, [witness]]) => {
+  return [...Map.groupBy(held, ({ component }) => component)].flatMap(([component, own]) => {
+    // After a fault, the run may have been given up just before an ack. A bolt that holds a message's replay, too, will never ack it.
+    const byMessage = Map.groupBy(own, ({ emit }) => emit && listPath(emit)[0]?.message);
+    const isStuck = (all: typeof own) => new Set(all.map(({ emit }) => emit && listPath(emit)[0])).size > 1;
+    const [witness] = run.hasFault ? ([...byMessage.values()].find(isStuck) ?? []) : own;
     if (witness === undefined) return [];
     const sentence = describeMissingAck(witness, run.hasFault);
     return [{ property, cause: "missing-ack", component, sentence, run, listWitnesses: () => [witness] }];
@@ -57,6 +76,7 @@ function findEmitAfterAck(run: RunSummary): Diagnosis[] {
     {
       property,
       cause: "early-ack",
+      emit: late,
       component,
       sentence: describeEmitAfterAck(late),
       run,

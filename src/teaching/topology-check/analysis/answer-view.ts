@@ -1,11 +1,30 @@
 /** The view of the answers that the clients of a DRPC function get. This code is pure. */
-import { type Entries, formatValue, setEntry } from "./entries.ts";
+import { type Entries, formatValue, setEntry, type Values } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import type { View } from "./view.ts";
 
 /** `component` returns the results. A DRPC server takes the first answer to a request, and none that comes after its failure. */
 export function createAnswerView(component: string): View {
   return { component, kind: "answers", name: component, trend: 0, read: (run) => readAnswers(run, component) };
+}
+
+/** `component` answers for a stream of Trident. An answer is a list of tuples, whose order may depend on the tasks. */
+export function createBatchAnswerView(component: string): View {
+  const read = ({ record }: RunSummary): Entries => {
+    const answers: Entries = new Map();
+    // A client takes the first answer.
+    for (const event of record.events.toReversed()) {
+      if (
+        event.kind !== "answer" ||
+        !record.tasks.some((task) => task.id === event.task && task.component === component)
+      )
+        continue;
+      const tuples = (JSON.parse(event.text) as Values[]).map(formatValue).sort();
+      setEntry(answers, [String(event.call), event.args], `[${tuples.join(", ")}]`);
+    }
+    return answers;
+  };
+  return { component, kind: "answers", name: "calls", trend: 0, read };
 }
 
 interface Request {

@@ -19,6 +19,12 @@ export interface Evidence {
   readonly component: string;
   /** Only for `late-replay`. True means that the replay goes to the stream of late tuples. */
   readonly isDiverted?: boolean;
+  /** The file whose lines are lost. */
+  readonly file?: string | undefined;
+  /** The emit that has the mistake. */
+  readonly emit?: Emit | undefined;
+  /** The line that has it. Default: it follows from the cause and the emit. */
+  readonly site?: string | undefined;
   /** A diagram shows these, and the tuples from which they came. */
   listWitnesses(): readonly (Emit | Execution)[];
 }
@@ -28,6 +34,8 @@ export interface Baseline {
   readonly reference: RunSummary;
   readonly views: readonly ComparedView[];
   readonly isTransactional: boolean;
+  /** The ids of the spouts that commit Trident's batches. */
+  readonly coordinators: readonly string[];
   /** For each component: which columns of its tuples are the same in each run. */
   readonly stableColumns: ReadonlyMap<string, readonly boolean[]>;
 }

@@ -2,6 +2,7 @@
 
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Run, RunEvent } from "../../checker/index.ts";
+import type { Cause } from "../report.ts";
 import type { TaskEvent } from "../runner.ts";
 import type { Diagnosis } from "./diagnosis.ts";
 import { formatValue } from "./entries.ts";
@@ -9,7 +10,15 @@ import { shorten } from "./sentences.ts";
 import { type Emit, type Execution, getTrace } from "./trace.ts";
 
 /** A diagram shows this many printed lines and writes of one execution. */
-const outputsMax = 2;
+const outputsMax = 1;
+/** These mistakes lie in one bolt. The way of a tuple to it, and what the spout hears, add nothing. */
+const localCauses: readonly Cause[] = [
+  "key-split",
+  "shared-variable",
+  "state-in-memory",
+  "state-not-put",
+  "file-overwritten",
+];
 
 export function toRun(diagnosis: Diagnosis): Run {
   const { run, property, component, sentence } = diagnosis;
@@ -54,7 +63,9 @@ class RowChooser {
       const isShown = this.#tasks.has(event.task) || run.getComponent(event.task) === this.#diagnosis.component;
       if (event.kind === "death" && (isShown || witnesses.length === 0)) dead.add(event.task);
       if (dead.has(event.task) && (event.kind === "death" || event.kind === "start")) this.#addNote(at);
-      if (event.kind === "error") this.#addNote(at);
+      const isEmptying = event.kind === "open" && event.mode === "replace" && event.text === this.#diagnosis.file;
+      if (event.kind === "error" || event.kind === "commit-failure" || (isEmptying && dead.has(event.task)))
+        this.#addNote(at);
     }
     const sorted = [...this.#rows].sort(([a], [b]) => a - b);
     return sorted.map(([, { sentAt, ...row }]) =>
@@ -62,11 +73,16 @@ class RowChooser {
     );
   }
 
-  #addExecution({ at, event, emit, steps }: Execution): void {
-    const { events } = this.#diagnosis.run.record;
+  #addExecution({ at, event, emit, steps, component }: Execution): void {
+    const { run, property, component: blamed } = this.#diagnosis;
+    const { events } = run.record;
     this.#addArrow(at, "message", event.source, event.task, emit);
+    if (component !== blamed) return;
     const outputs = steps.filter((step) => events[step]?.kind === "print" || events[step]?.kind === "write");
-    const settled = steps.filter((step) => events[step]?.kind === "ack" || events[step]?.kind === "fail");
+    const settled =
+      property === "same-in-parallel"
+        ? []
+        : steps.filter((step) => events[step]?.kind === "ack" || events[step]?.kind === "fail");
     for (const step of [...outputs.slice(0, outputsMax), ...settled]) this.#addNote(step);
   }
 
@@ -98,13 +114,21 @@ class RowChooser {
       text,
       ...(emit === null ? {} : { sentAt: emit.at }),
     });
+    const { cause, property, component, run } = this.#diagnosis;
+    if (run.hasBatches || (localCauses.includes(cause) && run.getComponent(target) === component)) return;
     const [parent] = emit?.parents ?? [];
     if (parent !== undefined) this.#addExecution(parent);
-    if (emit?.response != null) this.#addNote(emit.response.at);
+    if (emit?.response != null && property !== "same-in-parallel") this.#addNote(emit.response.at);
   }
 
   #describeTracking({ component, event }: Emit): Text {
     const { run } = this.#diagnosis;
+    if (event.batch !== undefined) {
+      const { txid, attempt } = event.batch;
+      return attempt === 0
+        ? { en: `, batch ${txid}`, zh: `，批次 ${txid}` }
+        : { en: `, batch ${txid} again`, zh: `，重发的批次 ${txid}` };
+    }
     if (run.nodes.find(({ id }) => id === component)?.kind !== "spout")
       return event.anchors.length > 0 ? { en: "", zh: "" } : { en: ", not anchored", zh: "，未锚定" };
     if (event.messageId === null) return { en: ", no id", zh: "，没有 id" };
@@ -116,7 +140,11 @@ class RowChooser {
     const event = this.#diagnosis.run.record.events[at];
     if (event === undefined) return;
     const kind = event.kind === "death" || event.kind === "start" ? event.kind : "note";
-    this.#rows.set(at, { kind, at: this.#name(event.task), text: describeEvent(event) });
+    const { run, component } = this.#diagnosis;
+    // Trident's coordinator has no line in a diagram.
+    const blamed =
+      event.kind === "commit-failure" ? run.record.tasks.find((task) => task.component === component) : undefined;
+    this.#rows.set(at, { kind, at: this.#name(blamed?.id ?? event.task), text: describeEvent(event) });
   }
 
   #name(task: number): string {
@@ -136,6 +164,11 @@ function describeEvent(event: TaskEvent): RunEvent["text"] {
     "spout-fail": { en: `hears fail(${id})`, zh: `收到 fail(${id})` },
     print: { en: `prints: ${text}`, zh: `打印：${text}` },
     write: { en: `writes to ${text}`, zh: `写入 ${text}` },
+    open: { en: `empties ${text}`, zh: `清空 ${text}` },
+    "commit-failure": {
+      en: `batch ${event.batch?.txid} is written, and then fails`,
+      zh: `批次 ${event.batch?.txid} 已写入，随后失败`,
+    },
     error: { en: `throws: ${text}`, zh: `抛出异常：${text}` },
   };
   return texts[event.kind] ?? event.kind;

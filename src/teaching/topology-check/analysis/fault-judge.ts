@@ -2,6 +2,7 @@
  * Judges a run with faults, as docs/check.md specifies it. Further runs show whether something is lost or counts twice, and the trace shows
  * why. This code is pure, but asks for those runs.
  */
+
 import type { Text } from "../../../platform/i18n/index.ts";
 import { listUpstream } from "../graph.ts";
 import {
@@ -12,11 +13,14 @@ import {
 } from "../reasons.ts";
 import type { PropertyName } from "../report.ts";
 import type { MessageRef, Scenario } from "../runner.ts";
+import { findShortenedBatch, listReplayedBatches } from "./batches.ts";
 import { type Baseline, type Diagnosis, type Evidence, findWitnesses } from "./diagnosis.ts";
 import { areEqual, compareEntries, countItems, isMissing, isRepeated } from "./entries.ts";
+import { explainLostLines } from "./file-uses.ts";
 import {
   blameIgnoredReplay,
   type DroppedTuple,
+  findChangedReplay,
   findDroppedTuple,
   findIgnoredReplay,
   findMissingAnchor,
@@ -59,6 +63,7 @@ class FaultJudge {
   readonly #run: RunSummary;
   readonly #context: JudgeContext;
   readonly #replays: readonly MessageRef[];
+  readonly #replayedBatches: readonly number[];
   readonly #hasReplays: boolean;
   readonly #verdict: FaultVerdict = { diagnoses: [], doubts: [], suspicion: null };
   readonly #duplicates: ViewDifference[] = [];
@@ -71,7 +76,10 @@ class FaultJudge {
     this.#run = run;
     this.#context = context;
     this.#replays = isTransactional ? [] : listReplays(reference, run);
-    this.#hasReplays = isTransactional ? hasMoreEmits(reference, run) : this.#replays.length > 0;
+    this.#replayedBatches = listReplayedBatches(reference, run);
+    this.#hasReplays = isTransactional
+      ? this.#replayedBatches.length > 0 || hasMoreEmits(reference, run)
+      : this.#replays.length > 0;
   }
 
   async judge(): Promise<FaultVerdict> {
@@ -79,7 +87,7 @@ class FaultJudge {
     for (const view of views) {
       if (this.#verdict.diagnoses.length > 0) break;
       const differences = listDifferences(view, this.#run);
-      if (differences.length === 0) continue;
+      if (differences.length === 0 || this.#isOthersDifference(view)) continue;
       if (view.instability === null) await this.#judgeStable(view, differences);
       else await this.#judgeUnstable(view, differences);
     }
@@ -94,31 +102,58 @@ class FaultJudge {
     return this.#verdict;
   }
 
+  /** An answer shows what its state has. Of two bolts that write one file, the one behind the fault has changed it. */
+  #isOthersDifference(view: View): boolean {
+    const { views } = this.#baseline;
+    const { nodes, scenario } = this.#run;
+    if (view.kind === "answers")
+      return views.some((each) => each.kind !== "answers" && listDifferences(each, this.#run).length > 0);
+    const isStruck = ({ component }: View) =>
+      scenario.faults.some((fault) => listUpstream(nodes, component).includes(fault.component));
+    return view.kind === "file" && !isStruck(view) && views.some((each) => each.name === view.name && isStruck(each));
+  }
+
   async #judgeStable(view: ComparedView, differences: readonly ViewDifference[]): Promise<void> {
     const [first] = differences;
     // A call that is made again is a new request, which cannot count twice.
-    if (view.kind === "answers" && first !== undefined) return this.#addLoss(this.#explainLoss(first), first);
+    if (view.kind === "answers" && first !== undefined && !this.#baseline.isTransactional)
+      return this.#addLoss(this.#explainLoss(first), first);
     if (!this.#hasReplays) return this.#judgeWithoutReplays(view);
     if (differences.every(isRepeated)) return this.#addDuplicates(differences);
-    // Trident replays batches, which no runner can repeat. They should change nothing.
-    const second = this.#baseline.isTransactional ? view.expected : view.read(await this.#runSecond());
+    if (this.#baseline.isTransactional) return this.#judgeBatches(view, differences);
+    const second = view.read(await this.#runSecond());
     const unexplained = differences.filter((difference) => !isDuplicate(difference, second));
     const shown = unexplained.find(isMissing) ?? unexplained[0];
     if (shown === undefined) return this.#addDuplicates(differences);
     const dropped = this.#findDropped(view.component);
-    const evidence = dropped?.message == null ? this.#findMissingAnchor(view) : dropped;
+    const evidence =
+      dropped?.message == null
+        ? (this.#findMissingAnchor(view) ?? findChangedReplay(this.#baseline, this.#run))
+        : dropped;
     if (evidence !== null) return this.#addLoss(evidence, shown);
     if (this.#listDead(view).some((id) => this.#context.forgetful.has(id))) return;
     if (provesLoss(unexplained, differences, view.trend) || (await this.#lacksReplayedMessages(view, unexplained)))
       return this.#addLoss(this.#explainLoss(shown), shown);
     // A kill may take what a bolt knows its duplicates by, and a replay may have a new id. Then the second run has no duplicates.
-    const isRecognized =
-      !this.#baseline.isTransactional && this.#listDead(view).length === 0 && !hasChangedReplays(this.#run);
-    // Without a second run, only a greater number is taken for a duplicate.
-    const mayBeLoss =
-      this.#baseline.isTransactional &&
-      unexplained.some(({ expected, actual }) => !(Number(actual) > Number(expected)));
-    if (!mayBeLoss && (!isRecognized || !areEqual(second, view.expected))) return this.#addDuplicates(differences);
+    const isRecognized = this.#listDead(view).length === 0 && !hasChangedReplays(this.#run);
+    if (!isRecognized || !areEqual(second, view.expected)) return this.#addDuplicates(differences);
+    this.#doubt(explainUnknownDifference(describeDifference(shown)), "nothing-lost", "nothing-twice");
+  }
+
+  /** The second run writes the same batches twice. No run can leave a batch out, so a smaller number is taken for a loss. */
+  async #judgeBatches(view: ComparedView, differences: readonly ViewDifference[]): Promise<void> {
+    const isGreater = ({ expected, actual }: ViewDifference) =>
+      expected === undefined || Number(actual) > Number(expected);
+    const smaller = differences.filter((each) => !isGreater(each));
+    if (smaller[0] === undefined) return this.#addDuplicates(differences);
+    const shortened = findShortenedBatch(this.#baseline.reference, this.#run, view.component);
+    if (shortened !== null) return this.#addLoss(shortened, smaller[0]);
+    const second = view.read(await this.#runSecond());
+    const unexplained = smaller.filter((difference) => !isDuplicate(difference, second));
+    const shown = unexplained.find(isMissing) ?? unexplained[0];
+    if (shown === undefined) return this.#addDuplicates(differences);
+    if (this.#listDead(view).some((id) => this.#context.forgetful.has(id))) return;
+    if (provesLoss(unexplained, differences, view.trend || 1)) return this.#addLoss(this.#explainLoss(shown), shown);
     this.#doubt(explainUnknownDifference(describeDifference(shown)), "nothing-lost", "nothing-twice");
   }
 
@@ -133,7 +168,8 @@ class FaultJudge {
         each.expected === undefined ||
         each.actual === undefined,
     );
-    const isNewLine = (each: ViewDifference) => view.kind === "lines" && each.expected === undefined;
+    const isNewLine = (each: ViewDifference) =>
+      (view.kind === "lines" || view.kind === "file") && each.expected === undefined;
     const losses = differences.filter((each) => !isRepeated(each) && !isNewLine(each));
     const shown = losses.find(isMissing) ?? losses[0] ?? differences.find(isRepeated);
     if (shown === undefined) return;
@@ -144,7 +180,8 @@ class FaultJudge {
     if (hasMoreEmits(this.#baseline.reference, this.#run) && this.#findDropped(view.component) === null)
       return this.#doubt(explainUnknownDifference(describeDifference(shown)), "nothing-lost", "nothing-twice");
     const evidence = this.#explainLoss(shown);
-    if (view.instability !== "time" || this.#acksBeforeItsWork(evidence.component)) this.#addLoss(evidence, shown);
+    if (view.instability !== "time" || evidence.file !== undefined || this.#acksBeforeItsWork(evidence.component))
+      this.#addLoss(evidence, shown);
     else this.#doubtView(view, "nothing-lost", "nothing-twice");
   }
 
@@ -170,8 +207,10 @@ class FaultJudge {
   #judgeTrace(last: string): void {
     if (this.#baseline.isTransactional || this.#verdict.diagnoses.length > 0) return;
     const dropped = this.#findDropped(last);
-    const [fault, ...others] = this.#run.scenario.faults;
-    if (others.length > 0 || dropped?.isRepeated === true) return;
+    const { faults } = this.#run.scenario;
+    const [fault, ...others] = faults;
+    const losesReplay = dropped?.cause === "no-message-id" && faults.every(({ kind }) => kind === "loss");
+    if ((others.length > 0 && !losesReplay) || dropped?.isRepeated === true) return;
     if (dropped?.cause === "no-message-id" || dropped?.cause === "no-replay") {
       this.#addDropped(dropped);
       return;
@@ -190,8 +229,11 @@ class FaultJudge {
     const dropped = this.#findDropped(view.component);
     const traced = dropped?.message != null || !run.killsOnlyAtRest ? dropped : null;
     const ignored = isTransactional ? null : findIgnoredReplay(reference, run, view.component);
-    const deferring = run.killsOnlyAtRest ? undefined : dead.find((id) => this.#acksBeforeItsWork(id));
+    const deferring =
+      run.killsOnlyAtRest || isTransactional ? undefined : dead.find((id) => this.#acksBeforeItsWork(id));
     if (traced !== null && (traced.message !== null || dead.length === 0)) return traced;
+    const lines = explainLostLines(reference, run, view);
+    if (lines !== null) return { ...lines, listWitnesses: listWitnesses(view.component) };
     if (deferring !== undefined && !this.#context.forgetful.has(deferring))
       return { cause: "early-ack", component: deferring, listWitnesses: listWitnesses(deferring) };
     if (ignored !== null) return ignored;
@@ -202,6 +244,7 @@ class FaultJudge {
         component: view.component,
         listWitnesses: listWitnesses(view.component),
       } as const;
+      if (isTransactional && dead.length === 0 && this.#hasReplays) return { ...unknown, cause: "replay-ignored" };
       return traced ?? (dead.length > 0 || isTransactional ? null : blameIgnoredReplay(run, view.component)) ?? unknown;
     }
     const evidence = { component, listWitnesses: listWitnesses(component) };
@@ -235,7 +278,7 @@ class FaultJudge {
     }
     const component = this.#findCounter(shown.view);
     const listWitnesses = () => findWitnesses(getTrace(run), shown.view.component, shown);
-    const sentence = describeReplay(component, describeDifference(shown));
+    const sentence = describeReplay(component, describeDifference(shown), this.#baseline.isTransactional);
     this.#verdict.diagnoses.push({
       property: "nothing-twice",
       cause: "replay-counted",
@@ -257,7 +300,6 @@ class FaultJudge {
   }
 
   async #lacksReplayedMessages(view: ComparedView, unexplained: readonly ViewDifference[]): Promise<boolean> {
-    if (this.#baseline.isTransactional) return false;
     this.#thirdRun ??= this.#context.run(toThirdScenario(this.#baseline.reference, this.#run));
     return lacksReplayedMessages(unexplained, {
       faultRun: view.read(this.#run),
@@ -269,7 +311,10 @@ class FaultJudge {
   }
 
   #runSecond(): Promise<RunSummary> {
-    this.#secondRun ??= this.#context.run({ ...this.#run.scenario, faults: [], replays: this.#replays });
+    const faults = this.#baseline.coordinators.flatMap((component) =>
+      this.#replayedBatches.map((txid) => ({ kind: "commit-failure", component, taskIndex: 0, txid }) as const),
+    );
+    this.#secondRun ??= this.#context.run({ ...this.#run.scenario, faults, replays: this.#replays });
     return this.#secondRun;
   }
 
@@ -321,8 +366,22 @@ class FaultJudge {
     this.#addDiagnosis("nothing-twice", { cause: "state-in-memory", component, listWitnesses }, sentence);
   }
 
-  #addDiagnosis(property: PropertyName, { cause, component, listWitnesses }: Evidence, sentence: Text): void {
-    this.#verdict.diagnoses.push({ property, cause, component, listWitnesses, sentence, run: this.#run });
+  #addDiagnosis(
+    property: PropertyName,
+    { cause, component, listWitnesses, file, emit, site }: Evidence,
+    sentence: Text,
+  ): void {
+    this.#verdict.diagnoses.push({
+      property,
+      cause,
+      component,
+      listWitnesses,
+      file,
+      emit,
+      site,
+      sentence,
+      run: this.#run,
+    });
   }
 
   #addDuplicates(differences: readonly ViewDifference[]): void {

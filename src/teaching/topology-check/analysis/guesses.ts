@@ -73,6 +73,24 @@ export function maskVolatileText(line: string): string {
   return line.replaceAll(volatileText, "…");
 }
 
+/** Files whose names differ only in numbers or random ids are parts of one result, such as one for each task. */
+export function maskFileName(name: string): string {
+  return maskVolatileText(name).replaceAll(/[\d…]+/g, "*");
+}
+
+/** The records of a file are its lines, or the entries of a map as Java prints it. The date above Java's properties is none. */
+export function splitRecords(text: string): string[] {
+  const lines = text.split(/\r?\n/).filter((line) => line.trim() !== "" && !/^#\w{3} \w{3} \d\d /.test(line));
+  return lines.flatMap((line) => (/^\{[^{}"]*=[^{}"]*\}$/.test(line) ? line.slice(1, -1).split(", ") : [line]));
+}
+
+/** The first line of a file is a heading if it has no number, and no word of a tuple. Each start of each task may write it. */
+export function isHeading(line: string, tuples: readonly Values[]): boolean {
+  const listWords = (text: string): string[] => text.toLowerCase().match(/\p{L}+/gu) ?? [];
+  const words = listWords(line);
+  return !/\d/.test(line) && !tuples.some((values) => listWords(values.join(" ")).some((word) => words.includes(word)));
+}
+
 /** A line that has one of the tuple's values is about that tuple, whichever task prints it. */
 export function isAboutTuple(line: string, values: Values): boolean {
   return values.some((value) => value !== "" && typeof value !== "object" && line.includes(String(value)));
@@ -83,6 +101,7 @@ export function concernsTuple({ path, item }: Place, values: Values): boolean {
   if (typeof item === "string") return isAboutTuple(item, values);
   const parts: readonly unknown[] = [
     ...path,
+    ...path.flatMap((key) => key.match(/[\p{L}\p{N}_-]+/gu) ?? []),
     ...(typeof item === "object" && item !== null ? Object.values(item) : [item]),
   ];
   return values.some((value, at) =>

@@ -107,7 +107,10 @@ function readSeries(run: RunSummary, component: string): Map<number, Map<string,
 }
 
 /** The function takes the task's number out of a line, and rounds fractions, whose last digits depend on the order of a sum. */
-function createCleaner(reference: RunSummary, lines: readonly PrintedLine[]): (text: string) => string {
+export function createCleaner(
+  reference: RunSummary,
+  lines: readonly Pick<PrintedLine, "task" | "text">[],
+): (text: string) => string {
   const task = reference.record.tasks.find(({ id }) => id === lines[0]?.task);
   const texts = lines.map(({ text }) => text);
   const hasTask = task !== undefined && beginWithTask(texts, task);
@@ -116,9 +119,30 @@ function createCleaner(reference: RunSummary, lines: readonly PrintedLine[]): (t
 }
 
 /** Lines have the same form if they differ only in their numbers. */
-function readLastOfEachForm(lines: readonly string[]): Entries {
+export function readLastOfEachForm(lines: readonly string[]): Entries {
   const entries: Entries = new Map();
   for (const line of lines) setEntry(entries, [line.replaceAll(number, "#")], JSON.stringify(line));
+  return entries;
+}
+
+/** Reads a table whose rows have a key and numbers. The path has the row with `?` for one number. Other lines are counted. */
+export function readNumbers(lines: readonly string[]): Entries {
+  const entries: Entries = new Map();
+  for (const line of lines.toSorted()) {
+    const all = [...line.matchAll(number)];
+    // A number at the beginning is a key or a rank.
+    const values = all.filter(({ index }) => index > 0 || all.length === 1);
+    if (values.length === 0) countItems([line], [], entries);
+    for (const { 0: text, index } of values) {
+      const form = line.replaceAll(number, (each, at: number) => {
+        if (at === index) return "?";
+        return at === 0 ? each : "#";
+      });
+      const path = [form];
+      for (let copy = 2; entries.has(JSON.stringify(path)); copy++) path[1] = String(copy);
+      setEntry(entries, path, round(Number(text)));
+    }
+  }
   return entries;
 }
 

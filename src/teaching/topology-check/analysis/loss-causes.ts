@@ -1,8 +1,8 @@
 /** Looks in the trace of a run for the way in which something was lost. This code is pure. */
 import { listUpstream } from "../graph.ts";
-import type { Evidence } from "./diagnosis.ts";
+import type { Baseline, Evidence } from "./diagnosis.ts";
 import { formatValue } from "./entries.ts";
-import { mayBePartOf } from "./guesses.ts";
+import { isKeyColumn, mayBePartOf } from "./guesses.ts";
 import type { Message } from "./messages.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { type Emit, type Execution, getTrace, listPath, type Trace } from "./trace.ts";
@@ -12,9 +12,12 @@ export interface DroppedTuple extends Evidence {
   readonly tuple: Emit | Execution;
   /** Null means that a timer or a tick has caused the tuple, so a later one may make up for it. */
   readonly message: Message | null;
-  /** True means that it has no message, and an equal tuple has arrived. A bolt may send all that it knows at each tick. */
+  /** True means that it has no message, and the same or a newer one has arrived. A bolt may send all that it knows at each tick. */
   readonly isRepeated: boolean;
 }
+
+/** Fewer equal tuples in a row may be chance. */
+const repeatsMin = 3;
 
 /** Looks for one on the way to `last`. One that comes from a message comes first. */
 export function findDroppedTuple(run: RunSummary, last: string): DroppedTuple | null {
@@ -37,7 +40,7 @@ export function findDroppedTuple(run: RunSummary, last: string): DroppedTuple | 
     if (found === null) continue;
     const dropped = { ...found, tuple, message, isRepeated: false, listWitnesses: () => [tuple] };
     if (message !== null) return dropped;
-    if (withoutMessage?.isRepeated !== false) withoutMessage = { ...dropped, isRepeated: hasEqualArrived(trace, emit) };
+    if (withoutMessage?.isRepeated !== false) withoutMessage = { ...dropped, isRepeated: isSentAgain(trace, emit) };
   }
   return withoutMessage;
 }
@@ -69,7 +72,7 @@ export function findMissingAnchor(run: RunSummary, last: string): Evidence | nul
         mayBePartOf(event.values, lost.event.values),
     );
     if (held !== undefined)
-      return { cause: "unanchored-emit", component: lost.component, listWitnesses: () => [held, lost] };
+      return { cause: "unanchored-emit", component: lost.component, emit: lost, listWitnesses: () => [held, lost] };
   }
   return null;
 }
@@ -103,15 +106,42 @@ export function blameIgnoredReplay(run: RunSummary, last: string): Evidence | nu
   return ignored === undefined ? null : explainIgnored(run, message, ignored);
 }
 
-function hasEqualArrived({ emits }: Trace, lost: Emit): boolean {
-  const values = formatValue(lost.event.values);
-  return emits.some(
-    ({ component, event, unreached }) =>
-      component === lost.component &&
-      unreached.length === 0 &&
-      event !== lost.event &&
-      formatValue(event.values) === values,
-  );
+/** Looks for a replay that has the values of another message, or has kept less than half of its own. */
+export function findChangedReplay({ stableColumns }: Baseline, run: RunSummary): Evidence | null {
+  const trace = getTrace(run);
+  for (const { component, emits } of listFailedAndReplayed(run)) {
+    const read = (emit?: Emit) =>
+      (emit?.event.values ?? [])
+        .filter((_, column) => stableColumns.get(component)?.[column] !== false)
+        .map(formatValue);
+    const emit = emits.at(-1);
+    const first = read(emits[0]);
+    const replayed = read(emit);
+    const kept = first.filter((value, column) => value === replayed[column]).length;
+    if (kept === first.length) continue;
+    if (2 * kept < first.length || trace.messages.some((other) => read(other.emits[0]).join() === replayed.join()))
+      return {
+        cause: "replay-changed",
+        component,
+        emit,
+        listWitnesses: () => trace.executions.filter((each) => each.emit === emit),
+      };
+  }
+  return null;
+}
+
+/** A bolt that ends with the same tuple for a key again and again sends all that it knows each time. */
+function isSentAgain({ emits }: Trace, lost: Emit): boolean {
+  const toKey = ({ event: { values } }: Emit) => formatValue(values.filter((_, column) => isKeyColumn(values, column)));
+  const key = toKey(lost);
+  const arrived = emits
+    .filter(
+      (emit) =>
+        emit.component === lost.component && emit !== lost && emit.unreached.length === 0 && toKey(emit) === key,
+    )
+    .map(({ event }) => formatValue(event.values));
+  const last = arrived.slice(-repeatsMin);
+  return arrived.includes(formatValue(lost.event.values)) || (last.length === repeatsMin && new Set(last).size === 1);
 }
 
 function listFailedAndReplayed(run: RunSummary): Message[] {
@@ -145,13 +175,14 @@ function explainDrop(
   tuple: Emit | Execution,
   path: readonly Emit[],
 ): Omit<Evidence, "listWitnesses"> | null {
-  for (const { component, event, parents, at, message } of path) {
+  for (const emit of path) {
+    const { component, event, parents, at, message } = emit;
     if (message !== null) {
       const isTracked = trace.executions.find((each) => each.emit?.component === component)?.event.isTracked ?? true;
-      if (event.messageId === null || !isTracked) return { cause: "no-message-id", component };
+      if (event.messageId === null || !isTracked) return { cause: "no-message-id", component, emit };
     } else if (parents.some(({ ackedAt }) => ackedAt !== null && ackedAt < at))
-      return { cause: "early-ack", component };
-    else if (event.anchors.length === 0) return { cause: "unanchored-emit", component };
+      return { cause: "early-ack", component, emit };
+    else if (event.anchors.length === 0) return { cause: "unanchored-emit", component, emit };
   }
   if ("emit" in tuple && tuple.ackedAt !== null) return { cause: "early-ack", component: tuple.component };
   const [root] = path;

@@ -62,10 +62,11 @@ export class TaskMessages {
       return again;
     }
     this.#readAgain = null;
-    if (messageId === null) return undefined;
+
     return [...this.#replayable].find(({ emits }) => {
       const last = emits.at(-1) as Emit;
-      return last.response?.isAck !== true && isReplayWithNewId(last.event.values, values, this.#values);
+      const isOpen = messageId === null ? last.response?.isAck === false : last.response?.isAck !== true;
+      return isOpen && isReplayWithNewId(last.event.values, values, this.#values);
     });
   }
 }

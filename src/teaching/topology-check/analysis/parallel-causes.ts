@@ -6,13 +6,15 @@ import { listLastBolts, listSpouts, listUpstream } from "../graph.ts";
 import { explainInstability, explainSplitReport } from "../reasons.ts";
 import { type Baseline, type Diagnosis, findWitnesses, takeEnds } from "./diagnosis.ts";
 import { areEqual, countItems, flatten, formatValue, isRepeated, type Values } from "./entries.ts";
-import { concernsTuple, isGenerator } from "./guesses.ts";
+import { findSharedFile, listUsesOfView } from "./file-uses.ts";
+import { concernsTuple, isAboutTuple, isGenerator } from "./guesses.ts";
 import type { RunSummary } from "./run-summary.ts";
 import {
   describeDifference,
   describeParallelMistake,
   describeParts,
   describeReadTwice,
+  describeSharedFile,
   mentionSum,
 } from "./sentences.ts";
 import { type Execution, getTrace, listPath } from "./trace.ts";
@@ -70,6 +72,19 @@ export function judgeParallelRun(baseline: Baseline, run: RunSummary, isTimeExac
     if (difference === undefined) continue;
     const component = findFirstDeviation(baseline, run, view.component);
     const cause = chooseCause(view, run, component);
+    const shared =
+      component === view.component && view.instability !== "chance" ? findSharedFile(run, view) : undefined;
+    if (shared !== undefined) {
+      const found = diagnose(run, difference, { cause: "file-overwritten", component });
+      const sentence = describeSharedFile(component, shared.name, describeDifference(difference));
+      const site = listUsesOfView(baseline.reference, view)[0]?.site;
+      return { diagnosis: { ...found, sentence, file: shared.name, site }, doubt: null };
+    }
+    if (component === view.component && differsOnlyInSummaries(view, run)) {
+      // Each task of Trident keeps the id of its last batch.
+      if (!baseline.isTransactional) doubt ??= explainSplitReport(component);
+      continue;
+    }
     const isComparable = view.instability !== "time" || (isTimeExact && hasOneWorker(run));
     if (view.instability !== "chance" && isComparable && cause !== null)
       return { diagnosis: diagnose(run, difference, { cause, component }), doubt: null };
@@ -93,9 +108,13 @@ function diagnose(
   const effect = shown.parts === undefined ? difference : describeParts(shown, shown.parts);
   const { inputs = [] } = run.nodes.find(({ id }) => id === component) ?? {};
   const tasks = run.scenario.placement[component]?.length ?? 1;
-  const sentence = describeParallelMistake(cause, { component, tasks, inputs, isOneWorker: hasOneWorker(run) }, effect);
+  const sentence = describeParallelMistake(
+    cause,
+    { component, tasks, inputs, isOneWorker: hasOneWorker(run), isTrident: run.hasBatches },
+    effect,
+  );
   // A tuple that is missing has no execution at the last bolt.
-  const witnessed = shown.actual === undefined ? deviating : shown.view.component;
+  const witnessed = shown.actual === undefined || shown.view.kind === "answers" ? deviating : shown.view.component;
   return {
     property,
     cause,
@@ -112,7 +131,9 @@ function chooseCause(view: ComparedView, run: RunSummary, component: string): Di
   const own = executions.filter((execution) => execution.component === component);
   if (view.dependsOnOrder && !areInOrder(own, ({ event }) => `${event.task}`)) {
     const isNear = listUpstream(run.nodes, view.component).slice(0, 2).includes(component);
-    const isCause = component === view.component || (isNear && (view.kind === "tuples" || view.kind === "lines"));
+    const isCause =
+      component === view.component ||
+      (isNear && (view.kind === "tuples" || view.kind === "lines" || view.kind === "file"));
     return isCause && findShuffledFeeder(run, component) !== undefined ? "order-changed" : null;
   }
   // A run with several workers comes only after the same tasks were right in one.
@@ -157,6 +178,18 @@ function lacksNumbers(view: ComparedView, run: RunSummary): boolean {
     listWords(item ?? JSON.parse(String(value))),
   );
   return view.instability === null && expected.some((word) => /\d/.test(word) && !printed.has(word));
+}
+
+/** Tasks that each have their own keys may each write a line about all of them, such as their sum. */
+function differsOnlyInSummaries(view: ComparedView, run: RunSummary): boolean {
+  if (view.kind !== "file" || !isKeyedOverTasks(run, view.component)) return false;
+  const keys = run
+    .get(view.component)
+    .executed.map((values) => values.filter((value, column) => column === 0 || typeof value === "string"));
+  return listDifferences(view, run).every(({ item, path }) => {
+    const line = item === undefined ? path.filter((part) => part !== view.name).join(" ") : formatValue(item);
+    return !keys.some((values) => isAboutTuple(line, values));
+  });
 }
 
 function hasOneWorker(run: RunSummary): boolean {

@@ -1,9 +1,11 @@
 /** Sorts the events of a run by component. This code is pure. */
+
 import { mergeByName } from "../../../storm/results/values.ts";
 import { listLastBolts } from "../graph.ts";
 import type { Outcome } from "../report.ts";
 import { type ComponentNode, type RunRecord, type Scenario, stepKinds, type TaskEvent } from "../runner.ts";
 import type { Values } from "./entries.ts";
+import { splitRecords } from "./guesses.ts";
 
 export type Snapshot = TaskEvent & { readonly kind: "snapshot" };
 
@@ -23,6 +25,13 @@ export interface ComponentSummary {
   /** What its tasks print and write between `prepare` and `cleanup`. */
   readonly printed: string[];
   readonly written: string[];
+  /** Its tasks open and write these files. `written` does not have them. `isFinal`: in `cleanup`. */
+  readonly fileEvents: {
+    readonly event: TaskEvent & { readonly kind: "open" | "print" | "write" };
+    readonly isFinal: boolean;
+  }[];
+  /** True means that it is a program in another language. */
+  isSubprocess: boolean;
   /** What its tasks print after their first tuple, and in `cleanup`. */
   readonly lines: PrintedLine[];
   readonly snapshots: Snapshot[];
@@ -39,6 +48,8 @@ export class RunSummary {
   readonly nodes: readonly ComponentNode[];
   /** True means that at least one fault has struck. */
   hasFault = false;
+  /** True for a run of Trident. */
+  hasBatches = false;
   readonly #components = new Map<string, ComponentSummary>();
   readonly #lastSnapshots = new Map<number, number>();
   readonly #tasks: ReadonlyMap<number, RunRecord["tasks"][number]>;
@@ -57,6 +68,9 @@ export class RunSummary {
     for (const [at, event] of record.events.entries()) {
       const state = states.get(event.task) ?? createTaskState();
       states.set(event.task, event.kind === "death" ? createTaskState() : state);
+      this.hasBatches ||= event.batch !== undefined;
+      if (event.kind === "open" || (event.kind === "write" && event.isFile === true))
+        this.get(this.getComponent(event.task)).fileEvents.push({ event, isFinal: this.isInCleanup(at) });
       if (event.kind === "print" || event.kind === "write") this.#addOutput(at, event, state);
       else this.#add(at, event, state);
     }
@@ -70,6 +84,8 @@ export class RunSummary {
         executed: [],
         printed: [],
         written: [],
+        fileEvents: [],
+        isSubprocess: false,
         lines: [],
         snapshots: [],
         finals: new Map(),
@@ -88,7 +104,7 @@ export class RunSummary {
   /** Returns true if `cleanup` has printed or written this, after the run had ended. */
   isInCleanup(at: number): boolean {
     const event = this.record.events[at];
-    if (event?.kind !== "print" && event?.kind !== "write") return false;
+    if (event?.kind !== "print" && event?.kind !== "write" && event?.kind !== "open") return false;
     return at > (this.#lastSnapshots.get(event.task) ?? at);
   }
 
@@ -120,6 +136,9 @@ export class RunSummary {
       this.record.events.flatMap((event) =>
         event.kind === "print" && this.getComponent(event.task) === id ? [event.text] : [],
       );
+    const files = Object.entries(this.record.files ?? {}).flatMap(([name, text]) =>
+      text === null ? [] : [[name, splitRecords(text)] as const],
+    );
     const ids = this.nodes.map(({ id }) => id);
     const merge = (pick: (summary: ComponentSummary) => Snapshot[]) => ({
       published: mergeByName(ids.flatMap((id) => pick(this.get(id)).map(({ published }) => toLists(published)))),
@@ -130,7 +149,7 @@ export class RunSummary {
       initial: merge(({ snapshots }) => snapshots.slice(0, 1)),
       tuples: Object.fromEntries(lastBolts.map((id) => [id, this.get(id).executed])),
       printed: Object.fromEntries(ids.map((id) => [id, listPrinted(id)])),
-      stored: this.record.stored,
+      stored: { ...this.record.stored, ...Object.fromEntries(files) },
     };
   }
 
@@ -150,6 +169,7 @@ export class RunSummary {
       summary.snapshots.push(event);
       summary.finals.set(task, event);
     } else if (kind === "return") state.executing = null;
+    else if (kind === "subprocess") summary.isSubprocess = true;
     else if (kind === "start") state.hasStarted = true;
     else if (kind === "death") {
       summary.finals.delete(task);
@@ -160,14 +180,18 @@ export class RunSummary {
       this.#forcedEmits.add(this.record.events.findLastIndex(isEmit));
       this.hasFault = true;
     }
-    if (kind === "death" || kind === "loss" || kind === "timeout") this.hasFault = true;
+    if (kind === "death" || kind === "loss" || kind === "timeout" || kind === "commit-failure") this.hasFault = true;
   }
 
-  #addOutput(at: number, { task, kind, text }: TaskEvent & { kind: "print" | "write" }, state: TaskState): void {
+  #addOutput(
+    at: number,
+    { task, kind, text, isFile }: TaskEvent & { kind: "print" | "write" },
+    state: TaskState,
+  ): void {
     const summary = this.get(this.getComponent(task));
     const isFinal = this.isInCleanup(at);
     if (!isFinal) summary.steps++;
-    if (!state.hasStarted || state.hasCopy) return;
+    if (!state.hasStarted || state.hasCopy || isFile === true) return;
     if (!isFinal) summary[kind === "print" ? "printed" : "written"].push(text);
     if (kind === "print" && (state.hasWorked || isFinal))
       summary.lines.push({ task, text, values: isFinal ? null : state.executing, isFinal });

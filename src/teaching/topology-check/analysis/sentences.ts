@@ -76,6 +76,10 @@ function nameEntry({ view, path }: ViewDifference): Text {
     const label = shorten(path.at(-1));
     return { en: `the number printed after "${label}"`, zh: `打印在 "${label}" 后面的数` };
   }
+  if (kind === "file") {
+    const place = shorten(JSON.stringify(path[0] === view.name ? path.slice(1).join(".") : path[0]));
+    return { en: `${place} in ${view.name}`, zh: `${view.name} 里的 ${place} ` };
+  }
   if (kind === "answers") {
     const args = shorten(JSON.stringify(path.at(-1)));
     return { en: `the answer for ${args}`, zh: `对 ${args} 的回答` };
@@ -112,12 +116,21 @@ export function describeParallelMistake(
     tasks,
     inputs,
     isOneWorker,
-  }: { component: string; tasks: number; inputs: ComponentNode["inputs"]; isOneWorker: boolean },
+    isTrident,
+  }: { component: string; tasks: number; inputs: ComponentNode["inputs"]; isOneWorker: boolean; isTrident: boolean },
   effect: Text,
 ): Text {
   const bolt = `"${component}"`;
   const grouping = (inputs.find((input) => !isKeyedGrouping(input.grouping)) ?? inputs[0])?.grouping;
   const by = grouping !== undefined && isKeyedGrouping(grouping) ? ` (${listGroupingFields(grouping).join(", ")})` : "";
+  if (cause === "key-split" && isTrident)
+    return join(
+      {
+        en: `Tuples that belong together reach different ones of the ${tasks} partitions of ${bolt}`,
+        zh: `属于一起的 tuple 分散到了 ${bolt} 的 ${tasks} 个分区`,
+      },
+      effect,
+    );
   if (cause === "key-split")
     return join(
       {
@@ -154,7 +167,8 @@ export function describeParallelMistake(
 }
 
 /** `silent`: the bolts that never ack. */
-export function describeUntracked({ component, event }: Emit, silent: readonly string[]): Text {
+export function describeUntracked(emit: Emit, silent: readonly string[]): Text {
+  const { component, event } = emit;
   const names = silent.map((id) => `"${id}"`);
   const also = {
     en: silent.length === 0 ? "" : `; ${names.join(" and ")} never ${silent.length === 1 ? "acks" : "ack"}, either`,
@@ -164,6 +178,11 @@ export function describeUntracked({ component, event }: Emit, silent: readonly s
     return {
       en: `topology.acker.executors is 0, so nobody tracks the tuples of "${component}"${also.en}.`,
       zh: `topology.acker.executors 是 0，所以没有人跟踪 "${component}" 的 tuple${also.zh}。`,
+    };
+  if (isReplay(emit))
+    return {
+      en: `"${component}" replays a tuple without a message id, so nobody tracks the replay.`,
+      zh: `"${component}" 重发 tuple 时没有给 message id，所以没有人跟踪这次重发。`,
     };
   return {
     en: `"${component}" emits without a message id, so its tuples get no acks, and no loss is noticed${also.en}.`,
@@ -192,8 +211,34 @@ export function describeEmitAfterAck({ component, event }: Emit): Text {
   };
 }
 
-export function describeLoss({ cause, component, isDiverted }: Evidence, effect: Text): Text {
+export function describeSharedFile(component: string, file: string, effect: Text): Text {
+  return join(
+    {
+      en: `The tasks of "${component}" overwrite each other in ${file}`,
+      zh: `"${component}" 的各个 task 在 ${file} 里互相覆盖`,
+    },
+    effect,
+  );
+}
+
+export function describeLoss({ cause, component, isDiverted, file, emit }: Evidence, effect: Text): Text {
   const name = `"${component}"`;
+  if (cause === "no-message-id" && emit !== undefined && isReplay(emit))
+    return join(
+      {
+        en: `${name} replays a tuple without a message id, so a second loss is final`,
+        zh: `${name} 重发 tuple 时没有给 message id，再丢一次就找不回来了`,
+      },
+      effect,
+    );
+  if (cause === "early-ack" && file !== undefined)
+    return join(
+      {
+        en: `${name} acks a tuple before its line is in the file`,
+        zh: `${name} 还没把这一行写进文件，就 ack 了 tuple`,
+      },
+      effect,
+    );
   if (isDiverted === true)
     return join(
       {
@@ -223,6 +268,14 @@ export function describeLoss({ cause, component, isDiverted }: Evidence, effect:
       en: `${name} leaves out a replayed tuple, although its first attempt was lost`,
       zh: `${name} 跳过了重发的 tuple，但它的第一次尝试已经丢了`,
     },
+    "replay-changed": {
+      en: `${name} replays a failed tuple with other values`,
+      zh: `${name} 重发失败的 tuple 时，值已经变了`,
+    },
+    "file-overwritten": {
+      en: `The file of ${name} is emptied at each start, and nobody replays the acked lines`,
+      zh: `${name} 的文件每次启动都被清空，而已经 ack 的行没有人重发`,
+    },
     "late-replay": {
       en: `A replay reaches ${name} after its window has closed, and is dropped and acked`,
       zh: `重发的 tuple 到达 ${name} 时，它的窗口已经关闭，于是它被丢弃并 ack`,
@@ -242,7 +295,12 @@ export function describeLoss({ cause, component, isDiverted }: Evidence, effect:
   );
 }
 
-export function describeReplay(component: string, effect: Text): Text {
+export function describeReplay(component: string, effect: Text, isBatch: boolean): Text {
+  if (isBatch)
+    return join(
+      { en: `"${component}" takes a replayed batch for a new one`, zh: `"${component}" 把重发的批次当成了新的` },
+      effect,
+    );
   return join(
     { en: `"${component}" takes a replayed tuple for a new one`, zh: `"${component}" 把重发的 tuple 当成了新的` },
     effect,
@@ -263,6 +321,10 @@ export function describeRepeat(component: string, effect: Text): Text {
 export function mentionInput({ en, zh }: Text, tuples: number): Text {
   const first = tuples === 1 ? "the first tuple" : `the first ${tuples} tuples`;
   return { en: `${en.slice(0, -1)} (input: ${first}).`, zh: `${zh.slice(0, -1)}（输入：前 ${tuples} 个 tuple）。` };
+}
+
+function isReplay(emit: Emit): boolean {
+  return emit.message !== null && emit.message.emits[0] !== emit;
 }
 
 function join({ en, zh }: Text, effect: Text): Text {

@@ -144,7 +144,7 @@ export class Trace {
   /** Tuples carry no id, but those of one link keep their order. */
   #findEmit(
     component: string,
-    arrival: Pick<Execution["event"], "source" | "stream" | "values">,
+    arrival: Pick<Execution["event"], "source" | "stream" | "values" | "batch">,
     takes: boolean,
   ): Emit | null {
     const waiting = this.#underWay.get(toLinkKey(arrival.source, component, arrival));
@@ -183,9 +183,9 @@ function finish(execution: Execution | undefined, at: number, kind: "return" | "
 function toLinkKey(
   source: number,
   component: string,
-  { stream, values }: Pick<Emit["event"], "stream" | "values">,
+  { stream, values, batch }: Pick<Emit["event"], "stream" | "values" | "batch">,
 ): string {
-  return `${component}\n${source} ${stream} ${JSON.stringify(values)}`;
+  return `${component}\n${source} ${stream} ${batch?.txid} ${batch?.attempt} ${JSON.stringify(values)}`;
 }
 
 function append<T>(lists: Map<string, T[]>, key: string, item: T): void {

@@ -20,8 +20,11 @@ export function listFieldViews(reference: RunSummary, component: string): View[]
 }
 
 export function listStoredViews(reference: RunSummary, component: string): View[] {
+  const { written, fileEvents } = reference.get(component);
   const names = new Set(
-    reference.get(component).written.filter((name) => Object.hasOwn(reference.record.stored, name)),
+    [...written, ...fileEvents.map(({ event }) => event.text)].filter((name) =>
+      Object.hasOwn(reference.record.stored, name),
+    ),
   );
   return [...names].map((name) => {
     return { component, kind: "stored", trend: 0, name, read: ({ record }) => flatten(record.stored[name] ?? {}, []) };

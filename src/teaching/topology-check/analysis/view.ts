@@ -7,7 +7,7 @@ import type { RunSummary } from "./run-summary.ts";
 export interface View {
   readonly component: string;
   /**
-   * - `published`, `stored` and `fields`: values of the bolt.
+   * - `published`, `stored` and `fields`: values of the bolt. `file`: what it leaves in a file.
    * - `tuples`: how often each tuple reaches it. `totals`, `latest` and `sums`: the greatest number that reaches it for each key, the last
    *   one, and their sum.
    * - `lines`: how often it prints each line. `last-lines`: its last line, or the last of each form. `printed`: the totals in its lines.
@@ -17,6 +17,7 @@ export interface View {
     | "published"
     | "stored"
     | "fields"
+    | "file"
     | "tuples"
     | "totals"
     | "latest"
@@ -26,7 +27,7 @@ export interface View {
     | "printed"
     | "output"
     | "answers";
-  /** The name of the published value, the database or the field. */
+  /** The name of the published value, the database, the file or the field. */
   readonly name: string;
   /** True means that the view leaves out the fields of tuples that change from run to run. */
   readonly isPartial?: boolean;
@@ -74,7 +75,7 @@ export function listCompared(views: readonly View[]): ComparedResult[] {
   const all = views.flatMap((view): ComparedResult[] => {
     const { component, kind, name } = view;
     if (isState(view)) return [{ component, kind: "stored", name }];
-    if (kind === "published" || kind === "stored" || kind === "fields" || kind === "answers")
+    if (kind === "published" || kind === "stored" || kind === "fields" || kind === "answers" || kind === "file")
       return [{ component, kind, name }];
     return kind === "output" ? [] : [{ component, kind: readsTuples(view) ? "tuples" : "printed", name: component }];
   });

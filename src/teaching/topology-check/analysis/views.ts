@@ -3,11 +3,14 @@
  * tuples. So each part of the result has several views, from strict to loose, and the first one counts that all runs without faults agree
  * on. This code is pure.
  */
+
 import { groupingProperties } from "../../../storm/topology/index.ts";
 import { listLastBolts } from "../graph.ts";
 import { nameState } from "../runner.ts";
-import { createAnswerView } from "./answer-view.ts";
+import { createAnswerView, createBatchAnswerView } from "./answer-view.ts";
 import { areEqual, compareEntries, type Entries, flatten } from "./entries.ts";
+import { listFileUses } from "./file-uses.ts";
+import { listFileViews, listResultFiles } from "./file-views.ts";
 import { isMetric, namesTask } from "./guesses.ts";
 import { listLineViews, listPrintedTotalViews, printsEachTuple } from "./line-views.ts";
 import type { RunSummary } from "./run-summary.ts";
@@ -23,7 +26,7 @@ export interface ViewOptions {
 
 /** Returns no view if the topology has no such result. */
 export function chooseViews(reference: RunSummary, variations: Variations, options: ViewOptions): ComparedView[] {
-  const chooser = new ViewChooser(reference, variations);
+  const chooser = new ViewChooser(reference, variations, options.isTransactional);
   return options.result === undefined ? chooser.infer(options.isTransactional) : chooser.find(options.result);
 }
 
@@ -74,7 +77,8 @@ export function listDifferences(
 /** The totals of a bolt that writes may be a cache of its database, which a new task fills again only for the keys that it meets. */
 export function mayBeCache(view: View, run: RunSummary): boolean {
   if (view.kind !== "fields" || isState(view)) return false;
-  return run.record.mayWriteUnseen === true || run.get(view.component).written.length > 0;
+  const hasFiles = listFileUses(run, view.component).some(({ isChanged }) => isChanged);
+  return run.record.mayWriteUnseen === true || hasFiles || run.get(view.component).written.length > 0;
 }
 
 /** Returns true if the bolt has several tasks, and chance does not decide which gets a tuple. */
@@ -90,10 +94,11 @@ class ViewChooser {
   readonly #bolts: readonly string[];
   readonly #lastBolts: readonly string[];
 
-  constructor(reference: RunSummary, variations: Variations) {
+  constructor(reference: RunSummary, variations: Variations, isTransactional: boolean) {
     this.#reference = reference;
     this.#variations = variations;
-    this.#bolts = reference.nodes.filter(({ kind }) => kind === "bolt").map(({ id }) => id);
+    // Trident runs all operations up to the first repartitioning in the tasks of their source.
+    this.#bolts = reference.nodes.filter(({ kind }) => kind === "bolt" || isTransactional).map(({ id }) => id);
     this.#lastBolts = listLastBolts(reference.nodes).map(({ id }) => id);
   }
 
@@ -106,6 +111,8 @@ class ViewChooser {
       const tuples = this.#chooseTupleViews(name);
       return [...tuples, ...this.#chooseOutputViews(name, tuples)];
     }
+    const files = this.#bolts.flatMap((id) => this.#chooseFileViews(id)).filter((view) => view.name === name);
+    if (files.length > 0) return files;
     const fields = this.#bolts.flatMap((id) =>
       Object.keys(reference.get(id).snapshots.at(-1)?.fields ?? {})
         .filter((field) => `${id}.${field}` === name)
@@ -128,16 +135,51 @@ class ViewChooser {
     const hasOutput = this.#bolts.some((id) => reference.get(id).lines.length > 0 && this.#lastBolts.includes(id));
     const counts = all.filter((view) => [...view.read(reference).values()].some(({ value }) => value !== 0));
     const published = results.length > 0 || hasOutput ? results : counts;
-    return this.#bolts.flatMap((id) => {
+    const views = this.#bolts.flatMap((id) => {
+      const files = this.#inferFiles(id, isTransactional);
       const own = published.filter(({ component }) => component === id);
       const stored = listStoredViews(reference, id);
-      if (isTransactional) return [...own, ...stored].map((view) => this.#compare(view));
+      if (isTransactional) return [...[...own, ...stored].map((view) => this.#compare(view)), ...files];
       // The state of a stateful bolt also has what it only needs for itself, such as the ids that it has seen.
       const values = [...own, ...stored.filter(({ name }) => name !== nameState(id))].map((view) =>
         this.#compare(view),
       );
-      return this.#lastBolts.includes(id) ? this.#inferLastBolt(id, values) : values;
+      if (!this.#lastBolts.includes(id)) return [...values, ...files];
+      if (files.length === 0) return this.#inferLastBolt(id, values);
+      // A file may be only a log, beside totals in memory.
+      return [
+        ...files,
+        ...(values.length > 0 ? values : listFieldViews(reference, id).map((view) => this.#compare(view))),
+      ];
     });
+    return isTransactional ? this.#addBatchOutput(views) : views;
+  }
+
+  /** What Trident prints counts only if it shows nothing else. */
+  #addBatchOutput(views: readonly ComparedView[]): ComparedView[] {
+    const reference = this.#reference;
+    const answering = new Set(
+      reference.record.events.flatMap(({ kind, task }) => (kind === "answer" ? [reference.getComponent(task)] : [])),
+    );
+    const all = [...views, ...[...answering].map((id) => this.#compare(createBatchAnswerView(id)))];
+    if (all.length > 0) return all;
+    return this.#lastBolts.flatMap((id) =>
+      this.#choose(listLineViews(reference, id, { isFinal: false, areTuplesExact: true })),
+    );
+  }
+
+  /** A file that differs from run to run is a log or a position, unless it is all that a last bolt writes. */
+  #inferFiles(id: string, isTransactional: boolean): ComparedView[] {
+    const all = this.#chooseFileViews(id);
+    const stable = all.filter(({ instability }) => instability === null);
+    if (!isTransactional && !this.#lastBolts.includes(id)) return stable;
+    return stable.length > 0 ? all.filter(({ instability }) => instability !== "chance") : all;
+  }
+
+  #chooseFileViews(id: string): ComparedView[] {
+    return listResultFiles(this.#reference, id).flatMap((name) =>
+      this.#choose(listFileViews(this.#reference, id, name)),
+    );
   }
 
   #inferLastBolt(id: string, values: readonly ComparedView[]): readonly ComparedView[] {

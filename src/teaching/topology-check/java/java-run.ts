@@ -1,7 +1,9 @@
 /** One run on Java's workers: starts them, carries their tuples, kills and restarts them, and records their events. */
+
 import { findMax } from "../../../platform/base/index.ts";
 import { pause, type Runtime, stretchTimeout } from "../../../runtime/index.ts";
 import { formatJavaException, mainFailed, readJavaException } from "../../../storm/java/program/index.ts";
+import { FailureCounts } from "../failure-counts.ts";
 import { limits } from "../limits.ts";
 import {
   type DrpcCall,
@@ -18,7 +20,7 @@ import type { JavaProcess } from "./java-process.ts";
 import type { Command, IdleCommand, Message, StartCommand, TaskStatus, WorkerStatus } from "./messages.ts";
 import { chooseNextStep } from "./next-step.ts";
 
-export interface JavaRunOptions extends Pick<StartCommand, "readsClock" | "reachesOutside"> {
+export interface JavaRunOptions extends Pick<StartCommand, "overlay" | "readsClock" | "reachesOutside"> {
   readonly runtime: Runtime;
   /** The topology's name. */
   readonly name: string;
@@ -74,7 +76,7 @@ export class JavaRun {
   readonly #pauses: number[];
   readonly #replays: MessageRef[];
   readonly #events: TaskEvent[] = [];
-  readonly #fails = new Map<string, number>();
+  readonly #failures = new FailureCounts();
   readonly #limited = new Set<number>();
   readonly #spouts = new Set<number>();
   readonly #restarts: Promise<void>[] = [];
@@ -82,7 +84,7 @@ export class JavaRun {
   #sent: IdleCommand[] = [];
   /** Returns the first error. */
   #failure: (() => unknown) | null = null;
-  #counts = { characters: 0, expiries: 0, exceptions: 0, fails: 0, checkpointFails: 0 };
+  #counts = { characters: 0, expiries: 0, exceptions: 0, checkpointFails: 0 };
   #hasExpiredHeld = false;
   #hasBoltFailed = false;
   #isOver = false;
@@ -213,13 +215,14 @@ export class JavaRun {
   }
 
   #isExhausted(): boolean {
-    const { characters, exceptions, fails, expiries } = this.#counts;
+    const { characters, exceptions, expiries } = this.#counts;
     if (this.#counts.checkpointFails >= checkpointFailsMax) return true;
     const limitMs =
       stretchTimeout(this.#options.runtime.timers, runMsMax) + (expiries + 1) * this.#options.messageTimeoutMs;
     const isFull = characters > charactersMax || this.#events.length > limits.events;
     const failsMax = limits.failures + this.#faults.length;
-    const isFailing = fails >= failsMax + (this.#hasBoltFailed ? limits.retries : 0) || expiries > failsMax;
+    const isFailing =
+      this.#failures.greatest >= failsMax + (this.#hasBoltFailed ? limits.retries : 0) || expiries > failsMax;
     return isFull || isFailing || exceptions > limits.errors || this.#now() - this.#startedMs > limitMs;
   }
 
@@ -281,6 +284,7 @@ export class JavaRun {
     return {
       ...{ name, ownClasses, calls, worker, placement, input, tuplesMax, omissions, recordedInput, limits },
       workers: this.#slots.length,
+      overlay: this.#options.overlay,
       readsClock: this.#options.readsClock,
       reachesOutside: this.#options.reachesOutside,
       faults: this.#faults,
@@ -321,11 +325,7 @@ export class JavaRun {
     if (this.#counts.characters > 2 * charactersMax) return;
     this.#events.push(event);
     if (event.kind === "fail") this.#hasBoltFailed = true;
-    if (event.kind === "spout-fail" && event.isForced !== true) {
-      const key = `${event.task} ${event.messageId}`;
-      this.#fails.set(key, (this.#fails.get(key) ?? 0) + 1);
-      this.#counts.fails = Math.max(this.#counts.fails, this.#fails.get(key) ?? 0);
-    }
+    this.#failures.add(event);
     if (!this.#spouts.has(event.task) || event.kind === "print") return;
     this.#spoutActiveMs = this.#now();
     if (event.kind === "emit") this.#sent = [];

@@ -1,4 +1,5 @@
 /** Runs a topology in Java for a check: in Apache Storm's own workers. Decisions 081 and 121 say how. */
+
 import { escapeControls } from "../../../platform/base/index.ts";
 import {
   createTemporaryFolder,
@@ -10,6 +11,7 @@ import {
 import {
   type BuildEvent,
   type CallRedirects,
+  findRewriter,
   type JarOptions,
   type JavaContext,
   type PreparedProgram,
@@ -19,12 +21,14 @@ import {
   programFailedError,
 } from "../../../storm/java/program/index.ts";
 import { assertCallsFit } from "../calls.ts";
+import { RunFiles } from "../files/run-files.ts";
 import { isInternalId, listUserComponents } from "../graph.ts";
 import type { DrpcCall, Runner, Scenario } from "../runner.ts";
+import { addDeclarations } from "./declarations.ts";
 import { noTopologyError, tridentError } from "./errors.ts";
 import { JavaRun } from "./java-run.ts";
 import type { CapturedTopology } from "./messages.ts";
-import { childProcesses, fileWrites, listOutside } from "./outside-calls.ts";
+import { childProcesses, fileWrites, listOutside, mayChangeFiles } from "./outside-calls.ts";
 import { ProcessChoice, readsClock, usesProcessState } from "./warm-processes.ts";
 import { type PoolOptions, type ProcessKind, WorkerPool } from "./worker-pool.ts";
 
@@ -67,7 +71,17 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
   try {
     const temporary = await createTemporaryFolder(runtime, "storm-lab-check-");
     resources.unshift(temporary);
-    const poolOptions = { runtime, labHome, program, folder: temporary.path, jvmOptions: options.jvmOptions ?? [] };
+    const code = await ProgramCode.read(runtime.fs, program);
+    // The overlay needs ASM, which an old Storm lacks. The user is then asked before a file is written.
+    const hasOverlay = mayChangeFiles(code.calls) && (await findRewriter(program.toolchain)) !== null;
+    const poolOptions = {
+      runtime,
+      labHome,
+      program,
+      hasOverlay,
+      folder: temporary.path,
+      jvmOptions: options.jvmOptions ?? [],
+    };
     const pool = await WorkerPool.open(poolOptions);
     resources.unshift(pool);
     const topology = await captureTopology(context, pool, program, options.signal);
@@ -77,7 +91,7 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
       topology.components.flatMap(({ functionName }) => functionName ?? []),
     );
     return {
-      ...(await createRunner(context, pool, poolOptions, { ...topology, calls })),
+      ...(await createRunner(context, pool, poolOptions, code, { ...topology, calls })),
       [Symbol.asyncDispose]: dispose,
     };
   } catch (error) {
@@ -89,11 +103,12 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
 async function createRunner(
   context: JavaContext<BuildEvent>,
   pool: WorkerPool,
-  { runtime, program, folder }: PoolOptions,
+  { runtime, program, folder, hasOverlay }: PoolOptions,
+  code: ProgramCode,
   { name, components, conf, calls }: CapturedTopology & { readonly calls: readonly DrpcCall[] },
 ): Promise<Omit<Runner, typeof Symbol.asyncDispose>> {
-  const code = await ProgramCode.read(runtime.fs, program);
-  const outside = listOutside(code.calls, conf);
+  const reached = listOutside(code.calls, conf);
+  const outside = reached.filter((each) => each !== fileWrites || !hasOverlay);
   const jars = [...program.linked.paths];
   // A sleep may protect a server from too many requests.
   const shortened = outside.every((each) => each === fileWrites) ? await code.redirect(program, sleeps) : null;
@@ -111,17 +126,26 @@ async function createRunner(
   /** Whether the spouts emit without a pause, by their numbers of tasks. A task may skip the share of another. */
   const isSteady = new Map<string, boolean>();
   const nodes = components.map(({ className, functionName, ...node }) => node);
-  const topology = { name, components: nodes, isTransactional: false, outside };
+  const topology = {
+    name,
+    components: addDeclarations(nodes, code.listLocatedCalls()),
+    isTransactional: false,
+    outside,
+  };
   const flow = listUserComponents(topology).map(({ id }) => id);
   const traits = {
     reachesOutside: outside.length > 0,
     readsClock: readsClock(code.calls) || outside.some((each) => each !== fileWrites),
   };
+  let runs = 0;
   const runIn = async (kind: ProcessKind, scenario: Scenario, signal: AbortSignal) => {
     const key = spouts.map((id) => scenario.placement[id]?.length).join();
+    await using files = new RunFiles(runtime.fs, `${folder}/run-${runs++}`, scenario);
+    files.overlay.inherit(`${folder}/main`);
     const run = new JavaRun(
       {
         ...{ runtime, name, spouts, flow, calls, ...traits },
+        overlay: files.overlay.folder,
         ownClasses: code.ownClassNames,
         hasSteadySpouts: isSteady.get(key) === true,
         messageTimeoutMs: 1000 * Number(conf["topology.message.timeout.secs"] ?? messageTimeoutSecs),
@@ -136,9 +160,9 @@ async function createRunner(
     );
     const record = await run.run(signal);
     isSteady.set(key, isSteady.get(key) !== false && !run.hasPaused && outside.length === 0);
-    return record;
+    return await files.addTo(record);
   };
-  const choice = new ProcessChoice(chooseProcessKind(context, code, outside));
+  const choice = new ProcessChoice(chooseProcessKind(context, code, reached));
   return {
     engine: "java",
     topology,

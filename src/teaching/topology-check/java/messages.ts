@@ -15,6 +15,8 @@ export interface StartCommand
   /** Those that are not over yet, with the pauses of a slow input. */
   readonly pauses: Scenario["pauses"];
   readonly isReference: boolean;
+  /** The folder of the run's overlay of files. */
+  readonly overlay: string;
   readonly limits: typeof limits;
   /** What these classes log in a bolt counts as printed. */
   readonly ownClasses: readonly string[];

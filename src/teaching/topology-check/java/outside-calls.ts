@@ -34,6 +34,21 @@ const ownSigns: Readonly<Record<string, RegExp>> = {
   ),
 };
 
+/** These calls may change a file, too. So may each library that is given one. */
+const weakFileSigns = [
+  /^java\/io\/(RandomAccessFile\.<init>|File\.(mkdir|set|createTemp))/,
+  /^java\/nio\/(file\/(Files\.(create|set|newByteChannel)|FileSystems\.new)|channels\/\w*FileChannel\.open)/,
+  /^java\/util\/(Formatter|logging\/FileHandler)\.<init>/,
+  /^(?!java\/).*((FileAppender|FileWriter\w*|StreamResult)\.|\(.*Ljava\/(io\/File|nio\/file\/Path);.*\))/,
+];
+
+/** Returns true if the program or one of its libraries may change a file. */
+export function mayChangeFiles({ own, libraries }: ProgramCode["calls"]): boolean {
+  return [...own, ...libraries].some((call) =>
+    [ownSigns[fileWrites], ...weakFileSigns].some((sign) => sign?.test(call)),
+  );
+}
+
 /** Returns a few words for each thing. `conf`: the topology's, since Storm opens a store for states by itself. */
 export function listOutside(
   { own, libraries }: ProgramCode["calls"],

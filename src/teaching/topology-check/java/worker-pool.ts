@@ -19,6 +19,8 @@ export interface PoolOptions {
   /** A private folder, which the caller removes. */
   readonly folder: string;
   readonly jvmOptions: readonly string[];
+  /** True means that each process uses an overlay in place of the user's files. */
+  readonly hasOverlay: boolean;
 }
 
 /** What the workers get besides Storm and the agent. */
@@ -152,6 +154,7 @@ export class WorkerPool implements AsyncDisposable {
   ): Promise<JavaProcess> {
     const { runtime, folder, program, jvmOptions } = this.#options;
     const properties = [
+      ...(this.#options.hasOverlay ? [`-javaagent:${this.#agent.files}=${folder}`] : []),
       `-Dstorm.home=${program.home}`,
       `-Djava.io.tmpdir=${folder}/tmp/`,
       `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
@@ -173,6 +176,8 @@ interface AgentJars {
   /** The classes that take the place of Storm's while `main` runs. */
   readonly capture: string;
   readonly worker: string;
+  /** It has only the manifest that starts FileAgent. */
+  readonly files: string;
 }
 
 async function writeAgent(toolchain: Toolchain, folder: string): Promise<AgentJars> {
@@ -182,7 +187,10 @@ async function writeAgent(toolchain: Toolchain, folder: string): Promise<AgentJa
     await fs.writeFile(file, await zipFiles(new Map([...classes].filter(([path]) => path.startsWith(prefix)))));
     return file;
   };
+  const manifest = "Premain-Class: stormlab.check.FileAgent\nCan-Retransform-Classes: true\n";
+  await fs.writeFile(`${folder}/files.jar`, await zipFiles(new Map([["META-INF/MANIFEST.MF", Buffer.from(manifest)]])));
   return {
+    files: `${folder}/files.jar`,
     capture: await write(`${folder}/capture.jar`, "org/"),
     worker: await write(`${folder}/worker.jar`, "stormlab/"),
   };

@@ -1,6 +1,8 @@
 /** The process in which a check runs the user's code: the simulator, or one real worker. The first message tells which. */
+
 import { type StormLabError, toErrorData } from "../../../platform/base/index.ts";
 import { Channel, type ParentChannel, type Runtime } from "../../../runtime/index.ts";
+import { receiveLocalSubmissions } from "../../../storm/user-code/index.ts";
 import { createHangDetector, hangError, toWorkerError, uncaughtError } from "../../../storm/worker/index.ts";
 import { runCheck } from "../check.ts";
 import type { CheckWorker, CheckWorkerListener, Simulator, SimulatorListener } from "./messages.ts";
@@ -15,6 +17,7 @@ const keepAliveMs = 60_000;
 /** Never resolves: the parent kills this process. */
 export async function runCheckProcess(runtime: Runtime, parent: ParentChannel, host: UserCodeHost): Promise<void> {
   const channel = new Channel<SimulatorListener & CheckWorkerListener, Simulator & CheckWorker>(parent);
+  receiveLocalSubmissions();
   const { onProgress, onFailure } = channel.notify;
   const fail = (error: StormLabError): void => onFailure(toErrorData(error));
   let simulator: SimulatedRunner | null = null;

@@ -28,7 +28,7 @@ export interface CheckWorker extends ConnectableWorker {
   start(): Promise<void>;
   obey(command: WorkerCommand): void;
   /** Returns after the worker's last events. */
-  finish(): void;
+  finish(): Promise<void>;
 }
 
 export interface CheckWorkerListener extends Pick<WorkerListener, "onFault" | "onSignal" | "requestStorage"> {

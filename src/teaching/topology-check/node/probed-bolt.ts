@@ -1,4 +1,5 @@
 /** Wraps a user's bolt: records what it does and holds, and loses or delays a tuple when a fault says so. */
+import { BatchBolt } from "../../../extensions/trident/components.ts";
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import { pause, type Runtime } from "../../../runtime/index.ts";
 import { openTaskScope, type TaskContext, type TaskTuple } from "../../../storm/executor/index.ts";
@@ -15,9 +16,10 @@ import {
   type Tuple,
 } from "../../../storm/topology/index.ts";
 import { isInternalId } from "../graph.ts";
-import { referenceSeed, type Scenario } from "../runner.ts";
+import { type BatchRef, referenceSeed, type Scenario } from "../runner.ts";
 import { ChangedValues } from "./changed-values.ts";
 import { readNumberMaps } from "./number-maps.ts";
+import { isWindowed } from "./scenario-plan.ts";
 import type { TaskProbe } from "./task-probe.ts";
 
 /** Storm's stream of checkpoint markers, with the fields `txid` and `action`. */
@@ -48,7 +50,13 @@ export class ProbedBolt extends BaseRichBolt {
   async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
     this.#real = collector;
     this.#timeoutMs = (conf["topology.message.timeout.secs"] as number) * 1000;
-    await this.#bolt.prepare(conf, context, this.#collector);
+    // A window refuses a timeout that is shorter than itself. The reference has the user's own, and other runs may shorten it.
+    const isUnbounded = isWindowed(conf) && !this.#showsProgress;
+    await this.#bolt.prepare(
+      isUnbounded ? { ...conf, "topology.enable.message.timeouts": false } : conf,
+      context,
+      this.#collector,
+    );
     this.#context = context as TaskContext;
     if (this.#showsProgress) this.#changedValues = ChangedValues.watch(this.#bolt);
     this.#probe.record({ kind: "start" });
@@ -64,7 +72,7 @@ export class ProbedBolt extends BaseRichBolt {
     if (stream === checkpointStreamId && tuple.getValue(1) === "COMMIT")
       this.#probe.listener.onSignal({ kind: "commit", txid: tuple.getNumber(0) });
     if (isInternalId(stream)) return this.#call(tuple);
-    const arrival = { source: tuple.getSourceTask(), stream, values: tuple.getValues().map(toResultValue) };
+    const arrival = { source: tuple.getSourceTask(), stream, ...this.#describe(tuple.getValues()) };
     const fault = this.#probe.receive();
     if (fault !== null) this.#probe.record({ kind: fault, ...arrival });
     if (fault === "loss") return;
@@ -73,15 +81,21 @@ export class ProbedBolt extends BaseRichBolt {
     return this.#delay === null ? this.#execute(tuple, arrival) : this.#delay.then(() => this.#execute(tuple, arrival));
   }
 
-  /** Records the last snapshot, and what `cleanup` prints before it first waits. */
-  finish(): void {
+  /** Records the last snapshot, and what `cleanup` prints before it first waits. Resolves when `cleanup` has ended. */
+  async finish(): Promise<void> {
     if (this.#context === null) return;
     this.#takeSnapshot();
     const scope = { componentId: this.#context.thisComponentId, taskIds: [this.#context.thisTaskId] };
     // A worker only logs the errors of `cleanup`.
-    openTaskScope(scope)
+    await openTaskScope(scope)
       .runInAsyncScope(async () => this.#bolt.cleanup())
       .catch(() => {});
+  }
+
+  /** A tuple of Trident begins with its batch. */
+  #describe(all: readonly unknown[]): { values: ResultValue[]; batch?: BatchRef } {
+    if (!(this.#bolt instanceof BatchBolt)) return { values: all.map(toResultValue) };
+    return { values: all.slice(2).map(toResultValue), batch: { txid: Number(all[0]), attempt: Number(all[1]) } };
   }
 
   #takeSnapshot(): void {
@@ -176,7 +190,7 @@ export class ProbedBolt extends BaseRichBolt {
         !this.#probe.record({
           kind: "emit",
           stream,
-          values: values.map(toResultValue),
+          ...this.#describe(values),
           messageId: null,
           anchors: inputs,
         })

@@ -1,4 +1,5 @@
 /** Wraps a user's spout: records what it does, ends it at the limit, and changes its tuples, their order or their pace. */
+
 import { isDeepStrictEqual } from "node:util";
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import { type Runtime, SeededRandom } from "../../../runtime/index.ts";
@@ -13,6 +14,7 @@ import {
 import { isInternalId } from "../graph.ts";
 import { limits } from "../limits.ts";
 import { type MessageRef, referenceSeed, type Scenario } from "../runner.ts";
+import { findCallSite } from "./call-sites.ts";
 import { SpoutMessages } from "./spout-messages.ts";
 import type { SpoutState, TaskProbe } from "./task-probe.ts";
 import type { Timing } from "./timing.ts";
@@ -192,7 +194,7 @@ export class ProbedSpout extends BaseRichSpout {
     if (isInternalId(emit.stream)) return this.#forward(emit);
     const { tuplesMax, omissions, input } = this.#scenario;
     const replayed = this.#messages.takeReplay(emit.values, emit.messageId, this.#dropped > 1);
-    if (replayed !== null) return this.#send(this.#toMessage(emit, replayed));
+    if (replayed !== null) return this.#send(this.#toMessage(emit, replayed), findCallSite());
     if (this.#messages.size >= tuplesMax) {
       if (this.#dropped++ === 0)
         this.#probe.listener.onSignal({ kind: "limit", component: this.#context.thisComponentId });
@@ -221,12 +223,12 @@ export class ProbedSpout extends BaseRichSpout {
     return { ...emit, stream, values, index };
   }
 
-  #send(message: Message): readonly number[] {
+  #send(message: Message, site?: string): readonly number[] {
     const { stream } = message;
     const messageId = message.messageId === undefined ? null : this.#formatId(message.messageId);
     const values = Array.isArray(message.values) ? message.values.map(toResultValue) : [];
     const encoded = this.#scenario.seed === referenceSeed ? encode(message) : {};
-    if (!this.#probe.record({ kind: "emit", stream, values, messageId, anchors: [], ...encoded })) return [];
+    if (!this.#probe.record({ kind: "emit", stream, values, messageId, anchors: [], site, ...encoded })) return [];
     if (Number.isInteger(Math.log2(++this.#emitted))) this.#sleep();
     if (messageId === null || !this.#isFailing(message.index)) return this.#forward(message);
     this.#responses.push(() => {

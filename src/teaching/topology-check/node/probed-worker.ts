@@ -1,23 +1,34 @@
 /** A real worker whose tasks are wrapped in probes. It runs the same in a simulated process and in a real one. */
+
+import {
+  BatchBolt,
+  CallSpout as BatchCallSpout,
+  MasterBatchCoordinator,
+} from "../../../extensions/trident/components.ts";
 import { must, type StormLabError } from "../../../platform/base/index.ts";
 import { type Database, databaseRefusedError, parseDatabaseAddress, type Runtime } from "../../../runtime/index.ts";
+import type { FileListener } from "../../../runtime/real/foreign-code.ts";
 import { getUserCodeScope } from "../../../storm/executor/index.ts";
 import type { AnyComponent, BoltComponent, TransactionalState } from "../../../storm/topology/index.ts";
 import { createFrameTransport } from "../../../storm/transport/index.ts";
 import type { LoadedTopology } from "../../../storm/user-code/index.ts";
 import { componentError, Worker } from "../../../storm/worker/index.ts";
+import { createPythonEnvironment } from "../files/python-overlay.ts";
 import { isInternalId } from "../graph.ts";
-import type { DrpcCall, Fault, Scenario, TaskEvent } from "../runner.ts";
-import { replaceDrpcComponent } from "./drpc-calls.ts";
+import { type DrpcCall, type Fault, referenceSeed, type Scenario, type TaskEvent } from "../runner.ts";
+import { findCallSite } from "./call-sites.ts";
+import { CallSpout, replaceDrpcComponent } from "./drpc-calls.ts";
 import { ProbedBolt } from "./probed-bolt.ts";
 import { ProbedSpout } from "./probed-spout.ts";
+import { probeBatchBolt, probeCoordinator } from "./probed-trident.ts";
+import { replaceMembers } from "./replace-members.ts";
 import type { ScenarioPlan } from "./scenario-plan.ts";
 import { nameWrite, type StorageRequest, type StorageResponse } from "./storage.ts";
-import { type ProbeListener, type Signal, TaskProbe } from "./task-probe.ts";
+import { type OwnEvent, type ProbeListener, type Signal, TaskProbe } from "./task-probe.ts";
 import type { Timing } from "./timing.ts";
 
 /** What a worker tells the driver of its run. */
-export interface WorkerListener extends Omit<ProbeListener, "isDying" | "isFinishing"> {
+export interface WorkerListener extends Omit<ProbeListener, "isDying" | "isFinishing" | "recordsSites"> {
   /** The user's code has thrown. */
   onError(error: StormLabError): void;
   requestStorage(request: StorageRequest): Promise<StorageResponse>;
@@ -34,30 +45,59 @@ export interface ProbedWorkerOptions {
   /** The address at which it takes tuples. */
   readonly listen: string;
   readonly timing: Timing;
+  /** The folder of the run's overlay. */
+  readonly folder: string;
   readonly listener: WorkerListener;
 }
 
 /**
  * What the driver tells all workers. `resume`: the scenario's current pause is over. `replay`: the spouts emit the copies of its `replays`.
  * `release`: the input has ended, so the nearest components that hold tuples release them, if their depth is at most `depth`.
+ * `call`: Trident's states are complete, so the calls that read them begin.
  */
 export type WorkerCommand =
-  | { readonly kind: "resume" | "replay" }
+  | { readonly kind: "resume" | "replay" | "call" }
   | { readonly kind: "release"; readonly depth: number };
+
+/** No run makes so many requests between two deaths. */
+const requestsPerStart = 1_000_000;
+
+/** Returns the listener for the files of a worker. `find` returns null while its modules are loaded. */
+export function createFileListener(find: () => ProbedWorker | null): FileListener {
+  const early: TaskEvent[] = [];
+  return {
+    onOpen: (text, mode) => {
+      const worker = find();
+      if (worker?.runsTask === true) worker.recordFile({ kind: "open", text, mode });
+      else if (mode === "replace") early.push({ kind: "open", task: 0, text, mode, site: findCallSite() });
+    },
+    onChange: (text) => {
+      const worker = find();
+      if (worker === null) return true;
+      for (const event of early.splice(0)) worker.onEvent(event);
+      return worker.recordFile(text === null ? null : { kind: "write", text, isFile: true });
+    },
+  };
+}
 
 export class ProbedWorker implements ProbeListener {
   isDying = false;
   isFinishing = false;
+  readonly recordsSites: boolean;
   readonly worker: Worker;
   readonly #options: ProbedWorkerOptions;
   readonly #probes = new Map<number, TaskProbe>();
   readonly #bolts: ProbedBolt[] = [];
   readonly #spouts: ProbedSpout[] = [];
+  readonly #callers: CallSpout[] = [];
+  /** The tasks that have started a program. */
+  readonly #shells = new Set<number>();
 
   constructor(options: ProbedWorkerOptions) {
     this.#options = options;
     const { loaded, scenarioPlan, worker, listen } = options;
-    const runtime = { ...options.runtime, databases: { open: async (address: string) => this.#openDatabase(address) } };
+    this.recordsSites = options.scenario.seed === referenceSeed;
+    const runtime = this.#createRuntime();
     const topologyId = `${loaded.name}-1-0`;
     this.worker = new Worker({
       runtime,
@@ -79,6 +119,11 @@ export class ProbedWorker implements ProbeListener {
     });
   }
 
+  /** False means that the running code builds the topology, or is none of the user's. */
+  get runsTask(): boolean {
+    return this.#probes.has(getRunningTask());
+  }
+
   /** Opens the components, and lets the spouts emit. */
   async start(): Promise<void> {
     if (await this.worker.open()) this.worker.start(true);
@@ -89,7 +134,8 @@ export class ProbedWorker implements ProbeListener {
     if (command.kind === "release") {
       const { keptAt } = this.worker.localProgress;
       if (keptAt !== null && keptAt <= command.depth) this.worker.releaseHeld(keptAt);
-    } else for (const spout of this.#spouts) spout[command.kind]();
+    } else if (command.kind === "call") for (const caller of this.#callers) caller.isWaiting = false;
+    else for (const spout of this.#spouts) spout[command.kind]();
   }
 
   /** Records a step of the task whose code runs now. Returns false if the worker dies first. */
@@ -97,11 +143,22 @@ export class ProbedWorker implements ProbeListener {
     return this.#probes.get(getRunningTask())?.record({ kind, text }) ?? !this.isDying;
   }
 
-  /** Records the last snapshots, and cleans the bolts up. Nothing is recorded afterwards. */
-  finish(): void {
+  /** Works like `recordOutput`, but `cleanup` may still finish its files. Null is a change that has no event. */
+  recordFile(event: OwnEvent | null): boolean {
+    const task = getRunningTask();
+    const probe = this.#probes.get(task);
+    if (event === null || probe === undefined) return !this.isDying || this.isFinishing;
+    if (!this.isDying || !this.isFinishing) return probe.record(event);
+    this.onEvent({ ...event, task });
+    return true;
+  }
+
+  /** Records the last snapshots, and cleans the bolts up. Only files are recorded after the first wait. */
+  async finish(): Promise<void> {
     this.isFinishing = true;
-    for (const bolt of this.#bolts) bolt.finish();
+    const cleanups = this.#bolts.map((bolt) => bolt.finish());
     this.isDying = true;
+    await Promise.all(cleanups);
   }
 
   fail(error: StormLabError): void {
@@ -124,7 +181,7 @@ export class ProbedWorker implements ProbeListener {
   }
 
   #wrap(id: string, made: AnyComponent): AnyComponent {
-    if (isInternalId(id)) return made;
+    if (isInternalId(id) && !(made instanceof MasterBatchCoordinator)) return made;
     const { scenario, scenarioPlan, calls } = this.#options;
     // Each death takes a fault from the list.
     const component = replaceDrpcComponent(made, calls, scenario.faults.length);
@@ -134,15 +191,50 @@ export class ProbedWorker implements ProbeListener {
     );
     const faults = scenario.faults.filter((fault) => fault.component === id && fault.taskIndex === task.index);
     const probe = new TaskProbe(task.id, faults, this);
+    if (component instanceof MasterBatchCoordinator) return probeCoordinator(component, probe);
+    if (component instanceof BatchCallSpout) {
+      const caller = new CallSpout(calls, component.functionName, scenario.faults.length);
+      caller.isWaiting = true;
+      this.#callers.push(caller);
+      component.replaceSource(caller, scenario.faults.length * requestsPerStart);
+      return component;
+    }
     this.#probes.set(task.id, probe);
     if (component.componentKind === "spout") {
       const spout = new ProbedSpout(component, probe, this.#options);
       this.#spouts.push(spout);
       return spout;
     }
-    const bolt = new ProbedBolt(component as BoltComponent, probe, this.#options);
+    const own = component instanceof BatchBolt ? probeBatchBolt(component, probe, calls) : (component as BoltComponent);
+    const bolt = new ProbedBolt(own, probe, this.#options);
     this.#bolts.push(bolt);
     return bolt;
+  }
+
+  /** A program in another language gets the run's overlay. It cannot print, so what it logs counts as printed. */
+  #createRuntime(): Runtime {
+    const { runtime, folder } = this.#options;
+    const { processes, log, fs } = runtime;
+    const spawn: Runtime["processes"]["spawn"] = (options) => {
+      const task = getRunningTask();
+      this.#shells.add(task);
+      this.#probes.get(task)?.record({ kind: "subprocess" });
+      const python = createPythonEnvironment(folder, task, { ...processes.environment, ...options.env });
+      return processes.spawn({ ...options, env: { ...options.env, ...python } });
+    };
+    const write: Runtime["log"]["write"] = (level, message, fields) => {
+      if (this.#shells.has(getRunningTask()))
+        this.recordOutput("print", message.replace(/^ShellLog pid:\d+, name:\S+ /, ""));
+      else log.write(level, message, fields);
+    };
+    return {
+      ...runtime,
+      // A killed worker cannot remove its temporary files.
+      fs: replaceMembers(fs, { temporaryDirectory: folder }),
+      processes: replaceMembers(processes, { spawn }),
+      log: replaceMembers(log, { write }),
+      databases: { open: async (address) => this.#openDatabase(address) },
+    };
   }
 
   #openDatabase(address: string): Database {

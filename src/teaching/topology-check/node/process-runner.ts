@@ -1,10 +1,12 @@
 /** Runs scenarios on real worker processes, with ZeroMQ between them, and kills them with SIGKILL. It is for code that reaches outside. */
+
 import { fromErrorData, must } from "../../../platform/base/index.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { WorkerGroup } from "../../../storm/local/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
 import { checkWorkerCommand } from "../check-file.ts";
 import { workerEndedError } from "../errors.ts";
+import { RunFiles } from "../files/run-files.ts";
 import {
   isDisturbed,
   type Runner,
@@ -36,6 +38,7 @@ export class ProcessRunner implements Runner {
   readonly #readSchema: SchemaReader;
   /** The time that the tuples of the first run took. */
   #workMs: number | null = null;
+  #runs = 0;
 
   private constructor(
     runtime: Runtime,
@@ -52,15 +55,18 @@ export class ProcessRunner implements Runner {
 
   /** `outside`: what the code reaches. */
   static async open(runtime: Runtime, source: TopologyFile, outside: readonly string[]): Promise<ProcessRunner> {
-    await using workers = new RealWorkers(runtime, source, {});
+    await using workers = new RealWorkers(runtime, { ...source, folder: `${source.folder}/described` }, {});
     return new ProcessRunner(runtime, source, await workers.describe(), outside);
   }
 
   async run(scenario: Scenario, signal: AbortSignal): Promise<RunRecord> {
     const runtime = this.#runtime;
-    const overrides = isDisturbed(scenario) ? this.#shortenTimeout(scenario) : {};
+    const overrides = isDisturbed(scenario) || scenario.pauses.length > 0 ? this.#shortenTimeout(scenario) : {};
     const scenarioPlan = planScenario(this.#described, scenario, overrides);
-    await using processes = new RealWorkers(runtime, this.#source, overrides);
+    const folder = `${this.#source.folder}/real-run-${this.#runs++}`;
+    await using files = new RunFiles(runtime.fs, folder, scenario);
+    await files.preparePython();
+    await using processes = new RealWorkers(runtime, { ...this.#source, folder }, overrides);
     const storage = new Storage(this.#readSchema);
     const options = {
       runtime,
@@ -74,15 +80,16 @@ export class ProcessRunner implements Runner {
     };
     const record = await new RunDriver(options).run();
     this.#workMs ??= processes.workMs;
-    return { ...record, events: sortByCause(record.events) };
+    // A worker may hold the lock of a database.
+    await processes[Symbol.asyncDispose]();
+    return await files.addTo({ ...record, events: sortByCause(record.events) });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {}
 
   #shortenTimeout(scenario: Scenario): Conf {
     const { plan, timeoutMs } = planScenario(this.#described, scenario, {});
-    // A window refuses a timeout that is shorter than itself.
-    if (this.topology.components.some(({ isWindowed }) => isWindowed)) return {};
+
     const neededSecs = timeoutSecsMin + sumTickSecs(plan) + Math.ceil((2 * (this.#workMs ?? 0)) / 1000);
     return { "topology.message.timeout.secs": Math.min(neededSecs, timeoutMs / 1000) };
   }

@@ -39,6 +39,7 @@ export class RunDriver {
   #faults: readonly Fault[];
   readonly #pauses: number[];
   #hasReplayed = false;
+  #isCalling = false;
   #releases = 0;
   #firstError: StormLabError | null = null;
   #errors = 0;
@@ -86,12 +87,19 @@ export class RunDriver {
   async #advance(phase: RunPhase): Promise<RunRecord["ending"] | null> {
     const { graph, scenario, processes } = this.#options;
     if (phase === "unfinished") return phase;
+    // A spout that has died since must hear it, too.
+    if (this.#isCalling) processes.broadcast({ kind: "call" });
     // Each call lets the windows close that are one bolt further, since those before them may feed them.
     if (phase === "release")
       processes.broadcast({ kind: "release", depth: 1 + (this.#releases++ % graph.components.length) });
     else this.#releases = 0;
     if (phase === "running" || phase === "release") return null;
     if (await this.#killAtRest(phase === "rest" ? this.#pauses[0] : null)) return null;
+    if (graph.isTransactional && !this.#isCalling && graph.components.some(({ drpcRole }) => drpcRole === "calls")) {
+      this.#isCalling = true;
+      this.#monitor.resume();
+      return null;
+    }
     if (phase === "rest") this.#pauses.shift();
     else if (scenario.replays.length === 0 || this.#hasReplayed) return phase;
     else this.#hasReplayed = true;

@@ -1,4 +1,5 @@
 /** Decides from the events of a run when its input has ended, when it is at rest, and when it is over. This code is pure. */
+import { FailureCounts } from "../failure-counts.ts";
 import { isInternalId, listSpouts, listUserComponents } from "../graph.ts";
 import { limits } from "../limits.ts";
 import { isDisturbed, type RunRecord, type Scenario, type TaskEvent, type TopologyGraph } from "../runner.ts";
@@ -28,7 +29,9 @@ export class RunMonitor {
   readonly #deadlineMs: number;
   /** The messages of each spout task that wait for their ack, with the number of their emits. */
   readonly #pending = new Map<number, Map<string, number>>();
-  readonly #failures = new Map<string, number>();
+  readonly #failures = new FailureCounts();
+  /** The tasks whose program has not yet answered its handshake. */
+  readonly #starting = new Set<number>();
   /** How many inputs of each task are being executed or delayed. */
   readonly #busy = new Map<number, number>();
   readonly #delayed = new Set<number>();
@@ -57,7 +60,8 @@ export class RunMonitor {
     );
     this.#tickMs = sumTickSecs(plan) * 1000;
     this.#holdingMs = holdingShare * timeoutMs;
-    this.#recoveryMs = graph.components.some(({ id }) => isInternalId(id)) ? 4 * extendedTimeoutMs : 0;
+    this.#recoveryMs =
+      graph.isTransactional || graph.components.some(({ id }) => isInternalId(id)) ? 4 * extendedTimeoutMs : 0;
     this.#deadlineMs = timing.runMsMax + 2 * extendedTimeoutMs * (limits.failures + scenario.faults.length);
   }
 
@@ -69,6 +73,9 @@ export class RunMonitor {
   add(event: TaskEvent): void {
     if (this.events.push(event) > limits.events) this.#isHopeless = true;
     const { task } = event;
+    this.#failures.add(event);
+    if (event.kind === "subprocess") this.#starting.add(task);
+    if (event.kind === "start") this.#starting.delete(task);
     if (event.kind === "execute") {
       this.#seen.execution = true;
       this.#delayed.delete(task);
@@ -77,7 +84,7 @@ export class RunMonitor {
     else if (event.kind === "fail") this.#boltFailures++;
     else if (event.kind === "emit") this.#addEmit(task, event.messageId);
     else if (event.kind === "spout-ack" || event.kind === "spout-fail") this.#addResponse(event);
-    else if (event.kind === "start") this.#seen.spoutEvent = true;
+    else if (event.kind === "start" || event.kind === "commit-failure") this.#seen.spoutEvent = true;
     else if (event.kind === "death" || event.kind === "loss" || event.kind === "timeout")
       this.#addFault(task, event.kind);
   }
@@ -103,7 +110,7 @@ export class RunMonitor {
     if (seen.fault) this.#recoversUntilMs = elapsedMs + this.#recoveryMs;
     const isRecovering = elapsedMs < this.#recoversUntilMs && this.#commits.size < commitsToRecover;
     if (seen.spoutEmit || states.includes("holding")) this.#spoutEmitMs = this.#spoutEventMs = elapsedMs;
-    if (seen.spoutEvent || seen.fault || isRecovering) this.#spoutEventMs = elapsedMs;
+    if (seen.spoutEvent || seen.fault || isRecovering || this.#starting.size > 0) this.#spoutEventMs = elapsedMs;
     const { restMs, silenceMs, replayMs } = this.#timing;
     const silentMs = elapsedMs - this.#spoutEventMs - this.#tickMs;
     const isBusy = this.#delayed.size > 0 || [...this.#busy.values()].some((count) => count > 0);
@@ -150,11 +157,10 @@ export class RunMonitor {
     else messages?.delete(messageId);
     if (kind === "spout-fail") this.#failing.add(task);
     if (kind === "spout-ack" || isForced === true) return;
-    const failures = (this.#failures.get(`${task} ${messageId}`) ?? 0) + 1;
-    this.#failures.set(`${task} ${messageId}`, failures);
+
     const hasTimedOutAlone = !isDisturbed(this.#scenario) && this.#boltFailures === 0;
     const failuresMax = limits.failures + this.#scenario.faults.length + (this.#boltFailures > 0 ? limits.retries : 0);
-    if (hasTimedOutAlone || failures >= failuresMax) this.#isHopeless = true;
+    if (hasTimedOutAlone || this.#failures.greatest >= failuresMax) this.#isHopeless = true;
   }
 
   #addFault(task: number, kind: "death" | "loss" | "timeout"): void {

@@ -1,6 +1,6 @@
 /** Turns a loaded topology into the graph that a check sees, and into the tasks and workers of one scenario. This code is pure. */
 import { ackerId, planTopology, type TopologyPlan } from "../../../storm/executor/index.ts";
-import { type Conf, mergeConf } from "../../../storm/topology/index.ts";
+import { type Conf, type Declaration, mergeConf } from "../../../storm/topology/index.ts";
 import type { LoadedTopology } from "../../../storm/user-code/index.ts";
 import type { TasksByWorker } from "../../../storm/worker/index.ts";
 import { isInternalId } from "../graph.ts";
@@ -11,6 +11,7 @@ import type { DrpcRoles } from "./drpc-calls.ts";
 export interface PlannableTopology extends Pick<LoadedTopology, "name" | "conf"> {
   readonly topology: Pick<LoadedTopology["topology"], "description">;
   readonly drpcRoles?: DrpcRoles;
+  readonly declarations?: ReadonlyMap<string, Declaration>;
 }
 
 export interface ScenarioPlan {
@@ -26,7 +27,7 @@ const timeoutKey = "topology.message.timeout.secs";
 const slowInputSecs = 300;
 
 export function describeTopology(
-  { name, conf, topology, drpcRoles }: PlannableTopology,
+  { name, conf, topology, drpcRoles, declarations }: PlannableTopology,
   outside: readonly string[],
 ): TopologyGraph {
   const planned = planTopology(topology.description, conf).components;
@@ -34,13 +35,22 @@ export function describeTopology(
     id,
     kind: kind === "spout" ? kind : ("bolt" as const),
     tasks: planned.get(id)?.tasks.length ?? 1,
-    isWindowed: Object.entries(planned.get(id)?.conf ?? {}).some(
-      ([key, value]) => key.startsWith("topology.bolts.window.length.") && value != null,
-    ),
+    isWindowed: isWindowed(planned.get(id)?.conf ?? {}),
     drpcRole: drpcRoles?.[id],
-    inputs,
+    label: declarations?.get(id)?.label,
+    site: declarations?.get(id)?.site,
+    operationSite: declarations?.get(id)?.operationSite,
+    inputs: inputs.map((input) => ({ ...input, site: declarations?.get(id)?.groupingSites?.[input.componentId] })),
   }));
-  return { name, components, isTransactional: components.some(({ id }) => id.startsWith("$mastercoord")), outside };
+  const isTransactional = components.some(({ inputs }) =>
+    inputs.some(({ streamId }) => /^\$(batch|coord)-/.test(streamId)),
+  );
+  return { name, components, isTransactional, outside };
+}
+
+/** `conf`: that of a component. */
+export function isWindowed(conf: Conf): boolean {
+  return Object.entries(conf).some(([key, value]) => key.startsWith("topology.bolts.window.length.") && value != null);
 }
 
 /** Each task gets an executor of its own. `overrides` changes the topology's conf. */

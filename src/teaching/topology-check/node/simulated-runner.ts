@@ -1,23 +1,29 @@
 /** Runs scenarios in the simulated world. Each worker is a simulated process with its own copy of the user's modules. */
+
 import { AsyncLocalStorage } from "node:async_hooks";
 import { must } from "../../../platform/base/index.ts";
-import { pause, type Runtime, SeededRandom } from "../../../runtime/index.ts";
+import { pause, type Runtime, SeededRandom, withTimeout } from "../../../runtime/index.ts";
 import {
+  FileOverlay,
   type OutsideAccess,
   observeOutsideAccess,
+  RedirectedFiles,
+  redirectFiles,
   VirtualGlobals,
   waitForPendingWork,
 } from "../../../runtime/real/foreign-code.ts";
 import { SimulatedWorld } from "../../../runtime/simulated/index.ts";
 import { runInModuleScope } from "../../../storm/executor/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
-import { type LoadedTopology, loadTopology, loadTopologyCopy } from "../../../storm/user-code/index.ts";
+import { type LoadedTopology, loadTopologyCopy } from "../../../storm/user-code/index.ts";
 import { uncaughtError } from "../../../storm/worker/index.ts";
-import type { Runner, RunRecord, Scenario, TopologyGraph } from "../runner.ts";
-import { findDrpcRoles } from "./drpc-calls.ts";
-import { ProbedWorker, type WorkerCommand, type WorkerListener } from "./probed-worker.ts";
+import { RunFiles } from "../files/run-files.ts";
+import { isDisturbed, type Runner, type RunRecord, type Scenario, type TopologyGraph } from "../runner.ts";
+import { loadDescribed } from "./load-described.ts";
+import { createFileListener, ProbedWorker, type WorkerCommand, type WorkerListener } from "./probed-worker.ts";
+import { replaceMembers } from "./replace-members.ts";
 import { RunDriver, type WorkerProcesses } from "./run-driver.ts";
-import { describeTopology, planScenario, type ScenarioPlan } from "./scenario-plan.ts";
+import { describeTopology, type PlannableTopology, planScenario, type ScenarioPlan } from "./scenario-plan.ts";
 import { createSchemaReader } from "./sqlite-schema.ts";
 import { type SchemaReader, Storage } from "./storage.ts";
 import { virtualTiming } from "./timing.ts";
@@ -32,9 +38,20 @@ const storageDelayMs = 1;
 /** Virtual time stands still while the user's code reads a file, but for this much real time at most. */
 const pendingWorkMsMax = 5000;
 const dayMs = 86_400_000;
+/** Each virtual second costs real time. So a longer timeout is shortened in runs that wait for it, if the tuples need less. */
+const longTimeoutMs = 300_000;
+const shortTimeoutMs = 60_000;
+/** The virtual time for `cleanup` of all bolts. */
+const cleanupMsMax = 5000;
 
-/** The user's code that runs now belongs to this worker. It is null while the worker's modules are loaded. */
-const current = new AsyncLocalStorage<{ worker: ProbedWorker | null }>();
+interface WorkerStore {
+  /** Null while the worker's modules are loaded. */
+  worker: ProbedWorker | null;
+  readonly files: RedirectedFiles;
+}
+
+/** The user's code that runs now belongs to this worker. */
+const current = new AsyncLocalStorage<WorkerStore>();
 
 /** It changes Node's globals, so a process may have only one. `run` and `open` reject with OutsideAccessError. */
 export class SimulatedRunner implements Runner {
@@ -43,7 +60,10 @@ export class SimulatedRunner implements Runner {
   readonly #real: Runtime;
   readonly #source: TopologyFile;
   readonly #readSchema: SchemaReader;
-  #loaded!: LoadedTopology;
+  #loaded!: PlannableTopology;
+  #runs = 0;
+  /** The virtual time that the first run took. */
+  #referenceMs: number | null = null;
   #outside: OutsideAccessError | null = null;
   #waitsForPendingWork = true;
 
@@ -55,6 +75,7 @@ export class SimulatedRunner implements Runner {
 
   static async open(real: Runtime, source: TopologyFile, host: UserCodeHost): Promise<SimulatedRunner> {
     const runner = new SimulatedRunner(real, source);
+    redirectFiles(() => current.getStore()?.files);
     observeOutsideAccess((access) => {
       if (access.opens && current.getStore() !== undefined) runner.#refuse(access);
     });
@@ -77,8 +98,10 @@ export class SimulatedRunner implements Runner {
       profile: { network: { delayMs: { min: 0.1, max: random.chance(0.5) ? 0.5 : 20 } } },
       logLevel: "error",
     });
-    const scenarioPlan = planScenario(this.#loaded, scenario, overrides);
-    const processes = new SimulatedWorkers(world, scenarioPlan, (runtime) => this.#loadCopy(runtime));
+    const startedMs = world.nowMs;
+    const scenarioPlan = this.#plan(scenario);
+    await using files = new RunFiles(this.#real.fs, `${this.#source.folder}/run-${this.#runs++}`, scenario);
+    const processes = new SimulatedWorkers(world, scenarioPlan, (runtime) => this.#loadCopy(runtime, files.overlay));
     let checkedMs = -1;
     world.holdBy(() => {
       if (processes.loading !== null) return processes.loading;
@@ -100,15 +123,29 @@ export class SimulatedRunner implements Runner {
     this.#onOutside = finished.reject;
     driver.run().then(finished.resolve, finished.reject);
     try {
-      return await world.finish(finished.promise, { what: "the end of the run", deadlineMs: dayMs });
+      // The driver gives a run up long before.
+      const deadlineMs = dayMs + 1000 * scenarioPlan.timeoutMs;
+      const record = await world.finish(finished.promise, { what: "the end of the run", deadlineMs });
+      this.#referenceMs ??= world.nowMs - startedMs;
+      return await files.addTo(record);
     } finally {
-      processes.abandon();
+      await processes.abandon();
     }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {}
 
   #onOutside: (error: OutsideAccessError) => void = () => {};
+
+  #plan(scenario: Scenario): ScenarioPlan {
+    const own = planScenario(this.#loaded, scenario, overrides);
+    if (own.timeoutMs <= longTimeoutMs || (!isDisturbed(scenario) && scenario.pauses.length === 0)) return own;
+    const timeoutMs = Math.min(own.timeoutMs, Math.max(shortTimeoutMs, 2 * (this.#referenceMs ?? own.timeoutMs)));
+    return planScenario(this.#loaded, scenario, {
+      ...overrides,
+      "topology.message.timeout.secs": Math.ceil(timeoutMs / 1000),
+    });
+  }
 
   /** The user's code may catch the error, so the run is ended here, too. */
   #refuse(access: OutsideAccess): never {
@@ -118,35 +155,45 @@ export class SimulatedRunner implements Runner {
   }
 
   async #load(): Promise<void> {
-    const { file, args } = this.#source;
+    const store = createStore(new FileOverlay(`${this.#source.folder}/loaded`));
     const { clock, random, timers } = this.#real;
     const globals = new VirtualGlobals(clock, random, timers);
     try {
-      this.#loaded = await current.run({ worker: null }, () =>
-        globals.run(() => runInModuleScope(() => loadTopology(this.#real, file, args))),
-      );
+      this.#loaded = await current.run(store, () => globals.run(() => loadDescribed(this.#real, this.#source)));
     } catch (error) {
       throw this.#outside ?? error;
     }
     // This copy never runs, so its timers move to a world whose time stands still.
     globals.moveTimers(new SimulatedWorld({ seed: 0 }).start({ host: "unused" }).runtime.timers);
-    const shell = this.#loaded.topology.description.components.find(
-      (component) => component.shell !== undefined,
-    )?.shell;
-    if (shell !== undefined) this.#refuse({ kind: "process", target: shell.join(" "), opens: true, writes: false });
+
     if (this.#outside !== null) throw this.#outside;
-    const drpcRoles = findDrpcRoles(this.#loaded, this.#source.calls);
-    this.topology = describeTopology({ ...this.#loaded, drpcRoles }, []);
+    this.topology = describeTopology(this.#loaded, []);
   }
 
-  async #loadCopy(simulated: Runtime): Promise<LoadedCopy> {
+  async #loadCopy(simulated: Runtime, overlay: FileOverlay): Promise<LoadedCopy> {
     const { file, args, calls } = this.#source;
     const globals = new VirtualGlobals(simulated.clock, simulated.random, this.#real.timers);
-    const store: { worker: ProbedWorker | null } = { worker: null };
+    const store = createStore(overlay);
     const enter = <T>(call: () => T): T => current.run(store, () => globals.run(call));
     const loaded = await enter(() => runInModuleScope(() => loadTopologyCopy(this.#real, file, args)));
     globals.moveTimers(simulated.timers, (thrown) => this.#handleUncaught(thrown));
-    return { loaded, calls, store, enter, runtime: { ...simulated, fs: this.#real.fs } };
+    const processes = replaceMembers(simulated.processes, {
+      spawn: ({ program, args: words }) =>
+        this.#refuse({
+          kind: "process",
+          target: [program, ...words.slice(0, 1)].join(" "),
+          opens: true,
+          writes: false,
+        }),
+    });
+    return {
+      loaded,
+      calls,
+      folder: overlay.folder,
+      store,
+      enter,
+      runtime: { ...simulated, fs: this.#real.fs, processes },
+    };
   }
 
   async #waitForPendingWork(): Promise<void> {
@@ -164,11 +211,22 @@ export class SimulatedRunner implements Runner {
   }
 }
 
-interface LoadedCopy extends Pick<TopologyFile, "calls"> {
+function createStore(overlay: FileOverlay): WorkerStore {
+  const store: WorkerStore = {
+    worker: null,
+    files: new RedirectedFiles(
+      overlay,
+      createFileListener(() => store.worker),
+    ),
+  };
+  return store;
+}
+
+interface LoadedCopy extends Pick<TopologyFile, "calls" | "folder"> {
   readonly loaded: LoadedTopology;
   /** The simulated process's runtime, but with this machine's files, which spouts read. */
   readonly runtime: Runtime;
-  readonly store: { worker: ProbedWorker | null };
+  readonly store: WorkerStore;
   /** Runs `call` as code of this worker. */
   enter<T>(call: () => T): T;
 }
@@ -179,6 +237,7 @@ class SimulatedWorkers implements WorkerProcesses {
   readonly #world: SimulatedWorld;
   readonly #scenarioPlan: ScenarioPlan;
   readonly #load: (runtime: Runtime) => Promise<LoadedCopy>;
+  readonly #files: RedirectedFiles[] = [];
   readonly #running = new Map<
     number,
     { readonly pid: number; readonly probed: ProbedWorker; readonly copy: LoadedCopy }
@@ -215,6 +274,7 @@ class SimulatedWorkers implements WorkerProcesses {
   async kill(worker: number): Promise<void> {
     const { pid, probed } = must(this.#running.get(worker), "the worker to kill");
     probed.isDying = true;
+    probed.isFinishing = false;
     this.#world.kill(pid);
     // The files of the worker's spouts are real, and must be closed.
     probed.worker.abandon();
@@ -225,16 +285,23 @@ class SimulatedWorkers implements WorkerProcesses {
   }
 
   async finish(): Promise<void> {
-    for (const { probed, copy } of this.#running.values()) copy.enter(() => probed.finish());
+    const { timers } = this.#world.start({ host: "nimbus" }).runtime;
+    const cleanups = [...this.#running.values()].map(({ probed, copy }) => copy.enter(() => probed.finish()));
+    await withTimeout(timers, cleanupMsMax, Promise.all(cleanups), () => []);
+    // Time stands still until the files are written.
+    await pause(timers, storageDelayMs);
+    await pause(timers, storageDelayMs);
   }
 
-  abandon(): void {
+  async abandon(): Promise<void> {
     for (const worker of this.#running.keys()) void this.kill(worker);
+    for (const files of this.#files) await files.close();
   }
 
   async #create(worker: number, scenario: Scenario, listener: WorkerListener): Promise<void> {
     const { pid, runtime } = this.#world.start({ host: `node${worker}` });
     const copy = await this.#load(runtime);
+    this.#files.push(copy.store.files);
     const requestStorage: WorkerListener["requestStorage"] = async (request) => {
       await pause(runtime.timers, storageDelayMs);
       const response = await current.exit(() => listener.requestStorage(request));

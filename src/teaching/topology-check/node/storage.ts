@@ -168,7 +168,7 @@ function runRedisCommand(keys: ResultObject, [command, key = "", ...args]: reado
 }
 
 /** The database gives each row of a table its own number, so a column that only holds this number is left out. */
-function readTables(connection: SqliteConnection): ResultObject {
+export function readTables(connection: SqliteConnection): ResultObject {
   const query = (...statement: Statement) => connection.run([statement])[0] as Record<string, unknown>[];
   const tables = copyObject({});
   for (const { name, sql } of query(

@@ -1,6 +1,8 @@
 /** Records the events of one task, counts its steps, and lets its faults strike. The wrappers of spouts and bolts share it. */
+
 import type { Fault, TaskEvent } from "../runner.ts";
 import { stepKinds } from "../runner.ts";
+import { findCallSite } from "./call-sites.ts";
 
 /** A `TaskEvent` before it gets the task's id. */
 export type OwnEvent = TaskEvent extends infer Each ? (Each extends unknown ? Omit<Each, "task"> : never) : never;
@@ -25,11 +27,15 @@ export interface ProbeListener {
   readonly isDying: boolean;
   /** True means that the run has ended, so no fault strikes any more. */
   readonly isFinishing: boolean;
+  /** True means that each emit, ack and opened file gets its line. That takes time, so only the reference does it. */
+  readonly recordsSites: boolean;
   onEvent(event: TaskEvent): void;
   /** After a `kill` or a `rebalance`, `isDying` is true. */
   onFault(fault: Fault): void;
   onSignal(signal: Signal): void;
 }
+
+const locatedKinds: ReadonlySet<TaskEvent["kind"]> = new Set(["emit", "ack", "open"]);
 
 export class TaskProbe {
   readonly listener: ProbeListener;
@@ -56,6 +62,8 @@ export class TaskProbe {
         return false;
       }
     }
+    if (this.listener.recordsSites && locatedKinds.has(event.kind))
+      Object.assign(event, { site: event.site ?? findCallSite() });
     (event as { task?: number }).task = this.#task;
     this.listener.onEvent(event as TaskEvent);
     return true;

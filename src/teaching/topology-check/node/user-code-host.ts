@@ -7,6 +7,8 @@ export interface TopologyFile {
   readonly args: readonly string[];
   /** The input of a DRPC topology. */
   readonly calls: readonly DrpcCall[];
+  /** A private folder for the files that the code writes. The check removes it. */
+  readonly folder: string;
 }
 
 export interface UserCodeHost {

@@ -1,20 +1,29 @@
 /** A real worker process of a check. It obeys the ProcessRunner that has started it. */
 import { toErrorData } from "../../../platform/base/index.ts";
-import type { Channel, Runtime } from "../../../runtime/index.ts";
-import { observeOutsideAccess, readSharedClockMs } from "../../../runtime/real/foreign-code.ts";
+import { type Channel, pause, type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
+import {
+  FileOverlay,
+  observeOutsideAccess,
+  RedirectedFiles,
+  readSharedClockMs,
+  redirectFiles,
+} from "../../../runtime/real/foreign-code.ts";
 import { runInModuleScope } from "../../../storm/executor/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
 import { loadTopology } from "../../../storm/user-code/index.ts";
 import { toWorkerError, uncaughtError } from "../../../storm/worker/index.ts";
 import type { Scenario, TaskEvent } from "../runner.ts";
-import { findDrpcRoles } from "./drpc-calls.ts";
+import { loadDescribed } from "./load-described.ts";
 import type { CheckWorker, CheckWorkerListener } from "./messages.ts";
-import { ProbedWorker, type WorkerCommand, type WorkerListener } from "./probed-worker.ts";
+import { createFileListener, ProbedWorker, type WorkerCommand, type WorkerListener } from "./probed-worker.ts";
 import { type PlannableTopology, planScenario } from "./scenario-plan.ts";
 import { realTiming } from "./timing.ts";
 import type { TopologyFile, UserCodeHost } from "./user-code-host.ts";
 
 type Parent = Pick<Channel<CheckWorkerListener, CheckWorker>, "call" | "notify">;
+
+/** The time for `cleanup` of all bolts. */
+const cleanupMsMax = 5000;
 
 export class CheckWorkerProcess implements CheckWorker {
   readonly #runtime: Runtime;
@@ -55,24 +64,32 @@ export class CheckWorkerProcess implements CheckWorker {
     this.#probed?.obey(command);
   }
 
-  finish(): void {
-    this.#probed?.finish();
+  async finish(): Promise<void> {
+    const { timers } = this.#runtime;
+    await withTimeout(
+      timers,
+      stretchTimeout(timers, cleanupMsMax),
+      this.#probed?.finish() ?? Promise.resolve(),
+      () => {},
+    );
+    // A stream that `cleanup` has ended writes its rest by itself.
+    await pause(timers, realTiming.pollMs);
     this.#flush();
   }
 
-  async describe({ file, args, calls }: TopologyFile): Promise<PlannableTopology> {
-    const loaded = await runInModuleScope(() => loadTopology(this.#runtime, file, args));
-    const { name, conf, topology } = loaded;
-    return { name, conf, topology: { description: topology.description }, drpcRoles: findDrpcRoles(loaded, calls) };
+  describe(source: TopologyFile): Promise<PlannableTopology> {
+    this.#redirectFiles(source.folder);
+    return loadDescribed(this.#runtime, source);
   }
 
   async load(
-    { file, args, calls }: TopologyFile,
+    { file, args, calls, folder }: TopologyFile,
     scenario: Scenario,
     overrides: Conf,
     worker: number,
   ): Promise<string> {
     const runtime = this.#runtime;
+    this.#redirectFiles(folder);
     const loaded = await runInModuleScope(() => loadTopology(runtime, file, args));
     const scenarioPlan = planScenario(loaded, scenario, overrides);
     const options = {
@@ -84,9 +101,18 @@ export class CheckWorkerProcess implements CheckWorker {
       worker,
       listen: "tcp://127.0.0.1:0",
       timing: realTiming,
+      folder,
     };
     this.#probed = new ProbedWorker({ ...options, listener: this.#createListener() });
     return this.#probed.worker.listen();
+  }
+
+  #redirectFiles(folder: string): void {
+    const files = new RedirectedFiles(
+      new FileOverlay(folder),
+      createFileListener(() => this.#probed),
+    );
+    redirectFiles(() => files);
   }
 
   #createListener(): WorkerListener {

@@ -1,12 +1,12 @@
 /** The third stage of a check: the decisive faults, and then those of the seeds, or every single one. */
-import { findMissingAcks } from "../analysis/ack-causes.ts";
+import { findMissingAcks, findUntracked } from "../analysis/ack-causes.ts";
 import type { Baseline, Diagnosis, Evidence } from "../analysis/diagnosis.ts";
 import { areEqual } from "../analysis/entries.ts";
 import { judgeFaultRun, toThirdScenario } from "../analysis/fault-judge.ts";
-import { blameIgnoredReplay } from "../analysis/loss-causes.ts";
+import { blameIgnoredReplay, findMissingAnchor } from "../analysis/loss-causes.ts";
 import { countFailuresUntilGivenUp } from "../analysis/replays.ts";
 import type { RunSummary } from "../analysis/run-summary.ts";
-import { describeDifference, describeLoss } from "../analysis/sentences.ts";
+import { describeDifference, describeDropped, describeLoss } from "../analysis/sentences.ts";
 import type { ComparedView } from "../analysis/view.ts";
 import { listDifferences } from "../analysis/views.ts";
 import {
@@ -25,7 +25,7 @@ import { createSeededScenario, firstFaultSeed, toScenario } from "../scenarios.t
 import { judgeWithoutFaults } from "./parallel.ts";
 import type { CheckSession } from "./session.ts";
 
-const tracedCauses: readonly Cause[] = ["no-message-id", "no-replay", "unanchored-emit", "early-ack"];
+const tracedCauses: readonly Cause[] = ["no-message-id", "no-replay", "replay-changed", "unanchored-emit", "early-ack"];
 
 /** `parallel`: the components that may have several tasks. Returns the number of single faults with `exhaustive`, and otherwise null. */
 export function tryFaults(
@@ -44,6 +44,8 @@ class FaultStage {
   /** The causes and components of the suspicions that were followed up. */
   readonly #followed = new Set<string>();
   readonly #unfinished: RunSummary[] = [];
+  /** A bolt may hold tuples for ever only because of another mistake of its own, so these wait for the end. */
+  readonly #missingAcks: Diagnosis[] = [];
 
   constructor(session: CheckSession, baseline: Baseline, parallel: ReadonlySet<string>) {
     this.#session = session;
@@ -76,6 +78,10 @@ class FaultStage {
       if (seed === firstFaultSeed + decisive.length - 1)
         await this.#tryUntilLoss(listKillsOfChangedStates(reference, counts.followUps), seed);
     }
+    for (const each of this.#missingAcks) {
+      if (findings.blames(each.component)) findings.doubt(texts.explainHeldTuples(each.component), "acked-or-failed");
+      else await session.report(this.#baseline, each);
+    }
     if (seeds.length === 0) findings.doubt(texts.reasons.notTried, "nothing-lost", "nothing-twice");
     const [first] = this.#unfinished;
     if (first !== undefined) {
@@ -97,11 +103,8 @@ class FaultStage {
       return;
     }
     session.findings.countRun("acked-or-failed");
-    if (run.record.ending === "unfinished") {
-      this.#unfinished.push(run);
-      for (const each of baseline.isTransactional ? [] : findMissingAcks(run)) await session.report(baseline, each);
-      return;
-    }
+    for (const each of baseline.isTransactional ? [] : findUntracked(run)) await session.report(baseline, each);
+    if (run.record.ending === "unfinished") return this.#judgeUnfinished(run);
     const givenUp = countFailuresUntilGivenUp(run);
     if (givenUp !== null) session.notes.push(texts.noteGivingUp(givenUp.spout, givenUp.failures));
     const context = { forgetful: this.#forgetful, run: (each: Scenario) => session.run(each) };
@@ -112,10 +115,37 @@ class FaultStage {
     if (suspicion !== null) await this.#followUp(scenario, suspicion);
   }
 
+  /** If only some inputs of a lost tuple are replayed, their bolt waits for the others for ever. */
+  #judgeUnfinished(run: RunSummary): void {
+    const { reference, views, isTransactional } = this.#baseline;
+    this.#unfinished.push(run);
+    for (const held of isTransactional ? [] : findMissingAcks(run)) {
+      this.#missingAcks.push(held);
+      for (const view of views) {
+        const evidence = findMissingAnchor(run, view.component);
+        if (
+          evidence?.emit === undefined ||
+          evidence.component !== held.component ||
+          listDifferences(view, run).length === 0
+        )
+          continue;
+        const sentence = describeLoss(evidence, describeDropped(evidence.emit));
+        this.#session.findings.add(
+          { ...evidence, property: "nothing-lost", sentence, run },
+          run.scenario.seed,
+          reference,
+        );
+      }
+    }
+  }
+
   async #report(diagnosis: Diagnosis): Promise<void> {
     const { property, cause, component } = diagnosis;
     if (property === "nothing-lost" && this.#mayBeKnownLoss(diagnosis)) return;
-    if (property === "nothing-lost" && (cause === "state-in-memory" || cause === "state-not-put"))
+    if (
+      property === "nothing-lost" &&
+      (cause === "state-in-memory" || cause === "state-not-put" || diagnosis.file !== undefined)
+    )
       this.#forgetful.add(component);
     await this.#session.report(this.#baseline, diagnosis);
   }
@@ -177,7 +207,7 @@ class FaultStage {
         };
       if (isIgnored && !view.dependsOnOrder) break;
     }
-    if (found !== null) session.findings.add(found, seed);
+    if (found !== null) session.findings.add(found, seed, reference);
   }
 
   #toScenario(plan: PlannedFaults, seed: number): Scenario {

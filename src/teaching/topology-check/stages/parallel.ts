@@ -1,5 +1,5 @@
 /** The second stage of a check: the topology's own numbers of tasks, and several workers. Each run changes one thing. */
-import { findMissingAcks } from "../analysis/ack-causes.ts";
+import { findMissingAcks, findUntracked } from "../analysis/ack-causes.ts";
 import type { Baseline } from "../analysis/diagnosis.ts";
 import { onlyAddsStamps } from "../analysis/guesses.ts";
 import { findReadTwice, judgeParallelRun } from "../analysis/parallel-causes.ts";
@@ -27,6 +27,7 @@ export function tryParallel(session: CheckSession, baseline: Baseline): Promise<
 export async function judgeWithoutFaults(session: CheckSession, baseline: Baseline, run: RunSummary): Promise<boolean> {
   const { findings } = session;
   findings.countRun("same-in-parallel", "acked-or-failed");
+  for (const each of baseline.isTransactional ? [] : findUntracked(run)) await session.report(baseline, each);
   const missing = baseline.isTransactional ? [] : findMissingAcks(run);
   for (const each of missing) await session.report(baseline, each);
   if (run.record.ending === "unfinished") findings.doubt(texts.reasons.unfinished, "same-in-parallel");
@@ -82,7 +83,7 @@ class ParallelStage {
     const differs = this.#baseline.views.some((view) => listDifferences(view, run).length > 0);
     for (const id of reading) {
       const found = isTransactional ? null : findReadTwice(this.#baseline, run, id, stableColumns.get(id) ?? []);
-      if (found !== null) findings.add(found, run.scenario.seed);
+      if (found !== null) findings.add(found, run.scenario.seed, reference);
       // Each task of a limited spout emits up to the limit.
       if (reference.record.limitedSpouts.includes(id) || Object.hasOwn(recordedInput, id)) continue;
       if (differs) findings.doubt(texts.explainOtherInput(id), "same-in-parallel");

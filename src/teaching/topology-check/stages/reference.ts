@@ -1,12 +1,15 @@
 /** The first stage of a check: the reference, and the runs that show what may differ without a fault. */
-import { findMissingAcks, findUntracked } from "../analysis/ack-causes.ts";
+
+import { findMissingAcks, findUntracked, listSilentBolts } from "../analysis/ack-causes.ts";
 import type { Baseline } from "../analysis/diagnosis.ts";
 import { areEqual, countItems } from "../analysis/entries.ts";
+import { listFileUses } from "../analysis/file-uses.ts";
 import { RunSummary } from "../analysis/run-summary.ts";
 import { getTrace } from "../analysis/trace.ts";
 import { findStableColumns } from "../analysis/tuple-views.ts";
+import { findUnseenResult } from "../analysis/unseen-results.ts";
 import { chooseViews } from "../analysis/views.ts";
-import { listSpouts } from "../graph.ts";
+import { isCoordinatorId, listLastBolts, listSpouts } from "../graph.ts";
 import { limits } from "../limits.ts";
 import * as texts from "../reasons.ts";
 import { referenceSeed, type Scenario } from "../runner.ts";
@@ -27,10 +30,10 @@ export async function runReference(session: CheckSession): Promise<RunSummary> {
     omissions: [],
     recordedInput: {},
   };
-  const reference = await session.run(scenario);
+  const reference = await hideEarlierResults(session, await session.run(scenario));
   const isLimited = reference.record.limitedSpouts.length > 0 && !isTransactional;
   if (!isLimited || tuples !== undefined || exhaustive === true) return reference;
-  return session.run({ ...scenario, tuplesMax: limits.tuplesOfLimitedSpout });
+  return session.run({ ...reference.scenario, tuplesMax: limits.tuplesOfLimitedSpout });
 }
 
 /** Returns null if there is nothing to compare further runs with. */
@@ -39,11 +42,19 @@ export async function judgeReference(session: CheckSession, first: RunSummary): 
   const { isTransactional } = session.topology;
   findings.countRun("acked-or-failed");
   for (const each of isTransactional ? [] : [...findUntracked(first), ...findMissingAcks(first)])
-    findings.add(each, referenceSeed);
+    findings.add(each, referenceSeed, first);
   const problem = findProblem(first, isTransactional);
   if (problem !== null) {
     findings.doubt(problem, "same-in-parallel", "acked-or-failed", "nothing-lost", "nothing-twice");
     return null;
+  }
+  if (!isTransactional && !findings.hasFailed("acked-or-failed"))
+    for (const bolt of listSilentBolts(first)) session.notes.push(texts.noteSilentBolt(bolt));
+  for (const { id } of nodes) {
+    const rewritten = listFileUses(first, id).find(
+      ({ name, emptiedBy }) => emptiedBy.length > 1 && first.record.files?.[name] !== undefined,
+    );
+    if (rewritten !== undefined) session.notes.push(texts.noteRewrittenFile(id, rewritten.name));
   }
   const vary = (scenario: Scenario, seed: number, input: Scenario["input"]) =>
     session.run({ ...scenario, seed, input });
@@ -59,6 +70,8 @@ export async function judgeReference(session: CheckSession, first: RunSummary): 
   };
   for (const spout of inventing) session.notes.push(texts.noteInventedInput(spout));
   const views = chooseViews(reference, variations, { isTransactional, result: options.result });
+  const unseen = options.result === undefined ? findUnseenResult(reference, views) : null;
+  if (unseen !== null) findings.doubt(unseen, "same-in-parallel", "nothing-lost", "nothing-twice");
   if (views.length === 0) {
     const reason =
       options.result === undefined
@@ -72,13 +85,43 @@ export async function judgeReference(session: CheckSession, first: RunSummary): 
       return [id, findStableColumns(first.get(id).emitted, other.get(id).emitted)];
     }),
   );
-  return { reference, views, isTransactional, stableColumns };
+  const coordinators = session.topology.components.map(({ id }) => id).filter(isCoordinatorId);
+  return { reference, views, isTransactional, coordinators, stableColumns };
+}
+
+/**
+ * The user may have run the topology before. Its old lines would hide a loss, and it may skip all that its files have already. So the
+ * reference runs again without such files, and counts if it makes them anew.
+ */
+async function hideEarlierResults(session: CheckSession, first: RunSummary): Promise<RunSummary> {
+  const { existingFiles = [] } = first.record;
+  const listChanged = (run: RunSummary) =>
+    run.nodes
+      .flatMap(({ id }) => listFileUses(run, id))
+      .filter(({ isChanged }) => isChanged)
+      .map(({ name }) => name);
+  const changed = listChanged(first);
+  const read = listLastBolts(first.nodes).flatMap(({ id }) => listFileUses(first, id).map(({ name }) => name));
+  const candidates = [[...changed, ...read], changed].map((names) =>
+    existingFiles.filter((name) => names.includes(name)),
+  );
+  for (const hiddenFiles of new Map(candidates.map((names) => [names.length, names])).values()) {
+    if (hiddenFiles.length === 0) break;
+    // The code throws if it needs such a file. After an interrupt, the next run throws again.
+    const run = await session.run({ ...first.scenario, hiddenFiles }).catch(() => null);
+    if (run?.record.ending === "complete" && hiddenFiles.every((name) => listChanged(run).includes(name))) return run;
+  }
+  return first;
 }
 
 function findProblem(reference: RunSummary, isTransactional: boolean) {
   const { ending, limitedSpouts } = reference.record;
   const isEmpty = reference.nodes.every(
-    ({ id }) => reference.get(id).executed.length + reference.get(id).written.length === 0,
+    ({ id }) =>
+      reference.get(id).executed.length +
+        reference.get(id).written.length +
+        (isTransactional ? reference.get(id).steps : 0) ===
+      0,
   );
   if (isEmpty) return texts.reasons.noTuples;
   if (ending === "complete") return null;

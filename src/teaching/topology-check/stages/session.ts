@@ -1,6 +1,6 @@
 /** What the stages of one check share: the runner, the findings and the progress. */
 import type { Text } from "../../../platform/i18n/index.ts";
-import { findMissingAcks } from "../analysis/ack-causes.ts";
+import { findMissingAcks, findUntracked } from "../analysis/ack-causes.ts";
 import type { Baseline, Diagnosis } from "../analysis/diagnosis.ts";
 import { judgeFaultRun } from "../analysis/fault-judge.ts";
 import { judgeParallelRun } from "../analysis/parallel-causes.ts";
@@ -46,7 +46,12 @@ export class CheckSession {
     onProgress({ ...this.progress, finding: first?.sentence });
     this.runs++;
     const record = await this.#runner.run(scenario, signal);
-    return new RunSummary(this.nodes, scenario, { ...record, mayWriteUnseen: this.topology.outside.length > 0 });
+    // A component in another language has events of its own.
+    const hasSubprocess = record.events.some(({ kind }) => kind === "subprocess");
+    const mayWriteUnseen =
+      this.topology.outside.length > (hasSubprocess ? 1 : 0) ||
+      record.events.some((event) => event.kind === "write" && event.text === "socket");
+    return new RunSummary(this.nodes, scenario, { ...record, mayWriteUnseen });
   }
 
   /**
@@ -57,21 +62,23 @@ export class CheckSession {
     const { findings } = this;
     const { seed } = found.run.scenario;
     if (findings.has(found)) return;
-    if (this.engine !== "simulator" || !isNeeded(found.property, this.expected)) return findings.add(found, seed);
+    if (this.engine !== "simulator" || !isNeeded(found.property, this.expected))
+      return findings.add(found, seed, baseline.reference);
     const shrinker = {
       baseline,
       run: (scenario: Scenario) => this.run(scenario),
       diagnose: (small: Baseline, run: RunSummary) => this.#diagnose(small, run),
     };
     const simplest = await removeFaults(found, shrinker);
-    if (!findings.has(simplest)) findings.add(await shrinkInput(simplest, shrinker), seed);
+    if (!findings.has(simplest)) findings.add(await shrinkInput(simplest, shrinker), seed, baseline.reference);
   }
 
   async #diagnose(baseline: Baseline, run: RunSummary): Promise<Diagnosis[]> {
     const missing = baseline.isTransactional ? [] : findMissingAcks(run);
     if (run.record.ending === "unfinished" || missing.length > 0) return missing;
     const context = { forgetful: new Set<string>(), run: (scenario: Scenario) => this.run(scenario) };
-    if (run.hasFault) return (await judgeFaultRun(baseline, run, context)).diagnoses;
+    const untracked = baseline.isTransactional ? [] : findUntracked(run);
+    if (run.hasFault) return [...untracked, ...(await judgeFaultRun(baseline, run, context)).diagnoses];
     const { diagnosis } = judgeParallelRun(baseline, run, true);
     return diagnosis === null || run.scenario.faults.length > 0 ? [] : [diagnosis];
   }

@@ -30,7 +30,8 @@ export async function removeFaults(found: Diagnosis, { baseline, run, diagnose }
 
 /** Returns `found` itself if no smaller input shows it. */
 export async function shrinkInput(found: Diagnosis, { baseline, run, diagnose }: Shrinker): Promise<Diagnosis> {
-  if (baseline.isTransactional || found.cause === "input-read-twice") return found;
+  if (baseline.isTransactional || found.cause === "input-read-twice" || found.run.scenario.faults.length > 1)
+    return found;
   const { scenario, nodes } = found.run;
   // The limit holds for each task, so several tasks of a spout would emit more than the reference.
   const isSingle = (id: string) =>
@@ -63,9 +64,9 @@ export async function shrinkInput(found: Diagnosis, { baseline, run, diagnose }:
 }
 
 function listMoments(faults: readonly Fault[], reference: RunSummary): PlannedFaults[] {
-  const [fault, ...others] = faults;
+  const [fault] = faults;
   if (fault === undefined) return [{ faults, pauses: [] }];
-  if (others.length > 0) return [];
+
   const last = reference.scenario.tuplesMax - 1;
   if (fault.kind === "failures") return [{ faults: [{ ...fault, taskIndex: 0, message: last }], pauses: [] }];
   if (fault.kind !== "kill-at-rest")

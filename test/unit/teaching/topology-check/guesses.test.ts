@@ -10,13 +10,16 @@ import {
   hasTotals,
   isAboutTuple,
   isGenerator,
+  isHeading,
   isKeyColumn,
   isMetric,
   isReplayWithNewId,
+  maskFileName,
   maskVolatileText,
   mayBePartOf,
   namesTask,
   onlyAddsStamps,
+  splitRecords,
 } from "../../../../src/teaching/topology-check/analysis/guesses.ts";
 
 describe("a check guesses", () => {
@@ -125,5 +128,23 @@ describe("a check guesses", () => {
     assert.deepEqual([isGenerator(100, 5), isGenerator(100, 90)], [true, false]);
     assert.equal(onlyAddsStamps(["a line", 17], [true, false]), true);
     assert.equal(onlyAddsStamps([1, 0.37], [true, false]), false);
+  });
+});
+
+describe("the guesses about files", () => {
+  it("takes the files of several tasks for one", () => {
+    assert.equal(maskFileName("out/part-3.txt"), maskFileName("out/part-12.txt"));
+    assert.notEqual(maskFileName("out/part-3.txt"), maskFileName("out/part-3.tmp"));
+  });
+
+  it("splits lines and Java's maps, and leaves out the date of properties", () => {
+    assert.deepEqual(splitRecords("#Mon Jan 05 10:00:00 UTC 2026\r\n{a=1, b=2}\r\n\r\nc, d"), ["a=1", "b=2", "c, d"]);
+  });
+
+  it("takes no line with a number or a tuple's word for a heading", () => {
+    assert.deepEqual(
+      ["name,amount", "ANN has paid", "sum 3"].map((line) => isHeading(line, [["ann,salt"]])),
+      [true, false, false],
+    );
   });
 });

@@ -40,6 +40,7 @@ it("a status from before a timeout causes no second one, which would fail the re
         spouts: [],
         flow: [],
         ownClasses: [],
+        overlay: "",
         calls: [],
         messageTimeoutMs: 30_000,
         hasSteadySpouts: true,

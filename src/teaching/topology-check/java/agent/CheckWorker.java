@@ -78,6 +78,7 @@ public final class CheckWorker {
     private static void runUntilKilled(Map<String, Object> conf, StormTopology topology) throws Exception {
         isStopping = false;
         pausesOver = 0;
+        RedirectedFiles.beginRun((String) scenario.get("overlay"));
         System.setOut(new PrintStream(new WatchedTask.Output(), true, "UTF-8"));
         Relay relay = start(conf, topology);
         for (String line = Channel.receive(); !line.equals("kill"); line = Channel.receive()) obey(line, relay);

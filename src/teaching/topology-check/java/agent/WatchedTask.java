@@ -47,6 +47,8 @@ public abstract class WatchedTask implements Serializable {
     volatile boolean isStarted;
     volatile boolean isInUserCode;
     volatile boolean hasThreads;
+    /** The file that the last step has emptied. Its writes up to the next step are one with that, so no kill comes between them. */
+    volatile String rewrittenFile;
 
     /** The ComponentObject of the user, which Java cannot serialize by itself. */
     private final byte[] code;
@@ -212,6 +214,9 @@ public abstract class WatchedTask implements Serializable {
     private <T> T perform(Supplier<T> action, String kind, Map<String, Object> event) {
         event.put("kind", kind);
         event.put("task", id);
+        rewrittenFile = null;
+        boolean isLocated = kind.equals("emit") || kind.equals("ack") || kind.equals("open");
+        if (isLocated && (isSpout() || CheckWorker.isReference())) addSite(event);
         Activity.beginStep();
         try {
             Channel.send("event", "event", event);
@@ -219,6 +224,14 @@ public abstract class WatchedTask implements Serializable {
         } finally {
             Activity.endStep();
         }
+    }
+
+    /** Adds the line of the user's code that runs now, if any. */
+    private static void addSite(Map<String, Object> event) {
+        List<?> ownClasses = (List<?>) CheckWorker.scenario.get("ownClasses");
+        for (StackTraceElement frame : new Throwable().getStackTrace())
+            if (frame.getFileName() != null && frame.getLineNumber() > 0 && ownClasses.contains(frame.getClassName()))
+                event.putIfAbsent("site", frame.getFileName() + ":" + frame.getLineNumber());
     }
 
     /** Gives each line of the standard output to the task that has printed it. */

@@ -1,0 +1,5 @@
+/** The components that the planner makes, for `storm-lab check`, which runs them in its own wrappers. */
+export { BatchBolt } from "./batch-bolt.ts";
+export { CallSpout } from "./call-spout.ts";
+export { MasterBatchCoordinator } from "./coordinator.ts";
+export { ReturnStep } from "./steps/return-step.ts";

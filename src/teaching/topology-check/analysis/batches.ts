@@ -1,0 +1,55 @@
+/** Says which batches a run of Trident has replayed, and who has left tuples out of a replay. This code is pure. */
+import { listUpstream } from "../graph.ts";
+import type { Evidence } from "./diagnosis.ts";
+import type { RunSummary } from "./run-summary.ts";
+import { getTrace } from "./trace.ts";
+
+/** Returns the id of each batch that has had more attempts than in the reference. */
+export function listReplayedBatches(reference: RunSummary, run: RunSummary): number[] {
+  const usual = findLastAttempts(reference);
+  return [...findLastAttempts(run)].filter(([txid, attempt]) => attempt > (usual.get(txid) ?? 0)).map(([txid]) => txid);
+}
+
+/** Looks for the first component on the way to `last` that has emitted less in the last attempts of all batches than in the reference. */
+export function findShortenedBatch(reference: RunSummary, run: RunSummary, last: string): Evidence | null {
+  const [txid] = listReplayedBatches(reference, run);
+  // Each task emits its own partial sums.
+  if (txid === undefined || Object.values(run.scenario.placement).some((tasks) => tasks.length > 1)) return null;
+  const upstream = listUpstream(run.nodes, last).slice(1);
+  for (const { id: component, kind, operationSite } of run.nodes.filter(({ id }) => upstream.includes(id))) {
+    const expected = measureEmits(reference, component);
+    const actual = measureEmits(run, component);
+    if (actual.tuples > expected.tuples || (actual.tuples === expected.tuples && actual.sum >= expected.sum)) continue;
+    if (kind === "bolt" && run.get(component).died.size > 0) return null;
+    const listWitnesses = () => {
+      const own = getTrace(run).executions.filter(
+        (each) => each.component === component && each.event.batch?.txid === txid,
+      );
+      return [...Map.groupBy(own, ({ event }) => event.batch?.attempt).values()].flatMap((all) => all.slice(0, 1));
+    };
+    const isSpout = kind === "spout" && (operationSite === undefined || run.get(component).died.size > 0);
+    return { cause: isSpout ? "no-replay" : "replay-ignored", component, listWitnesses };
+  }
+  return null;
+}
+
+/** A fault makes a further attempt certain, even if that has no tuple. */
+function findLastAttempts({ record }: RunSummary): Map<number, number> {
+  const attempts = new Map<number, number>();
+  for (const { kind, batch } of record.events) {
+    if (batch === undefined) continue;
+    const attempt = batch.attempt + (kind === "loss" || kind === "commit-failure" ? 1 : 0);
+    attempts.set(batch.txid, Math.max(attempt, attempts.get(batch.txid) ?? 0));
+  }
+  return attempts;
+}
+
+/** A component that counts emits as many tuples for fewer inputs, but with smaller numbers at their end. */
+function measureEmits(run: RunSummary, component: string): { readonly tuples: number; readonly sum: number } {
+  const attempts = findLastAttempts(run);
+  const emits = getTrace(run).emits.filter(
+    ({ component: id, event: { batch } }) => id === component && batch?.attempt === attempts.get(batch?.txid ?? 0),
+  );
+  const counts = emits.map(({ event }) => event.values.at(-1)).filter(Number.isInteger) as number[];
+  return { tuples: emits.length, sum: counts.reduce((sum, count) => sum + Math.abs(count), 0) };
+}

@@ -1,0 +1,88 @@
+/** Says how a component uses its files, and which mistake that is if lines are lost. This code is pure. */
+import type { Evidence } from "./diagnosis.ts";
+import { maskFileName, splitRecords } from "./guesses.ts";
+import type { RunSummary } from "./run-summary.ts";
+import { listFieldViews } from "./value-views.ts";
+import type { View } from "./view.ts";
+
+export interface FileUse {
+  readonly name: string;
+  /** The task of each call that has emptied the file. */
+  readonly emptiedBy: number[];
+  isRead: boolean;
+  isChanged: boolean;
+  /** True means that another file has taken its place. */
+  isMoved: boolean;
+  isOpenedInCleanup: boolean;
+  isWrittenInCleanup: boolean;
+  /** The line that empties it, or else the first that opens it for writing. */
+  site: string | undefined;
+}
+
+/** The component "" is the code that builds the topology. */
+export function listFileUses(run: RunSummary, component: string): FileUse[] {
+  const uses = new Map<string, FileUse>();
+  for (const { event, isFinal } of run.get(component).fileEvents) {
+    const name = event.text;
+    const use = uses.get(name) ?? {
+      name,
+      emptiedBy: [],
+      isRead: false,
+      isChanged: false,
+      isMoved: false,
+      isOpenedInCleanup: false,
+      isWrittenInCleanup: false,
+      site: undefined,
+    };
+    uses.set(name, use);
+    const mode = event.kind === "open" ? event.mode : "write";
+    if (mode === "read") {
+      use.isRead = true;
+      continue;
+    }
+    use.isChanged = true;
+    use.isMoved ||= mode === "move";
+    if (isFinal) use[mode === "write" ? "isWrittenInCleanup" : "isOpenedInCleanup"] = true;
+    if (mode === "replace") use.emptiedBy.push(event.task);
+    if (mode === "replace" || use.site === undefined) use.site = event.site;
+  }
+  return [...uses.values()];
+}
+
+/** Returns the files of a view. Each task may have its own. */
+export function listUsesOfView(run: RunSummary, { component, name }: Pick<View, "component" | "name">): FileUse[] {
+  return listFileUses(run, component).filter((use) => use.isChanged && maskFileName(use.name) === maskFileName(name));
+}
+
+/** True if the only task writes the whole file at once, from what it has in memory. */
+export function isSnapshot({ emptiedBy, isMoved, isOpenedInCleanup, isRead }: FileUse): boolean {
+  return isMoved || isOpenedInCleanup || emptiedBy.length > (isRead ? 0 : 1);
+}
+
+/** Returns null if the way in which the file is written does not explain a loss in `run`. */
+export function explainLostLines(
+  reference: RunSummary,
+  run: RunSummary,
+  view: View,
+): Omit<Evidence, "listWitnesses"> | null {
+  const { component, name: file } = view;
+  if (view.kind !== "file" || !run.record.events.some(({ kind }) => kind === "death")) return null;
+  const [atLoad] = listUsesOfView(reference, { ...view, component: "" });
+  if (atLoad !== undefined) return { cause: "file-overwritten", component, file, site: atLoad.site };
+  const [use] = listUsesOfView(reference, view);
+  if (use === undefined || isSnapshot(use) || run.get(component).died.size === 0) return null;
+  // A few lines at the end are totals, which no other way of writing would save.
+  const isSummary =
+    use.isWrittenInCleanup &&
+    2 * splitRecords(reference.record.files?.[use.name] ?? "").length < reference.get(component).executed.length;
+  if (isSummary || listFieldViews(reference, component).length > 0) return null;
+  if (listUsesOfView(run, view).some(({ emptiedBy }) => emptiedBy.length > 1))
+    return { cause: "file-overwritten", component, file, site: use.site };
+  return use.isWrittenInCleanup ? { cause: "early-ack", component, file } : null;
+}
+
+/** Returns a file of the view that several tasks have emptied. */
+export function findSharedFile(run: RunSummary, view: View): FileUse | undefined {
+  if (view.kind !== "file") return undefined;
+  return listUsesOfView(run, view).find(({ emptiedBy }) => new Set(emptiedBy).size > 1);
+}

@@ -1,0 +1,66 @@
+/** The views of the files that a bolt writes. This code is pure. */
+import { isObject, type ResultValue } from "../../../storm/results/values.ts";
+import { countItems, type Entries } from "./entries.ts";
+import { isSnapshot, listFileUses, listUsesOfView } from "./file-uses.ts";
+import { isHeading, maskFileName, maskVolatileText, splitRecords } from "./guesses.ts";
+import { createCleaner, readLastOfEachForm, readNumbers } from "./line-views.ts";
+import type { RunSummary } from "./run-summary.ts";
+import { mergeTasks } from "./value-views.ts";
+import type { View } from "./view.ts";
+
+/** Returns one name for each kind of file that the component leaves with some text in it. */
+export function listResultFiles(reference: RunSummary, component: string): string[] {
+  const uses = listFileUses(reference, component).filter(
+    ({ name, isChanged }) => isChanged && Boolean(reference.record.files?.[name]),
+  );
+  return [...new Map(uses.toReversed().map(({ name }) => [maskFileName(name), name])).values()].reverse();
+}
+
+/** Returns the views of one of `listResultFiles`, the one that tells most first. */
+export function listFileViews(reference: RunSummary, component: string, name: string): View[] {
+  const view = { component, kind: "file", name, trend: 0 } as const;
+  const readTexts = (run: RunSummary) => listUsesOfView(run, view).flatMap((use) => run.record.files?.[use.name] ?? []);
+  const texts = readTexts(reference);
+  const uses = listUsesOfView(reference, view);
+  const { executed, finals } = reference.get(component);
+  const own = texts.flatMap(splitRecords);
+  const heading = own.length > 1 && isHeading(own[0] ?? "", executed) ? own[0] : undefined;
+  const [task = 0] = finals.keys();
+  const clean = createCleaner(
+    reference,
+    own.map((text) => ({ task, text })),
+  );
+  // Trident may have only one batch, and so write its state only once.
+  const isWhole = uses.some((use) => isSnapshot(use) || (reference.hasBatches && use.emptiedBy.length > 0));
+  const lineViews = [clean, (text: string) => maskVolatileText(clean(text))].flatMap((toText) => {
+    const readLines = (run: RunSummary) =>
+      readTexts(run)
+        .flatMap(splitRecords)
+        .filter((line) => line !== heading)
+        .map(toText);
+    const readers: ((lines: readonly string[]) => Entries)[] = isWhole
+      ? [readNumbers]
+      : [countItems, readLastOfEachForm];
+    return readers.map((read) => ({ ...view, read: (run: RunSummary) => read(readLines(run)) }));
+  });
+  if (!isWhole || texts.some((text) => parseJson(text).length === 0)) return lineViews;
+  const readValues = (run: RunSummary) => readTexts(run).flatMap(parseJson);
+  return [
+    {
+      ...view,
+      readTasks: (run) => new Map(readValues(run).entries()),
+      read: (run) => mergeTasks(readValues(run), name),
+    },
+    ...lineViews,
+  ];
+}
+
+/** Returns nothing for any text but an object or a list. */
+function parseJson(text: string): ResultValue[] {
+  try {
+    const value = JSON.parse(text) as ResultValue;
+    return isObject(value) || Array.isArray(value) ? [value] : [];
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,89 @@
+/** Gives a run its own overlay of this machine's files, and reads what its tasks have written there. Decision 123 says why. */
+import { join, relative, resolve } from "../../../platform/base/paths.ts";
+import { type FileSystem, readTextIfExists } from "../../../runtime/index.ts";
+import { FileOverlay, SqliteConnection } from "../../../runtime/real/foreign-code.ts";
+import { readTables } from "../node/storage.ts";
+import type { RunRecord, Scenario, TaskEvent } from "../runner.ts";
+import { pythonEventsFile, pythonOverlay } from "./python-overlay.ts";
+
+/** The few hundred tuples of a run make no longer result. */
+const fileBytesMax = 16_000_000;
+const sqliteHeader = "SQLite format 3\0";
+
+/** Disposing removes the overlay. */
+export class RunFiles implements AsyncDisposable {
+  readonly overlay: FileOverlay;
+  readonly #fs: FileSystem;
+
+  constructor(fs: FileSystem, folder: string, { hiddenFiles = [] }: Scenario) {
+    this.#fs = fs;
+    this.overlay = new FileOverlay(folder);
+    for (const name of hiddenFiles) this.overlay.hide(resolve(name));
+  }
+
+  /** Call it before a component in Python starts. */
+  async preparePython(): Promise<void> {
+    await this.#fs.makeDirectory(this.overlay.folder);
+    await this.#fs.writeFile(join(this.overlay.folder, "sitecustomize.py"), Buffer.from(pythonOverlay));
+  }
+
+  /** Returns the record with the files. Its events have absolute paths, which become names for people. */
+  async addTo(record: RunRecord): Promise<RunRecord> {
+    const lines = (await readTextIfExists(this.#fs, join(this.overlay.folder, pythonEventsFile)))?.split("\n") ?? [];
+    const all = [...lines.slice(0, -1).map((line) => JSON.parse(line) as TaskEvent), ...record.events];
+    const isAboutFile = (event: TaskEvent): event is TaskEvent & { text: string } =>
+      event.kind === "open" || (event.kind === "write" && event.isFile === true);
+    const names = new Map(
+      [...new Set(all.filter(isAboutFile).map(({ text }) => text))].map((path) => [path, nameFile(path)]),
+    );
+    const stored = { ...record.stored };
+    const files: [string, string | null][] = [];
+    const existingFiles: string[] = [];
+    for (const [path, name] of names) {
+      if ((await this.#stat(path))?.kind === "file") existingFiles.push(name);
+      const copy = this.overlay.toCopy(path);
+      const stat = await this.#stat(copy);
+      if (stat?.kind !== "file") continue;
+      const text = stat.size > fileBytesMax ? null : decode(await this.#fs.readFile(copy));
+      if (text?.startsWith(sqliteHeader) === true) stored[name] = readDatabase(copy);
+      else files.push([name, text]);
+    }
+    const events = all.map((event) => (isAboutFile(event) ? { ...event, text: names.get(event.text) ?? "" } : event));
+    return { ...record, events, stored, files: Object.fromEntries(files), existingFiles };
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    // Windows keeps a file that is still open. The folder of the check goes with all that is left.
+    return this.#fs.remove(this.overlay.folder).catch(() => {});
+  }
+
+  /** The user's code may have tried a path that it cannot open. */
+  #stat(path: string) {
+    return this.#fs.stat(path).catch(() => null);
+  }
+}
+
+/** Returns a path below the working directory as a relative one. */
+export function nameFile(path: string): string {
+  const name = relative(resolve(), path);
+  return name.startsWith("..") ? path : name;
+}
+
+/** Returns null for binary data. Zeros alone do not count, since two writers of one file leave such holes. */
+function decode(bytes: Uint8Array): string | null {
+  const text = new TextDecoder().decode(bytes);
+  if (text.startsWith(sqliteHeader)) return text;
+  // Hive divides its columns by the bytes 1 to 3.
+  if (bytes.some((byte) => byte > 3 && byte < 9)) return null;
+  // Another encoding would lose all that its letters differ in.
+  return text.includes("\ufffd") ? Buffer.from(bytes).toString("latin1") : text;
+}
+
+function readDatabase(path: string) {
+  const connection = new SqliteConnection(path);
+  try {
+    return readTables(connection);
+  } finally {
+    connection.close();
+  }
+}

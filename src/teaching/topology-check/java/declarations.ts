@@ -1,0 +1,44 @@
+/** Finds the lines at which a Java program adds its components and chooses their groupings. This code is pure. */
+import type { LocatedCall } from "../../../storm/java/program/index.ts";
+import type { ComponentNode } from "../runner.ts";
+
+const builderClass = /^org\/apache\/storm\/(topology|drpc)\/\w*(Builder|Declarer)$/;
+
+/** A component is known by the constant with its id. One whose id is computed gets no line. */
+export function addDeclarations(nodes: readonly ComponentNode[], calls: readonly LocatedCall[]): ComponentNode[] {
+  const found = new Map(nodes.map((node) => [node.id, node]));
+  let before: LocatedCall[] = [];
+  let current: ComponentNode | undefined;
+  let linearBolts = 0;
+  for (const call of calls) {
+    const { owner, name, site } = call;
+    before.push(call);
+    if (!builderClass.test(owner)) continue;
+    // An earlier statement may have the same text for another purpose.
+    const nearest = [...before.filter((each) => each.site === site), ...before.toReversed()];
+    const ids = nearest.flatMap(({ strings }) => strings).filter((text) => found.has(text));
+    before = [];
+    if (name === "setSpout" || name === "setBolt" || name === "addBolt") {
+      const node = found.get(name === "addBolt" ? `bolt${linearBolts++}` : (ids[0] ?? ""));
+      const made = nearest.find((each) => each.name === "<init>" && !/^(java|org\/apache\/storm)\//.test(each.owner));
+      const label = name === "addBolt" ? /[/$]?(\p{L}[^/$]*)$/u.exec(made?.owner ?? "")?.[1] : undefined;
+      current = node && { ...node, site, label };
+    } else if (name.endsWith("Grouping") && current !== undefined) {
+      const isMeant = (source: string) => owner.includes("/drpc/") || source === ids[0];
+      current = {
+        ...current,
+        inputs: current.inputs.map((input) => (isMeant(input.componentId) ? { ...input, site } : input)),
+      };
+    }
+    if (current !== undefined) found.set(current.id, current);
+  }
+  const labels = new Map(
+    linearBolts === 0
+      ? []
+      : [
+          [`bolt${linearBolts}`, "JoinResult"],
+          [`bolt${linearBolts + 1}`, "ReturnResults"],
+        ],
+  );
+  return [...found.values()].map((node) => ({ ...node, label: node.label ?? labels.get(node.id) }));
+}

@@ -1,0 +1,63 @@
+/** Lets a check see the user's own names in place of the ids that Trident and the builder for DRPC make up. */
+import { nameState, type Runner, type RunRecord, type Scenario } from "./runner.ts";
+
+/** Returns a runner whose components have their labels as ids.  */
+export function applyLabels(runner: Runner): Runner {
+  const { engine, topology } = runner;
+  const labels = new Map<string, string>();
+  const taken = new Set(topology.components.map(({ id }) => id));
+  for (const { id, label } of topology.components) {
+    if (label === undefined || label === "") continue;
+    let unique = label;
+    for (let copy = 2; taken.has(unique); copy++) unique = `${label}-${copy}`;
+    taken.add(unique);
+    labels.set(id, unique).set(nameState(id), nameState(unique));
+  }
+  const ids = new Map([...labels].map(([id, label]) => [label, id]));
+  const toLabel = (id: string) => labels.get(id) ?? id;
+  const toId = (label: string) => ids.get(label) ?? label;
+  const components = topology.components.map((node) => ({
+    ...node,
+    id: toLabel(node.id),
+    inputs: node.inputs.map((input) => ({ ...input, componentId: toLabel(input.componentId) })),
+  }));
+  return {
+    engine,
+    topology: { ...topology, components },
+    run: async (scenario, signal) => renameRecord(await runner.run(renameScenario(scenario, toId), signal), toLabel),
+    [Symbol.asyncDispose]: () => runner[Symbol.asyncDispose](),
+  };
+}
+
+type Rename = (name: string) => string;
+
+function renameScenario(scenario: Scenario, rename: Rename): Scenario {
+  return {
+    ...scenario,
+    placement: renameKeys(scenario.placement, rename),
+    recordedInput: renameKeys(scenario.recordedInput, rename),
+    faults: renameComponents(scenario.faults, rename),
+    replays: renameComponents(scenario.replays, rename),
+    omissions: renameComponents(scenario.omissions, rename),
+  };
+}
+
+function renameRecord(record: RunRecord, rename: Rename): RunRecord {
+  return {
+    ...record,
+    tasks: renameComponents(record.tasks, rename),
+    events: record.events.map((event) =>
+      event.kind === "write" && event.isFile !== true ? { ...event, text: rename(event.text) } : event,
+    ),
+    limitedSpouts: record.limitedSpouts.map(rename),
+    stored: renameKeys(record.stored, rename),
+  };
+}
+
+function renameKeys<T>(values: Readonly<Record<string, T>>, rename: Rename): Record<string, T> {
+  return Object.fromEntries(Object.entries(values).map(([key, value]) => [rename(key), value]));
+}
+
+function renameComponents<T extends { readonly component: string }>(items: readonly T[], rename: Rename): T[] {
+  return items.map((item) => ({ ...item, component: rename(item.component) }));
+}

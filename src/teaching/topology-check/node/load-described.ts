@@ -1,0 +1,24 @@
+/** Loads a topology for the first time, and finds out what a check must know of its components. */
+import type { Runtime } from "../../../runtime/index.ts";
+import { runInModuleScope } from "../../../storm/executor/index.ts";
+import { recordDeclarations } from "../../../storm/topology/index.ts";
+import { loadTopology } from "../../../storm/user-code/index.ts";
+import { findCallSite } from "./call-sites.ts";
+import { findDrpcRoles } from "./drpc-calls.ts";
+import type { PlannableTopology } from "./scenario-plan.ts";
+import type { TopologyFile } from "./user-code-host.ts";
+
+/** Throws what `loadTopology` throws, and SL-CHECK-CALLS. */
+export async function loadDescribed(runtime: Runtime, { file, args, calls }: TopologyFile): Promise<PlannableTopology> {
+  const [loaded, declarations] = await recordDeclarations(findCallSite, () =>
+    runInModuleScope(() => loadTopology(runtime, file, args)),
+  );
+  const { name, conf, topology } = loaded;
+  return {
+    name,
+    conf,
+    topology: { description: topology.description },
+    drpcRoles: findDrpcRoles(loaded, calls),
+    declarations,
+  };
+}

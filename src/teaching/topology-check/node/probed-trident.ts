@@ -1,0 +1,39 @@
+/** Prepares the components of Trident for a check: it shows their tuples, takes their answers, and fails a commit. */
+import { BatchBolt, type MasterBatchCoordinator, ReturnStep } from "../../../extensions/trident/components.ts";
+import { must } from "../../../platform/base/index.ts";
+import type { BatchRef, DrpcCall } from "../runner.ts";
+import type { TaskProbe } from "./task-probe.ts";
+
+/** Returns a bolt that sends each tuple by itself, since no report could show a chunk. Its answers become events. */
+export function probeBatchBolt({ plan }: BatchBolt, probe: TaskProbe, calls: readonly DrpcCall[]): BatchBolt {
+  const send = async (returnInfo: unknown, text: string): Promise<void> => {
+    // The id of a request begins with the index of its call.
+    const call = Number.parseInt((JSON.parse(String(returnInfo)) as { id: string }).id, 10);
+    probe.record({ kind: "answer", call, args: must(calls[call], "the call of an answer").args, text });
+  };
+  const steps = plan.steps.map((step) => ({
+    ...step,
+    outputs: step.outputs.map((output) => ({ ...output, chunksTo: null })),
+    make: () => {
+      const made = step.make();
+      return made instanceof ReturnStep ? new ReturnStep({ send, close: async () => {} }) : made;
+    },
+  }));
+  return new BatchBolt({ ...plan, steps });
+}
+
+/** Turns the ack of a commit into its failure when a fault says so. */
+export function probeCoordinator(coordinator: MasterBatchCoordinator, probe: TaskProbe): MasterBatchCoordinator {
+  const ack = coordinator.ack.bind(coordinator);
+  const faults = new Set(probe.faults.filter((each) => each.kind === "commit-failure"));
+  coordinator.ack = (messageId) => {
+    const { txid, attempt, phase } = messageId as BatchRef & { readonly phase: string };
+    const fault = [...faults].find((each) => each.txid === txid);
+    if (fault === undefined || phase !== "committing") return ack(messageId);
+    probe.listener.onFault(fault);
+    probe.record({ kind: "commit-failure", batch: { txid, attempt } });
+    faults.delete(fault);
+    coordinator.fail(messageId);
+  };
+  return coordinator;
+}

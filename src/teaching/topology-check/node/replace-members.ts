@@ -1,0 +1,11 @@
+/** Changes a part of a runtime, whose other methods may need their own object. This code is pure. */
+
+/** Returns a view of `object` that has these members in place of its own. */
+export function replaceMembers<T extends object>(object: T, members: Partial<T>): T {
+  return new Proxy(object, {
+    get: (_, name) => {
+      const member: unknown = Reflect.get(Object.hasOwn(members, name) ? members : object, name);
+      return typeof member === "function" ? member.bind(object) : member;
+    },
+  });
+}
