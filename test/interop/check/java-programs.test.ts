@@ -1,10 +1,12 @@
 /** Runs `storm-lab check` on Java programs that it cannot judge, calls a DRPC function, and interrupts a check. */
+
 import assert from "node:assert/strict";
+import { readdir, readFile, writeFile } from "node:fs/promises";
 
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { CheckReport } from "../../../src/index.ts";
-import { eventually, timeouts } from "../../kit/index.ts";
+import { createTemporaryDirectory, eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { createJavaCheck, type JavaCheck } from "./java-check.ts";
 
@@ -24,9 +26,20 @@ describe("check of a Java program", { skip: interopSkipped }, () => {
   };
 
   it("shows the exception of a bolt, with its line", () =>
-    assertError("Throws", /SL-JAR-FAILED .*IllegalStateException: no price\n.*Throws\.execute\(programs\.java:25\)/));
+    assertError("Throws", /SL-JAR-FAILED .*IllegalStateException: no price\n.*Throws\.execute\(programs\.java:26\)/));
 
   it("asks before a bolt opens a socket", () => assertError("OpensSocket", /SL-CHECK-OUTSIDE[\s\S]*java\.net/));
+
+  it("lets main see its changes of files, and leaves the real ones as they are", async () => {
+    await using folder = await createTemporaryDirectory();
+    const names = ["a", "b", "c", "d"];
+    for (const name of names) await writeFile(folder.join(name), "old");
+    await using run = check.start(programs, "ChangesFiles", folder.path);
+    await run.exit(timeouts.job);
+    assert.match(run.stderr, /^a \[older\]\nb \[Old\]\nx\/y\/c \[old\]$/m);
+    assert.deepEqual((await readdir(folder.path)).sort(), names);
+    for (const name of names) assert.equal(await readFile(folder.join(name), "utf8"), "old");
+  });
 
   it("says that main has submitted nothing", () => assertError("SubmitsNothing", /SL-CHECK-JAVA .*no topology/));
 

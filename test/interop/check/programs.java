@@ -1,5 +1,6 @@
 // Programs that check refuses, or whose check ends early.
 import java.io.*;
+import java.nio.file.*;
 import java.util.*;
 import org.apache.storm.*;
 import org.apache.storm.testing.TestWordSpout;
@@ -41,6 +42,20 @@ class OpensSocket extends LastBolt {
 
     public static void main(String[] args) throws Exception {
         new OpensSocket().submit();
+    }
+}
+
+class ChangesFiles {
+    public static void main(String[] args) throws Exception {
+        Path folder = Paths.get(args[0]);
+        try (Writer a = new FileWriter(args[0] + "/a", true); RandomAccessFile b = new RandomAccessFile(args[0] + "/b", "rw")) {
+            a.write("er");
+            b.writeBytes("O");
+        }
+        new File(args[0], "c").renameTo(Files.createDirectories(folder.resolve("x/y")).resolve("c").toFile());
+        Files.delete(folder.resolve("d"));
+        for (Path file : Files.walk(folder).filter(Files::isRegularFile).sorted().toArray(Path[]::new))
+            System.err.println(folder.relativize(file) + " " + Files.readAllLines(file));
     }
 }
 

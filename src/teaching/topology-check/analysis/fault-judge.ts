@@ -341,6 +341,14 @@ class FaultJudge {
   #acksBeforeItsWork(component: string): boolean {
     const { reference } = this.#baseline;
     const { deferring, executions } = getTrace(reference);
+    if (reference.get(component).isSubprocess) {
+      // All its steps may come after `execute`, so their order tells.
+      const own = reference.record.events.filter(({ task }) => reference.getComponent(task) === component);
+      return (
+        own.findLastIndex(({ kind }) => kind === "print" || kind === "emit") >
+        own.findLastIndex(({ kind }) => kind === "ack")
+      );
+    }
     const acksAtOnce = executions.every((each) => each.component !== component || each.isSettledOnReturn);
     return deferring.has(component) && acksAtOnce && reference.get(component).written.length === 0;
   }

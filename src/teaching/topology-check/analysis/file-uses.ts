@@ -9,6 +9,7 @@ export interface FileUse {
   readonly name: string;
   /** The task of each call that has emptied the file. */
   readonly emptiedBy: number[];
+  writes: number;
   isRead: boolean;
   isChanged: boolean;
   /** True means that another file has taken its place. */
@@ -27,6 +28,7 @@ export function listFileUses(run: RunSummary, component: string): FileUse[] {
     const use = uses.get(name) ?? {
       name,
       emptiedBy: [],
+      writes: 0,
       isRead: false,
       isChanged: false,
       isMoved: false,
@@ -41,6 +43,7 @@ export function listFileUses(run: RunSummary, component: string): FileUse[] {
       continue;
     }
     use.isChanged = true;
+    if (mode === "write") use.writes++;
     use.isMoved ||= mode === "move";
     if (isFinal) use[mode === "write" ? "isWrittenInCleanup" : "isOpenedInCleanup"] = true;
     if (mode === "replace") use.emptiedBy.push(event.task);
@@ -71,14 +74,15 @@ export function explainLostLines(
   if (atLoad !== undefined) return { cause: "file-overwritten", component, file, site: atLoad.site };
   const [use] = listUsesOfView(reference, view);
   if (use === undefined || isSnapshot(use) || run.get(component).died.size === 0) return null;
+  const lines = splitRecords(reference.record.files?.[use.name] ?? "").length;
+  const tuples = reference.get(component).executed.length;
   // A few lines at the end are totals, which no other way of writing would save.
-  const isSummary =
-    use.isWrittenInCleanup &&
-    2 * splitRecords(reference.record.files?.[use.name] ?? "").length < reference.get(component).executed.length;
+  const isSummary = use.isWrittenInCleanup && 2 * lines < tuples;
   if (isSummary || listFieldViews(reference, component).length > 0) return null;
   if (listUsesOfView(run, view).some(({ emptiedBy }) => emptiedBy.length > 1))
     return { cause: "file-overwritten", component, file, site: use.site };
-  return use.isWrittenInCleanup ? { cause: "early-ack", component, file } : null;
+  const isBuffered = use.isWrittenInCleanup || (lines >= tuples && use.writes > 0 && 2 * use.writes <= tuples);
+  return isBuffered ? { cause: "early-ack", component, file } : null;
 }
 
 /** Returns a file of the view that several tasks have emptied. */

@@ -2,11 +2,11 @@
 import { isObject, type ResultValue } from "../../../storm/results/values.ts";
 import { countItems, type Entries } from "./entries.ts";
 import { isSnapshot, listFileUses, listUsesOfView } from "./file-uses.ts";
-import { isHeading, maskFileName, maskVolatileText, splitRecords } from "./guesses.ts";
+import { findHeading, maskFileName, maskVolatileText, splitRecords } from "./guesses.ts";
 import { createCleaner, readLastOfEachForm, readNumbers } from "./line-views.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { mergeTasks } from "./value-views.ts";
-import type { View } from "./view.ts";
+import type { Variations, View } from "./view.ts";
 
 /** Returns one name for each kind of file that the component leaves with some text in it. */
 export function listResultFiles(reference: RunSummary, component: string): string[] {
@@ -17,14 +17,15 @@ export function listResultFiles(reference: RunSummary, component: string): strin
 }
 
 /** Returns the views of one of `listResultFiles`, the one that tells most first. */
-export function listFileViews(reference: RunSummary, component: string, name: string): View[] {
+export function listFileViews(reference: RunSummary, component: string, name: string, { order }: Variations): View[] {
   const view = { component, kind: "file", name, trend: 0 } as const;
   const readTexts = (run: RunSummary) => listUsesOfView(run, view).flatMap((use) => run.record.files?.[use.name] ?? []);
   const texts = readTexts(reference);
   const uses = listUsesOfView(reference, view);
-  const { executed, finals } = reference.get(component);
+  const { finals } = reference.get(component);
   const own = texts.flatMap(splitRecords);
-  const heading = own.length > 1 && isHeading(own[0] ?? "", executed) ? own[0] : undefined;
+  // Each start of each task may write it.
+  const heading = findHeading(own, readTexts(order).flatMap(splitRecords));
   const [task = 0] = finals.keys();
   const clean = createCleaner(
     reference,

@@ -84,11 +84,15 @@ export function splitRecords(text: string): string[] {
   return lines.flatMap((line) => (/^\{[^{}"]*=[^{}"]*\}$/.test(line) ? line.slice(1, -1).split(", ") : [line]));
 }
 
-/** The first line of a file is a heading if it has no number, and no word of a tuple. Each start of each task may write it. */
-export function isHeading(line: string, tuples: readonly Values[]): boolean {
-  const listWords = (text: string): string[] => text.toLowerCase().match(/\p{L}+/gu) ?? [];
-  const words = listWords(line);
-  return !/\d/.test(line) && !tuples.some((values) => listWords(values.join(" ")).some((word) => words.includes(word)));
+/** The first line of a file is a heading if it has no number, comes once, and is the first with a reversed input, too. */
+export function findHeading([first, ...rest]: readonly string[], reversed: readonly string[]): string | undefined {
+  return first !== undefined &&
+    first === reversed[0] &&
+    rest.length > 0 &&
+    !rest.includes(first) &&
+    !/\b\d+\b/.test(first)
+    ? first
+    : undefined;
 }
 
 /** A line that has one of the tuple's values is about that tuple, whichever task prints it. */

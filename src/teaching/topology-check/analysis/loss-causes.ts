@@ -63,10 +63,12 @@ export function findMissingAnchor(run: RunSummary, last: string): Evidence | nul
     if (run.get(lost.component).written.length > 0 || isWindowed(run, lost.component)) continue;
     const own = executions.filter(({ event }) => event.task === lost.event.task);
     const nextAt = own.find(({ at }) => at > lost.at)?.at ?? Number.POSITIVE_INFINITY;
+    // Later tuples wait in the pipe to a subprocess, which has not seen them yet.
+    const readAt = run.get(lost.component).isSubprocess ? (lost.parents[0]?.at ?? 0) : lost.at;
     const held = holding.find(
       ({ event, at, ackedAt }) =>
         event.task === lost.event.task &&
-        at < lost.at &&
+        at < readAt &&
         Number(ackedAt) > lost.at &&
         Number(ackedAt) < nextAt &&
         mayBePartOf(event.values, lost.event.values),

@@ -178,7 +178,7 @@ class ViewChooser {
 
   #chooseFileViews(id: string): ComparedView[] {
     return listResultFiles(this.#reference, id).flatMap((name) =>
-      this.#choose(listFileViews(this.#reference, id, name)),
+      this.#choose(listFileViews(this.#reference, id, name, this.#variations)),
     );
   }
 

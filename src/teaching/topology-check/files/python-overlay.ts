@@ -108,6 +108,12 @@ try:
 except ImportError:
     pass
 
+# A supervisor kills the programs of a dead worker. So the end of the input must not flush their files.
+def read_line(*args, real=sys.stdin.readline):
+    return real(*args) or (os._exit(0) if "storm" in sys.modules else "")
+
+sys.stdin.readline = read_line
+
 # The installation may have a module of this name, too.
 sys.path[:] = [each for each in sys.path if each.replace(os.sep, "/") != folder]
 this_module = sys.modules.pop("sitecustomize")

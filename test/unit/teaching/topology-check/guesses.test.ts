@@ -6,11 +6,11 @@ import {
   areRunningTotals,
   beginWithTask,
   concernsTuple,
+  findHeading,
   findTrend,
   hasTotals,
   isAboutTuple,
   isGenerator,
-  isHeading,
   isKeyColumn,
   isMetric,
   isReplayWithNewId,
@@ -141,10 +141,9 @@ describe("the guesses about files", () => {
     assert.deepEqual(splitRecords("#Mon Jan 05 10:00:00 UTC 2026\r\n{a=1, b=2}\r\n\r\nc, d"), ["a=1", "b=2", "c, d"]);
   });
 
-  it("takes no line with a number or a tuple's word for a heading", () => {
-    assert.deepEqual(
-      ["name,amount", "ANN has paid", "sum 3"].map((line) => isHeading(line, [["ann,salt"]])),
-      [true, false, false],
-    );
+  it("takes a first line for a heading only if it stays first and has no number", () => {
+    assert.equal(findHeading(["city,pm25", "a", "b"], ["city,pm25", "b", "a"]), "city,pm25");
+    assert.equal(findHeading(["a", "b"], ["b", "a"]), undefined);
+    assert.equal(findHeading(["sum 3", "a"], ["sum 3", "a"]), undefined);
   });
 });

@@ -65,7 +65,8 @@ public final class FileAgent implements ClassFileTransformer, Opcodes {
     @Override
     public byte[] transform(ClassLoader loader, String owner, Class<?> type, ProtectionDomain domain, byte[] given) {
         String[] own = rules.get(type);
-        if (own == null) return null;
+        // A class that is loaded meanwhile may come with the `type` of another.
+        if (own == null || !Type.getInternalName(type).equals(owner)) return null;
         short version = ByteBuffer.wrap(given).getShort(VERSION_AT);
         byte[] bytes = ByteBuffer.wrap(given.clone()).putShort(VERSION_AT, (short) Math.min(version, KNOWN_VERSION)).array();
         ClassReader reader = new ClassReader(bytes);
