@@ -86,7 +86,7 @@ export function explainHeldTuples(bolt: string): Text {
 
 export function explainUnseenResult(bolt: string): Text {
   return {
-    en: `check does not see the result of "${bolt}". Let it write a file, or compare the tuples that reach it: --result ${quoteTypedArg(bolt)}`,
+    en: `check does not see the result of "${bolt}". Let it write a file, or compare its tuples: --result ${quoteTypedArg(bolt)}`,
     zh: `check 看不到 "${bolt}" 的结果。让它写一个文件，或者比较到达它的 tuple：--result ${quoteTypedArg(bolt)}`,
   };
 }

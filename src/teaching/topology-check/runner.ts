@@ -209,7 +209,7 @@ export type TaskEvent = {
   readonly batch?: BatchRef;
 } /** `subprocess`: the component is a program in another language, and starts it. */ & (
   | { readonly kind: "commit-failure" | "subprocess" }
-  /** The task opens a file. `replace` empties it, and `move` puts another file in its place. Task 0 is the code that builds the topology. */
+  /** The task opens a file. `replace` empties it, and `move` puts another in its place. Task 0 is the code that builds the topology. */
   | { readonly kind: "open"; readonly text: string; readonly mode: "read" | "append" | "replace" | "move" }
   /** A stream of Trident answers the call of the check with this index. */
   | { readonly kind: "answer"; readonly call: number; readonly args: string; readonly text: string }
