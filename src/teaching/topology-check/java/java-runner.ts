@@ -23,7 +23,7 @@ import {
 import { assertCallsFit } from "../calls.ts";
 import { RunFiles } from "../files/run-files.ts";
 import { isInternalId, listUserComponents } from "../graph.ts";
-import type { DrpcCall, Runner, Scenario } from "../runner.ts";
+import { type DrpcCall, type Runner, referenceSeed, type Scenario } from "../runner.ts";
 import { addDeclarations } from "./declarations.ts";
 import { noTopologyError, tridentError } from "./errors.ts";
 import { JavaRun } from "./java-run.ts";
@@ -152,7 +152,9 @@ async function createRunner(
         takeProcess: () => pool.take({ jars, jvmOptions, resources }, kind),
         killWorker: (java) => (kind === "warm" && !signal.aborted ? pool.release(java) : java.kill()),
         explainFailure: (exitCode, errors) => {
-          if (kind === "new") showOutput(context, errors);
+          // A reference that fails without the hidden files is only dropped.
+          const isTrial = scenario.seed === referenceSeed && scenario.hiddenFiles !== undefined;
+          if (kind === "new" && !isTrial) showOutput(context, errors);
           return programFailedError(program.run, exitCode, errors);
         },
       },

@@ -61,7 +61,9 @@ export class ProcessRunner implements Runner {
 
   async run(scenario: Scenario, signal: AbortSignal): Promise<RunRecord> {
     const runtime = this.#runtime;
-    const overrides = isDisturbed(scenario) || scenario.pauses.length > 0 ? this.#shortenTimeout(scenario) : {};
+    // At a pause, a window holds its tuples for most of their timeout.
+    const holdsTuples = scenario.pauses.length > 0 && this.topology.components.some(({ isWindowed }) => isWindowed);
+    const overrides = isDisturbed(scenario) || holdsTuples ? this.#shortenTimeout(scenario) : {};
     const scenarioPlan = planScenario(this.#described, scenario, overrides);
     const folder = `${this.#source.folder}/real-run-${this.#runs++}`;
     await using files = new RunFiles(runtime.fs, folder, scenario);

@@ -101,7 +101,10 @@ async function hideEarlierResults(session: CheckSession, first: RunSummary): Pro
       .filter(({ isChanged }) => isChanged)
       .map(({ name }) => name);
   const changed = listChanged(first);
-  const read = listLastBolts(first.nodes).flatMap(({ id }) => listFileUses(first, id).map(({ name }) => name));
+  const idle = listLastBolts(first.nodes)
+    .map(({ id }) => listFileUses(first, id))
+    .filter((uses) => !uses.some(({ isChanged }) => isChanged));
+  const read = idle.flat().map(({ name }) => name);
   const candidates = [[...changed, ...read], changed].map((names) =>
     existingFiles.filter((name) => names.includes(name)),
   );

@@ -92,10 +92,11 @@ public final class RedirectedFiles {
         return given instanceof File ? target : target.getPath();
     }
 
-    /** Returns null for a file that stays as it is: a device, or one of the check itself. */
+    /** Returns null for a file that stays as it is: a device, or one of Java or of the check. */
     private static File toCovered(Object given) {
         try {
             Path path = new File(given.toString()).toPath().toAbsolutePath().normalize();
+            if (path.startsWith(System.getProperty("java.home"))) return null;
             boolean isTemporary = path.startsWith(checkFolder.resolve("tmp")) && !NATIVE_CODE.matcher(path.toString()).matches();
             return (path.startsWith(checkFolder) && !isTemporary) || DEVICE.matcher(path.toString()).matches() ? null : path.toFile();
         } catch (InvalidPathException unmappable) {
