@@ -26,7 +26,7 @@ import {
   findMissingAnchor,
 } from "./loss-causes.ts";
 import { isDuplicate, lacksReplayedMessages, provesLoss } from "./loss-or-duplicate.ts";
-import { hasChangedReplays, hasFirstAttemptArrived, hasMoreEmits, listReplays } from "./replays.ts";
+import { hasChangedReplays, hasDeliveredAll, hasFirstAttemptArrived, hasMoreEmits, listReplays } from "./replays.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { describeDifference, describeDropped, describeLoss, describeRepeat, describeReplay } from "./sentences.ts";
 import { getTrace } from "./trace.ts";
@@ -249,7 +249,10 @@ class FaultJudge {
     }
     const evidence = { component, listWitnesses: listWitnesses(component) };
     const node = run.nodes.find(({ id }) => id === component);
-    if (node?.kind === "spout" && !isTransactional) return { ...evidence, cause: "no-replay" };
+    if (node?.kind === "spout" && !isTransactional)
+      return hasDeliveredAll(reference, run, component)
+        ? { ...evidence, cause: "unknown", component: view.component }
+        : { ...evidence, cause: "no-replay" };
     if (node?.isWindowed === true && this.#hasReplays) return { ...evidence, cause: "late-replay" };
     // The death of one stateful bolt rolls back all of them, so an earlier one may be the one that lacks changes.
     const saving = reference.get(component).written.length > 0 ? listUpstream(run.nodes, component) : [];

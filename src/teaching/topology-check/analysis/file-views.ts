@@ -13,7 +13,9 @@ export function listResultFiles(reference: RunSummary, component: string): strin
   const uses = listFileUses(reference, component).filter(
     ({ name, isChanged }) => isChanged && Boolean(reference.record.files?.[name]),
   );
-  return [...new Map(uses.toReversed().map(({ name }) => [maskFileName(name), name])).values()].reverse();
+  return [...Map.groupBy(uses, ({ name }) => maskFileName(name))].map(([mask, [first, second]]) =>
+    second === undefined ? (first?.name ?? mask) : mask,
+  );
 }
 
 /** Returns the views of one of `listResultFiles`, the one that tells most first. */
@@ -44,7 +46,7 @@ export function listFileViews(reference: RunSummary, component: string, name: st
       : [countItems, readLastOfEachForm];
     return readers.map((read) => ({ ...view, read: (run: RunSummary) => read(readLines(run)) }));
   });
-  if (!isWhole || texts.some((text) => parseJson(text).length === 0)) return lineViews;
+  if (!isWhole || texts.length > 1 || texts.some((text) => parseJson(text).length === 0)) return lineViews;
   const readValues = (run: RunSummary) => readTexts(run).flatMap(parseJson);
   return [
     {

@@ -1,7 +1,7 @@
 /** Says which messages a run has replayed. This code is pure. */
 import { listSpouts } from "../graph.ts";
 import type { MessageRef } from "../runner.ts";
-import { formatValue } from "./entries.ts";
+import { compareEntries, countItems, formatValue, isMissing } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { getTrace } from "./trace.ts";
 
@@ -34,6 +34,17 @@ export function hasFirstAttemptArrived(run: RunSummary, bolt: string): boolean {
       replay !== undefined &&
       trace.follow(first).executions.some(({ component, diedAt }) => component === bolt && diedAt === null),
   );
+}
+
+/** Returns true if the spout has heard an ack for each tuple that it emits in the reference. */
+export function hasDeliveredAll(reference: RunSummary, run: RunSummary, spout: string): boolean {
+  const acked = getTrace(run).emits.filter(
+    ({ component, response }) => component === spout && response?.isAck === true,
+  );
+  return !compareEntries(
+    countItems(reference.get(spout).emitted),
+    countItems(acked.map(({ event }) => event.values)),
+  ).some(isMissing);
 }
 
 export function hasMoreEmits(reference: RunSummary, run: RunSummary): boolean {
