@@ -47,7 +47,9 @@ export function findWitnesses(trace: Trace, component: string, place: Place): Ex
   const all = trace.executions.filter((execution) => execution.component === component);
   const item = formatValue(place.item ?? null);
   const exact = all.filter(({ event }) => formatValue(event.values) === item);
-  const related = exact.length > 0 ? exact : all.filter(({ event }) => concernsTuple(place, event.values));
+  // The key may be a part of a row, or of the name under which a state stores it.
+  const path = place.path.flatMap((key) => [key, ...(key.match(/[\p{L}\p{N}_-]+/gu) ?? [])]);
+  const related = exact.length > 0 ? exact : all.filter(({ event }) => concernsTuple({ ...place, path }, event.values));
   return takeEnds(related.length > 0 ? related : all);
 }
 

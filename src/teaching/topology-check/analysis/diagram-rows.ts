@@ -59,9 +59,17 @@ class RowChooser {
     }
     for (const [at, emit] of getTrace(run).struck) this.#addStruck(at, emit);
     const dead = new Set<number>();
+    const tupleRows = [...this.#rows.keys()];
+    const lastDeaths = new Map<number, number>();
     for (const [at, event] of run.record.events.entries()) {
       const isShown = this.#tasks.has(event.task) || run.getComponent(event.task) === this.#diagnosis.component;
-      if (event.kind === "death" && (isShown || witnesses.length === 0)) dead.add(event.task);
+      if (event.kind === "death" && (isShown || witnesses.length === 0)) {
+        // A further death adds nothing unless a tuple has come since the last one.
+        const lastAt = lastDeaths.get(event.task);
+        if (lastAt === undefined || tupleRows.some((row) => row > lastAt && row < at)) dead.add(event.task);
+        else dead.delete(event.task);
+        lastDeaths.set(event.task, at);
+      }
       if (dead.has(event.task) && (event.kind === "death" || event.kind === "start")) this.#addNote(at);
       const isEmptying = event.kind === "open" && event.mode === "replace" && event.text === this.#diagnosis.file;
       if (event.kind === "error" || event.kind === "commit-failure" || (isEmptying && dead.has(event.task)))

@@ -105,7 +105,7 @@ export function concernsTuple({ path, item }: Place, values: Values): boolean {
   if (typeof item === "string") return isAboutTuple(item, values);
   const parts: readonly unknown[] = [
     ...path,
-    ...path.flatMap((key) => key.match(/[\p{L}\p{N}_-]+/gu) ?? []),
+
     ...(typeof item === "object" && item !== null ? Object.values(item) : [item]),
   ];
   return values.some((value, at) =>
