@@ -134,7 +134,7 @@ function callNow(files: RedirectedFiles, own: readonly Use[], real: Call, args: 
 /** A write that its caller does not wait for comes after the caller's next steps, as it does on a disk. */
 async function callLater(files: RedirectedFiles, own: readonly Use[], real: Call, args: unknown[]): Promise<unknown> {
   const call = planCall(files, own, args);
-  await null;
+  await Promise.resolve();
   return call.admit() ? call.keep(await runInside(() => real(...call.args))) : new Promise(() => {});
 }
 
