@@ -59,7 +59,7 @@ export async function runCheck(runner: Runner, options: CheckOptions, context: C
   }
   const { name, outside, isTransactional } = runner.topology;
   const { tuplesMax } = reference.scenario;
-  const limited = isTransactional ? [] : reference.record.limitedSpouts;
+  const limited = isTransactional && reference.record.ending !== "complete" ? [] : reference.record.limitedSpouts;
   return {
     topology: name,
     engine: runner.engine,
@@ -70,6 +70,7 @@ export async function runCheck(runner: Runner, options: CheckOptions, context: C
       // Several runs may show the same.
       ...new Map(session.notes.map((note) => [note.en, note])).values(),
       ...listViewNotes(baseline),
+      ...(runner.topology.notes ?? []),
       ...(outside.length > 0 ? [texts.noteOutside(outside)] : []),
       ...limited.map((spout) => texts.noteLimit(spout, tuplesMax)),
     ],

@@ -199,8 +199,8 @@ function failRepeatedly(reference: RunSummary, component: string): Fault[] {
 }
 
 /**
- * Returns up to three steps: work that comes after its ack; an ack, whose work is done and will be done again; and a tuple for which a bolt
- * emits that does so only for some, as a join does.
+ * Returns up to four steps: work that comes after its ack; an ack, whose work is done and will be done again; and a tuple for which a bolt
+ * emits that does so only for some, as a join does. The fourth follows the commit of one of Trident's states.
  */
 function chooseSteps(reference: RunSummary, component: string): number[] {
   const { events } = reference.record;
@@ -217,7 +217,8 @@ function chooseSteps(reference: RunSummary, component: string): number[] {
   const working = executions.filter((each) => hasWork(reference, each));
   const rare = working.length < executions.length ? working.map(({ at }) => at) : [];
   const pick = (candidates: readonly number[]) => steps.indexOf(candidates[Math.floor(candidates.length * 0.6)] ?? -1);
-  const lists = [late, acks.length > 0 ? acks : steps, rare];
+  const commits = steps.filter((at) => events[at]?.isCommitted === true);
+  const lists = [late, acks.length > 0 ? acks : steps, rare, commits];
   return lists.map(pick).filter((step) => step >= 0);
 }
 

@@ -201,3 +201,10 @@ function describeView(view: ComparedView): Text {
     return { en: `${shorten(name)} of "${component}"`, zh: `"${component}" 的 ${shorten(name)} ` };
   return { en: `what "${component}" prints`, zh: `"${component}" 打印的内容` };
 }
+
+export function noteFixedBatches(stream: string): Text {
+  return {
+    en: `check has kept the position of the FixedBatchSpout "${stream}" after each kill. On a cluster, that spout would begin anew.`,
+    zh: `每次杀掉 worker 后，check 都保留了 FixedBatchSpout "${stream}" 的位置。在集群上，这个 spout 会从头开始。`,
+  };
+}

@@ -2,6 +2,7 @@
  * What a check asks of an engine: run the user's topology in one scenario, and record what each task does. The simulator, real processes
  * and Java's workers are such runners. All that judges a run works on these plain data.
  */
+import type { Text } from "../../platform/i18n/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
 import type { GroupingSpec } from "../../storm/topology/index.ts";
 
@@ -21,6 +22,8 @@ export interface TopologyGraph {
   readonly isTransactional: boolean;
   /** What the code reaches outside its process, in a few words each, such as `node:net` or `java.sql`. */
   readonly outside: readonly string[];
+  /** What a report must say about the way in which this topology runs. Default: nothing. */
+  readonly notes?: readonly Text[];
 }
 
 export interface ComponentNode {
@@ -207,6 +210,10 @@ export type TaskEvent = {
   readonly site?: string | undefined;
   /** Only for a tuple of Trident, whose `values` are then those of the user, and for `commit-failure`. */
   readonly batch?: BatchRef;
+  /** Only for `write`: a state of Trident has just committed a batch. So a kill before this step comes after the write. */
+  readonly isCommitted?: boolean;
+  /** True means that a map state of Trident has taken this step. */
+  readonly isInMapState?: boolean;
 } /** `subprocess`: the component is a program in another language, and starts it. */ & (
   | { readonly kind: "commit-failure" | "subprocess" }
   /** The task opens a file. `replace` empties it, and `move` puts another in its place. Task 0 is the code that builds the topology. */

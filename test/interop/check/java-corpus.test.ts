@@ -56,6 +56,22 @@ describe("check on Java's workers", { skip: interopSkipped }, () => {
     assert.deepEqual(readdirSync(corpusFolder), before);
   });
 
+  it("reads Trident's states and answers, and tells an opaque state from a plain one", async () => {
+    const { outcome, compared } = await check.assertExpectation(
+      "trident-opaque-file.java",
+      "--seeds",
+      "0",
+      "--call",
+      "lookup atlas",
+    );
+    assert.deepEqual(outcome.stored, { "state of lent": { atlas: 2, novel: 1, poems: 2 } });
+    assert.deepEqual(
+      compared.map(({ kind }) => kind),
+      ["stored", "answers"],
+    );
+    await check.assertExpectation("trident-plain-file.java", "--seeds", "0");
+  });
+
   for (const file of files.filter((name) => name.endsWith(".java") && selected.test(name)))
     it(`finds in ${file} what its first line expects, in warm and in new processes`, async () => {
       await using inNewProcesses = await createJavaCheck({ STORM_LAB_NEW_PROCESSES: "1" });

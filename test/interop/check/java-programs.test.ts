@@ -43,8 +43,6 @@ describe("check of a Java program", { skip: interopSkipped }, () => {
 
   it("says that main has submitted nothing", () => assertError("SubmitsNothing", /SL-CHECK-JAVA .*no topology/));
 
-  it("says that it cannot judge Trident", () => assertError("UsesTrident", /SL-CHECK-JAVA .*batches\n.*Trident/));
-
   it("calls a DRPC function, and compares its answers in parallel and after a kill", async () => {
     await assertError("CountsLetters", /SL-CHECK-CALLS .*letters/);
     await using run = check.start(

@@ -133,6 +133,21 @@ describe("a kill in a warm process", { skip: interopSkipped }, () => {
   });
 });
 
+describe("a Python bolt on Java's workers", { skip: interopSkipped }, () => {
+  const { run } = useRunner("Tally");
+
+  it("takes its steps inside execute, dies with its worker, and keeps its file", async () => {
+    const faults = [{ kind: "kill-at-rest", component: "tally", taskIndex: 0, pause: 3 }] as const;
+    const record = await run({ placement: { tally: [1] }, pauses: [3], faults });
+    assert.deepEqual(record.files, { "resources/counts.txt": "1231234" });
+    const steps = ["execute", "print", "ack", "return"] as const;
+    assert.deepEqual(
+      listEvents(record, "tally", ...steps).map(({ kind }) => kind),
+      Array(7).fill(steps).flat(),
+    );
+  });
+});
+
 describe("windows on Java's workers", { skip: interopSkipped }, () => {
   const { run, getTopology } = useRunner("Concat");
   const windows = {

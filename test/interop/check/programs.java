@@ -6,8 +6,6 @@ import org.apache.storm.*;
 import org.apache.storm.testing.TestWordSpout;
 import org.apache.storm.topology.*;
 import org.apache.storm.topology.base.*;
-import org.apache.storm.trident.TridentTopology;
-import org.apache.storm.trident.testing.FixedBatchSpout;
 import org.apache.storm.tuple.*;
 
 abstract class LastBolt extends BaseBasicBolt {
@@ -71,14 +69,6 @@ class NeverReturns extends LastBolt {
 
 class SubmitsNothing {
     public static void main(String[] args) {}
-}
-
-class UsesTrident {
-    public static void main(String[] args) throws Exception {
-        TridentTopology topology = new TridentTopology();
-        topology.newStream("words", new FixedBatchSpout(new Fields("word"), 1, new Values("a"))).shuffle().project(new Fields("word"));
-        StormSubmitter.submitTopology("batches", new Config(), topology.build());
-    }
 }
 
 /** A DRPC function that counts the different letters of its argument. The shuffle spreads equal ones over two tasks. */

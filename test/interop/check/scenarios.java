@@ -157,3 +157,23 @@ class Remembers extends BaseBasicBolt {
         StormSubmitter.submitTopology("remembers", conf, builder.createTopology());
     }
 }
+
+class Tally extends ShellBolt implements IRichBolt {
+    Tally() {
+        super("python3", "tally.py");
+    }
+
+    public void declareOutputFields(OutputFieldsDeclarer declarer) {}
+
+    public Map<String, Object> getComponentConfiguration() {
+        return null;
+    }
+
+    public static void main(String[] args) throws Exception {
+        TopologyBuilder builder = new TopologyBuilder();
+        builder.setSpout("numbers", new Numbers());
+        builder.setBolt("digits", new Concat().withTumblingWindow(Count.of(1))).shuffleGrouping("numbers");
+        builder.setBolt("tally", new Tally()).shuffleGrouping("digits");
+        StormSubmitter.submitTopology("tally", new Config(), builder.createTopology());
+    }
+}

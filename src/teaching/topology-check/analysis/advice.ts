@@ -91,7 +91,7 @@ const tridentAdvice: Partial<typeof advice> = {
   },
 };
 
-export function chooseAdvice({ cause, property, file, emit, run }: Diagnosis): Text {
+export function chooseAdvice({ cause, component, property, file, emit, run }: Diagnosis): Text {
   if (cause === "file-overwritten" && property === "same-in-parallel")
     return {
       en: "Give each task a file of its own, or give the bolt one task.",
@@ -108,6 +108,12 @@ export function chooseAdvice({ cause, property, file, emit, run }: Diagnosis): T
     return {
       en: "Ack a replayed tuple, too, even if its work is done already.",
       zh: "重发的 tuple 也要 ack，即使它的工作已经做完。",
+    };
+  const isSpout = run.nodes.some(({ id, kind }) => id === component && kind === "spout");
+  if (cause === "state-in-memory" && property === "nothing-twice" && run.hasBatches && isSpout)
+    return {
+      en: "Let the id of a batch decide its tuples, and not a position in a field.",
+      zh: "让批次的 id 决定它的 tuple，而不是字段里记的位置。",
     };
   return (run.hasBatches ? tridentAdvice[cause] : undefined) ?? advice[cause];
 }

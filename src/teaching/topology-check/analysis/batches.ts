@@ -1,5 +1,5 @@
 /** Says which batches a run of Trident has replayed, and who has left tuples out of a replay. This code is pure. */
-import { listUpstream } from "../graph.ts";
+import { listSpouts, listUpstream } from "../graph.ts";
 import type { Evidence } from "./diagnosis.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { getTrace } from "./trace.ts";
@@ -31,6 +31,24 @@ export function findShortenedBatch(reference: RunSummary, run: RunSummary, last:
     return { cause: isSpout ? "no-replay" : "replay-ignored", component, listWitnesses };
   }
   return null;
+}
+
+/** Returns a spout that has died, and has then put tuples into more batches than in the reference. It has read its input again. */
+export function findRestartedSpout(reference: RunSummary, run: RunSummary): string | undefined {
+  const findLastTxid = (each: RunSummary, spout: string) =>
+    getTrace(each).emits.reduce(
+      (last, { component, event }) => Math.max(last, component === spout ? (event.batch?.txid ?? 0) : 0),
+      0,
+    );
+  return listSpouts(run.nodes).find(
+    (id) => run.get(id).died.size > 0 && findLastTxid(run, id) > findLastTxid(reference, id),
+  );
+}
+
+/** Returns true if the only task of a component has emitted more in the last attempts of all batches than in the reference. */
+export function hasLongerBatches(reference: RunSummary, run: RunSummary, component: string): boolean {
+  if (!run.hasBatches || Object.values(run.scenario.placement).some((tasks) => tasks.length > 1)) return false;
+  return measureEmits(run, component).tuples > measureEmits(reference, component).tuples;
 }
 
 /** A fault makes a further attempt certain, even if that has no tuple. */

@@ -13,7 +13,7 @@ import {
 } from "../reasons.ts";
 import type { PropertyName } from "../report.ts";
 import type { MessageRef, Scenario } from "../runner.ts";
-import { findShortenedBatch, listReplayedBatches } from "./batches.ts";
+import { findRestartedSpout, findShortenedBatch, hasLongerBatches, listReplayedBatches } from "./batches.ts";
 import { type Baseline, type Diagnosis, type Evidence, findWitnesses } from "./diagnosis.ts";
 import { areEqual, compareEntries, countItems, isMissing, isRepeated } from "./entries.ts";
 import { explainLostLines } from "./file-uses.ts";
@@ -45,6 +45,8 @@ export interface FaultVerdict {
 export interface JudgeContext {
   /** The bolts whose death is known to lose something. */
   readonly forgetful: ReadonlySet<string>;
+  /** The components whose death is known to repeat something. Default: none. */
+  readonly repeating?: ReadonlySet<string>;
   run(scenario: Scenario): Promise<RunSummary>;
 }
 
@@ -119,6 +121,11 @@ class FaultJudge {
     if (view.kind === "answers" && first !== undefined && !this.#baseline.isTransactional)
       return this.#addLoss(this.#explainLoss(first), first);
     if (!this.#hasReplays) return this.#judgeWithoutReplays(view);
+    const restarted = findRestartedSpout(this.#baseline.reference, this.#run);
+    if (restarted !== undefined && first !== undefined && this.#run.killsOnlyAtRest)
+      return this.#addRepeat(restarted, first);
+    // The kill at rest has named that spout. Its duplicates hide what else this run might show.
+    if (restarted !== undefined && this.#context.repeating?.has(restarted) === true) return;
     if (differences.every(isRepeated)) return this.#addDuplicates(differences);
     if (this.#baseline.isTransactional) return this.#judgeBatches(view, differences);
     const second = view.read(await this.#runSecond());
@@ -190,6 +197,7 @@ class FaultJudge {
     const { placement, input, pauses } = this.#run.scenario;
     const dropped = this.#findDropped(view.component);
     if (dropped?.message != null) return this.#addDropped(dropped);
+    if (first !== undefined && this.#isStateGone(view)) return this.#addLoss(this.#explainLoss(first), first);
     if (view.instability === "chance") return this.#doubtView(view, "nothing-lost", "nothing-twice");
     // Several tasks deliver in another order in each run.
     if (first === undefined || Object.values(placement).some((tasks) => tasks.length > 1)) return;
@@ -201,6 +209,13 @@ class FaultJudge {
     const [duplicate] = listDifferences(view, second);
     if (duplicate !== undefined && this.#duplicates.length === 0) this.#addDuplicates([first]);
     else this.#doubt(explainReplayedOrder(view), "nothing-twice");
+  }
+
+  /** Returns true if a state of Trident has committed batches, and holds nothing after its death. No chance explains that. */
+  #isStateGone(view: View): boolean {
+    const { written, died } = this.#run.get(view.component);
+    const hasDied = this.#run.hasBatches && written.includes(view.name) && died.size > 0;
+    return view.kind === "stored" && hasDied && this.#run.killsOnlyAtRest && view.read(this.#run).size === 0;
   }
 
   /** A spout that leaves out one tuple would leave out any. Whether a bolt's mistake matters depends on the tuple. */
@@ -277,6 +292,17 @@ class FaultJudge {
     const shown = inside.find((each) => !isMissing(each)) ?? inside[0];
     if (shown === undefined) {
       for (const { view } of counted.slice(0, 1)) this.#doubt(explainOutsideWriter(view.component), "nothing-twice");
+      return;
+    }
+    // A filter that has forgotten what it had seen lets more pass, and the state behind it rightly counts that.
+    const repeater = this.#listDead(shown.view).findLast(
+      (id) =>
+        id !== shown.view.component &&
+        run.hasBatches &&
+        (this.#context.repeating?.has(id) || hasLongerBatches(this.#baseline.reference, run, id)),
+    );
+    if (repeater !== undefined) {
+      this.#addRepeat(repeater, shown);
       return;
     }
     const component = this.#findCounter(shown.view);

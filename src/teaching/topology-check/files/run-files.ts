@@ -14,11 +14,15 @@ const sqliteHeader = "SQLite format 3\0";
 export class RunFiles implements AsyncDisposable {
   readonly overlay: FileOverlay;
   readonly #fs: FileSystem;
+  readonly #codeFolder: string;
 
-  constructor(fs: FileSystem, folder: string, { hiddenFiles = [] }: Scenario) {
+  /** `codeFolder`: where a jar's folder `resources` is unpacked. A file in there is named by its path in the jar. */
+  constructor(fs: FileSystem, folder: string, { hiddenFiles = [] }: Scenario, codeFolder = resolve()) {
+    this.#codeFolder = codeFolder;
     this.#fs = fs;
     this.overlay = new FileOverlay(folder);
-    for (const name of hiddenFiles) this.overlay.hide(resolve(name));
+    for (const name of hiddenFiles)
+      for (const path of new Set([resolve(name), resolve(codeFolder, name)])) this.overlay.hide(path);
   }
 
   /** Call it before a component in Python starts. */
@@ -34,7 +38,7 @@ export class RunFiles implements AsyncDisposable {
     const isAboutFile = (event: TaskEvent): event is TaskEvent & { text: string } =>
       event.kind === "open" || (event.kind === "write" && event.isFile === true);
     const names = new Map(
-      [...new Set(all.filter(isAboutFile).map(({ text }) => text))].map((path) => [path, nameFile(path)]),
+      [...new Set(all.filter(isAboutFile).map(({ text }) => text))].map((path) => [path, this.#name(path)]),
     );
     const stored = { ...record.stored };
     const files: [string, string | null][] = [];
@@ -55,6 +59,10 @@ export class RunFiles implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     // Windows keeps a file that is still open. The folder of the check goes with all that is left.
     return this.#fs.remove(this.overlay.folder).catch(() => {});
+  }
+
+  #name(path: string): string {
+    return path.startsWith(`${this.#codeFolder}/resources/`) ? relative(this.#codeFolder, path) : nameFile(path);
   }
 
   /** The user's code may have tried a path that it cannot open. */

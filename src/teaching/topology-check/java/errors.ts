@@ -19,17 +19,6 @@ export function noTopologyError(mainClass: string, limitMs: number | null): Stor
   );
 }
 
-export function tridentError(name: string): StormLabError {
-  return createError(
-    { en: `check cannot judge ${name}`, zh: `check 无法判断 ${name}` },
-    {
-      en: "it is a Trident topology in Java, and check cannot read the states that hold its results",
-      zh: "它是用 Java 写的 Trident topology，而 check 读不到保存其结果的 state",
-    },
-    runLocally,
-  );
-}
-
 export function workerLateError(limitMs: number): StormLabError {
   return createError(
     {
@@ -41,16 +30,11 @@ export function workerLateError(limitMs: number): StormLabError {
   );
 }
 
-const runLocally: Text = {
-  en: "to run it without faults, write local for check",
-  zh: "要在没有故障的情况下运行它，请把 check 换成 local",
-};
-
 const createError = defineError({
   code: "SL-CHECK-JAVA",
   meaning: {
-    en: "The Java program submits no topology, or one that check cannot judge (Trident), or its workers do not start.",
-    zh: "Java 程序没有提交 topology，或提交的是 check 无法判断的（Trident），或者它的 worker 没有启动。",
+    en: "The Java program submits no topology, or its workers do not start.",
+    zh: "Java 程序没有提交 topology，或者它的 worker 没有启动。",
   },
   hint: {
     en: "Name the class that submits the topology. To run it without faults: storm-lab local APP.jar CLASS",

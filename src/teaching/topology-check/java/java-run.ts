@@ -17,8 +17,17 @@ import {
 } from "../runner.ts";
 import { workerLateError } from "./errors.ts";
 import type { JavaProcess } from "./java-process.ts";
-import type { Command, IdleCommand, Message, StartCommand, TaskStatus, WorkerStatus } from "./messages.ts";
+import type {
+  Command,
+  IdleCommand,
+  Message,
+  StartCommand,
+  StateMessage,
+  TaskStatus,
+  WorkerStatus,
+} from "./messages.ts";
 import { chooseNextStep } from "./next-step.ts";
+import type { TridentBatches } from "./trident-batches.ts";
 
 export interface JavaRunOptions extends Pick<StartCommand, "overlay" | "readsClock" | "reachesOutside"> {
   readonly runtime: Runtime;
@@ -33,6 +42,8 @@ export interface JavaRunOptions extends Pick<StartCommand, "overlay" | "readsClo
   readonly messageTimeoutMs: number;
   /** True means that an earlier run has shown that the spouts emit without a pause. */
   readonly hasSteadySpouts: boolean;
+  /** Only for Trident. */
+  readonly batches?: TridentBatches | undefined;
   /** Returns a Java that waits for its `StartCommand`. */
   readonly takeProcess: () => Promise<JavaProcess>;
   /** Kills the worker in this Java. No message of it comes after the call. */
@@ -68,6 +79,7 @@ const checkpointFailsMax = 50;
 export class JavaRun {
   /** True means that a spout has emitted after a silence. */
   hasPaused = false;
+  readonly states: StateMessage[] = [];
   readonly #options: JavaRunOptions;
   readonly #scenario: Scenario;
   readonly #slots: Slot[];
@@ -166,8 +178,26 @@ export class JavaRun {
       if (step === "wait") wasIdle = true;
       else if (step === "rest") this.#endPause();
       else if (step !== "complete") this.#send(step, tasks);
-      else if (!this.#killAtRest(null) && !this.#sendCopies()) return step;
+      else if (!this.#goOnAtEnd()) return step;
     }
+  }
+
+  /** Returns false if nothing is left to do after the end of the input. */
+  #goOnAtEnd(): boolean {
+    const { batches } = this.#options;
+    return (
+      this.#tellTrident(batches?.askAgain()) ||
+      this.#killAtRest(null) ||
+      this.#sendCopies() ||
+      this.#tellTrident(batches?.beginCalls())
+    );
+  }
+
+  /** A worker that is starting may have missed the command, so it gets it later. Returns false if there is none. */
+  #tellTrident(command: Command | null = null): boolean {
+    if (command === null) return false;
+    for (const worker of this.#slots.keys()) this.#deliver(worker, command);
+    return true;
   }
 
   #send(command: IdleCommand, tasks: readonly TaskStatus[]): void {
@@ -262,6 +292,7 @@ export class JavaRun {
         this.#events.push({ task: id, kind: "death" });
     Object.assign(slot, { java: null, isReady: false, status: null });
     this.#startedMs = this.#now();
+    if (old !== null) this.#tellTrident(this.#options.batches?.restart());
     // A tick may fill a bolt again that has lost its memory.
     this.#sent = this.#sent.filter((command) => command === "stop");
     const restart = async () => {
@@ -284,6 +315,7 @@ export class JavaRun {
     return {
       ...{ name, ownClasses, calls, worker, placement, input, tuplesMax, omissions, recordedInput, limits },
       workers: this.#slots.length,
+      trident: this.#options.batches?.progress,
       overlay: this.#options.overlay,
       readsClock: this.#options.readsClock,
       reachesOutside: this.#options.reachesOutside,
@@ -297,6 +329,8 @@ export class JavaRun {
     if (message.type === "event") this.#record(message.event, characters);
     else if (message.type === "tuple") this.#deliver(message.worker, `tuple ${message.task} ${message.base64}`);
     else if (message.type === "checkpoint-fail") this.#counts.checkpointFails++;
+    else if (message.type === "state") this.states.push(message);
+    else if (message.type === "put") this.#options.batches?.put(message.key, message.text);
     else if (message.type === "struck") this.#faults[message.fault] = null;
     else if (message.type === "dying") this.#handleDeath(worker, message);
     else if (message.type === "status") {
@@ -329,6 +363,10 @@ export class JavaRun {
     if (!this.#spouts.has(event.task) || event.kind === "print") return;
     this.#spoutActiveMs = this.#now();
     if (event.kind === "emit") this.#sent = [];
+    this.#tellTrident(this.#options.batches?.add(event));
+    if (event.batch !== undefined && this.#options.batches?.isLimited === true) this.#limited.add(event.task);
+    // The user's code may fail many batches, as long as each one passes in the end.
+    if (event.batch?.attempt === 0) this.#counts.checkpointFails = 0;
   }
 
   #handleDeath(worker: number, cause: Extract<Message, { type: "dying" }>): void {

@@ -20,15 +20,20 @@ import {
   prepareProgram,
   programFailedError,
 } from "../../../storm/java/program/index.ts";
+import { unpackCode } from "../../../storm/user-code/index.ts";
 import { assertCallsFit } from "../calls.ts";
 import { RunFiles } from "../files/run-files.ts";
-import { isInternalId, listUserComponents } from "../graph.ts";
-import { type DrpcCall, type Runner, referenceSeed, type Scenario } from "../runner.ts";
+import { isCoordinatorId, listSpouts, listUserComponents } from "../graph.ts";
+import { noteFixedBatches } from "../reasons.ts";
+import { type DrpcCall, type Runner, referenceSeed, type Scenario, type TopologyGraph } from "../runner.ts";
 import { addDeclarations } from "./declarations.ts";
-import { noTopologyError, tridentError } from "./errors.ts";
+import { noTopologyError } from "./errors.ts";
 import { JavaRun } from "./java-run.ts";
 import type { CapturedTopology } from "./messages.ts";
 import { childProcesses, fileWrites, listOutside, mayChangeFiles } from "./outside-calls.ts";
+import { TridentInput } from "./trident-batches.ts";
+import { nameTridentComponent } from "./trident-names.ts";
+import { addStates } from "./trident-states.ts";
 import { ProcessChoice, readsClock, usesProcessState } from "./warm-processes.ts";
 import { type PoolOptions, type ProcessKind, WorkerPool } from "./worker-pool.ts";
 
@@ -59,7 +64,7 @@ const sleeps: CallRedirects = new Map([
 
 /**
  * Runs the program's `main` up to its first submission, which reaches no cluster. No spout or bolt starts before the first run. Throws
- * what `prepareProgram` throws, SL-JAR-FAILED if `main` fails, SL-CHECK-CALLS, and SL-CHECK-JAVA if check cannot judge its topology.
+ * what `prepareProgram` throws, SL-JAR-FAILED if `main` fails, SL-CHECK-CALLS, and SL-CHECK-JAVA if it submits no topology.
  */
 export async function openJavaRunner(context: JavaContext<BuildEvent>, options: JavaRunnerOptions): Promise<Runner> {
   const { runtime, labHome } = context;
@@ -86,10 +91,12 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
     resources.unshift(pool);
     const topology = await captureTopology(context, pool, program, options.signal);
     const { calls = [] } = options;
-    assertCallsFit(
-      calls,
-      topology.components.flatMap(({ functionName }) => functionName ?? []),
-    );
+    // The states of Trident can be judged without the calls that read them.
+    if (calls.length > 0 || !topology.components.some(({ id }) => isCoordinatorId(id)))
+      assertCallsFit(
+        calls,
+        topology.components.flatMap(({ functionName }) => functionName ?? []),
+      );
     return {
       ...(await createRunner(context, pool, poolOptions, code, { ...topology, calls })),
       [Symbol.asyncDispose]: dispose,
@@ -109,29 +116,27 @@ async function createRunner(
 ): Promise<Omit<Runner, typeof Symbol.asyncDispose>> {
   const reached = listOutside(code.calls, conf);
   const outside = reached.filter((each) => each !== fileWrites || !hasOverlay);
+  const reachesServers = outside.some((each) => each !== fileWrites && each !== childProcesses);
+  const hasChildren = outside.includes(childProcesses);
   const jars = [...program.linked.paths];
   // A sleep may protect a server from too many requests.
-  const shortened = outside.every((each) => each === fileWrites) ? await code.redirect(program, sleeps) : null;
+  const shortened = reachesServers ? null : await code.redirect(program, sleeps);
   if (shortened !== null) {
     jars[0] = `${folder}/short-sleeps.jar`;
     await runtime.fs.writeFile(jars[0], shortened);
   }
-  const resources = outside.includes(childProcesses) ? await runtime.fs.readFile(program.run.jar) : null;
+  if (hasChildren) await unpackCode(runtime.fs, await runtime.fs.readFile(program.run.jar), folder);
   const childOptions = [conf["topology.worker.childopts"]].flat().flatMap(parseJavaOptions);
   // Other options may name a port, or a collector that does not fit ours.
   const jvmOptions = childOptions.filter((option) =>
     /^(-D(?!com\.sun\.management)|-Xmx|-Xss|--add-opens=)/.test(option),
   );
-  const spouts = components.filter(({ id, kind }) => kind === "spout" && !isInternalId(id)).map(({ id }) => id);
+  const topology = { name, outside, ...describeComponents(components, code) };
+  const isTrident = topology.isTransactional;
+  const spouts = listSpouts(listUserComponents(topology));
+  const input = new TridentInput();
   /** Whether the spouts emit without a pause, by their numbers of tasks. A task may skip the share of another. */
   const isSteady = new Map<string, boolean>();
-  const nodes = components.map(({ className, functionName, ...node }) => node);
-  const topology = {
-    name,
-    components: addDeclarations(nodes, code.listLocatedCalls()),
-    isTransactional: false,
-    outside,
-  };
   const flow = listUserComponents(topology).map(({ id }) => id);
   const traits = {
     reachesOutside: outside.length > 0,
@@ -140,17 +145,19 @@ async function createRunner(
   let runs = 0;
   const runIn = async (kind: ProcessKind, scenario: Scenario, signal: AbortSignal) => {
     const key = spouts.map((id) => scenario.placement[id]?.length).join();
-    await using files = new RunFiles(runtime.fs, `${folder}/run-${runs++}`, scenario);
+    await using files = new RunFiles(runtime.fs, `${folder}/run-${runs++}`, scenario, folder);
     files.overlay.inherit(`${folder}/main`);
+    if (hasChildren) await files.preparePython();
+    const hasSteadySpouts = isSteady.get(key) === true;
+    const batches = isTrident ? input.begin(scenario, traits.readsClock && !hasSteadySpouts) : undefined;
     const run = new JavaRun(
       {
-        ...{ runtime, name, spouts, flow, calls, ...traits },
+        ...{ runtime, name, spouts, flow, calls, batches, hasSteadySpouts, ...traits },
         overlay: files.overlay.folder,
         ownClasses: code.ownClassNames,
-        hasSteadySpouts: isSteady.get(key) === true,
         messageTimeoutMs: 1000 * Number(conf["topology.message.timeout.secs"] ?? messageTimeoutSecs),
-        takeProcess: () => pool.take({ jars, jvmOptions, resources }, kind),
-        killWorker: (java) => (kind === "warm" && !signal.aborted ? pool.release(java) : java.kill()),
+        takeProcess: () => pool.take({ jars, jvmOptions, isTrident }, kind),
+        killWorker: (java) => ((kind === "warm" || hasChildren) && !signal.aborted ? pool.release(java) : java.kill()),
         explainFailure: (exitCode, errors) => {
           // A reference that fails without the hidden files is only dropped.
           const isTrial = scenario.seed === referenceSeed && scenario.hiddenFiles !== undefined;
@@ -158,17 +165,35 @@ async function createRunner(
           return programFailedError(program.run, exitCode, errors);
         },
       },
-      scenario,
+      // Trident has its own order and pace.
+      isTrident ? { ...scenario, input: "unchanged" } : scenario,
     );
     const record = await run.run(signal);
-    isSteady.set(key, isSteady.get(key) !== false && !run.hasPaused && outside.length === 0);
-    return await files.addTo(record);
+    isSteady.set(key, isSteady.get(key) !== false && !(batches ?? run).hasPaused && !reachesServers);
+    const whole = await files.addTo(record);
+    return isTrident ? addStates(whole, run.states, reachesServers) : whole;
   };
   const choice = new ProcessChoice(chooseProcessKind(context, code, reached));
   return {
     engine: "java",
     topology,
     run: (scenario, signal) => choice.run(signal, (kind) => runIn(kind, scenario, signal)),
+  };
+}
+
+function describeComponents(
+  all: CapturedTopology["components"],
+  code: ProgramCode,
+): Omit<TopologyGraph, "name" | "outside"> {
+  const calls = code.listLocatedCalls();
+  const nodes = all.map(({ functionName, trident, ...node }) => ({
+    ...node,
+    ...(trident && nameTridentComponent(trident, calls)),
+  }));
+  return {
+    components: addDeclarations(nodes, calls),
+    isTransactional: all.some(({ trident }) => trident !== null),
+    notes: all.flatMap(({ trident }) => (trident?.isFixed === true ? [noteFixedBatches(trident.stream ?? "")] : [])),
   };
 }
 
@@ -179,7 +204,9 @@ function chooseProcessKind(
 ): ProcessKind {
   if (runtime.processes.environment.STORM_LAB_NEW_PROCESSES === "1" || usesProcessState(code.calls)) return "new";
   // A connection would outlive its worker. So does an open file, which only Windows then refuses to rename or remove.
-  return outside.every((each) => each === fileWrites && systemFeatures.hasPosixTools) ? "warm" : "new";
+  return outside.every((each) => each === childProcesses || (each === fileWrites && systemFeatures.hasPosixTools))
+    ? "warm"
+    : "new";
 }
 
 async function captureTopology(
@@ -206,8 +233,6 @@ async function captureTopology(
       throw noTopologyError(run.mainClass, topology === 0 ? null : captureMsMax);
     throw programFailedError(run, topology, java.errors.text);
   }
-  const classes = topology.components.map(({ className = "" }) => className);
-  if (classes.some((name) => name.startsWith("org.apache.storm.trident."))) throw tridentError(topology.name);
   return topology;
 }
 

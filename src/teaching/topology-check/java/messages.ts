@@ -1,4 +1,5 @@
 /** What storm-lab and the classes in `agent/` tell each other, one message a line. */
+import type { ResultObject } from "../../../storm/results/values.ts";
 import type { limits } from "../limits.ts";
 import type { ComponentNode, DrpcCall, Fault, RunRecord, Scenario, TaskEvent } from "../runner.ts";
 
@@ -24,6 +25,10 @@ export interface StartCommand
   /** False means that the code cannot notice how much time passes. */
   readonly readsClock: boolean;
   readonly reachesOutside: boolean;
+  /** Only for Trident: the last batch that may begin, whether the calls have begun, and the texts of RunStore.java. */
+  readonly trident?:
+    | { readonly lastTxid: number; readonly isCalling: boolean; readonly store: Readonly<Record<string, string>> }
+    | undefined;
 }
 
 /**
@@ -39,9 +44,18 @@ export interface StartCommand
  * - `close-windows COMPONENT`: the input of this bolt has ended.
  * - `stop`: the spouts emit nothing more.
  * - `close`: take the last snapshots, and call `cleanup` and `close`.
- * - `kill`: a warm process ends its worker.
+ * - `allow TXID`: Trident may begin the batches up to this one. `call`: its DRPC streams get their calls.
+ * - `kill`: end the worker and its child processes. Only a warm process may outlive that.
  */
-export type Command = IdleCommand | "probe" | "resume" | `replay ${number} ${string}` | "close" | "kill";
+export type Command =
+  | IdleCommand
+  | "probe"
+  | "resume"
+  | `replay ${number} ${string}`
+  | "close"
+  | "kill"
+  | `allow ${number}`
+  | "call";
 
 /** The commands that follow from the states of the tasks alone. */
 export type IdleCommand =
@@ -57,6 +71,9 @@ export type IdleCommand =
 export type Message =
   | CapturedTopology
   | WorkerStatus
+  | StateMessage
+  /** A text of RunStore.java. Null removes it. */
+  | { readonly type: "put"; readonly key: string; readonly text: string | null }
   | { readonly type: "ready"; readonly tasks: RunRecord["tasks"] }
   | { readonly type: "event"; readonly event: TaskEvent }
   | { readonly type: "tuple"; readonly worker: number; readonly task: number; readonly base64: string }
@@ -74,9 +91,42 @@ export type Message =
 export interface CapturedTopology {
   readonly type: "topology";
   readonly name: string;
-  /** Only a spout has the name of its class, and only a DRPCSpout that of its function. */
-  readonly components: readonly (ComponentNode & { readonly className?: string; readonly functionName?: string })[];
+  readonly components: readonly CapturedComponent[];
   readonly conf: Readonly<Record<string, unknown>>;
+}
+
+export interface CapturedComponent extends ComponentNode {
+  /** Only for a DRPCSpout. */
+  readonly functionName?: string;
+  readonly trident: TridentOutline | null;
+}
+
+/** The parts of the user's code that a component of Trident runs. */
+export interface TridentOutline {
+  /** Only for a source: the name of its stream, or of its DRPC function. */
+  readonly stream?: string;
+  /** True for Storm's FixedBatchSpout. */
+  readonly isFixed?: boolean;
+  readonly operations: readonly {
+    /** What the user has given to `Stream.name`. */
+    readonly name: string | null;
+    /** Null means that the operation is one of Storm. */
+    readonly className: string | null;
+    readonly isFilter: boolean;
+    readonly fields: readonly string[];
+    /** The id of the state that it writes. Storm counts them from `state1`, in the order of the user's calls. */
+    readonly state: string | null;
+  }[];
+}
+
+/** What a state of Trident holds in one task, at the end of a run. */
+export interface StateMessage {
+  readonly type: "state";
+  readonly task: number;
+  readonly id: string;
+  /** True means that the state has answered with these values. False means that they are its fields. */
+  readonly isAsked: boolean;
+  readonly values: ResultObject;
 }
 
 export interface WorkerStatus {

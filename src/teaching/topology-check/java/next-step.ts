@@ -2,6 +2,7 @@
  * Decides what happens when no worker of a run has anything to do. Only this lets tuples time out and windows by time close, so the
  * speed of the machine never does. This code is pure.
  */
+import { isCoordinatorId } from "../graph.ts";
 import type { IdleCommand, TaskStatus } from "./messages.ts";
 
 export interface IdleRun {
@@ -39,6 +40,8 @@ const silenceMs = { short: 150, long: 2000 } as const;
 const threadsMs = { idle: 1500, max: 10_000 } as const;
 /** Threads, ticks and checkpoints get so long before a pause ends or windows close. Nothing times out from that. */
 const settleMs = 3000;
+/** A checkpoint comes each second. So it needs no more time than this, even if a long window needs a timeout of hours. */
+const checkpointsMsMax = 30_000;
 const slowPauseMs = 600;
 
 export function chooseNextStep(run: IdleRun): NextStep {
@@ -49,17 +52,21 @@ export function chooseNextStep(run: IdleRun): NextStep {
   if (sent.includes("stop")) return sent.includes("expire") ? "unfinished" : "expire";
   if (bolts.some(({ held }) => held > 0))
     return run.hasExpiredHeld ? "release" : (advanceWindows(run, "advance-time") ?? "expire");
-  // A checkpoint that a fault has lost keeps all later ones back.
+  // A checkpoint or a batch that a fault has lost keeps all later ones back.
   const isCheckpointLost = tasks.some(({ isSpout, isInternal, pending }) => isSpout && isInternal && pending > 0);
   if (isCheckpointLost && run.idleMs >= silenceMs.short) return "expire-internal";
-  if (bolts.some(({ awaitsState }) => awaitsState) && waitedMs < run.messageTimeoutMs) return "wait";
+  const checkpointWaitMs = Math.min(run.messageTimeoutMs, checkpointsMsMax);
+  if (bolts.some(({ awaitsState }) => awaitsState) && waitedMs < checkpointWaitMs) return "wait";
   if (spouts.some((spout) => run.silentMs < getSilenceMs(run, spout))) return "wait";
+  const hasBatches = tasks.some(({ component }) => isCoordinatorId(component));
+  const mayPause = dependsOnTime(run) && !run.hasSteadySpouts && run.silentMs < silenceMs.long;
+  if (hasBatches && (isCheckpointLost || mayPause)) return "wait";
   if (spouts.some(({ held }) => held > 0)) return "release";
   // Each tick may move results one bolt further.
   const ticks = sent.slice(sent.findLastIndex(movesWindows) + 1).filter((command) => command === "tick");
   if (ticks.length < bolts.filter(({ hasTicks }) => hasTicks).length) return "tick";
   const isPending = spouts.some(({ pending }) => pending > 0);
-  const hasCheckpoints = tasks.some(({ isInternal }) => isInternal);
+  const hasCheckpoints = !hasBatches && tasks.some(({ isInternal }) => isInternal);
   const mayAck = bolts.some(
     (bolt) => bolt.pending > (bolt.inWindows ?? 0) && (bolt.hasTicks || bolt.hasThreads || hasCheckpoints),
   );
@@ -67,7 +74,8 @@ export function chooseNextStep(run: IdleRun): NextStep {
   const early = spouts.some(({ isAtPause }) => isAtPause) ? chooseAtPause(run, isPending) : chooseForWindows(run);
   if (early !== null) return (mayAck || mayAct) && waitedMs < settleMs ? "wait" : early;
   if (!isPending) return mayAct && waitedMs < threadsMs.max ? "wait" : "complete";
-  if (mayAck && waitedMs < run.messageTimeoutMs) return "wait";
+  const hasTimers = bolts.some(({ pending, hasTicks, hasThreads }) => pending > 0 && (hasTicks || hasThreads));
+  if (mayAck && waitedMs < (hasTimers ? run.messageTimeoutMs : checkpointWaitMs)) return "wait";
   return run.isDisturbed ? "expire" : "stop";
 }
 

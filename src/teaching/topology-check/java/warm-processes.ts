@@ -5,7 +5,8 @@ import type { ProcessKind } from "./worker-pool.ts";
 
 /** A new class loader does not undo these calls, or they would not find the user's jars in it. */
 const processWideCalls = [
-  /^java\/lang\/(System\.(set|clearProperty|getProperties|load)|Runtime\.load|ClassLoader\.getSystem)/,
+  /^java\/lang\/(System\.(set|clearProperty|getProperties|load)|Runtime\.(load|exec)|ProcessBuilder|ClassLoader\.getSystem)/,
+  /^org\/apache\/storm\/.*ShellSpout\./,
   /^javax?\/.*\.(setDefault\w*|addProvider|addHandler|registerMBean):/,
   /^java\/nio\/channels\/\w*FileChannel\.(lock|tryLock|map):/,
   /^org\/apache\/(logging\/log4j\/core|storm\/utils\/(RegisteredGlobalState|ServiceRegistry))/,

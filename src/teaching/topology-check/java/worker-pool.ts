@@ -8,7 +8,7 @@ import {
   type PreparedProgram,
   type Toolchain,
 } from "../../../storm/java/program/index.ts";
-import { unpackCode, zipFiles } from "../../../storm/user-code/index.ts";
+import { zipFiles } from "../../../storm/user-code/index.ts";
 import { addStormLabToPath, formatLoggingFile, listStormJars, listUtf8Options } from "../../../tools/index.ts";
 import { JavaProcess } from "./java-process.ts";
 
@@ -27,15 +27,12 @@ export interface PoolOptions {
 export interface WorkerCode {
   readonly jars: readonly string[];
   readonly jvmOptions: readonly string[];
-  /** The jar whose folder `resources` each worker needs. Null: no component is a process. */
-  readonly resources: Uint8Array | null;
+  readonly isTrident: boolean;
 }
 
 /** A `warm` process runs one worker after the other, each with its own copy of the user's classes. A `new` one ends with its worker. */
 export type ProcessKind = "warm" | "new";
 
-/** CheckWorker.java has the same id. */
-const topologyId = "check-1-0";
 /** Most runs need two workers, and a third one after a kill. */
 const standbyCount = 2;
 /** A warm process has this long to end its worker. */
@@ -105,7 +102,7 @@ export class WorkerPool implements AsyncDisposable {
     return standbys.shift() as Promise<JavaProcess>;
   }
 
-  /** Kills the worker of a warm process. The process is kept only if it answers that nothing of the worker is left. */
+  /** Lets a process kill its worker. The process is kept only if it answers that nothing of the worker is left. */
   async release(java: JavaProcess): Promise<void> {
     const { timers } = this.#options.runtime;
     const killed = Promise.withResolvers<boolean>();
@@ -125,14 +122,13 @@ export class WorkerPool implements AsyncDisposable {
     await Promise.all([...this.#running].map(([java, cleaned]) => java.kill().then(() => cleaned)));
   }
 
-  async #startWorker({ jars, jvmOptions, resources }: WorkerCode, kind: ProcessKind): Promise<JavaProcess> {
+  async #startWorker({ jars, jvmOptions, isTrident }: WorkerCode, kind: ProcessKind): Promise<JavaProcess> {
     const { runtime, labHome, folder, program } = this.#options;
     const own = `${folder}/worker-${this.#started++}`;
     const storm = listStormJars(program.home, "lib");
     const archive = await openLocalArchive(runtime, labHome, program.java, storm);
-    const flags = [workerHeap, ...archive.flags, ...jvmOptions];
-    // A ShellBolt runs in this folder. Source: ConfigUtils.supervisorStormDistRoot of Storm 2.8.
-    if (resources !== null) await unpackCode(runtime.fs, resources, `${own}/supervisor/stormdist/${topologyId}`);
+    // The archive fits only a class path that begins with Storm's jars.
+    const flags = [workerHeap, ...(isTrident ? [] : archive.flags), ...jvmOptions];
     // Two workers that end together must not both begin the archive.
     const finish = () => {
       this.#finished = this.#finished.then(archive.finish);
@@ -140,7 +136,7 @@ export class WorkerPool implements AsyncDisposable {
     };
     return this.#start(
       flags,
-      [...storm, this.#agent.worker, ...(kind === "new" ? jars : [])],
+      [...(isTrident ? [this.#agent.trident] : []), ...storm, this.#agent.worker, ...(kind === "new" ? jars : [])],
       ["stormlab.check.CheckWorker", folder, own, ...(kind === "warm" ? jars : [])],
       finish,
     );
@@ -176,6 +172,8 @@ interface AgentJars {
   /** The classes that take the place of Storm's while `main` runs. */
   readonly capture: string;
   readonly worker: string;
+  /** The class that takes the place of ZooKeeper for Trident. */
+  readonly trident: string;
   /** It has only the manifest that starts FileAgent. */
   readonly files: string;
 }
@@ -192,6 +190,7 @@ async function writeAgent(toolchain: Toolchain, folder: string): Promise<AgentJa
   return {
     files: `${folder}/files.jar`,
     capture: await write(`${folder}/capture.jar`, "org/"),
+    trident: await write(`${folder}/trident.jar`, "org/apache/storm/trident/"),
     worker: await write(`${folder}/worker.jar`, "stormlab/"),
   };
 }

@@ -24,6 +24,7 @@ import type { ComponentNode, Scenario } from "../runner.ts";
 import { createSeededScenario, firstFaultSeed, toScenario } from "../scenarios.ts";
 import { judgeWithoutFaults } from "./parallel.ts";
 import type { CheckSession } from "./session.ts";
+import { trySharedStates } from "./shared-states.ts";
 
 const tracedCauses: readonly Cause[] = ["no-message-id", "no-replay", "replay-changed", "unanchored-emit", "early-ack"];
 
@@ -41,6 +42,7 @@ class FaultStage {
   readonly #baseline: Baseline;
   readonly #parallel: ReadonlySet<string>;
   readonly #forgetful = new Set<string>();
+  readonly #repeating = new Set<string>();
   /** The causes and components of the suspicions that were followed up. */
   readonly #followed = new Set<string>();
   readonly #unfinished: RunSummary[] = [];
@@ -75,8 +77,10 @@ class FaultStage {
         plan === undefined ? createSeededScenario(topology, reference, countTasks, seed) : this.#toScenario(plan, seed),
       );
       if (seed === firstFaultSeed) for (const view of unstable) await this.#tryOvertakenReplays(view, seed);
-      if (seed === firstFaultSeed + decisive.length - 1)
+      if (seed === firstFaultSeed + decisive.length - 1) {
         await this.#tryUntilLoss(listKillsOfChangedStates(reference, counts.followUps), seed);
+        await trySharedStates(session, this.#baseline, this.#parallel, seed);
+      }
     }
     for (const each of this.#missingAcks) {
       if (findings.blames(each.component)) findings.doubt(texts.explainHeldTuples(each.component), "acked-or-failed");
@@ -107,7 +111,11 @@ class FaultStage {
     if (run.record.ending === "unfinished") return this.#judgeUnfinished(run);
     const givenUp = countFailuresUntilGivenUp(run);
     if (givenUp !== null) session.notes.push(texts.noteGivingUp(givenUp.spout, givenUp.failures));
-    const context = { forgetful: this.#forgetful, run: (each: Scenario) => session.run(each) };
+    const context = {
+      forgetful: this.#forgetful,
+      repeating: this.#repeating,
+      run: (each: Scenario) => session.run(each),
+    };
     const { diagnoses, doubts, suspicion } = await judgeFaultRun(baseline, run, context);
     session.findings.countRun("nothing-lost", "nothing-twice");
     for (const { reason, property } of doubts) session.findings.doubt(reason, property);
@@ -147,6 +155,7 @@ class FaultStage {
       (cause === "state-in-memory" || cause === "state-not-put" || diagnosis.file !== undefined)
     )
       this.#forgetful.add(component);
+    if (property === "nothing-twice" && cause === "state-in-memory") this.#repeating.add(component);
     await this.#session.report(this.#baseline, diagnosis);
   }
 

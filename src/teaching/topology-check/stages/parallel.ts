@@ -82,7 +82,11 @@ class ParallelStage {
     findings.countRun("same-in-parallel");
     const differs = this.#baseline.views.some((view) => listDifferences(view, run).length > 0);
     for (const id of reading) {
-      const found = isTransactional ? null : findReadTwice(this.#baseline, run, id, stableColumns.get(id) ?? []);
+      // In TypeScript, a source of Trident also runs operations, so its emits are not the input.
+      const found =
+        isTransactional && this.#session.engine !== "java"
+          ? null
+          : findReadTwice(this.#baseline, run, id, stableColumns.get(id) ?? []);
       if (found !== null) findings.add(found, run.scenario.seed, reference);
       // Each task of a limited spout emits up to the limit.
       if (reference.record.limitedSpouts.includes(id) || Object.hasOwn(recordedInput, id)) continue;

@@ -31,7 +31,8 @@ export async function runReference(session: CheckSession): Promise<RunSummary> {
     recordedInput: {},
   };
   const reference = await hideEarlierResults(session, await session.run(scenario));
-  const isLimited = reference.record.limitedSpouts.length > 0 && !isTransactional;
+  const isLimited =
+    reference.record.limitedSpouts.length > 0 && (!isTransactional || reference.record.ending === "complete");
   if (!isLimited || tuples !== undefined || exhaustive === true) return reference;
   return session.run({ ...reference.scenario, tuplesMax: limits.tuplesOfLimitedSpout });
 }

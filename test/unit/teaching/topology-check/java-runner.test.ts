@@ -54,6 +54,17 @@ describe("a run whose Java workers are idle", () => {
 
   it("waits until a stateful bolt has its state", () => assert.equal(choose({}, { awaitsState: true }), "wait"));
 
+  it("does not wait for a checkpoint as long as the timeout of a long window", () => {
+    const spout = { ...task, isSpout: true };
+    const tasks = [
+      { ...spout, pending: 1 },
+      { ...spout, isInternal: true },
+      { ...task, pending: 1 },
+    ];
+    const after = (waitedMs: number) => choose({}, {}, { tasks, waitedMs, messageTimeoutMs: 7_200_000 });
+    assert.deepEqual([after(29_999), after(30_000)], ["wait", "expire"]);
+  });
+
   it("sends a tick before it ends", () => {
     assert.equal(choose({}, { hasTicks: true }), "tick");
     assert.equal(choose({}, { hasTicks: true }, { sent: ["tick"] }), "complete");

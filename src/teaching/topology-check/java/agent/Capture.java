@@ -20,6 +20,7 @@ import org.apache.storm.generated.Grouping;
 import org.apache.storm.generated.StormTopology;
 import org.apache.storm.generated.SubmitOptions;
 import org.apache.storm.grouping.PartialKeyGrouping;
+import org.apache.storm.trident.spout.RichSpoutBatchTriggerer;
 import org.apache.storm.tuple.Fields;
 import org.apache.storm.utils.ObjectReader;
 import org.apache.storm.utils.Utils;
@@ -79,12 +80,14 @@ public final class Capture extends NimbusStandIn {
             Object bolt = Utils.getSetComponentObject(topology.get_bolts().get(id).get_bolt_object());
             boolean isWindowed = WatchedBolt.findWindowed(bolt) != null;
             Map<String, Object> node = Json.object("id", id, "kind", "bolt", "tasks", tasks, "inputs", inputs, "isWindowed", isWindowed);
+            node.put("trident", TridentOutline.describe(bolt));
             if (bolt instanceof ReturnResults) node.put("drpcRole", "answers");
             return node;
         }
         Object spout = Utils.getSetComponentObject(topology.get_spouts().get(id).get_spout_object());
-        String className = spout.getClass().getName();
-        Map<String, Object> node = Json.object("id", id, "kind", "spout", "tasks", tasks, "inputs", inputs, "className", className);
+        Map<String, Object> node = Json.object("id", id, "kind", "spout", "tasks", tasks, "inputs", inputs);
+        node.put("trident", TridentOutline.describe(spout));
+        if (spout instanceof RichSpoutBatchTriggerer) spout = Json.get(spout, "delegate");
         if (spout instanceof DRPCSpout) node.putAll(Json.object("drpcRole", "calls", "functionName", ((DRPCSpout) spout).get_function()));
         return node;
     }

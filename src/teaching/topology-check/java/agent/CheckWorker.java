@@ -20,6 +20,7 @@ import org.apache.storm.generated.Bolt;
 import org.apache.storm.generated.ComponentObject;
 import org.apache.storm.generated.SpoutSpec;
 import org.apache.storm.generated.StormTopology;
+import org.apache.storm.multilang.JsonSerializer;
 import org.apache.storm.serialization.KryoValuesSerializer;
 import org.apache.storm.tuple.AddressedTuple;
 import org.apache.storm.tuple.TupleImpl;
@@ -37,6 +38,8 @@ public final class CheckWorker {
     static final String TOPOLOGY_ID = "check-1-0";
     /** Spouts keep pending tuples in two buckets, and each tick drops the older one. Source: SpoutExecutor of Storm 2.8. */
     private static final int SPOUT_BUCKETS = 2;
+    /** A stateful bolt acks only at a checkpoint, so a longer interval than Storm's default would only cost time. */
+    private static final int CHECKPOINT_MS_MAX = 1000;
 
     /** The StartCommand of messages.ts. */
     static Map<String, Object> scenario;
@@ -45,6 +48,9 @@ public final class CheckWorker {
     /** The topology's own topology.enable.message.timeouts. */
     static Object hasTimeouts;
     static WorkerState state;
+    /** The programs of all ShellBolts run here. */
+    static String resourcesFolder;
+    private static boolean isWarm;
     private static Worker worker;
     /** The number of the scenario's pauses that are over. */
     private static volatile int pausesOver;
@@ -59,7 +65,9 @@ public final class CheckWorker {
             StormTopology topology = Utils.deserialize(readFile(args[0], Capture.TOPOLOGY_FILE), StormTopology.class);
             conf.putAll(Utils.fromCompressedJsonConf(readFile(args[0], Capture.CONF_FILE)));
             configure(conf, topology, args[1]);
-            if (!jars.isEmpty()) WarmKryoFactory.install(conf);
+            resourcesFolder = new File(args[0], "resources").getPath();
+            isWarm = !jars.isEmpty();
+            if (isWarm) WarmKryoFactory.install(conf);
             // This loads Kryo while the worker has nothing else to do.
             new KryoValuesSerializer(conf);
             scenario = Utils.parseJson(Channel.receive());
@@ -80,10 +88,12 @@ public final class CheckWorker {
         pausesOver = 0;
         RedirectedFiles.beginRun((String) scenario.get("overlay"));
         System.setOut(new PrintStream(new WatchedTask.Output(), true, "UTF-8"));
+        if (scenario.get("trident") != null) Trident.configure(conf, topology, (Map<?, ?>) scenario.get("trident"));
         Relay relay = start(conf, topology);
         for (String line = Channel.receive(); !line.equals("kill"); line = Channel.receive()) obey(line, relay);
-        // Storm would call these hooks.
-        if (topology.get_worker_hooks_size() > 0) WarmProcess.halt();
+        for (WatchedTask task : WatchedTask.ALL) if (task.subprocess != null) task.subprocess.kill();
+        // Storm would call the hooks of a worker.
+        if (!isWarm || topology.get_worker_hooks_size() > 0) WarmProcess.halt();
         WarmProcess.kill(worker);
     }
 
@@ -104,6 +114,9 @@ public final class CheckWorker {
         conf.put(Config.TOPOLOGY_TRANSFER_BUFFER_SIZE, 1 << 16);
         conf.put(Config.TOPOLOGY_BOLT_WAIT_STRATEGY, Plugins.Idle.class.getName());
         conf.put(Config.TOPOLOGY_SPOUT_WAIT_STRATEGY, Plugins.Idle.class.getName());
+        conf.replace(Config.TOPOLOGY_MULTILANG_SERIALIZER, JsonSerializer.class.getName(), Subprocess.WatchedSerializer.class.getName());
+        int checkpointMs = ObjectReader.getInt(conf.get(Config.TOPOLOGY_STATE_CHECKPOINT_INTERVAL), CHECKPOINT_MS_MAX);
+        conf.put(Config.TOPOLOGY_STATE_CHECKPOINT_INTERVAL, Math.min(checkpointMs, CHECKPOINT_MS_MAX));
         conf.put(Config.TOPOLOGY_DEBUG, false);
         conf.put(Config.TOPOLOGY_EVENTLOGGER_EXECUTORS, 0);
         conf.put(Config.TOPOLOGY_METRICS_CONSUMER_REGISTER, null);
@@ -201,6 +214,8 @@ public final class CheckWorker {
         String command = words[0];
         if (command.equals("resume")) pausesOver++;
         if (command.equals("tuple")) relay.deliver(Integer.parseInt(words[1]), words[2]);
+        else if (command.equals("allow")) TridentCoordinator.lastTxid = Long.parseLong(words[1]);
+        else if (command.equals("call")) DrpcCalls.isWaiting = false;
         else if (command.equals("stop")) isStopping = true;
         // Storm's system task has no wait strategy of ours.
         else if (command.equals("probe")) Activity.report(state.getLocalExecutors().size() - 1);

@@ -18,6 +18,9 @@ import org.apache.storm.tuple.Values;
 
 /** Takes the place of a DRPC server and its clients, as node/drpc-calls.ts does. */
 final class DrpcCalls {
+    /** True: the calls wait for the last batch of Trident. */
+    static volatile boolean isWaiting;
+
     private DrpcCalls() {}
 
     /** Returns any other component as it is. */
@@ -47,7 +50,7 @@ final class DrpcCalls {
 
         @Override
         public void nextTuple() {
-            Integer index = waiting.poll();
+            Integer index = isWaiting ? null : waiting.poll();
             if (index == null) return;
             // Each death takes a fault from the list, so no request has the id of one before it.
             long struck = ((List<?>) CheckWorker.scenario.get("faults")).stream().filter(fault -> fault == null).count();

@@ -66,6 +66,25 @@ final class Json {
         }
     }
 
+    static void write(Field field, Object object, Object value) {
+        try {
+            field.setAccessible(true);
+            field.set(object, value);
+        } catch (IllegalAccessException thrown) {
+            throw new IllegalStateException(thrown);
+        }
+    }
+
+    /** Reads a field that the object's own class declares. */
+    @SuppressWarnings("unchecked")
+    static <T> T get(Object object, String name) {
+        return (T) read(findField(object.getClass(), name), object);
+    }
+
+    static void set(Object object, String name, Object value) {
+        write(findField(object.getClass(), name), object, value);
+    }
+
     private static void write(StringBuilder json, Object value, int depth) {
         if (value == null || value instanceof Boolean) json.append(value);
         else if (value instanceof Number) writeNumber(json, (Number) value);

@@ -17,8 +17,8 @@ final class WarmProcess {
     private static final long STOP_NS = 1_000_000_000L;
     /** Storm and Java keep a little of each worker. */
     private static final int WORKERS_MAX = 100;
-    /** All workers of a process share this thread. Source: MetricStatTimer of Storm 2.8. */
-    private static final String SHARED_TIMER = "metric/stat timer";
+    /** All workers of a process share Storm's MetricStatTimer, and the threads in which Java waits for child processes. */
+    private static final String SHARED_THREADS = "metric/stat timer|process reaper.*";
 
     private static Set<Thread> threadsBefore;
     private static int workers;
@@ -73,7 +73,7 @@ final class WarmProcess {
 
     private static List<Thread> listThreads() {
         List<Thread> threads = new ArrayList<>(Thread.getAllStackTraces().keySet());
-        threads.removeIf(thread -> threadsBefore.contains(thread) || thread.getName().equals(SHARED_TIMER));
+        threads.removeIf(thread -> threadsBefore.contains(thread) || thread.getName().matches(SHARED_THREADS));
         return threads;
     }
 }

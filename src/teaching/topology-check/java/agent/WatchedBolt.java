@@ -26,8 +26,10 @@ import org.apache.storm.task.TopologyContext;
 import org.apache.storm.topology.IComponent;
 import org.apache.storm.topology.StatefulBoltExecutor;
 import org.apache.storm.topology.WindowedBoltExecutor;
+import org.apache.storm.trident.topology.TridentBoltExecutor;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.utils.ObjectReader;
+import org.apache.storm.utils.TupleUtils;
 
 /** Wraps a bolt of the user. It loses or holds back a tuple, as the scenario says, and takes snapshots of the bolt's maps. */
 final class WatchedBolt extends WatchedTask implements IBolt {
@@ -43,6 +45,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
     private transient IBolt bolt;
     /** Null: the bolt has none. */
     private transient Windows windows;
+    private transient List<WatchedState> states;
     private int arrived;
 
     WatchedBolt(ComponentObject code) {
@@ -55,9 +58,18 @@ final class WatchedBolt extends WatchedTask implements IBolt {
         guard(() -> {
             Object object = create(context);
             bolt = object instanceof ShellComponent ? new ShellBolt((ShellComponent) object) : (IBolt) object;
+            // Trident's ticks only let it forget old batches.
+            if (bolt instanceof TridentBoltExecutor) tickSecs = 0;
+            for (Object layer : unwrap(bolt)) {
+                if (!(layer instanceof ShellBolt)) continue;
+                Subprocess.prepareLaunch(layer, ShellBolt.class, this, context);
+                subprocess = new Subprocess((ShellBolt) layer, this);
+            }
             WindowedBoltExecutor windowed = findWindowed(bolt);
             bolt.prepare(windowed == null ? conf : Windows.configure(conf), context, new Collector(collector));
             if (windowed != null) windows = new Windows(windowed, conf);
+            if (subprocess != null) subprocess.start();
+            states = WatchedState.watchAll(bolt, this, conf);
             start();
         });
     }
@@ -65,8 +77,14 @@ final class WatchedBolt extends WatchedTask implements IBolt {
     @Override
     public void execute(Tuple tuple) {
         guard(() -> {
-            if (isInternal(tuple.getSourceStreamId())) bolt.execute(tuple);
-            else if (!meetsFault(tuple)) process(tuple);
+            if (!isInternal(tuple.getSourceStreamId())) {
+                if (!meetsFault(tuple)) process(tuple);
+            } else if (!(bolt instanceof TridentBoltExecutor)) call(tuple);
+            else if (!TupleUtils.isTick(tuple)) {
+                // The end of a batch must not overtake its tuples.
+                if (held.isEmpty()) process(tuple);
+                else held.add(tuple);
+            }
         });
     }
 
@@ -80,27 +98,34 @@ final class WatchedBolt extends WatchedTask implements IBolt {
         return "loss".equals(kind) || (("timeout".equals(kind) || !held.isEmpty()) && held.add(tuple));
     }
 
+    private void call(Tuple tuple) {
+        bolt.execute(tuple);
+        if (subprocess != null) subprocess.awaitWork();
+    }
+
     private void process(Tuple tuple) {
+        isWorking = true;
+        if (isInternal(tuple.getSourceStreamId())) {
+            Trident.seek(bolt, tuple);
+            call(tuple);
+            return;
+        }
         int input = inputs.size();
         if (CheckWorker.isReference() && Integer.bitCount(input) <= 1) takeSnapshot();
         boolean isTracked = !tuple.getMessageId().getAnchors().isEmpty();
         step(() -> inputs.put(tuple, input), "execute", Json.object("input", input, "source", tuple.getSourceTask(),
             "stream", tuple.getSourceStreamId(), "values", tuple.getValues(), "isTracked", isTracked));
         if (isTracked) pending.add(input);
-        isWorking = true;
-        bolt.execute(tuple);
+        call(tuple);
         record("return", Json.object("input", input));
     }
 
     private void takeSnapshot() {
         List<Object> layers = unwrap(bolt);
         Object object = layers.get(layers.size() - 1);
-        // The tasks of a worker share a static field, so only the first one shows it.
-        List<?> workers = CheckWorker.getPlacement(component);
-        boolean showsStatics = workers.indexOf(workers.get(index)) == index;
         Map<String, Object> fields = new LinkedHashMap<>();
         for (Field field : Json.listFields(object)) {
-            Object numbers = showsStatics || !Modifier.isStatic(field.getModifiers()) ? copyNumbers(Json.read(field, object)) : null;
+            Object numbers = showsStatics() || !Modifier.isStatic(field.getModifiers()) ? copyNumbers(Json.read(field, object)) : null;
             if (numbers != null) fields.put(field.getName(), numbers);
         }
         record("snapshot", Json.object("published", Json.object(), "fields", fields));
@@ -192,6 +217,8 @@ final class WatchedBolt extends WatchedTask implements IBolt {
     Map<String, Object> describe() {
         Map<String, Object> status = super.describe();
         if (!isStarted) return status;
+        // A program that holds tuples may have threads of its own.
+        if (subprocess != null && !pending.isEmpty()) status.put("hasThreads", true);
         if (windows != null) status.put("inWindows", windows.countTuples());
         if (bolt instanceof StatefulBoltExecutor)
             status.put("awaitsState", !(Boolean) Json.read(Json.findField(StatefulBoltExecutor.class, "boltInitialized"), bolt));
@@ -201,6 +228,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
     @Override
     void finish() {
         takeSnapshot();
+        for (WatchedState state : states) state.report();
         bolt.cleanup();
     }
 

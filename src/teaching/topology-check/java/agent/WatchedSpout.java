@@ -83,6 +83,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
             for (Object each : (List<?>) scenario.get("omissions"))
                 if (isOwn((Map<?, ?>) each)) omissions.add(ObjectReader.getInt(((Map<?, ?>) each).get("index")));
             spout = object instanceof ShellComponent ? new ShellSpout((ShellComponent) object) : (ISpout) object;
+            if (spout instanceof ShellSpout) Subprocess.prepareLaunch(spout, ShellSpout.class, this, context);
             spout.open(conf, context, new SpoutOutputCollector(new Collector()));
             start();
         });

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import org.apache.storm.Thrift;
 import org.apache.storm.generated.ComponentObject;
 import org.apache.storm.generated.JavaObject;
+import org.apache.storm.task.ShellBolt;
 import org.apache.storm.task.TopologyContext;
 import org.apache.storm.utils.ObjectReader;
 import org.apache.storm.utils.Utils;
@@ -29,7 +30,7 @@ public abstract class WatchedTask implements Serializable {
     static final ThreadLocal<WatchedTask> CURRENT = new InheritableThreadLocal<WatchedTask>() {
         @Override
         protected WatchedTask childValue(WatchedTask parent) {
-            if (parent != null && !Windows.isStartingTimer() && !isStartingCache()) parent.hasThreads = true;
+            if (parent != null && !Windows.isStartingTimer() && !isStartingHelper()) parent.hasThreads = true;
             return parent;
         }
     };
@@ -47,6 +48,10 @@ public abstract class WatchedTask implements Serializable {
     volatile boolean isStarted;
     volatile boolean isInUserCode;
     volatile boolean hasThreads;
+    /** True while a map state of Trident works. Its files are no result, since it is asked for its values. */
+    boolean isInMapState;
+    /** Null: the task is no ShellBolt. */
+    transient volatile Subprocess subprocess;
     /** The file that the last step has emptied. Its writes up to the next step are one with that, so no kill comes between them. */
     volatile String rewrittenFile;
 
@@ -83,9 +88,10 @@ public abstract class WatchedTask implements Serializable {
         }
     }
 
-    /** A coordinated bolt has a thread that only forgets old requests. */
-    private static boolean isStartingCache() {
-        return Arrays.stream(new Throwable().getStackTrace()).anyMatch(frame -> frame.getClassName().endsWith(".utils.TimeCacheMap"));
+    /** A coordinated bolt has a thread that only forgets old requests. Subprocess watches those of a ShellBolt. */
+    private static boolean isStartingHelper() {
+        return Arrays.stream(new Throwable().getStackTrace()).map(StackTraceElement::getClassName)
+            .anyMatch(name -> name.endsWith(".utils.TimeCacheMap") || name.equals(ShellBolt.class.getName()));
     }
 
     /** Storm's own streams and components have such ids. */
@@ -95,6 +101,12 @@ public abstract class WatchedTask implements Serializable {
 
     boolean isInternal() {
         return isInternal(component);
+    }
+
+    /** The tasks of a worker share a static field, so only the first one shows it. */
+    boolean showsStatics() {
+        List<?> workers = CheckWorker.getPlacement(component);
+        return workers.indexOf(workers.get(index)) == index;
     }
 
     abstract boolean isSpout();
@@ -135,7 +147,8 @@ public abstract class WatchedTask implements Serializable {
         CURRENT.set(this);
         ALL.add(this);
         Object object = Utils.getSetComponentObject(Utils.thriftDeserialize(ComponentObject.class, code));
-        return object instanceof JavaObject ? Thrift.instantiateJavaObject((JavaObject) object) : DrpcCalls.replace(object);
+        if (object instanceof JavaObject) return Thrift.instantiateJavaObject((JavaObject) object);
+        return Trident.adapt(DrpcCalls.replace(object), this);
     }
 
     void start() {
@@ -185,7 +198,7 @@ public abstract class WatchedTask implements Serializable {
         return component.equals(reference.get("component")) && ObjectReader.getInt(reference.get("taskIndex")) == index;
     }
 
-    /** Returns the position of this task's fault whose `counter`, step, tuple or message, has this value. -1: there is none. */
+    /** Returns the position of this task's fault whose `counter`, step, tuple, message or txid, has this value. -1: there is none. */
     int findFault(String counter, int value) {
         List<?> faults = (List<?>) CheckWorker.scenario.get("faults");
         for (int i = 0; i < faults.size() && !isClosing; i++) {
@@ -214,6 +227,8 @@ public abstract class WatchedTask implements Serializable {
     private <T> T perform(Supplier<T> action, String kind, Map<String, Object> event) {
         event.put("kind", kind);
         event.put("task", id);
+        Trident.separateBatch(event);
+        if (isInMapState) event.put("isInMapState", true);
         rewrittenFile = null;
         boolean isLocated = kind.equals("emit") || kind.equals("ack") || kind.equals("open");
         if (isLocated && (isSpout() || CheckWorker.isReference())) addSite(event);

@@ -1,6 +1,5 @@
 package stormlab.check;
 
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -222,13 +221,7 @@ final class Windows implements TriggerPolicy<Tuple, Object> {
     }
 
     private static void write(Class<?> type, String name, Object object, Object value) {
-        try {
-            Field field = Json.findField(type, name);
-            field.setAccessible(true);
-            field.set(object, value);
-        } catch (IllegalAccessException thrown) {
-            throw new IllegalStateException(thrown);
-        }
+        Json.write(Json.findField(type, name), object, value);
     }
 
     private static final class FixedEviction implements EvictionPolicy<Tuple, Object> {

@@ -1,0 +1,62 @@
+/** Makes the states of Trident a part of a run's record. This code is pure. */
+import { isObject, type ResultObject, type ResultValue } from "../../../storm/results/values.ts";
+import { nameState, type RunRecord, type TaskEvent } from "../runner.ts";
+import type { StateMessage } from "./messages.ts";
+
+/** A state keeps such fields only to recognize a replay, or for the batch under way. */
+const bookkeepingField = /txid|txn|^tx|Tx|[bB]atch|[pP]rev|[pP]ending|[bB]uffer|[sS]taged|[aA]pplied/;
+
+/** `reachesServers`: a state's fields may then be only a cache. So may those of a bolt that writes files. */
+export function addStates(record: RunRecord, messages: readonly StateMessage[], reachesServers: boolean): RunRecord {
+  const getComponent = (task: number) => record.tasks.find(({ id }) => id === task)?.component ?? "";
+  const isCommit = (event: TaskEvent): event is TaskEvent & { kind: "write" } =>
+    event.kind === "write" && event.isCommitted === true;
+  const writers = new Set(
+    record.events.flatMap((event) =>
+      event.kind === "open" && event.mode !== "read" ? [getComponent(event.task)] : [],
+    ),
+  );
+  const stored = { ...record.stored };
+  for (const [component, own] of Map.groupBy(messages, ({ task }) => getComponent(task))) {
+    const hasSeveral = new Set(own.map(({ id }) => id)).size > 1;
+    const parts = own
+      .filter(({ isAsked }) => isAsked || !(reachesServers || writers.has(component)))
+      .toSorted((a, b) => a.task - b.task)
+      .map(({ id, isAsked, values }) => ({ id, values: isAsked ? values : omitBookkeeping(values) }))
+      .filter(({ values }) => !isEmpty(values))
+      .map(({ id, values }): ResultValue => (hasSeveral ? { [id]: values } : values));
+    if (parts.length > 0) stored[nameState(component)] = parts.reduce(unite);
+  }
+  const stateFiles = new Set(
+    record.events.flatMap((event) => (event.isInMapState === true && "text" in event ? [event.text] : [])),
+  );
+  const isRead = record.events
+    .filter(isCommit)
+    .every(({ task, text }) => messages.some((each) => each.task === task && each.id === text));
+  return {
+    ...record,
+    stored,
+    ending: isRead ? record.ending : "unfinished",
+    events: record.events.map((event) =>
+      isCommit(event) ? { ...event, text: nameState(getComponent(event.task)) } : event,
+    ),
+    files: Object.fromEntries(Object.entries(record.files ?? {}).filter(([name]) => !stateFiles.has(name))),
+  };
+}
+
+function omitBookkeeping(fields: ResultObject): ResultObject {
+  return Object.fromEntries(Object.entries(fields).filter(([name]) => !bookkeepingField.test(name)));
+}
+
+function isEmpty(value: ResultValue): boolean {
+  return Array.isArray(value) ? value.length === 0 : isObject(value) && Object.values(value).every(isEmpty);
+}
+
+/** Numbers are not added up: a query asks only one task for a key, and several tasks may share one database. */
+function unite(first: ResultValue | undefined, second: ResultValue): ResultValue {
+  if (Array.isArray(first) && Array.isArray(second)) return [...first, ...second];
+  if (first === undefined || !isObject(first) || !isObject(second)) return second;
+  const united = new Map(Object.entries(first));
+  for (const [key, value] of Object.entries(second)) united.set(key, unite(united.get(key), value));
+  return Object.fromEntries(united);
+}

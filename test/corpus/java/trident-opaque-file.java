@@ -1,0 +1,67 @@
+// check: holds exactly-once
+// An opaque state in files, and a DRPC function that reads it.
+import java.io.*;
+import java.util.*;
+import org.apache.storm.*;
+import org.apache.storm.task.TopologyContext;
+import org.apache.storm.trident.*;
+import org.apache.storm.trident.operation.*;
+import org.apache.storm.trident.operation.builtin.*;
+import org.apache.storm.trident.spout.IBatchSpout;
+import org.apache.storm.trident.state.*;
+import org.apache.storm.trident.state.map.*;
+import org.apache.storm.trident.testing.*;
+import org.apache.storm.trident.tuple.TridentTuple;
+import org.apache.storm.tuple.*;
+
+class FileMap implements IBackingMap<OpaqueValue> {
+    private final File file;
+    private Map<Object, Long[]> rows = new HashMap<>();
+
+    FileMap(String name) {
+        file = new File(name);
+        if (!file.exists()) return;
+        try (ObjectInputStream input = new ObjectInputStream(new FileInputStream(file))) {
+            rows = (Map<Object, Long[]>) input.readObject();
+        } catch (IOException | ClassNotFoundException thrown) {
+            throw new IllegalStateException(thrown);
+        }
+    }
+
+    public List<OpaqueValue> multiGet(List<List<Object>> keys) {
+        List<OpaqueValue> values = new ArrayList<>();
+        for (List<Object> key : keys) {
+            Long[] row = rows.get(key.get(0));
+            values.add(row == null ? null : new OpaqueValue<>(row[0], row[1], row[2]));
+        }
+        return values;
+    }
+
+    public void multiPut(List<List<Object>> keys, List<OpaqueValue> values) {
+        for (int i = 0; i < keys.size(); i++) {
+            Long[] row = {values.get(i).getCurrTxid(), (Long) values.get(i).getCurr(), (Long) values.get(i).getPrev()};
+            rows.put(keys.get(i).get(0), row);
+        }
+        synchronized (FileMap.class) {
+            try (ObjectOutputStream output = new ObjectOutputStream(new FileOutputStream(file))) {
+                output.writeObject(rows);
+            } catch (IOException thrown) {
+                throw new UncheckedIOException(thrown);
+            }
+        }
+    }
+}
+
+class Library {
+    public static void main(String[] args) throws Exception {
+        FixedBatchSpout spout = new FixedBatchSpout(new Fields("book"), 2,
+            new Values("atlas"), new Values("poems"), new Values("atlas"), new Values("novel"), new Values("poems"));
+        StateFactory factory = (conf, metrics, index, tasks) -> OpaqueMap.build(new FileMap("lent-" + index + ".bin"));
+        TridentTopology topology = new TridentTopology();
+        TridentState lent = topology.newStream("loans", spout).groupBy(new Fields("book"))
+            .persistentAggregate(factory, new Count(), new Fields("lent")).parallelismHint(2);
+        topology.newDRPCStream("lookup", new LocalDRPC()).groupBy(new Fields("args"))
+            .stateQuery(lent, new Fields("args"), new MapGet(), new Fields("times"));
+        new LocalCluster().submitTopology("library", new Config(), topology.build());
+    }
+}
