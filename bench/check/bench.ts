@@ -1,69 +1,95 @@
 /**
- * `npm run bench -- check` measures the default run of `storm-lab check` beside that of an earlier commit. The commands take turns, each on
- * 200 lines. The time of a check is that of the whole command. `--before COMMIT` names the commit.
+ * `npm run bench -- check` measures `check`, `grade` and `local` beside an earlier commit. The two builds take turns, and each time is that
+ * of a whole command. `--only PATTERN` selects rows by their names, `--rounds N` sets the turns, `--submissions N` the size of the class,
+ * and `--before COMMIT` the commit. The rows for Java need a JDK and Maven. It runs only on Linux.
  */
-import { readFile, writeFile } from "node:fs/promises";
+import { readFileSync } from "node:fs";
+import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { brotliDecompressSync } from "node:zlib";
-import type { CheckReport } from "../../src/index.ts";
-import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts } from "../../test/kit/index.ts";
+import { linkStorm } from "../../test/interop/shared-storm.ts";
+import { createTemporaryDirectory, eventually, repositoryRoot, startProcess, timeouts } from "../../test/kit/index.ts";
 import { describeMachine, median, print } from "../kit.ts";
 import { buildCommit } from "../regression/baseline.ts";
+import { listRows, type Row, type Times } from "./rows.ts";
 
-/** The default is the last commit whose check made runs for 20 s. */
-const { values } = parseArgs({ allowPositionals: true, options: { before: { type: "string", default: "e84f5853" } } });
-const rounds = 3;
-const lines = 200;
+const { values } = parseArgs({
+  allowPositionals: true,
+  options: {
+    // This commit starts a new Java for each worker of a check, and the daemons for `local`.
+    before: { type: "string", default: "dbb5b7a2" },
+    only: { type: "string", default: "" },
+    rounds: { type: "string", default: "3" },
+    submissions: { type: "string", default: "10" },
+  },
+});
+/** The earlier commit needs minutes for each submission. */
+const commandMsMax = 3 * 3_600_000;
+/** Linux counts processor time in hundredths of a second. */
+const ticksPerSecond = 100;
 
-await using folder = await createTemporaryDirectory();
-const before = fileURLToPath(buildCommit(values.before));
-const lab = join("labs", "02-word-count");
-const text = brotliDecompressSync(await readFile(join(repositoryRoot, lab, "text", "text.txt.br"))).toString();
-await writeFile(
-  folder.join("text.txt"),
-  `${text
-    .split("\n")
-    .filter((line) => line.trim() !== "")
-    .slice(0, lines)
-    .join("\n")}\n`,
-);
-const cases = {
-  "word count, 2,245 words": [join(lab, "solution", "topology.ts"), "--input", "text.txt"],
-  "orders through two bolts": [join("test", "corpus", "typescript", "pipeline.ts")],
-};
+const all = listRows(Number(values.submissions));
+const rows = all.filter(({ name }) => new RegExp(values.only).test(name));
+if (rows.length === 0) throw new Error(`--only matches none of ${all.map(({ name }) => name).join(", ")}`);
+await using directory = await createTemporaryDirectory();
+const checkouts = { before: fileURLToPath(buildCommit(values.before)), now: repositoryRoot };
+type Build = keyof typeof checkouts;
+const builds = ["before", "now"] as const;
+if (rows.some(({ name }) => name.startsWith("java")))
+  for (const build of builds) await linkStorm(directory.join(build));
 
 print(describeMachine());
-for (const [title, args] of Object.entries(cases)) {
-  const old: Measurement[] = [];
-  const now: Measurement[] = [];
-  for (let round = 0; round < rounds; round++) {
-    old.push(await measure(before, args));
-    now.push(await measure(repositoryRoot, args));
+print(`\n| row | time | ${values.before} | now | ratio | goal |\n|---|---|---|---|---|---|`);
+for (const row of rows) await measure(row);
+
+async function measure(row: Row): Promise<void> {
+  const folder = directory.join(row.name);
+  await mkdir(folder);
+  await row.prepare(folder, (...args) => run("now", folder, args));
+  for (const build of builds) await warmUp(build, folder, row.warmUp ?? row.args);
+  const times: Record<Build, Times[]> = { before: [], now: [] };
+  const results = new Set<string>();
+  for (let round = 0; round < Number(values.rounds); round++)
+    for (const build of builds) {
+      await row.change?.(folder);
+      const { stdout, ...measured } = await run(build, folder, row.args);
+      times[build].push(measured);
+      results.add(await row.readResult(stdout, folder));
+    }
+  if (results.size > 1 || results.has(""))
+    throw new Error(`${row.name} has these results: ${JSON.stringify([...results])}`);
+  for (const kind of ["processor", "clock"] as const) {
+    const seconds = builds.map((build) => `${median(times[build].map((each) => each[kind])).toFixed(1)} s`);
+    const ratio = median(times.now.map((each, round) => each[kind] / Number(times.before[round]?.[kind])));
+    print(`| ${[row.name, kind, ...seconds, ratio.toFixed(2), row.goals[kind] ?? ""].join(" | ")} |`);
   }
-  const ratio = median(now.map(({ ms }, round) => ms / (old[round]?.ms ?? Number.NaN)));
-  print(`${title}: ${describe(now)}; ${values.before}: ${describe(old)}; ${ratio.toFixed(2)} of its time`);
-}
-print("\ngoal: at most 0.35 of the time for the word count");
-
-interface Measurement {
-  readonly ms: number;
-  readonly runs: number;
 }
 
-function describe(all: readonly Measurement[]): string {
-  return `${(median(all.map(({ ms }) => ms)) / 1000).toFixed(2)} s for ${median(all.map(({ runs }) => runs))} runs`;
+/** A first run compiles, and leaves a list from which Java makes an archive of classes in the background. */
+async function warmUp(build: Build, folder: string, args: readonly string[]): Promise<void> {
+  await run(build, folder, args);
+  const listFiles = () => readdir(directory.join(build, "java", "local")).catch(() => []);
+  const isDone = async () => ((await listFiles()).some((name) => name.endsWith(".list")) ? undefined : true);
+  await eventually(isDone, timeouts.job, "the archive of classes");
 }
 
-async function measure(checkout: string, [file = "", ...args]: readonly string[]): Promise<Measurement> {
+async function run(build: Build, cwd: string, args: readonly string[]): Promise<Times & { readonly stdout: string }> {
   const startMs = performance.now();
-  const argv = [join(checkout, "bin", "storm-lab.mjs"), "--output", "json", "check", join(checkout, file), ...args];
-  await using child = startProcess(process.execPath, argv, {
-    cwd: folder.path,
-    env: { STORM_LAB_HOME: folder.join("home") },
-  });
-  await child.exit(timeouts.job);
+  const startSeconds = readChildSeconds();
+  const argv = [join(checkouts[build], "bin", "storm-lab.mjs"), ...args];
+  await using child = startProcess(process.execPath, argv, { cwd, env: { STORM_LAB_HOME: directory.join(build) } });
+  await child.exit(commandMsMax);
   if (child.stdout === "") throw new Error(child.stderr);
-  return { ms: performance.now() - startMs, runs: (JSON.parse(child.stdout) as CheckReport).runs };
+  return {
+    clock: (performance.now() - startMs) / 1000,
+    processor: readChildSeconds() - startSeconds,
+    stdout: child.stdout,
+  };
+}
+
+/** Returns the processor time of all ended children and theirs. Source: cutime and cstime in proc_pid_stat(5). */
+function readChildSeconds(): number {
+  const fields = readFileSync("/proc/self/stat", "utf8").split(") ").at(-1)?.split(" ") ?? [];
+  return (Number(fields[13]) + Number(fields[14])) / ticksPerSecond;
 }

@@ -1,0 +1,114 @@
+/** The commands that `npm run bench -- check` measures, with their files. */
+import { appendFile, cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { brotliDecompressSync } from "node:zlib";
+import type { CheckReport } from "../../src/index.ts";
+import { repositoryRoot } from "../../test/kit/index.ts";
+
+/** In seconds. */
+export interface Times {
+  readonly processor: number;
+  readonly clock: number;
+}
+
+export interface Row {
+  readonly name: string;
+  readonly args: readonly string[];
+  /** A shorter command that fills the same caches. Default: `args`. */
+  readonly warmUp?: readonly string[];
+  /** The greatest ratios that count as good. */
+  readonly goals: Partial<Times>;
+  prepare(folder: string, stormLab: (...args: string[]) => Promise<unknown>): Promise<unknown>;
+  /** Called before each measured command. */
+  change?(folder: string): Promise<void>;
+  /** Returns a text that each run of both builds must have. */
+  readResult(stdout: string, folder: string): string | Promise<string>;
+}
+
+const check = ["--output", "json", "check"];
+const textLines = 200;
+
+export function listRows(submissions: number): Row[] {
+  const prepare: Row["prepare"] = (_, stormLab) => stormLab("new", "java", "words");
+  return [
+    {
+      name: "typescript-check",
+      args: [...check, "topology.ts", "--input", "text.txt"],
+      goals: {},
+      prepare: writeWordCount,
+      readResult: readVerdicts,
+    },
+    {
+      name: "java-check",
+      args: [...check, "words"],
+      warmUp: [...check, "--seed", "0", "words"],
+      goals: { processor: 0.25, clock: 0.45 },
+      prepare,
+      readResult: readVerdicts,
+    },
+    {
+      name: "java-grade",
+      args: ["grade", "lab", "submissions"],
+      warmUp: [...check, "--seed", "0", "submissions/student-1", "org.example.OrderTopology", "orders.txt"],
+      goals: { processor: 0.25 },
+      prepare: async (folder, stormLab) => {
+        await stormLab("new", "lab", "lab", "--in", "java");
+        await writeSubmissions(folder, submissions);
+      },
+      change: (folder) => rm(join(folder, "grades"), { recursive: true, force: true }),
+      readResult: readPoints,
+    },
+    { name: "java-local", args: ["local", "words"], goals: { clock: 0.25 }, prepare, readResult: readCounts },
+    {
+      name: "java-edit",
+      args: ["local", "."],
+      goals: { clock: 0.45 },
+      prepare: (folder) => cp(join(import.meta.dirname, "storm-1"), folder, { recursive: true }),
+      change: (folder) => appendFile(join(folder, "src", "main", "java", "word-count.java"), "// An edit.\n"),
+      readResult: readCounts,
+    },
+  ];
+}
+
+async function writeWordCount(folder: string): Promise<void> {
+  const lab = join(repositoryRoot, "labs", "02-word-count");
+  const text = brotliDecompressSync(await readFile(join(lab, "text", "text.txt.br"))).toString();
+  const lines = text.split("\n").filter((line) => line.trim() !== "");
+  await cp(join(lab, "solution"), folder, { recursive: true });
+  await writeFile(join(folder, "text.txt"), `${lines.slice(0, textLines).join("\n")}\n`);
+}
+
+/** Each is a right solution with a comment of its own, so that no cache serves two of them. */
+async function writeSubmissions(folder: string, count: number): Promise<void> {
+  const [input = ""] = await readdir(join(folder, "lab", "inputs"));
+  await cp(join(folder, "lab", "inputs", input), join(folder, "orders.txt"));
+  for (let student = 1; student <= count; student++) {
+    const own = join(folder, "submissions", `student-${student}`);
+    for (const part of ["starter", "solution"]) await cp(join(folder, "lab", part), own, { recursive: true });
+    await appendFile(join(own, "src", "main", "java", "org", "example", "FilterBolt.java"), `// ${student}\n`);
+  }
+}
+
+function readVerdicts(stdout: string): string {
+  return (JSON.parse(stdout) as CheckReport).properties.map(({ verdict }) => verdict).join();
+}
+
+async function readPoints(_: string, folder: string): Promise<string> {
+  const table = await readFile(join(folder, "grades", "grades.csv"), "utf8");
+  const [heading = [], ...rows] = table
+    .trim()
+    .split(/\r?\n/)
+    .map((line) => line.split(","));
+  return rows
+    .map((row) => row[heading.indexOf("points")] ?? "")
+    .join(" ")
+    .trim();
+}
+
+/** Returns the greatest count of each word in the maps that a bolt has printed. */
+function readCounts(stdout: string): string {
+  const counts = new Map<string, number>();
+  for (const [, word = "", count] of stdout.matchAll(/([^\s{=]+)=(\d+)[,}]/g))
+    counts.set(word, Math.max(Number(count), counts.get(word) ?? 0));
+  return [...counts].map(String).sort().join(" ");
+}
