@@ -265,5 +265,7 @@ export type TaskEvent = {
       readonly fields: Readonly<Record<string, Readonly<Record<string, number>>>>;
       /** Only in the reference: the key of a value in the bolt's state that the bolt has changed without a `put`. */
       readonly changedKey?: string;
+      /** The field that has the state of a windowed bolt. It is a result even if each window writes its keys only once. */
+      readonly windowState?: string | null;
     }
 );

@@ -26,6 +26,7 @@ import {
   findMissingAnchor,
 } from "./loss-causes.ts";
 import { isDuplicate, lacksReplayedMessages, provesLoss } from "./loss-or-duplicate.ts";
+import { differsOnlyInSummaries } from "./parallel-causes.ts";
 import { hasChangedReplays, hasDeliveredAll, hasFirstAttemptArrived, hasMoreEmits, listReplays } from "./replays.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { describeDifference, describeDropped, describeLoss, describeRepeat, describeReplay } from "./sentences.ts";
@@ -90,6 +91,8 @@ class FaultJudge {
       if (this.#verdict.diagnoses.length > 0) break;
       const differences = listDifferences(view, this.#run);
       if (differences.length === 0 || this.#isOthersDifference(view)) continue;
+      // Each task of Trident keeps the id of its last batch.
+      if (this.#run.hasBatches && differsOnlyInSummaries(view, this.#run)) continue;
       if (view.instability === null) await this.#judgeStable(view, differences);
       else await this.#judgeUnstable(view, differences);
     }

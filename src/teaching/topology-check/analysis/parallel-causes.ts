@@ -181,7 +181,7 @@ function lacksNumbers(view: ComparedView, run: RunSummary): boolean {
 }
 
 /** Tasks that each have their own keys may each write a line about all of them, such as their sum. */
-function differsOnlyInSummaries(view: ComparedView, run: RunSummary): boolean {
+export function differsOnlyInSummaries(view: ComparedView, run: RunSummary): boolean {
   if (view.kind !== "file" || !isKeyedOverTasks(run, view.component)) return false;
   const keys = run
     .get(view.component)

@@ -15,7 +15,9 @@ export function listFieldViews(reference: RunSummary, component: string): View[]
   const { snapshots } = reference.get(component);
   const names = Object.keys(snapshots.at(-1)?.fields ?? {});
   return names
-    .filter((name) => hasTotals(snapshots.map(({ fields }) => fields[name] ?? {})))
+    .filter(
+      (name) => name === snapshots.at(-1)?.windowState || hasTotals(snapshots.map(({ fields }) => fields[name] ?? {})),
+    )
     .map((name) => createSnapshotView(reference, component, "fields", name));
 }
 

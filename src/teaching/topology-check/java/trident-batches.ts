@@ -1,4 +1,4 @@
-/** Trident begins batches for ever, even empty ones. This decides where a run ends, and keeps what survives its kills. This code is pure. */
+/** Trident begins batches for ever. This decides where a run ends, and keeps what survives its kills. This code is pure. */
 import { referenceSeed, type Scenario, type TaskEvent } from "../runner.ts";
 import type { Command, StartCommand } from "./messages.ts";
 

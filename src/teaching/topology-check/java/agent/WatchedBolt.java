@@ -124,11 +124,14 @@ final class WatchedBolt extends WatchedTask implements IBolt {
         List<Object> layers = unwrap(bolt);
         Object object = layers.get(layers.size() - 1);
         Map<String, Object> fields = new LinkedHashMap<>();
+        String windowState = null;
         for (Field field : Json.listFields(object)) {
-            Object numbers = showsStatics() || !Modifier.isStatic(field.getModifiers()) ? copyNumbers(Json.read(field, object)) : null;
+            Map<?, ?> numbers = showsStatics() || !Modifier.isStatic(field.getModifiers()) ? copyNumbers(Json.read(field, object)) : null;
             if (numbers != null) fields.put(field.getName(), numbers);
+            if (numbers != null && !numbers.isEmpty() && windows != null && Json.read(field, object) instanceof InMemoryKeyValueState)
+                windowState = field.getName();
         }
-        record("snapshot", Json.object("published", Json.object(), "fields", fields));
+        record("snapshot", Json.object("published", Json.object(), "fields", fields, "windowState", windowState));
     }
 
     /** Returns null if the bolt has no windows. */
