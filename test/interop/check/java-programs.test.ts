@@ -26,7 +26,7 @@ describe("check of a Java program", { skip: interopSkipped }, () => {
   };
 
   it("shows the exception of a bolt, with its line", () =>
-    assertError("Throws", /SL-JAR-FAILED .*IllegalStateException: no price\n.*Throws\.execute\(programs\.java:26\)/));
+    assertError("Throws", /SL-JAR-FAILED .*IllegalStateException: no price\n.*Throws\.execute\(programs\.java:24\)/));
 
   it("asks before a bolt opens a socket", () => assertError("OpensSocket", /SL-CHECK-OUTSIDE[\s\S]*java\.net/));
 

@@ -271,7 +271,8 @@ class FaultJudge {
       return hasDeliveredAll(reference, run, component)
         ? { ...evidence, cause: "unknown", component: view.component }
         : { ...evidence, cause: "no-replay" };
-    if (node?.isWindowed === true && this.#hasReplays) return { ...evidence, cause: "late-replay" };
+    const isInMemory = reference.get(component).snapshots.at(-1)?.windowState === view.name;
+    if (node?.isWindowed === true && this.#hasReplays && !isInMemory) return { ...evidence, cause: "late-replay" };
     // The death of one stateful bolt rolls back all of them, so an earlier one may be the one that lacks changes.
     const saving = reference.get(component).written.length > 0 ? listUpstream(run.nodes, component) : [];
     const changing = saving.find((id) => reference.hasChangedValue(id));
