@@ -133,7 +133,9 @@ function judgeInput(
   if (difference !== null && isEmptyResult(actual)) return fail("no-result", difference);
   if (difference !== null && (check === "result" || checks[0]?.name !== "result"))
     return fail("wrong-result", difference);
-  return check === "result" && hasEndedAtMissingAck(report) ? null : findProblem(report, check);
+  const problem = check === "result" && hasEndedAtMissingAck(report) ? null : findProblem(report, check);
+  // With a wrong result, a guarantee counts only if it is shown. The teacher need not decide on an untouched starter.
+  return difference !== null && problem?.verdict === "unknown" ? fail("wrong-result", difference) : problem;
 }
 
 function toProblem({ kind, sentence }: Failure): Problem {

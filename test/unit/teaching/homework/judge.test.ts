@@ -71,6 +71,7 @@ describe("a grade", () => {
 
   it("judges a guarantee against the student's own result", async () => {
     assert.equal(await getRow(printReport(8, "hhhf")), 'anna,partial,2,7,0,2,0,"0: sum is 8, but 7 is right."');
+    assert.match((await getRow(printReport(8, "uuuu"))) ?? "", /^anna,failed,0,/);
     assert.match((await getRow(printReport(8, "hhhh", "words", 8))) ?? "", /^anna,review,,7,0,,,/);
   });
 
