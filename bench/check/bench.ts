@@ -4,7 +4,7 @@
  * and `--before COMMIT` the commit. The rows for Java need a JDK and Maven. It runs only on Linux.
  */
 import { readFileSync } from "node:fs";
-import { mkdir, readdir } from "node:fs/promises";
+import { cp, mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
@@ -36,8 +36,12 @@ await using directory = await createTemporaryDirectory();
 const checkouts = { before: fileURLToPath(buildCommit(values.before)), now: repositoryRoot };
 type Build = keyof typeof checkouts;
 const builds = ["before", "now"] as const;
-if (rows.some(({ name }) => name.startsWith("java")))
-  for (const build of builds) await linkStorm(directory.join(build));
+if (rows.some(({ name }) => name.startsWith("java"))) {
+  await linkStorm(directory.join("linked"));
+  // The sandbox of `grade` sees nothing behind a link.
+  for (const build of builds)
+    await cp(directory.join("linked"), directory.join(build), { recursive: true, dereference: true });
+}
 
 print(describeMachine());
 print(`\n| row | time | ${values.before} | now | ratio | goal |\n|---|---|---|---|---|---|`);
@@ -80,7 +84,7 @@ async function run(build: Build, cwd: string, args: readonly string[]): Promise<
   const argv = [join(checkouts[build], "bin", "storm-lab.mjs"), ...args];
   await using child = startProcess(process.execPath, argv, { cwd, env: { STORM_LAB_HOME: directory.join(build) } });
   await child.exit(commandMsMax);
-  if (child.stdout === "") throw new Error(child.stderr);
+  if (child.stdout === "" || /\bSL-[A-Z]/.test(child.stderr)) throw new Error(child.stderr);
   return {
     clock: (performance.now() - startMs) / 1000,
     processor: readChildSeconds() - startSeconds,
