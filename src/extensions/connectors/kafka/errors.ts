@@ -32,7 +32,7 @@ export const invalidOptionError = defineError({
   hint: { en: "Write one of the values that the error names.", zh: "请使用错误信息里列出的值。" },
   exitCode: exitCodes.usage,
   describe: (name: string, value: unknown, allowed: readonly string[]) => ({
-    what: { en: `The ${name} of a KafkaSpout is ${String(value)}.`, zh: `KafkaSpout 的 ${name} 是 ${String(value)}。` },
+    what: { en: `The ${name} of a KafkaSpout is ${String(value)}`, zh: `KafkaSpout 的 ${name} 是 ${String(value)}` },
     why: { en: "The spout does not know this value.", zh: "spout 不认识这个值。" },
     hint: { en: `Write ${allowed.join(" or ")}.`, zh: `请写 ${allowed.join(" 或 ")}。` },
   }),
@@ -50,7 +50,7 @@ export const missingTopicsError = defineError({
   },
   retriable: true,
   describe: (topics: readonly string[]) => ({
-    what: { en: `Kafka has no topic ${topics.join(", ")}.`, zh: `Kafka 里没有 topic ${topics.join("、")}。` },
+    what: { en: `Kafka has no topic ${topics.join(", ")}`, zh: `Kafka 里没有 topic ${topics.join("、")}` },
     why: {
       en: "The name is misspelt, or nobody has created the topic yet. The spout needs at least one of its topics.",
       zh: "名字拼错了，或者还没有人创建这个 topic。spout 至少需要它的一个 topic 存在。",
@@ -71,8 +71,8 @@ export const groupInUse = defineError({
   retriable: true,
   describe: (groupId: string) => ({
     what: {
-      en: `Kafka refuses the spout's offsets, because other consumers use the group ${groupId}.`,
-      zh: `Kafka 拒绝了 spout 提交的 offset，因为其他消费者正在使用消费者组 ${groupId}。`,
+      en: `Kafka refuses the spout's offsets, because other consumers use the group ${groupId}`,
+      zh: `Kafka 拒绝了 spout 提交的 offset，因为其他消费者正在使用消费者组 ${groupId}`,
     },
     why: {
       en: "While a group has members, only they can commit. The spout never joins, because it would take their partitions.",
@@ -96,8 +96,8 @@ export const offsetOutOfRangeError = defineError({
     if (earliest > offset)
       return {
         what: {
-          en: `Kafka has deleted the offsets ${offset} to ${earliest - 1} of ${partition} before the spout read them.`,
-          zh: `${partition} 的 offset ${offset} 到 ${earliest - 1} 还没有被 spout 读取，就被 Kafka 删除了。`,
+          en: `Kafka has deleted the offsets ${offset} to ${earliest - 1} of ${partition} before the spout read them`,
+          zh: `${partition} 的 offset ${offset} 到 ${earliest - 1} 还没有被 spout 读取，就被 Kafka 删除了`,
         },
         why: {
           en: "The topic's retention has run out, or somebody has deleted records. The spout continues after them.",
@@ -110,8 +110,8 @@ export const offsetOutOfRangeError = defineError({
       };
     return {
       what: {
-        en: `The partition ${partition} ends before offset ${offset}, so the spout starts again at ${earliest}.`,
-        zh: `分区 ${partition} 在 offset ${offset} 之前就结束了，所以 spout 从 ${earliest} 重新开始。`,
+        en: `The partition ${partition} ends before offset ${offset}, so the spout starts again at ${earliest}`,
+        zh: `分区 ${partition} 在 offset ${offset} 之前就结束了，所以 spout 从 ${earliest} 重新开始`,
       },
       why: {
         en: "The topic was created anew, or Kafka has lost its last records.",

@@ -4,7 +4,7 @@
 import { isStormLabError } from "../../../platform/base/index.ts";
 import { pause, type Runtime, type Timer } from "../../../runtime/index.ts";
 import { AckedRanges } from "../acked-ranges.ts";
-import { missingTopicsError, offsetOutOfRangeError } from "./errors.ts";
+import { offsetOutOfRangeError } from "./errors.ts";
 import {
   findRootCause,
   formatPartition,
@@ -14,13 +14,12 @@ import {
   type PartitionInfo,
   type RecordsResult,
 } from "./kafka-reader.ts";
+import { KnownPartitions } from "./known-partitions.ts";
 
 /** How often new partitions are looked for: Storm's `partition.refresh.period.ms`. */
 const refreshMs = 2000;
 /** After an error, Kafka is asked again after this time. */
 const retryMs = 1000;
-/** At the start, Kafka is asked this often for the topics. A broker learns of a new topic a moment late. */
-const startAttemptsMax = 4;
 /** The log names a partition that cannot be read for this long. Transactions and elections usually take much less. */
 const stalledMs = 10_000;
 
@@ -73,7 +72,7 @@ export class TopicConsumer {
   private leaders: ReadonlySet<number> = new Set();
   /** The brokers with a fetch in flight. Each has its own, so that an idle broker does not delay a busy one. */
   private readonly fetching = new Set<number>();
-  private missing: readonly string[] = [];
+  private readonly known: KnownPartitions;
   private timers: readonly Timer[] = [];
   private readonly closed = new AbortController();
   /** The kinds of requests that fail now, with the code of the error that was logged or reported. */
@@ -83,11 +82,13 @@ export class TopicConsumer {
 
   constructor(options: TopicConsumerOptions) {
     this.options = options;
+    // One task reports it for all.
+    this.known = new KnownPartitions(options.runtime, options.topics, options.isMine(0) ? options.onError : () => {});
   }
 
   /** Throws SL-KAFKA-TOPIC if no topic exists, SL-KAFKA-GROUP, and the client's errors. */
   async begin(): Promise<void> {
-    await this.assign(await this.listFirstPartitions());
+    await this.assign(await this.known.fetchFirst(this.options.reader, this.closed.signal));
     // When reading begins at the latest records, that place must be committed: a later process must not begin after it.
     // The commit also shows at once whether the group is in use.
     await this.commit([...this.partitions.values()]);
@@ -188,31 +189,13 @@ export class TopicConsumer {
     }
   }
 
-  private async listFirstPartitions(): Promise<readonly PartitionInfo[]> {
-    const { reader, runtime, topics } = this.options;
-    for (let attempt = 1; ; attempt++) {
-      try {
-        const partitions = await reader.listPartitions();
-        if (partitions.length === 0) throw missingTopicsError(topics);
-        return partitions;
-      } catch (error) {
-        if (attempt === startAttemptsMax || this.closed.signal.aborted) throw error;
-      }
-      await pause(runtime.timers, retryMs, this.closed.signal);
-    }
-  }
-
   private async refresh(): Promise<void> {
     this.logStalls();
-    await this.assign(await this.options.reader.listPartitions());
+    await this.assign(await this.known.fetch(this.options.reader));
   }
 
   private async assign(all: readonly PartitionInfo[]): Promise<void> {
-    const { reader, isMine, topics, onError } = this.options;
-    const missing = topics.filter((name) => !all.some(({ topic }) => topic === name));
-    // One task reports it for all.
-    if (isMine(0) && missing.some((name) => !this.missing.includes(name))) onError(missingTopicsError(missing));
-    this.missing = missing;
+    const { reader, isMine } = this.options;
     const mine = new Map(
       all.filter((_, index) => isMine(index)).map((partition) => [formatPartition(partition), partition]),
     );

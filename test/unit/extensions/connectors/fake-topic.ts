@@ -23,6 +23,8 @@ export class Topic {
   /** The first offset that was not removed. */
   firstOffset = 0;
   isAway = false;
+  /** A broker that has just started knows no topic. */
+  isUnknown = false;
   /** The broker of each partition. Default: 1. */
   readonly leaders: (number | null)[] = [];
   /** An open transaction holds back the records from this offset on. */
@@ -39,7 +41,7 @@ export class Topic {
       return look();
     };
     const listPartitions = (): readonly PartitionInfo[] =>
-      this.partitions.map((_, partition) => {
+      (this.isUnknown ? [] : this.partitions).map((_, partition) => {
         const { [partition]: leader = 1 } = this.leaders;
         return { topic: "t", partition, leader };
       });
@@ -73,7 +75,8 @@ export class Topic {
   }
 
   #fetchPartition({ topic, partition, offset }: PartitionOffset): Fetched {
-    if (offset < this.firstOffset) return { topic, partition, offset, kind: "out of range" };
+    if (offset < this.firstOffset || offset > this.#getEndOffset(partition))
+      return { topic, partition, offset, kind: "out of range" };
     const records = (this.partitions[partition] ?? [])
       .filter(([each]) => each >= offset && each < this.stableOffset)
       .slice(0, 3)

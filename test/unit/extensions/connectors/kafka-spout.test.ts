@@ -57,6 +57,22 @@ describe("KafkaSpout, with a fake Kafka", () => {
     ]);
   });
 
+  it("keeps its place while a starting broker knows no topic, and reports a topic that stays unknown", async () => {
+    const topic = new Topic(createRecords([0, 1], "a"));
+    const { cluster, values } = await begin(topic, 1, () => null);
+    await cluster.runUntil(() => values.length === 2, "the first records");
+    topic.isUnknown = true;
+    await cluster.world.run({ forMs: 10_000 });
+    topic.isUnknown = false;
+    topic.partitions[0]?.push(...createRecords([2], "a"));
+    await cluster.runUntil(() => values.includes("a2"), "the next record");
+    assert.deepEqual([values, cluster.errors.length], [["a0", "a1", "a2"], 0]);
+    topic.isUnknown = true;
+    await cluster.world.run({ forMs: 60_000 });
+    assert.equal(cluster.errors.length, 1);
+    assert.match(cluster.errors[0]?.message ?? "", /Kafka has no topic t/);
+  });
+
   it("resumes after a Kafka outage, and skips and reports deleted offsets", async () => {
     const topic = new Topic(createRecords([0, 1, 2], "a"));
     const { cluster, values, running } = await begin(topic, 1, () => true);
