@@ -136,6 +136,13 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: "600 seconds",
     env: { STORM_LAB_TRIDENT_KILL_SECONDS: "600" },
   },
+  pipeline: {
+    what: "Kafka, Trident and Redis, while workers, the broker and Redis are killed",
+    kind: "interop",
+    tests: "interop/kafka/pipeline",
+    measure: "10 rounds of three kills",
+    env: { STORM_LAB_PIPELINE_ROUNDS: "10" },
+  },
   "changelog-seeds": createSeedSoak(
     "Trident and stateful bolts with changelogs and chunks, while workers and the database are killed",
     "sim/storm/stateful/changelog",

@@ -4,6 +4,8 @@ export {
   FileSpout,
   type FirstPollOffsetStrategy,
   type IsolationLevel,
+  KafkaBolt,
+  type KafkaBoltConfig,
   KafkaSpout,
   type KafkaSpoutConfig,
   type RedisDataType,

@@ -126,7 +126,7 @@ async function fetchLowestCount(address: string): Promise<number> {
   return Math.min(...counts.map(sumCounts));
 }
 
-async function fetchCounts(address: string, state: string): Promise<Map<string, number>> {
+export async function fetchCounts(address: string, state: string): Promise<Map<string, number>> {
   const database = await runtime.databases.open(address);
   try {
     if (state === "logged") return await readChangelogCounts(database, state);
@@ -138,7 +138,7 @@ async function fetchCounts(address: string, state: string): Promise<Map<string, 
   }
 }
 
-function sumCounts(counts: ReadonlyMap<string, number>): number {
+export function sumCounts(counts: ReadonlyMap<string, number>): number {
   return [...counts.values()].reduce((sum, count) => sum + count, 0);
 }
 

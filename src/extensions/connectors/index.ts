@@ -7,9 +7,14 @@ export { endOfLines, type Line, markAt, readLines } from "./files/lines.ts";
 export { MissingFiles } from "./files/missing-files.ts";
 export { reopenFile } from "./files/reopen-file.ts";
 export { restoreFiles, saveFiles } from "./files/saved-files.ts";
-export type { IsolationLevel } from "./kafka/kafka-reader.ts";
+export { invalidOptionError } from "./kafka/errors.ts";
+export type { IsolationLevel, KafkaReader, KafkaReaderOptions } from "./kafka/kafka-reader.ts";
 export { fetchKafkaLag, type KafkaLag } from "./kafka/offset-lag.ts";
+export { type BatchRanges, RangePlanner } from "./kafka/range-planner.ts";
+export { RangeReader } from "./kafka/range-reader.ts";
+export { checkSourceConfig, type KafkaSourceConfig, loadKafkaReader } from "./kafka/source-config.ts";
 export type { FirstPollOffsetStrategy } from "./kafka/topic-consumer.ts";
+export { KafkaBolt, type KafkaBoltConfig } from "./kafka-bolt.ts";
 export { KafkaSpout, type KafkaSpoutConfig } from "./kafka-spout.ts";
 export {
   type RedisDataType,

@@ -12,32 +12,20 @@ import {
   type TopologyContext,
   toSystemContext,
 } from "../../storm/topology/index.ts";
-import { invalidOptionError, kafkaUnreachableError } from "./kafka/errors.ts";
-import {
-  formatPartition,
-  type IsolationLevel,
-  type KafkaReader,
-  type KafkaReaderOptions,
-} from "./kafka/kafka-reader.ts";
+import { kafkaUnreachableError } from "./kafka/errors.ts";
+import { formatPartition, type KafkaReader, type KafkaReaderOptions } from "./kafka/kafka-reader.ts";
 import { createLagConf } from "./kafka/offset-lag.ts";
-import { type FetchedRecord, type FirstPollOffsetStrategy, TopicConsumer } from "./kafka/topic-consumer.ts";
+import { checkSourceConfig, type KafkaSourceConfig, loadKafkaReader } from "./kafka/source-config.ts";
+import { type FetchedRecord, TopicConsumer } from "./kafka/topic-consumer.ts";
 import { RetryBackoff } from "./retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
 
 /** Where a KafkaSpout reads, and how it keeps its progress. */
-export interface KafkaSpoutConfig {
-  /** One or more brokers, `host:port` separated by commas. They know the others. */
-  readonly bootstrapServers: string;
-  /** The names of the topics to read. The spout throws SL-KAFKA-TOPIC if none of them exists. */
-  readonly topics: readonly string[];
+export interface KafkaSpoutConfig extends KafkaSourceConfig {
   /** Kafka remembers the progress under this name. No other consumer may use the group. */
   readonly groupId: string;
-  /** Where to begin when nothing was committed. Default `UNCOMMITTED_EARLIEST`. */
-  readonly firstPollOffsetStrategy?: FirstPollOffsetStrategy;
   /** How often the progress is committed. After a crash, this much may be emitted again. Default 30,000. */
   readonly offsetCommitPeriodMs?: number;
-  /** `read_committed` skips aborted transactions, and waits for open ones. Default `read_uncommitted`, as in Storm and Kafka. */
-  readonly isolationLevel?: IsolationLevel;
 }
 
 const commitMsDefault = 30_000;
@@ -81,11 +69,7 @@ export class KafkaSpout extends BaseRichSpout {
   /** `config` names the brokers, the topics and the consumer group. The spout connects in `open`. */
   constructor(config: KafkaSpoutConfig) {
     super();
-    checkOption("isolationLevel", config.isolationLevel, ["read_uncommitted", "read_committed"]);
-    checkOption("firstPollOffsetStrategy", config.firstPollOffsetStrategy, [
-      "UNCOMMITTED_EARLIEST",
-      "UNCOMMITTED_LATEST",
-    ]);
+    checkSourceConfig(config);
     this.config = config;
   }
 
@@ -163,10 +147,9 @@ export class KafkaSpout extends BaseRichSpout {
     return this.stop();
   }
 
-  /** The client is large, so it is loaded only when the spout runs. */
-  protected async openReader(options: KafkaReaderOptions): Promise<KafkaReader> {
-    const { openKafka } = await import("./kafka/platformatic-reader.ts");
-    return openKafka(options);
+  /** Makes the client of one task. */
+  protected openReader(options: KafkaReaderOptions): Promise<KafkaReader> {
+    return loadKafkaReader(options);
   }
 
   private async stop(): Promise<void> {
@@ -190,9 +173,4 @@ async function readOffsets(restored: RestoredContent | null): Promise<ReadonlyMa
   for await (const entries of restored?.entries ?? [])
     for (const [partition, offset] of entries) offsets.set(JSON.parse(partition) as string, Number(offset));
   return offsets;
-}
-
-/** JavaScript and YAML have no types that would catch a wrong value. */
-function checkOption(name: string, value: string | undefined, allowed: readonly string[]): void {
-  if (value !== undefined && !allowed.includes(value)) throw invalidOptionError(name, value, allowed);
 }

@@ -66,7 +66,7 @@ export class RedisStoreBolt extends DatabaseWriterBolt {
     this.mapper = storeMapper;
   }
 
-  protected override buildStatements(tuple: Tuple): readonly Statement[] {
+  protected override convert(tuple: Tuple): readonly Statement[] {
     const { dataType, additionalKey } = this.mapper.getDataTypeDescription();
     const key = this.mapper.getKeyFromTuple(tuple);
     const value = this.mapper.getValueFromTuple(tuple);

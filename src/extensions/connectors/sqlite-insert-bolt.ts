@@ -26,7 +26,7 @@ export class SqliteInsertBolt extends DatabaseWriterBolt {
     return this;
   }
 
-  protected override buildStatements(tuple: Tuple): readonly Statement[] {
+  protected override convert(tuple: Tuple): readonly Statement[] {
     const values = tuple.getValues().map(toColumn);
     if (this.insertQuery !== null) return [[this.insertQuery, ...values]];
     const table = quoteIdentifier(this.tableName);

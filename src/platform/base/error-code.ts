@@ -259,6 +259,7 @@ export type ErrorCode =
   | "SL-KAFKA-GROUP"
   | "SL-KAFKA-OFFSET"
   | "SL-KAFKA-TOPIC"
+  | "SL-KAFKA-WRITE"
   | "SL-KEY-VALUE"
   | "SL-LAB-ANSWER"
   | "SL-LAB-DEFINITION"

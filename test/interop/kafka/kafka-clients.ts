@@ -1,7 +1,13 @@
 /** What the tests of Kafka do beside the spout: they create topics, send records, and collect what a spout emits and reports. */
 import { Admin, Producer, stringSerializers } from "@platformatic/kafka";
-import { KafkaSpout, type KafkaSpoutConfig, LocalCluster, TopologyBuilder } from "../../../src/index.ts";
+import {
+  type KafkaTridentSpoutConfig,
+  KafkaTridentSpoutOpaque,
+  TridentTopology,
+} from "../../../src/extensions/trident/index.ts";
+import { KafkaBolt, KafkaSpout, type KafkaSpoutConfig, LocalCluster, TopologyBuilder } from "../../../src/index.ts";
 import { eventually, timeouts, withDeadline } from "../../kit/index.ts";
+import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { basicBolt } from "../../kit/scripted-components.ts";
 
 export function createClientOptions(bootstrapServers: string) {
@@ -69,4 +75,28 @@ export async function readToEnd(config: KafkaSpoutConfig): Promise<{ values: str
   await using spout = await startSpout(config);
   await spout.waitForEnd();
   return { values: spout.values.toSorted(), errors: spout.errors };
+}
+
+/** Returns the partition, key and value of each record. */
+export async function readWithTrident(config: KafkaTridentSpoutConfig): Promise<unknown[][]> {
+  const records: unknown[][] = [];
+  const topology = new TridentTopology();
+  topology
+    .newStream("records", new KafkaTridentSpoutOpaque(config))
+    .peek((tuple) => void records.push(["partition", "key", "value"].map((field) => tuple.getValueByField(field))));
+  await using cluster = new LocalCluster();
+  await (await cluster.submitTopology("read", {}, topology.build())).waitForCompletion(timeouts.cluster);
+  return records;
+}
+
+/** Sends tuples of a key and a message to a KafkaBolt. Returns the indexes of those that have failed. */
+export async function writeWithBolt(bootstrapServers: string, topic: string, tuples: readonly unknown[][]) {
+  const errors: string[] = [];
+  const record = new ListRecord();
+  const builder = new TopologyBuilder();
+  builder.setSpout("tuples", listSpout(tuples, record, { fields: ["key", "message"], replay: false }));
+  builder.setBolt("write", new KafkaBolt({ bootstrapServers, topic })).shuffleGrouping("tuples");
+  await using cluster = new LocalCluster({ onError: ({ message }) => errors.push(message) });
+  await (await cluster.submitTopology("write", {}, builder.createTopology())).waitForCompletion(timeouts.cluster);
+  return { failed: record.fails, errors };
 }

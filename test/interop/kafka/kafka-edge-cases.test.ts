@@ -1,4 +1,4 @@
-/** KafkaSpout beside transactions, other consumers, missing topics and deleted records: Kafka 4.4.0, @platformatic/kafka 2.15.0. */
+/** Connectors beside transactions, other consumers, missing topics and deleted records: Kafka 4.4.0, @platformatic/kafka 2.15.0. */
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { Consumer } from "@platformatic/kafka";
@@ -9,7 +9,16 @@ import { assertFirstError } from "../../e2e/first-error.ts";
 import { createTemporaryDirectory, eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { KafkaBroker } from "./kafka-broker.ts";
-import { createClientOptions, readToEnd, startSpout, toMessages, withAdmin, withProducer } from "./kafka-clients.ts";
+import {
+  createClientOptions,
+  readToEnd,
+  readWithTrident,
+  startSpout,
+  toMessages,
+  withAdmin,
+  withProducer,
+  writeWithBolt,
+} from "./kafka-clients.ts";
 
 const resources = new AsyncDisposableStack();
 let servers = "";
@@ -56,7 +65,7 @@ async function assertOneMember(groupId: string): Promise<void> {
   assert.deepEqual([group?.state.toLowerCase(), group?.members.size], ["stable", 1]);
 }
 
-describe("KafkaSpout in edge cases", { skip: interopSkipped }, () => {
+describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () => {
   before(async () => {
     const folder = resources.use(await createTemporaryDirectory());
     servers = resources.use(await KafkaBroker.start(folder.path)).address;
@@ -72,10 +81,13 @@ describe("KafkaSpout in edge cases", { skip: interopSkipped }, () => {
       assert.deepEqual((await readToEnd(config)).values, ["before", "inside 1", "inside 2"]);
       await using spout = await startSpout({ ...config, groupId: "open-committed", isolationLevel: "read_committed" });
       await spout.waitForValue("before");
+      assert.equal((await readWithTrident(config)).length, 3);
+      assert.equal((await readWithTrident({ ...config, isolationLevel: "read_committed" })).length, 1);
       await transaction.abort();
       await send("open", 0, ["after"]);
       await spout.waitForValue("after");
       assert.deepEqual(spout.values, ["before", "after"]);
+      assert.equal((await readWithTrident({ ...config, isolationLevel: "read_committed" })).length, 2);
     });
   });
 
@@ -134,12 +146,38 @@ describe("KafkaSpout in edge cases", { skip: interopSkipped }, () => {
     await spout.waitForValue("late");
     assert.deepEqual(spout.values, ["present", "late"]);
     assert.equal(spout.errors.length, 1);
-    assert.match(spout.errors.join(), /has no topic z-late\./);
+    assert.match(spout.errors.join(), /has no topic z-late\b/);
   });
 
   it("does not start without any of its topics", async () => {
     const config = { bootstrapServers: servers, topics: ["misspelt"], groupId: "misspelt" };
-    await assert.rejects(readToEnd(config), { message: /has no topic misspelt\./ });
+    await assert.rejects(readToEnd(config), { message: /has no topic misspelt\b/ });
+  });
+
+  it("writes each key to the partition that Java's producer chooses", async () => {
+    const config = await createTopic("keyed", [], [], []);
+    // Source: BuiltInPartitioner.partitionForKey of kafka-clients 4.4.0, for three partitions.
+    const partitions = { storm: 2, nimbus: 1, bolt: 1, spout: 2, tuple: 0, stream: 0, worker: 2, acker: 1 };
+    await writeWithBolt(
+      servers,
+      "keyed",
+      Object.keys(partitions).map((key) => [key, "x"]),
+    );
+    const records = await readWithTrident(config);
+    assert.deepEqual(Object.fromEntries(records.map(([partition, key]) => [key, partition])), partitions);
+  });
+
+  it("creates a topic, writes all kinds of values, and fails only a record that is too large", async () => {
+    const values = ["text", 7, "x".repeat(1_100_000), null, { a: [1] }];
+    const { failed, errors } = await writeWithBolt(
+      servers,
+      "written",
+      values.map((value) => [null, value]),
+    );
+    assert.deepEqual(failed, [2]);
+    assert.match(errors.join(), /has not taken records for the topic written.*larger than/s);
+    const written = ["text", "7", null, '{"a":[1]}'].map((value) => [0, null, value]);
+    assert.deepEqual(await readWithTrident({ bootstrapServers: servers, topics: ["written"] }), written);
   });
 
   it("does not mask the error of the user's bolt in a local run", async () => {

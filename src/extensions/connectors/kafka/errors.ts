@@ -1,12 +1,12 @@
-/** What a KafkaSpout throws or reports. */
+/** What the spouts and the bolt for Kafka throw or report. */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { findRootCause } from "./kafka-reader.ts";
 
 export const kafkaUnreachableError = defineError({
   code: "SL-KAFKA-AWAY",
   meaning: {
-    en: "A KafkaSpout could not start: Kafka does not run, or cannot be reached.",
-    zh: "KafkaSpout 无法启动：Kafka 没有运行，或无法连接。",
+    en: "A spout cannot read its topics: Kafka does not run, or cannot be reached.",
+    zh: "spout 无法读取 topic：Kafka 没有运行，或无法连接。",
   },
   hint: {
     en: "Check that Kafka runs. Check its advertised.listeners, too: clients connect to these addresses.",
@@ -123,4 +123,25 @@ export const offsetOutOfRangeError = defineError({
       },
     };
   },
+});
+
+export const notWrittenError = defineError({
+  code: "SL-KAFKA-WRITE",
+  meaning: {
+    en: "Kafka has not taken the records of a KafkaBolt. Their tuples fail, so that a spout can replay them.",
+    zh: "Kafka 没有接收 KafkaBolt 的记录。这些 tuple 会失败，spout 可以重发它们。",
+  },
+  hint: {
+    en: "Check that Kafka runs, that the topic exists, and that no record is larger than its max.message.bytes.",
+    zh: "检查 Kafka 是否在运行、topic 是否存在，以及记录是否超过了它的 max.message.bytes。",
+  },
+  retriable: true,
+  describe: (bootstrapServers: string, topic: string, cause: unknown) => ({
+    what: {
+      en: `Kafka at ${bootstrapServers} has not taken records for the topic ${topic}: ${findRootCause(cause)}`,
+      zh: `位于 ${bootstrapServers} 的 Kafka 没有接收发往 topic ${topic} 的记录：${findRootCause(cause)}`,
+    },
+    why: { en: "Kafka cannot be reached, or refuses the records.", zh: "无法连接 Kafka，或者 Kafka 拒绝了这些记录。" },
+    cause,
+  }),
 });

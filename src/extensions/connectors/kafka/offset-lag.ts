@@ -51,7 +51,7 @@ export async function fetchKafkaLag({ timers }: Pick<Runtime, "timers">, conf: C
 }
 
 async function fetchLags(options: KafkaReaderOptions): Promise<Record<string, Record<number, PartitionLag>>> {
-  const reader = (await import("./platformatic-reader.ts")).openKafka(options);
+  const reader = (await import("./platformatic-client.ts")).openKafka(options);
   try {
     const partitions = await reader.listPartitions();
     if (partitions.length === 0) throw missingTopicsError(options.topics);

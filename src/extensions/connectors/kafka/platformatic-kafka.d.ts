@@ -1,6 +1,6 @@
 /**
- * The types of @platformatic/kafka 2.15.0 that the spout and its tests use. The installed storm-lab has the package inside dist/, without
- * its types.
+ * The types of @platformatic/kafka 2.15.0 that the connectors and their tests use. The installed storm-lab has the package inside dist/,
+ * without its types.
  */
 declare module "@platformatic/kafka" {
   export interface TopicMetadata {
@@ -78,9 +78,18 @@ declare module "@platformatic/kafka" {
 
   export const stringSerializers: unique symbol;
 
+  /** Hashes the key like Java. The producer takes the remainder by the number of partitions. */
+  export function compatibilityPartitioner(record: unknown, key: Uint8Array | undefined): number;
+
   interface SendOptions {
     readonly compression?: "none" | "gzip" | "snappy" | "lz4" | "zstd";
-    readonly messages: readonly { topic: string; key: string; value: string; partition?: number; timestamp?: bigint }[];
+    readonly messages: readonly {
+      topic: string;
+      key: string | undefined;
+      value: string | undefined;
+      partition?: number;
+      timestamp?: bigint;
+    }[];
   }
 
   export class Producer {
@@ -89,6 +98,9 @@ declare module "@platformatic/kafka" {
       bootstrapBrokers: readonly string[];
       serializers: typeof stringSerializers;
       idempotent: boolean;
+      acks?: number;
+      autocreateTopics?: boolean;
+      partitioner?: typeof compatibilityPartitioner;
       transactionalId?: string;
     });
     send(options: SendOptions): Promise<unknown>;

@@ -1,9 +1,17 @@
 /**
- * Reads Kafka by the package @platformatic/kafka. It commits offsets to the consumer group but does not join it, so Kafka never takes a
- * partition from a task whose tuples are under way.
+ * Reads and writes Kafka by the package @platformatic/kafka. The reader commits offsets to the consumer group but does not join it, so
+ * Kafka never takes a partition from a task whose tuples are under way.
  */
 /// <reference path="./platformatic-kafka.d.ts" />
-import { Consumer, type FetchRequestTopic, type FetchResponse, type MetadataResponse } from "@platformatic/kafka";
+import {
+  Consumer,
+  compatibilityPartitioner,
+  type FetchRequestTopic,
+  type FetchResponse,
+  type MetadataResponse,
+  Producer,
+  stringSerializers,
+} from "@platformatic/kafka";
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { groupInUse } from "./errors.ts";
 import { parsePartition } from "./fetch-response.ts";
@@ -16,6 +24,7 @@ import {
   type PartitionInfo,
   type PartitionOffset,
 } from "./kafka-reader.ts";
+import type { KafkaWriter } from "./kafka-writer.ts";
 
 const waitMs = 500;
 const partitionBytes = 1024 * 1024;
@@ -26,6 +35,24 @@ const timestamps = { earliest: -2n, latest: -1n };
 const isolationLevels = { read_uncommitted: 0, read_committed: 1 };
 /** Kafka's error codes for a fetch session that is no longer valid. The package then starts a new one. */
 const sessionErrorCodes: ReadonlySet<number> = new Set([70, 71, 106]);
+/** Kafka's `acks=all`. */
+const allReplicas = -1;
+
+export function openKafkaWriter(bootstrapServers: string, clientId: string): KafkaWriter {
+  let recordsWithoutKey = 0;
+  const producer = new Producer({
+    clientId,
+    bootstrapBrokers: splitServers(bootstrapServers),
+    serializers: stringSerializers,
+    // The package's idempotent producer tries again without end.
+    idempotent: false,
+    acks: allReplicas,
+    autocreateTopics: true,
+    // The package's default sends many keys to other partitions than Java does.
+    partitioner: (record, key) => (key === undefined ? recordsWithoutKey++ : compatibilityPartitioner(record, key)),
+  });
+  return { send: (messages) => producer.send({ messages }), close: () => producer.close() };
+}
 
 export function openKafka(options: KafkaReaderOptions): KafkaReader {
   return new PlatformaticReader(options);
@@ -48,7 +75,7 @@ class PlatformaticReader implements KafkaReader {
 
   constructor(options: KafkaReaderOptions) {
     const { bootstrapServers, groupId, clientId, isolationLevel } = options;
-    const bootstrapBrokers = bootstrapServers.split(",").map((server) => server.trim());
+    const bootstrapBrokers = splitServers(bootstrapServers);
     const client = { clientId, groupId, bootstrapBrokers, isolationLevel: isolationLevels[isolationLevel] };
     this.#options = options;
     this.#consumer = Object.assign(new NonMemberConsumer(client), noMember);
@@ -134,6 +161,10 @@ class PlatformaticReader implements KafkaReader {
       throw error;
     }
   }
+}
+
+function splitServers(bootstrapServers: string): string[] {
+  return bootstrapServers.split(",").map((server) => server.trim());
 }
 
 function toRequestTopic([topicId, positions]: readonly [string, readonly PartitionOffset[]]): FetchRequestTopic {

@@ -1,0 +1,14 @@
+/** The interface between the bolt and a Kafka client. */
+
+export interface ProducerRecord {
+  readonly topic: string;
+  /** Undefined is Kafka's null, for the value too. */
+  readonly key: string | undefined;
+  readonly value: string | undefined;
+}
+
+export interface KafkaWriter {
+  /** Resolves when all replicas in sync have the records. After a rejection, Kafka may have some of them. */
+  send(records: readonly ProducerRecord[]): Promise<unknown>;
+  close(): Promise<void>;
+}

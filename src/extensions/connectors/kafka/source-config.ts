@@ -1,0 +1,32 @@
+/** What both spouts for Kafka are given. */
+import { invalidOptionError } from "./errors.ts";
+import type { IsolationLevel, KafkaReader, KafkaReaderOptions } from "./kafka-reader.ts";
+import type { FirstPollOffsetStrategy } from "./topic-consumer.ts";
+
+/** Which records of Kafka a spout reads. */
+export interface KafkaSourceConfig {
+  /** One or more brokers, `host:port` separated by commas. They know the others. */
+  readonly bootstrapServers: string;
+  /** The names of the topics to read. The spout throws SL-KAFKA-TOPIC if none of them exists. */
+  readonly topics: readonly string[];
+  /** Where to begin when nothing was committed. Default `UNCOMMITTED_EARLIEST`. */
+  readonly firstPollOffsetStrategy?: FirstPollOffsetStrategy;
+  /** `read_committed` skips aborted transactions, and waits for open ones. Default `read_uncommitted`, as in Storm and Kafka. */
+  readonly isolationLevel?: IsolationLevel;
+}
+
+/** JavaScript and YAML have no types that would catch a wrong value. Throws SL-KAFKA-CONFIG. */
+export function checkSourceConfig({ isolationLevel, firstPollOffsetStrategy }: KafkaSourceConfig): void {
+  checkOption("isolationLevel", isolationLevel, ["read_uncommitted", "read_committed"]);
+  checkOption("firstPollOffsetStrategy", firstPollOffsetStrategy, ["UNCOMMITTED_EARLIEST", "UNCOMMITTED_LATEST"]);
+}
+
+/** The client is large, so it is loaded only when a spout runs. */
+export async function loadKafkaReader(options: KafkaReaderOptions): Promise<KafkaReader> {
+  const { openKafka } = await import("./platformatic-client.ts");
+  return openKafka(options);
+}
+
+function checkOption(name: string, value: string | undefined, allowed: readonly string[]): void {
+  if (value !== undefined && !allowed.includes(value)) throw invalidOptionError(name, value, allowed);
+}

@@ -1,0 +1,97 @@
+/** Emits records of Kafka in batches, so that each counts once. Source: KafkaTridentSpoutOpaque of storm-kafka-client 2.8. */
+import { type Conf, type FieldList, type TopologyContext, toSystemContext } from "../../../storm/topology/index.ts";
+import {
+  type BatchRanges,
+  checkSourceConfig,
+  invalidOptionError,
+  type KafkaReader,
+  type KafkaReaderOptions,
+  type KafkaSourceConfig,
+  loadKafkaReader,
+  RangePlanner,
+  RangeReader,
+} from "../../connectors/index.ts";
+import type { BatchCoordinator, Emitter, ITridentSpout } from "./spout.ts";
+
+/** Where a KafkaTridentSpoutOpaque reads. It needs no consumer group, because ZooKeeper keeps the offsets with the stream. */
+export interface KafkaTridentSpoutConfig extends KafkaSourceConfig {
+  /** The most records of one partition in a batch. Default 5,000; Storm's `max.poll.records` is 500. */
+  readonly maxPollRecords?: number;
+}
+
+const recordsMaxDefault = 5000;
+
+/**
+ * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, like KafkaSpout. With an opaque state, which is the default,
+ * each record counts exactly once. The tasks share the partitions. A replayed batch has the same offsets, but Kafka may have deleted or
+ * compacted some of its records; so the spout is opaque. While a partition has no leader, the stream waits. `storm-lab local` ends at the
+ * end of the topics. The topology fails with SL-KAFKA-AWAY or SL-KAFKA-TOPIC if nothing can be read at its start.
+ *
+ * @example
+ * const spout = new KafkaTridentSpoutOpaque({ bootstrapServers: "localhost:9092", topics: ["words"] });
+ * new TridentTopology().newStream("words", spout).groupBy(["value"]);
+ */
+export class KafkaTridentSpoutOpaque implements ITridentSpout<BatchRanges> {
+  readonly componentKind = "trident-spout";
+  readonly guarantee = "opaque";
+  private readonly config: KafkaTridentSpoutConfig;
+
+  /** `config` names the brokers and the topics. Throws SL-KAFKA-CONFIG. */
+  constructor(config: KafkaTridentSpoutConfig) {
+    checkSourceConfig(config);
+    const { maxPollRecords = recordsMaxDefault } = config;
+    if (!Number.isInteger(maxPollRecords) || maxPollRecords < 1)
+      throw invalidOptionError("maxPollRecords", maxPollRecords, ["1, 2, 3 …"]);
+    this.config = config;
+  }
+
+  /** Returns the field names of the spout's tuples. */
+  getOutputFields(): FieldList {
+    return ["topic", "partition", "offset", "key", "value"];
+  }
+
+  async getCoordinator(
+    _streamId: string,
+    _conf: Conf,
+    context: TopologyContext,
+  ): Promise<BatchCoordinator<BatchRanges>> {
+    const { maxPollRecords = recordsMaxDefault } = this.config;
+    const planner = new RangePlanner(
+      toSystemContext(context),
+      await this.connect(context),
+      this.config,
+      maxPollRecords,
+    );
+    await planner.open();
+    return planner;
+  }
+
+  async getEmitter(_streamId: string, _conf: Conf, context: TopologyContext): Promise<Emitter<BatchRanges>> {
+    const tasks = context.getComponentTasks(context.thisComponentId).length;
+    const client = await this.connect(context);
+    const reader = new RangeReader(client, toSystemContext(context).reportError);
+    return {
+      emitBatch: async (_transaction, ranges, collector) => {
+        for (const range of ranges?.filter((_, index) => index % tasks === context.thisTaskIndex) ?? [])
+          for await (const records of reader.read(range))
+            for (const { offset, key, value } of records)
+              collector.emit([range.topic, range.partition, offset, key, value]);
+      },
+      close: () => client.close(),
+    };
+  }
+
+  /** Makes the client of one task. */
+  protected openReader(options: KafkaReaderOptions): Promise<KafkaReader> {
+    return loadKafkaReader(options);
+  }
+
+  private async connect(context: TopologyContext): Promise<KafkaReader> {
+    const { bootstrapServers, topics, isolationLevel = "read_uncommitted" } = this.config;
+    const clientId = `${context.topologyName}-${context.thisTaskId}`;
+    // The client wants the name of a group. Nothing is committed to it.
+    const reader = await this.openReader({ bootstrapServers, topics, groupId: clientId, clientId, isolationLevel });
+    toSystemContext(context).addFailureCleanup(() => reader.close());
+    return reader;
+  }
+}
