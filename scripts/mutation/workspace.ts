@@ -13,22 +13,24 @@ const copied = ["bench", "bin", "dist", "docs", "labs", "provision", "scripts", 
 const heapMbMax = 2048;
 
 export class Workspace implements Disposable {
-  readonly folder = mkdtempSync(join(tmpdir(), "storm-lab-mutate-"));
+  readonly #parent = mkdtempSync(join(tmpdir(), "storm-lab-mutate-"));
+  readonly folder = join(this.#parent, "checkout");
+  /** It lies outside the checkout, or the tests' temporary projects would find the checkout's packages. */
+  readonly #home = join(this.#parent, "tmp");
 
   constructor(root: string) {
     for (const name of copied) cpSync(join(root, name), join(this.folder, name), { recursive: true });
     symlinkSync(join(root, "node_modules"), join(this.folder, "node_modules"));
-    mkdirSync(join(this.folder, "tmp"));
+    mkdirSync(this.#home);
   }
 
   /** Runs the test files in one process, and kills it with its children at the first failure or after `timeoutMs`. */
   async runTests(files: readonly string[], timeoutMs: number): Promise<Outcome> {
     const flags = [...testExecArgv, `--max-old-space-size=${heapMbMax}`];
     const runner = ["--test", "--test-isolation=none", "--test-reporter=./scripts/event-reporter.ts"];
-    const home = join(this.folder, "tmp");
     const child = spawn(process.execPath, [...flags, ...runner, ...files], {
       cwd: this.folder,
-      env: { ...process.env, HOME: home, TMPDIR: home, NODE_COMPILE_CACHE: join(this.folder, "compiled") },
+      env: { ...process.env, HOME: this.#home, TMPDIR: this.#home, NODE_COMPILE_CACHE: join(this.folder, "compiled") },
       stdio: ["ignore", "ignore", "ignore", "ipc"],
       serialization: "advanced",
       detached: true,
@@ -54,6 +56,6 @@ export class Workspace implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+    rmSync(this.#parent, { recursive: true, force: true, maxRetries: 5 });
   }
 }
