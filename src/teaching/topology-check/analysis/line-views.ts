@@ -39,7 +39,7 @@ export function listLineViews(
   });
 }
 
-/** Returns true if the bolt prints one line for each tuple, and the tuple alone decides it. Then the lines tell no more than the tuples. */
+/** Returns true if the bolt prints one line for each tuple, and the tuple alone decides it. */
 export function printsEachTuple(reference: RunSummary, component: string, variations: Variations): boolean {
   const { printed, executed } = reference.get(component);
   if (printed.length !== executed.length) return false;
@@ -54,6 +54,13 @@ export function printsEachTuple(reference: RunSummary, component: string, variat
       lineOfTuple.set(tuple, line);
     }
   return true;
+}
+
+/** Returns true if all lines have a number in common. It may be that of the bolt's task, thread or worker. */
+export function mayPrintOwnId(reference: RunSummary, component: string): boolean {
+  const lines = reference.get(component).lines.filter(({ isFinal }) => !isFinal);
+  const numbers = lines.map(({ text }) => new Set(text.match(/\d+/g)));
+  return [...(numbers[0] ?? [])].some((each) => numbers.every((own) => own.has(each)));
 }
 
 /**

@@ -12,7 +12,7 @@ import { areEqual, compareEntries, type Entries, flatten } from "./entries.ts";
 import { listFileUses } from "./file-uses.ts";
 import { listFileViews, listResultFiles } from "./file-views.ts";
 import { isMetric, namesTask } from "./guesses.ts";
-import { listLineViews, listPrintedTotalViews, printsEachTuple } from "./line-views.ts";
+import { listLineViews, listPrintedTotalViews, mayPrintOwnId, printsEachTuple } from "./line-views.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { createSumView, listOutputViews, listTupleViews } from "./tuple-views.ts";
 import { createSnapshotView, listFieldViews, listPublishedViews, listStoredViews, mergeTasks } from "./value-views.ts";
@@ -194,17 +194,24 @@ class ViewChooser {
     const held = fields.length > 0 ? fields : listStoredViews(reference, id);
     if (held.length > 0) {
       // The states of several tasks may look like one, although each task has taken the same key for a new one.
-      const [first] = listLineViews(reference, id, { isFinal: false, areTuplesExact: true });
-      const all = first && this.#compare(first);
-      const lines = all?.isByTask === false && all.instability === null ? [{ ...all, isOnlyForParallel: true }] : [];
-      return [...held.map((view) => this.#compare(view)), ...lines];
+      return [...held.map((view) => this.#compare(view)), ...this.#listParallelLineViews(id)];
     }
     const areTuplesExact = tuples[0]?.kind === "tuples";
     // If totals reach the bolt, those that it prints are not its own.
     const totals = areTuplesExact ? listPrintedTotalViews(reference, id, this.#variations) : [];
-    const phases = printsEachTuple(reference, id, this.#variations) ? [true] : [false, true];
+    const isLinePerTuple = printsEachTuple(reference, id, this.#variations);
+    const phases = isLinePerTuple ? [true] : [false, true];
     const lines = phases.flatMap((isFinal) => this.#choose(listLineViews(reference, id, { isFinal, areTuplesExact })));
+    // A line may have a part from a variable that only one worker has.
+    if (isLinePerTuple && areTuplesExact && !mayPrintOwnId(reference, id))
+      lines.push(...this.#listParallelLineViews(id));
     return [...totals.map((view) => this.#compare(view)), ...tuples, ...lines, ...this.#chooseOutputViews(id, tuples)];
+  }
+
+  #listParallelLineViews(id: string): ComparedView[] {
+    const [first] = listLineViews(this.#reference, id, { isFinal: false, areTuplesExact: true });
+    const all = first && this.#compare(first);
+    return all?.isByTask === false && all.instability === null ? [{ ...all, isOnlyForParallel: true }] : [];
   }
 
   #chooseTupleViews(id: string): ComparedView[] {
