@@ -203,9 +203,15 @@ class ViewChooser {
     const phases = isLinePerTuple ? [true] : [false, true];
     const lines = phases.flatMap((isFinal) => this.#choose(listLineViews(reference, id, { isFinal, areTuplesExact })));
     // A line may have a part from a variable that only one worker has.
-    if (isLinePerTuple && areTuplesExact && !mayPrintOwnId(reference, id))
-      lines.push(...this.#listParallelLineViews(id));
-    return [...totals.map((view) => this.#compare(view)), ...tuples, ...lines, ...this.#chooseOutputViews(id, tuples)];
+    const parallelLines =
+      isLinePerTuple && areTuplesExact && !mayPrintOwnId(reference, id) ? this.#listParallelLineViews(id) : [];
+    return [
+      ...totals.map((view) => this.#compare(view)),
+      ...tuples,
+      ...lines,
+      ...parallelLines,
+      ...this.#chooseOutputViews(id, tuples),
+    ];
   }
 
   #listParallelLineViews(id: string): ComparedView[] {
