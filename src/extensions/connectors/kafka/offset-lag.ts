@@ -3,6 +3,7 @@ import { type Runtime, withTimeout } from "../../../runtime/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
 import { missingTopicsError } from "./errors.ts";
 import { findRootCause, formatPartition, type KafkaReaderOptions } from "./kafka-reader.ts";
+import { loadKafkaReader } from "./source-config.ts";
 
 interface PartitionLag {
   /** −1: the group has committed nothing yet. */
@@ -51,7 +52,7 @@ export async function fetchKafkaLag({ timers }: Pick<Runtime, "timers">, conf: C
 }
 
 async function fetchLags(options: KafkaReaderOptions): Promise<Record<string, Record<number, PartitionLag>>> {
-  const reader = (await import("./platformatic-client.ts")).openKafka(options);
+  const reader = await loadKafkaReader(options);
   try {
     const partitions = await reader.listPartitions();
     if (partitions.length === 0) throw missingTopicsError(options.topics);

@@ -21,7 +21,7 @@ export function checkSourceConfig({ isolationLevel, firstPollOffsetStrategy }: K
   checkOption("firstPollOffsetStrategy", firstPollOffsetStrategy, ["UNCOMMITTED_EARLIEST", "UNCOMMITTED_LATEST"]);
 }
 
-/** The client is large, so it is loaded only when a spout runs. */
+/** The client is large, so it is loaded only when it is needed. */
 export async function loadKafkaReader(options: KafkaReaderOptions): Promise<KafkaReader> {
   const { openKafka } = await import("./platformatic-client.ts");
   return openKafka(options);
