@@ -10,8 +10,8 @@
  * - `daemon/index.ts` finds Java and Storm for a supervisor's node, and makes the commands of Apache's own daemons.
  * - `java-exception.ts` reads Java's stack traces.
  *
- * `rewriter/` changes bytecode, for all of them. `listening/` has the Netty extension that decides who reaches the ports of
- * workers and of the local mode. `stand-ins/` lets Storm's worker run without daemons.
+ * `failure/` reads why a program has failed. `rewriter/` changes bytecode, for all of them. `listening/` has the Netty extension that
+ * decides who reaches the ports of workers and of the local mode. `stand-ins/` lets Storm's worker run without daemons.
  *
  * Some code about Java is a format or an algorithm of another module, and stays there:
  *

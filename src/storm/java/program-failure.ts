@@ -3,6 +3,8 @@
 import { pluralize, quoteTypedArg, type StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
+import { type Advice, adviseNeed } from "./failure/need-advice.ts";
+import { findUnmetNeed, type UnmetNeed } from "./failure/unmet-need.ts";
 import { formatCommand, type JarCommand, jarFailedError } from "./jar-errors.ts";
 import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
 import { adviseStorm2Change } from "./storm-2-changes.ts";
@@ -20,6 +22,10 @@ export interface ProgramRun {
 export const mainFailed = 'Exception in thread "main" ';
 /** Storm 2.8 logs this before the exception of a spout or bolt. */
 const taskFailed = "[ERROR] Async loop died!\n";
+/** A supervisor logs this before the exception of a component's `close`. */
+const slotFailed = "[ERROR] Error when processing event\n";
+/** Storm logs this before the exception that has ended any other thread. */
+const threadFailed = "[ERROR] Received error in thread ";
 /** Storm logs this before it ends Java, also after an error of its own. */
 const stormHalted = "[ERROR] Halting process: ";
 /** A deep stack trace with several causes fits into this. */
@@ -30,6 +36,8 @@ const refusedNames = [
   /^Topology with name `(.+)` already exists/,
   /^(\S+) is already (?:active|alive)/,
 ];
+/** A link error that is about a member of Storm's, or about one of its interfaces. Any method may have a parameter of Storm's. */
+const stormMember = /(^|[' ])org[./]apache[./]storm[\w$./]+\(|(interface|class|Class) org\.apache\.storm\./;
 /** Frames of Java itself, of Storm and its Kryo, of the launcher, of the bridge and of a check. */
 const foreignFrame =
   /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLab(Launcher|Local|Monitor|Bridge|OldStorm)[\w$]*)\./;
@@ -45,8 +53,16 @@ export class ErrorOutput {
   }
 }
 
-/** Returns SL-JAR-FAILED. `code` is null if a signal ended the program. `errors` is the text of its `ErrorOutput`. */
-export function programFailedError(run: ProgramRun, code: number | null, errors: string): StormLabError {
+/**
+ * Returns SL-JAR-FAILED. `code` is null if a signal ended the program. `errors` is the text of its `ErrorOutput`. `need`: the first one in
+ * all of its output.
+ */
+export function programFailedError(
+  run: ProgramRun,
+  code: number | null,
+  errors: string,
+  need: UnmetNeed | null = findUnmetNeed(errors),
+): StormLabError {
   const chain = readFatalException(errors);
   const program = { en: `${run.mainClass} of ${basename(run.jar)}`, zh: `${basename(run.jar)} 的 ${run.mainClass}` };
   const known = chain.map((exception) => ({ exception, advice: advise(exception, run) })).find(({ advice }) => advice);
@@ -59,11 +75,9 @@ export function programFailedError(run: ProgramRun, code: number | null, errors:
     exception === undefined
       ? ending
       : { en: `threw ${formatJavaException(exception)}`, zh: `抛出了 ${formatJavaException(exception)}` };
-  const frame = chain
-    .toReversed()
-    .flatMap(({ frames }) => frames)
-    .find((each) => isOwnFrame(each, run.mainClass));
-  const advice = known?.advice ?? (frame === undefined && isThrownInStorm(chain) ? insideStorm : undefined);
+  const frame = findOwnFrame(chain, run.mainClass);
+  const ofStorm = frame === undefined && isThrownInStorm(chain) ? insideStorm : undefined;
+  const advice = known?.advice ?? (need === null ? ofStorm : adviseEarlierNeed(need, run, frame));
   return jarFailedError({
     what: { en: `${program.en} ${how.en}`, zh: `${program.zh} ${how.zh}` },
     why:
@@ -99,6 +113,20 @@ export function ownClusterError(
   });
 }
 
+/** True if the program has ended by an exception in the `close` of a spout, or in the `cleanup` of a bolt. */
+export function hasFailedToClose(errors: string): boolean {
+  const frames = readFatalException(errors).flatMap((exception) => exception.frames);
+  return /\.(close|cleanup)\(.*\norg\.apache\.storm\.executor\.ExecutorShutdown\./.test(frames.join("\n"));
+}
+
+/** Returns the innermost frame of the program. That of a library counts only if there is none. */
+function findOwnFrame(chain: readonly JavaException[], mainClass: string): string | undefined {
+  const frames = chain.toReversed().flatMap((exception) => exception.frames);
+  const candidates = frames.filter((frame) => isOwnFrame(frame, mainClass));
+  const getGroup = (name: string) => /^([a-z]\w*\.){0,2}/.exec(name)?.[0];
+  return candidates.find((frame) => getGroup(frame) === getGroup(mainClass)) ?? candidates[0];
+}
+
 /** A program may have a package below Storm's own. */
 function isOwnFrame(frame: string, mainClass: string): boolean {
   const ownPackage = mainClass.slice(0, mainClass.lastIndexOf(".") + 1);
@@ -113,30 +141,30 @@ function isThrownInStorm(chain: readonly JavaException[]): boolean {
 /** Returns the exception of `main`, or else of the first failed task, or else Storm's reason to halt. Others were only logged. */
 function readFatalException(errors: string): JavaException[] {
   if (errors.startsWith(mainFailed)) return readJavaException(errors);
-  const start = [taskFailed, stormHalted].map((text) => errors.indexOf(text)).find((index) => index >= 0);
+  const start = [taskFailed, slotFailed, threadFailed, stormHalted]
+    .map((text) => errors.indexOf(text))
+    .find((index) => index >= 0);
   return start === undefined ? [] : readJavaException(errors.slice(start));
-}
-
-interface Advice {
-  readonly why: Text;
-  readonly hint: Text;
 }
 
 /** Returns undefined for an exception that has no usual cause. */
 function advise({ type, message, frames }: JavaException, run: ProgramRun): Advice | undefined {
   const name = refusedNames.map((pattern) => pattern.exec(message)?.[1]).find((found) => found !== undefined);
-  if (name !== undefined) {
+  const isRefusal = type === "AlreadyAliveException" || frames[0]?.startsWith("org.apache.storm.") === true;
+  if (name !== undefined && isRefusal) {
     if (/[/.:\\]/.test(name)) return badName;
     return run.command === "submit" ? adviseKill(name) : undefined;
   }
-  if (type === "NoSuchMethodException" && message.includes(".main(")) return noMain;
+  if (type === "NoSuchMethodException" && message.startsWith(`${run.mainClass}.main(`)) return noMain;
   if (type === "InvalidTopologyException") return invalidTopology;
+  // Only the tuples of ackers belong there.
+  if (frames.find((frame) => !/^(java|jdk)\./.test(frame))?.includes(".SpoutExecutor.tupleActionFn(")) return wrongTask;
   const changed = adviseStorm2Change({ type, message, frames });
   if (changed !== undefined) return changed;
   const isMissingClass = type === "NoClassDefFoundError" || type === "ClassNotFoundException";
   const isLinkError = isMissingClass || /^(NoSuchMethod|NoSuchField|AbstractMethod)Error$/.test(type);
   if (isLinkError && /org[./]apache[./]storm[./]LocalCluster$/.test(message)) return adviseLocal(run);
-  if (isLinkError && !isMissingClass && /org[./]apache[./]storm/.test(message)) return adviseVersion(run.stormVersion);
+  if (isLinkError && !isMissingClass && stormMember.test(message)) return adviseVersion(run.stormVersion);
   if (isMissingClass && !message.startsWith("Could not initialize"))
     return missingClass[run.command === "submit" ? "submit" : "local"];
   if (run.command === "submit" && frames.some((frame) => frame.startsWith("org.apache.storm.LocalCluster.")))
@@ -145,6 +173,13 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   if (type === "ArrayIndexOutOfBoundsException" && isInMain && message.endsWith(`for length ${run.args.length}`))
     return adviseArguments(run, frames[0] ?? "");
   return undefined;
+}
+
+/** The exception may have another cause than the need, so its place is named, too. */
+function adviseEarlierNeed(need: UnmetNeed, { command }: ProgramRun, frame: string | undefined): Advice {
+  const { why, hint } = adviseNeed(need, command);
+  if (frame === undefined) return { why, hint };
+  return { why: { en: `${why.en}. It failed at ${frame}`, zh: `${why.zh}。出错的位置：${frame}` }, hint };
 }
 
 function adviseKill(name: string): Advice {
@@ -213,6 +248,17 @@ const insideStorm: Advice = {
   hint: {
     en: "if the message names a key or a class of yours, check that. Otherwise the fault may be Storm's: run the command again",
     zh: "如果消息提到了你的配置项或类，请检查它。否则可能是 Storm 自己的问题：请再运行一次",
+  },
+};
+
+const wrongTask: Advice = {
+  why: {
+    en: "a tuple for a bolt has come to a spout, so a custom grouping has returned a task that is no target",
+    zh: "发给 bolt 的 tuple 到了 spout 那里，说明自定义 grouping 返回的 task 不是它的目标",
+  },
+  hint: {
+    en: "chooseTasks must return elements of the list that prepare got, not positions in it: targetTasks.get(index)",
+    zh: "chooseTasks 必须返回 prepare 收到的列表里的元素，而不是下标：targetTasks.get(index)",
   },
 };
 

@@ -9,6 +9,8 @@ interface Change {
   readonly type: string;
   /** Matches the exception's message, or else its first frame. */
   readonly pattern: RegExp;
+  /** Matches the frames, one a line. A message alone may come from anywhere. */
+  readonly thrownAt: RegExp;
   readonly why: Text;
   readonly hint: Text;
 }
@@ -17,6 +19,7 @@ const changes: readonly Change[] = [
   {
     type: "IllegalArgumentException",
     pattern: /^Class is not registered: /,
+    thrownAt: /^org\.apache\.storm\.serialization\./m,
     why: {
       en: "Storm 1 sent any Serializable value to another worker; Storm 2 sends only registered classes",
       zh: "Storm 1 能把任何 Serializable 的值发给别的 worker；Storm 2 只发送注册过的类",
@@ -29,18 +32,33 @@ const changes: readonly Change[] = [
   {
     type: "ClassCastException",
     pattern: /java\.lang\.Integer cannot be cast to (class )?java\.lang\.Long/,
+    thrownAt: /^(?!org\.apache\.storm\.executor\.)\S+\.(open|prepare)\(/,
     why: {
-      en: "Storm 1 read each whole number of the conf or of a Python bolt as a Long; Storm 2 reads a small one as an Integer",
-      zh: "Storm 1 把 conf 里和 Python bolt 发出的整数都读成 Long；Storm 2 把较小的整数读成 Integer",
+      en: "open or prepare casts an Integer to Long; Storm 1 read each whole number of the conf as a Long, and Storm 2 does not",
+      zh: "open 或 prepare 把 Integer 强制转换成 Long；Storm 1 把 conf 里的整数都读成 Long，Storm 2 不是这样",
     },
     hint: {
-      en: "write ((Number) value).longValue() in place of the cast or of getLong",
-      zh: "把强制转换或 getLong 改成 ((Number) value).longValue()",
+      en: "write ((Number) value).longValue() in place of the cast",
+      zh: "把强制转换改成 ((Number) value).longValue()",
+    },
+  },
+  {
+    type: "ClassCastException",
+    pattern: /java\.lang\.Integer cannot be cast to (class )?java\.lang\.Long/,
+    thrownAt: /^org\.apache\.storm\.\S+\.getLong/,
+    why: {
+      en: "getLong reads a value that is an Integer. Since Storm 2, a small number from a Python bolt is one, too",
+      zh: "getLong 读到的值是 Integer。从 Storm 2 起，Python bolt 发出的较小整数也是 Integer",
+    },
+    hint: {
+      en: "write ((Number) tuple.getValue(index)).longValue() in place of getLong",
+      zh: "把 getLong 改成 ((Number) tuple.getValue(index)).longValue()",
     },
   },
   {
     type: "IllegalArgumentException",
     pattern: /^Unknown stream ID: /,
+    thrownAt: /^org\.apache\.storm\.daemon\.Task\./,
     why: {
       en: "the component emits on a stream that it does not declare; Storm 1 dropped such a tuple, and Storm 2 refuses it",
       zh: "组件向没有声明的 stream 发出了 tuple；Storm 1 会丢弃它，Storm 2 会报错",
@@ -53,9 +71,10 @@ const changes: readonly Change[] = [
   {
     type: "UnsupportedOperationException",
     pattern: /Collections\$Unmodifiable(Collection|List)\./,
+    thrownAt: /^.*\n\S+\.execute\(/,
     why: {
-      en: "the program changes a list that forbids it; Storm 1 allowed that for getValues(), and Storm 2's local mode does not",
-      zh: "程序修改了一个不允许修改的列表；Storm 1 允许修改 tuple 的 getValues()，Storm 2 的本地模式不允许",
+      en: "execute changes a list that forbids it; Storm 1 allowed that for getValues(), and Storm 2's local mode does not",
+      zh: "execute 修改了一个不允许修改的列表；Storm 1 允许修改 tuple 的 getValues()，Storm 2 的本地模式不允许",
     },
     hint: {
       en: "change a copy: new ArrayList<>(tuple.getValues())",
@@ -65,6 +84,7 @@ const changes: readonly Change[] = [
   {
     type: "IllegalArgumentException",
     pattern: /^(Topology|Storm) conf is not (json-serializable|valid)/,
+    thrownAt: /^org\.apache\.storm\./,
     why: {
       en: "a conf holds only what JSON gives back unchanged; Storm 1 also accepted a long fraction such as 1.0 / 7",
       zh: "conf 里只能放经过 JSON 之后不变的值；Storm 1 还接受 1.0 / 7 这样的长小数",
@@ -78,5 +98,9 @@ const changes: readonly Change[] = [
 
 /** Returns undefined for any other exception. */
 export function adviseStorm2Change({ type, message, frames }: JavaException): Pick<Change, "why" | "hint"> | undefined {
-  return changes.find((change) => change.type === type && change.pattern.test(message || (frames[0] ?? "")));
+  const isChange = (change: Change) =>
+    change.type === type &&
+    change.pattern.test(message || (frames[0] ?? "")) &&
+    change.thrownAt.test(frames.join("\n"));
+  return changes.find(isChange);
 }

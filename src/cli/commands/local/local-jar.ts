@@ -1,4 +1,5 @@
 /** Runs `storm-lab local APP.jar CLASS`: it shows the run of the program that `prepareLocalJar` returns. */
+import { escapeControls } from "../../../platform/base/index.ts";
 import { relative } from "../../../platform/base/paths.ts";
 import { getLabHome } from "../../../runtime/index.ts";
 import { parseOverrides } from "../../../storm/conf/index.ts";
@@ -14,6 +15,7 @@ import { findWorkingFolder } from "../../../storm/java/sources/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { prepareJavaProgram } from "../java-build.ts";
 import { printBuildEvent } from "../java-output.ts";
+import { warn } from "../texts.ts";
 import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
 
 /** Starts Java for a `runLocalJar` that follows. Returns null if that has to start Java itself, and reports what is wrong. */
@@ -58,6 +60,7 @@ export async function runLocalJar(
         jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
         onOutput: screen.printed,
         onEnding: ({ isComplete, reason }) => screen.printNote(`${isComplete ? "" : "! "}${reason[screen.t.language]}`),
+        onWarning: (text) => screen.printNote(`! ${escapeControls(text[screen.t.language])}`),
         onOpenPort: (port) => screen.printNote(`! ${screen.t("opensZooKeeper", { port })}`),
       },
     );
@@ -71,6 +74,9 @@ export async function runLocalJar(
   };
   try {
     await runLocal(context, { ...localArgs, isJava: true }, load);
+    // The first warning may have scrolled away.
+    const need = await (program as JavaProgram | null)?.describeUnmetNeed();
+    if (need) warn(context, escapeControls(need[context.globals.language]));
   } finally {
     // Ctrl-C may come before there is a topology.
     await (program as JavaProgram | null)?.stop();

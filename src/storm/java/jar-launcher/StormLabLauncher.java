@@ -4,6 +4,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -86,12 +87,16 @@ public final class StormLabLauncher implements Runnable {
 
     /** Ends Java as if main had thrown this. */
     static void exitWith(Throwable thrown) {
+        printFailure(thrown);
+        exiting = true;
+        System.exit(1);
+    }
+
+    private static void printFailure(Throwable thrown) {
         synchronized (System.err) {
             System.err.print("Exception in thread \"main\" ");
             thrown.printStackTrace();
         }
-        exiting = true;
-        System.exit(1);
     }
 
     static File getRunFile(String name) {
@@ -233,7 +238,10 @@ public final class StormLabLauncher implements Runnable {
             if (exiting) Thread.sleep(EXIT_MS);
             else StormLabMonitor.callProcessSimulator("killAllProcesses");
         } catch (IllegalStateException | InterruptedException thrown) {
-            thrown.printStackTrace();
+            // A component's own exception lies below those of the reflective call.
+            boolean isWrapped = thrown.getCause() instanceof InvocationTargetException;
+            printFailure(isWrapped ? thrown.getCause().getCause() : thrown);
+            exiting = true;
         }
         System.out.flush();
         // Java waits 300 ms for the thread that reads its input. storm-lab need not.

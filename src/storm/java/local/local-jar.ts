@@ -11,7 +11,9 @@ import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
 import { isSelfContained, needsDaemons } from "./program-needs.ts";
 import type { LocalStandby } from "./standby.ts";
 
-export interface LocalJarOptions extends JarOptions, Pick<JavaRunOptions, "onOutput" | "onOpenPort" | "onEnding"> {
+export interface LocalJarOptions
+  extends JarOptions,
+    Pick<JavaRunOptions, "onOutput" | "onOpenPort" | "onWarning" | "onEnding"> {
   /** Overrides keys of storm.yaml and of the topology's conf. Default: none. */
   readonly conf?: Conf;
   /** A Java that waits for its program. Default: none; a new one starts. */
@@ -50,10 +52,11 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
     describeProgram: () => description,
     onEnding: options.onEnding,
     onOutput,
+    onWarning: options.onWarning,
     onOpenPort: command.isLoopbackOnly ? () => {} : onOpenPort,
     isOwnLogger: (name) => isOwnLogger(name, run.mainClass, classes),
     onStopped: () => command.finish().then(() => linked[Symbol.asyncDispose]()),
-    failed: (code, errors) => programFailedError(run, code, errors),
+    failed: (...failure) => programFailedError(run, ...failure),
   };
   return {
     mainClass: run.mainClass,

@@ -1,4 +1,6 @@
 /** Decides which lines of Java's log a local run shows. This code is pure. */
+import { NeedReader } from "../failure/unmet-need.ts";
+import { formatJavaException, readJavaException } from "../java-exception.ts";
 
 /** Begins each line that is for this process. */
 export const mark = "storm-lab: ";
@@ -13,11 +15,15 @@ const linePattern = "%d{HH:mm:ss} %c{1} [%p] %msg%n";
 const interruptedEvent = "(?s)^.*(InterruptedException|ClosedByInterruptException|InterruptedIOException).*";
 /** What a task emits and receives, except on the streams of ackers, ticks, metrics, checkpoints and Trident's coordinators. */
 const debugEvent = "(?s)(Emitting|Processing received) (?!.*([= ]__(ack|system|metrics)|stream[=:] ?[$]|; [$])).*";
+/** Kafka's clients up to 0.10 tell only at the level debug that they cannot connect. */
+const connectEvent = "(?s).*(Connection with .* disconnected|Error connecting to node).*";
+const eventLayout = `<PatternLayout charset="UTF-8" alwaysWriteExceptions="false"
+        pattern="${mark}event %p %c %replace{${linePattern}%ex}{\\R}{${lineBreak}}%n"/>`;
 const apacheAppenders = '<appender-ref ref="ERRORS" level="error"/><appender-ref ref="EVENTS"/>';
 
 /** Each of these loggers has its own appender beside those of all below `org.apache`. */
-function formatLogger(name: string, appender: string): string {
-  return `<logger name="org.apache.storm.${name}" level="info" additivity="false">
+function formatLogger(name: string, appender: string, level = "info"): string {
+  return `<logger name="org.apache.${name}" level="${level}" additivity="false">
       <appender-ref ref="${appender}"/><appender-ref ref="ERRORS" level="error"/><appender-ref ref="EVENTS" level="warn"/>
     </logger>`;
 }
@@ -31,8 +37,14 @@ export const logging = `<configuration>
     </Console>
     <Console name="EVENTS" target="SYSTEM_ERR">
       <ThresholdFilter level="error" onMatch="DENY" onMismatch="ACCEPT"/>
-      <PatternLayout charset="UTF-8" alwaysWriteExceptions="false"
-        pattern="${mark}event %p %c %replace{${linePattern}%ex}{\\R}{${lineBreak}}%n"/>
+      ${eventLayout}
+    </Console>
+    <Console name="CONNECTS" target="SYSTEM_ERR">
+      <Filters>
+        <ThresholdFilter level="info" onMatch="DENY" onMismatch="NEUTRAL"/>
+        <RegexFilter regex="${connectEvent}" onMatch="ACCEPT" onMismatch="DENY"/>
+      </Filters>
+      ${eventLayout}
     </Console>
     <Console name="TUPLES" target="SYSTEM_ERR">
       <Filters>
@@ -50,12 +62,17 @@ export const logging = `<configuration>
     <logger name="org.apache.storm.executor" level="warn"/>
     <logger name="org.apache.storm.executor.error" level="error" additivity="false"><appender-ref ref="SHOWN"/></logger>
     <logger name="org.apache.storm.metricstore" level="off"/>
+    <!-- A worker measures itself through cgroups, and warns if the machine has none. -->
+    <logger name="org.apache.storm.metrics2.cgroup" level="off"/>
+    <logger name="org.apache.storm.container.cgroup" level="off"/>
     <!-- Curator logs an error when Storm closes a client that has only just connected. -->
     <logger name="org.apache.storm.shade.org.apache.curator.framework.imps.CuratorFrameworkImpl" level="off"/>
     <logger name="org.apache.storm.LocalCluster" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
     <logger name="org.apache.storm.zookeeper.Zookeeper" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
-    ${formatLogger("executor.Executor", "TUPLES")}
-    ${formatLogger("daemon.Task", "TUPLES")}
+    ${formatLogger("storm.executor.Executor", "TUPLES")}
+    ${formatLogger("storm.daemon.Task", "TUPLES")}
+    ${formatLogger("kafka.common.network.Selector", "CONNECTS", "debug")}
+    ${formatLogger("kafka.clients.NetworkClient", "CONNECTS", "debug")}
     <root level="info"><appender-ref ref="SHOWN"/></root>
   </loggers>
 </configuration>
@@ -73,10 +90,12 @@ const problemLine = /^\d\d:\d\d:\d\d (\S+ \[(?:WARN|ERROR)\] .*)/;
 const haltLine = /^\d\d:\d\d:\d\d Utils \[ERROR\] Halting process: /;
 
 export class LocalLog {
-  /** The first warning or error that was shown, without its time. */
+  /** The first warning, error or exception that was shown, without its time. */
   firstWarning: string | null = null;
   /** True once Storm has begun to end Java, since a worker or a daemon has died. */
   isHalting = false;
+  /** It also reads the events of libraries that are not shown. */
+  readonly needs = new NeedReader();
   readonly #warnings = new Set<string>();
   readonly #isOwnLogger: (name: string) => boolean;
 
@@ -88,7 +107,8 @@ export class LocalLog {
   add(line: string): string[] {
     const lines = line.startsWith(mark) ? this.#filterEvent(line) : [line];
     const [first = ""] = lines;
-    this.firstWarning ??= problemLine.exec(first)?.[1] ?? null;
+    if (!line.startsWith(mark)) this.#read(lines);
+    this.firstWarning ??= problemLine.exec(first)?.[1] ?? readJavaException(first).map(formatJavaException)[0] ?? null;
     this.isHalting ||= haltLine.test(first);
     return lines;
   }
@@ -98,13 +118,19 @@ export class LocalLog {
     const [, level, logger, text = ""] = eventLine.exec(line) ?? [];
     if (logger === undefined) return [];
     const lines = text.split(lineBreak).slice(0, -1);
+    const isCluster = clusterParts.some((part) => `${logger}.`.startsWith(`org.apache.storm.${part}.`));
+    if (!isCluster) this.#read(lines);
     if (this.#isOwnLogger(logger)) return lines;
     const kind = (lines[0] ?? "").replaceAll(/\d+/g, "");
     const isNew = !this.#warnings.has(kind) && this.#warnings.size < warningsMax;
-    const isCluster = clusterParts.some((part) => `${logger}.`.startsWith(`org.apache.storm.${part}.`));
     if (level !== "WARN" || isCluster || !isNew) return [];
     this.#warnings.add(kind);
     return lines.filter((each) => !each.startsWith("\t"));
+  }
+
+  /** What fails while Storm halts is no cause. */
+  #read(lines: readonly string[]): void {
+    if (!this.isHalting) for (const line of lines) this.needs.add(line);
   }
 }
 

@@ -1,11 +1,16 @@
 /** Runs a Java program in Apache Storm's own workers, in one Java process, and follows its counts until it has done its work. */
 import { must, type StormLabError } from "../../../platform/base/index.ts";
-import { type Child, type Runtime, Scope, stretchTimeout, waitFor } from "../../../runtime/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import { type Child, type Runtime, replaceFile, Scope, stretchTimeout, waitFor } from "../../../runtime/index.ts";
 import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../tools/index.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
 import { closeTimeoutError, type LocalRun, sortByFlow } from "../../local/index.ts";
 import { parseTopologyName } from "../../topology/index.ts";
-import { ErrorOutput } from "../program-failure.ts";
+import { findNamesake } from "../failure/namesake.ts";
+import { formatNeedWarning } from "../failure/need-advice.ts";
+import { TraceFolder } from "../failure/trace-folder.ts";
+import { addressesInExceptions, type UnmetNeed } from "../failure/unmet-need.ts";
+import { ErrorOutput, hasFailedToClose } from "../program-failure.ts";
 import { countActivity } from "./activity.ts";
 import { EndDetector, type Ending, idleMs, sourceMs } from "./end-detector.ts";
 import { outlineBolts, planLastTicks } from "./last-ticks.ts";
@@ -28,6 +33,8 @@ export interface JavaRunOptions {
   /** Makes the arguments of `java`. `flags`: options that the local mode needs. */
   readonly argsWith: (flags: readonly string[]) => readonly string[];
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
+  /** Called when the program first misses a server or a file, and when the first stack trace is left out. */
+  readonly onWarning: (text: Text) => void;
   /** Called when the program opens a ZooKeeper server of Apache's that listens on every address, as that of an unknown Storm does. */
   readonly onOpenPort: (port: number) => void;
   /** True if this logger, below `org.apache`, belongs to the program. */
@@ -35,7 +42,7 @@ export interface JavaRunOptions {
   /** Called when Java has ended. */
   readonly onStopped: () => PromiseLike<void>;
   /** The error of a program that ended with this exit code. `errors` is the text of its `ErrorOutput`. */
-  readonly failed: (code: number | null, errors: string) => StormLabError;
+  readonly failed: (code: number | null, errors: string, need: UnmetNeed | null) => StormLabError;
 }
 
 /** Longer than anybody waits. This process ends the program before. */
@@ -44,9 +51,11 @@ const ttlSecs = 10 ** 7;
 const closeMs = 15_000;
 /** The time from Storm's line about a halt to Java's exit, in which the cause is printed. */
 const haltMs = 5000;
+const foldedTraces = { en: "a stack trace that comes again is left out", zh: "重复出现的调用栈不再显示" };
 
 export class JavaProgram {
   readonly #errors = new ErrorOutput();
+  readonly #traces = new TraceFolder();
   readonly #log: LocalLog;
   readonly #options: JavaRunOptions;
   readonly #scope: Scope;
@@ -59,6 +68,7 @@ export class JavaProgram {
   #status: RunStatus | null = null;
   #hasOwnZooKeeper = false;
   #orderedTickRounds = 0;
+  #hasWarnedOfNeed = false;
   #closeError: StormLabError | null = null;
 
   constructor(options: JavaRunOptions) {
@@ -102,6 +112,12 @@ export class JavaProgram {
     return this.#exitCode !== undefined;
   }
 
+  /** Says which server or file the program has missed first. Returns null if its output has shown none. */
+  async describeUnmetNeed(): Promise<Text | null> {
+    const need = await this.#findUnmetNeed();
+    return need && formatNeedWarning(need);
+  }
+
   /** Gives the program to a Java that was started without one. */
   async sendProgram({ jars, argv }: LocalProgram): Promise<void> {
     await this.#scope.start(() => this.#serveComponents());
@@ -119,6 +135,7 @@ export class JavaProgram {
       await prepare();
       const flags = [
         ...listUtf8Options(),
+        addressesInExceptions,
         // On Windows, Storm puts the names of its folders right behind this path.
         `-Djava.io.tmpdir=${folder}/tmp/`,
         `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
@@ -138,12 +155,13 @@ export class JavaProgram {
       child.onOutput((stream, line) => this.#handleOutput(stream, line));
       void child.exited.then(({ code }) => {
         this.#exitCode = code;
+        for (const line of this.#traces.end()) this.#options.onOutput("stderr", line);
       });
       this.#scope.defer(() => this.#endJava());
     });
   }
 
-  /** Lets the components close, and ends Java. Returns SL-CLOSE-LATE if they have not closed in time. May be called repeatedly. */
+  /** Lets the components close, and ends Java. Returns SL-CLOSE-LATE or SL-JAR-FAILED if they have not closed. May be called repeatedly. */
   async stop(): Promise<StormLabError | null> {
     await this.#scope.close();
     return this.#closeError;
@@ -171,7 +189,7 @@ export class JavaProgram {
     if (this.#scope.signal.aborted) return;
     const hasTuples = this.#status?.topologies.some((each) => countActivity(each).spoutEmits > 0) === true;
     for (const ending of new Set(endings)) if (hasTuples || !ending.isComplete) this.#options.onEnding(ending);
-    if (!hasTuples) throw noTuplesError(this.#log.firstWarning);
+    if (!hasTuples) throw noTuplesError(this.#log.firstWarning, await this.#findUnmetNeed());
   }
 
   /** Takes the next step of each topology. Returns null while one of them goes on. */
@@ -202,37 +220,51 @@ export class JavaProgram {
       // Java writes its last status before it ends.
       const isOver = this.hasEnded || this.#log.isHalting;
       const status = await this.#readNewStatus();
+      if (!isOver) await this.#warnOfNeed();
       return isOver || (status !== null && !status.isExiting && isDone(status));
     });
     if (this.#log.isHalting)
       await waitFor(runtime, { what: "the end of Java", intervalMs, timeoutMs: haltMs, signal }, () => this.hasEnded);
     if (signal.aborted) return;
-    if (this.#exitCode !== undefined && this.#exitCode !== 0) throw failed(this.#exitCode, this.#errors.text);
-    if (this.#log.isHalting) throw failed(1, this.#errors.text);
+    const code = this.#exitCode === 0 ? undefined : this.#exitCode;
+    if (code !== undefined || this.#log.isHalting)
+      throw failed(code === undefined ? 1 : code, this.#errors.text, await this.#findUnmetNeed());
+  }
+
+  async #findUnmetNeed(): Promise<UnmetNeed | null> {
+    const { runtime, workingFolder } = this.#options;
+    const need = this.#log.needs.first;
+    if (need?.kind !== "file" || workingFolder === null) return need;
+    return { ...need, namesake: await findNamesake(runtime.fs, workingFolder, need.path) };
+  }
+
+  /** A program that tries again and again may never end. */
+  async #warnOfNeed(): Promise<void> {
+    const text = this.#hasWarnedOfNeed ? null : await this.describeUnmetNeed();
+    if (text === null) return;
+    this.#hasWarnedOfNeed = true;
+    this.#options.onWarning(text);
   }
 
   async #readNewStatus(): Promise<RunStatus | null> {
     const { fs } = this.#options.runtime;
-    const status = await readStatus(fs, this.#folder);
+    const status = await readStatus(fs, this.#folder, this.#status?.timeMs);
     if (status === null) return null;
     while (this.#topologies.length < status.topologies.length) {
       const { topology, conf } = await readCode(fs, this.#folder, this.#topologies.length);
       const detector = new EndDetector(outlineBolts(topology, conf), this.#options.describeProgram().isSelfContained);
       this.#topologies.push({ topology, conf, detector });
     }
-    const isNew = status.timeMs !== this.#status?.timeMs;
     this.#status = status;
-    return isNew ? status : null;
+    return status;
   }
 
   async #order(name: "program" | "hurry" | "ticks" | "stop", text = ""): Promise<void> {
-    const { fs } = this.#options.runtime;
-    await fs.writeFile(`${this.#folder}/${name}.new`, Buffer.from(text));
-    await fs.rename(`${this.#folder}/${name}.new`, `${this.#folder}/${name}`);
+    await replaceFile(this.#options.runtime.fs, `${this.#folder}/${name}`, Buffer.from(text));
   }
 
   async #endJava(): Promise<void> {
-    const { runtime } = this.#options;
+    const { runtime, failed } = this.#options;
     try {
       // A worker may have started since the last status.
       if (this.hasEnded || (await runtime.fs.stat(`${this.#folder}/code-0`)) === null) return;
@@ -245,6 +277,8 @@ export class JavaProgram {
       );
       if (isClosed === undefined)
         this.#closeError = closeTimeoutError({ en: "a Java spout or bolt", zh: "一个 Java 组件" }, closeMs);
+      else if (this.hasEnded && hasFailedToClose(this.#errors.text))
+        this.#closeError = failed(1, this.#errors.text, await this.#findUnmetNeed());
     } finally {
       this.#child?.signal("SIGKILL");
       await this.#child?.exited;
@@ -252,17 +286,23 @@ export class JavaProgram {
   }
 
   #handleOutput(stream: "stdout" | "stderr", line: string): void {
-    const { onOutput, onOpenPort } = this.#options;
+    const { onOutput, onOpenPort, onWarning } = this.#options;
     if (line.startsWith(`${mark}Starting inprocess zookeeper at port `)) {
       this.#hasOwnZooKeeper = true;
       onOpenPort(Number(/\d+/.exec(line)?.[0]));
     }
-    if (stream === "stdout") onOutput(stream, line);
-    else
-      for (const shown of this.#log.add(line)) {
-        this.#errors.add(shown);
-        onOutput(stream, shown);
-      }
+    if (stream === "stdout") {
+      this.#log.needs.add(line);
+      onOutput(stream, line);
+      return;
+    }
+    for (const logged of this.#log.add(line)) {
+      this.#errors.add(logged);
+      const hadFolded = this.#traces.hasFolded;
+      const shown = this.#traces.add(logged);
+      if (this.#traces.hasFolded && !hadFolded) onWarning(foldedTraces);
+      for (const each of shown) onOutput(stream, each);
+    }
   }
 
   /** Trident and some spouts keep their positions in the cluster's ZooKeeper. */

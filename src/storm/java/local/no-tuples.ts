@@ -1,32 +1,35 @@
 /** What a local run says if nothing has happened. This code is pure. */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
+import { adviseNeed } from "../failure/need-advice.ts";
+import type { UnmetNeed } from "../failure/unmet-need.ts";
 
-/** `warning`: the first one in the log. Null means that there was none. */
+/** `warning` and `need`: the first ones in the log. Null means that there was none. */
 export const noTuplesError = defineError({
   code: "SL-JAR-NO-TUPLES",
   meaning: {
-    en: "A Java topology ran in local mode, but no spout emitted a tuple. The error shows the first warning of the log.",
-    zh: "Java topology 在本地模式下运行了，但没有任何 spout 发出 tuple。错误里有日志中的第一条警告。",
+    en: "No spout of a local run in Java emitted a tuple. The error names the first missing server or file, or else the first warning.",
+    zh: "Java topology 在本地模式下运行了，但没有任何 spout 发出 tuple。错误里会写出第一个连不上的服务器或找不到的文件，否则写出日志中的第一条警告。",
   },
   hint: {
     en: "check that the spout's source, such as a file or Kafka, is there and has data, and that nextTuple calls emit",
     zh: "确认 spout 的数据源（例如文件或 Kafka）存在并且有数据，并确认 nextTuple 调用了 emit",
   },
   exitCode: exitCodes.refused,
-  describe: (warning: string | null) => ({
+  describe: (warning: string | null, need: UnmetNeed | null) => ({
     what: { en: "no spout has emitted a tuple", zh: "没有任何 spout 发出过 tuple" },
     why:
       warning === null
         ? { en: "the log has no warning, so the source may be empty", zh: "日志里没有警告，数据源可能是空的" }
         : { en: `the first warning was: ${warning}`, zh: `第一条警告是：${warning}` },
+    ...(need === null ? {} : adviseNeed(need, "local")),
   }),
 });
 
 /** This is no error, since a project may also have a `main` that only makes data. */
 export function describeNoTopology(mainClass: string): Text {
   return {
-    en: `${mainClass} has submitted no topology. Name the class that calls submitTopology, and give it the arguments that it needs`,
-    zh: `${mainClass} 没有提交任何 topology。请写出调用 submitTopology 的那个类，并给出它需要的参数`,
+    en: `${mainClass} has submitted no topology. It may need an argument, such as a name. Or name the class that calls submitTopology`,
+    zh: `${mainClass} 没有提交任何 topology。它可能需要参数，例如一个名字。也可以写出调用 submitTopology 的那个类`,
   };
 }

@@ -46,14 +46,15 @@ export interface TopologyCode {
 /** Storm's name for the counts since the start. */
 export const allTime = ":all-time";
 
-/** Returns null if there is none yet, or if Windows is replacing it just now. */
-export async function readStatus(fs: FileSystem, folder: string): Promise<RunStatus | null> {
+/** Returns null if there is none yet, if it still has the time `knownMs`, or if Windows is replacing it just now. */
+export async function readStatus(fs: FileSystem, folder: string, knownMs?: number): Promise<RunStatus | null> {
   const bytes = await fs.readFile(`${folder}/status`).catch((error: unknown) => {
     if (error instanceof FsError) return null;
     throw error;
   });
   if (bytes === null) return null;
   const status = JSON.parse(gunzipSync(bytes).toString()) as RunStatus<string>;
+  if (status.timeMs === knownMs) return null;
   const topologies = status.topologies.map((topology) => ({
     ...topology,
     executors: topology.executors.map((each) => ({

@@ -45,10 +45,11 @@ export async function startLocalStandby(
     onEnding: (ending) => taker?.onEnding(ending),
     argsWith: (flags) => command.buildArgs({ jars: [], argv: [] }, [openClassLoader, ...jvmOptions, ...flags]),
     onOutput: (...output) => (taker === null ? void earlyOutput.push(output) : taker.onOutput(...output)),
+    onWarning: (text) => taker?.onWarning(text),
     onOpenPort: (port) => taker?.onOpenPort(port),
     isOwnLogger: (name) => taker?.isOwnLogger(name) === true,
     onStopped: () => command.finish().then(() => taker?.onStopped()),
-    failed: (code, errors) => must(taker, "the program of a standby").failed(code, errors),
+    failed: (...failure) => must(taker, "the program of a standby").failed(...failure),
   });
   const stop = async () => void (await waiting.stop());
   await waiting.start();

@@ -18,6 +18,7 @@ import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts
 import type { Conf } from "../../topology/index.ts";
 import { findCompatibleJava } from "../bytecode.ts";
 import type { JarOptions, JavaContext } from "../context.ts";
+import { addressesInExceptions, NeedReader } from "../failure/unmet-need.ts";
 import { type JarClasses, listJarClasses } from "../jar-classes.ts";
 import { noJavaOnNodesError, requireClass, submissionBrokenError, wrongClassError } from "../jar-errors.ts";
 import { launcherClass, writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
@@ -103,11 +104,17 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
     ...{ home: storm.home, library: workerLibrary, jar: linkedJar, jars: linkedJars, artifacts, config: proxy.config },
     ...{ launcher: await writeLauncher({ ...context, ...running }), mainClass: launcherClass, args: argv },
     overrides: [...proxy.overrides, `${runKey}=${run}`],
-    flags: [quickStart, logging, ...listUtf8Options(options.inheritStdout), ...(options.jvmOptions ?? [])],
+    flags: [
+      quickStart,
+      logging,
+      addressesInExceptions,
+      ...listUtf8Options(options.inheritStdout),
+      ...(options.jvmOptions ?? []),
+    ],
   });
   const output = options.inheritStdout === true ? "terminal" : "pipe";
   const cwd = options.workingFolder ?? ".";
-  const { code, errors, hasOwnCluster } = await runJava(context, { program: java, args, output, cwd });
+  const { code, errors, need, hasOwnCluster } = await runJava(context, { program: java, args, output, cwd });
   if (context.signal.aborted) return { status: "interrupted" };
   if (hasOwnCluster)
     throw ownClusterError(mainClass, argv.slice(1), [...(await fetchSubmittedConfs(run, before, client)).keys()]);
@@ -115,7 +122,12 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   if (code !== 0 && !classes.has(mainClass)) throw wrongClassError("submit", jar, argv, classes);
   if (code !== 0) {
     const stormVersion = storm.version ?? version;
-    throw programFailedError({ command: "submit", jar, mainClass, args: argv.slice(1), stormVersion }, code, errors);
+    throw programFailedError(
+      { command: "submit", jar, mainClass, args: argv.slice(1), stormVersion },
+      code,
+      errors,
+      need,
+    );
   }
   const codeBytes = (await runtime.fs.stat(linkedJar))?.size ?? 0;
   const topologies: SubmittedTopology[] = [];
@@ -159,14 +171,16 @@ async function runJava(
 ) {
   const child = await runtime.processes.spawn({ ...options, pipesErrors: true });
   const errors = new ErrorOutput();
+  const needs = new NeedReader();
   const guard = new OwnClusterGuard(child);
   child.onOutput((stream, line) => {
     if (guard.handleLine(line)) return;
     onEvent({ type: "output", stream, line });
     errors.add(line);
+    needs.add(line);
   });
   signal.addEventListener("abort", () => child.signal("SIGTERM"));
   const { code } = await child.exited;
   await guard.removeFolders(runtime.fs);
-  return { code, errors: errors.text, hasOwnCluster: guard.hasOwnCluster };
+  return { code, errors: errors.text, need: needs.first, hasOwnCluster: guard.hasOwnCluster };
 }

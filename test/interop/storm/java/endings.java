@@ -1,3 +1,5 @@
+import java.io.IOException;
+import java.net.Socket;
 import java.util.Map;
 import org.apache.storm.Config;
 import org.apache.storm.LocalCluster;
@@ -17,6 +19,7 @@ import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
 import org.apache.storm.utils.Utils;
+import org.slf4j.LoggerFactory;
 
 /** Programs whose local run must not end too early, too late or in silence. Each argument names a topology. */
 class Endings {
@@ -54,6 +57,41 @@ class Endings {
         Config conf = new Config();
         conf.setNumWorkers(2);
         for (String name : args) StormSubmitter.submitTopology(name, conf, builder.createTopology());
+    }
+}
+
+/** The argument names the topology, and what goes wrong in it. */
+class Troubles {
+    static class Source extends Endings.SparseSpout {
+        private String name;
+
+        public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector collector) {
+            name = (String) conf.get(Config.TOPOLOGY_NAME);
+            if (name.equals("connect")) connect();
+            else super.open(conf, context, collector);
+        }
+
+        /** Kafka's old clients log in this way. */
+        private void connect() {
+            for (int i = 0; i < 3; i++) new IllegalStateException("again").printStackTrace();
+            try {
+                new Socket("127.0.0.1", 1).close();
+            } catch (IOException thrown) {
+                LoggerFactory.getLogger("org.apache.kafka.common.network.Selector").debug("Connection with it disconnected", thrown);
+            }
+        }
+
+        public void close() {
+            if (name.equals("close")) throw new IllegalStateException("not closed");
+        }
+    }
+
+    public static void main(String[] args) throws Exception {
+        TopologyBuilder builder = new TopologyBuilder();
+        builder.setSpout("source", new Source());
+        LocalCluster cluster = new LocalCluster();
+        cluster.submitTopology(args[0], new Config(), builder.createTopology());
+        if (args[0].equals("connect")) cluster.close();
     }
 }
 

@@ -112,6 +112,18 @@ for (const [title, argv, exitCode, pattern] of [
     /calls of nextTuple gave no more.*^slow +3 +0 +9 /ms,
   ],
   ["ends although Trident goes on with empty batches", ["EmptyBatches"], 0, /^total 3$.*no data has moved/ms],
+  [
+    "names a refused connection that was only logged for debugging, and shows a repeated trace once",
+    ["Troubles", "connect"],
+    exitCodes.refused,
+    /^(?!.*(Source\.connect.*){2}).*Source\.connect.*SL-JAR-NO-TUPLES.*connect to 127\.0\.0\.1:1: nothing listens/s,
+  ],
+  [
+    "names the close that throws at its end",
+    ["Troubles", "close"],
+    exitCodes.refused,
+    /SL-JAR-FAILED.*not closed\n.*thrown at Troubles\$Source\.close/,
+  ],
   ["says that main has submitted nothing", ["Endings"], 0, /^! Endings has submitted no topology/m],
   [
     "fails if only ticks have moved",

@@ -13,7 +13,13 @@ async function setUp(java: Java) {
   const lines: string[] = [];
   const prepared = prepareLocalJar(
     { runtime: machine.runtime, labHome: "/lab", onEvent: () => assert.fail("Storm is installed already") },
-    { ...jarOptions, onOutput: (_stream, line) => lines.push(line), onOpenPort: () => {}, onEnding: () => {} },
+    {
+      ...jarOptions,
+      onOutput: (_stream, line) => lines.push(line),
+      onOpenPort: () => {},
+      onWarning: () => {},
+      onEnding: () => {},
+    },
   );
   const { program } = await machine.world.finish(prepared, { what: "the checks" });
   return { ...machine, program, lines };

@@ -20,6 +20,20 @@ it("the log of a local run shows each kind of a library's warning once, and none
   assert.equal(log.firstWarning, "X [WARN] no node 1");
 });
 
+it("the log finds a need in an event that it does not show, but not in the cluster's", () => {
+  const log = new LocalLog(() => false);
+  const refused = (port: number) => `lost\u2424java.net.ConnectException: Connection refused: /127.0.0.1:${port}`;
+  assert.deepEqual(log.add(event("WARN", "org.apache.storm.utils.NimbusClient", refused(6627))), []);
+  assert.deepEqual(log.add(event("DEBUG", "org.apache.kafka.common.network.Selector", refused(9092))), []);
+  assert.deepEqual(log.needs.first, { kind: "refused", host: "127.0.0.1", port: 9092, server: "Kafka" });
+});
+
+it("an exception that the program has only printed counts as a warning", () => {
+  const log = new LocalLog(() => false);
+  log.add("java.sql.SQLException: No suitable driver");
+  assert.equal(log.firstWarning, "SQLException: No suitable driver");
+});
+
 it("a logger below org.apache is the program's if its jar has the class, unless that is a library's", () => {
   const classes = new Set(["org.apache.shop.Bolt", "org.apache.storm.Bolt", "org.apache.kafka.Client"]);
   const own = [...classes, "org.apache.storm.Config"].filter((name) =>

@@ -27,33 +27,51 @@ describe("the error of a program that has failed", () => {
   const cases: [cause: string, exception: string, expected: RegExp][] = [
     [
       "a name that is taken",
-      "java.lang.RuntimeException: Topology name wc is either not allowed or it already exists on the cluster",
+      "java.lang.RuntimeException: Topology name wc is either not allowed or it already exists on the cluster" +
+        "\n\tat org.apache.storm.StormSubmitter.submitTopologyAs(StormSubmitter.java:1)",
       /^storm-lab kill wc -w 0 /m,
     ],
     [
       "a name with a dot",
-      "java.lang.RuntimeException: Topology name w.c is either not allowed or it already exists on the cluster",
+      "java.lang.RuntimeException: Topology name w.c is either not allowed or it already exists on the cluster" +
+        "\n\tat org.apache.storm.StormSubmitter.submitTopologyAs(StormSubmitter.java:1)",
       /must not contain/,
     ],
     [
       "a class that Kryo does not know",
-      "java.lang.IllegalArgumentException: Class is not registered: a.Order",
+      "java.lang.IllegalArgumentException: Class is not registered: a.Order" +
+        "\n\tat org.apache.storm.serialization.KryoValuesSerializer.serializeInto(KryoValuesSerializer.java:38)",
       /Storm 1 sent.*\n.*registerSerialization/,
     ],
     [
       "a small number of the conf",
-      "java.lang.ClassCastException: class java.lang.Integer cannot be cast to class java.lang.Long (both are in module java.base)",
+      "java.lang.ClassCastException: class java.lang.Integer cannot be cast to class java.lang.Long (both are in module java.base)" +
+        "\n\tat a.Count.prepare(Count.java:3)",
       /Storm 1 read.*\n.*longValue/,
     ],
     [
       "an undeclared stream",
-      "java.lang.IllegalArgumentException: Unknown stream ID: default",
+      "java.lang.IllegalArgumentException: Unknown stream ID: default\n\tat org.apache.storm.daemon.Task.getOutgoingTasks(Task.java:164)",
       /Storm 1 dropped.*\n.*declareOutputFields/,
     ],
     [
       "a change of a tuple's values",
-      "java.lang.UnsupportedOperationException\n\tat java.base/java.util.Collections$UnmodifiableCollection.add(Collections.java:1067)",
+      "java.lang.UnsupportedOperationException" +
+        "\n\tat java.base/java.util.Collections$UnmodifiableCollection.add(Collections.java:1067)" +
+        "\n\tat a.Count.execute(Count.java:8)",
       /Storm 1 allowed.*\nchange a copy/,
+    ],
+    [
+      "getLong of an Integer",
+      "java.lang.ClassCastException: class java.lang.Integer cannot be cast to class java.lang.Long" +
+        "\n\tat org.apache.storm.tuple.TupleImpl.getLong(TupleImpl.java:1)",
+      /getLong reads.*\n.*longValue/,
+    ],
+    [
+      "a custom grouping that returns a spout's task",
+      "java.lang.ClassCastException: class java.lang.Integer cannot be cast to class java.lang.Long" +
+        "\n\tat org.apache.storm.executor.spout.SpoutExecutor.tupleActionFn(SpoutExecutor.java:325)",
+      /custom grouping.*\nchooseTasks/,
     ],
     ["a name that nimbus has", "AlreadyAliveException(msg:wc is already active)", /^storm-lab kill wc -w 0 /m],
     [
@@ -77,15 +95,56 @@ describe("the error of a program that has failed", () => {
   for (const [cause, exception, expected] of cases)
     it(`has a hint for ${cause}`, () => assert.match(explain(exception), expected));
 
+  for (const exception of [
+    "java.lang.ClassCastException: class java.lang.Integer cannot be cast to class java.lang.Long",
+    "java.lang.IllegalArgumentException: Class is not registered: a.Order",
+    "java.lang.IllegalArgumentException: Unknown stream ID: 7",
+    "java.lang.IllegalStateException: heater is already active",
+    "java.lang.NoSuchMethodException: b.Tool.main([Ljava.lang.String;)",
+    "java.lang.NoSuchMethodError: 'void b.Tool.add(org.apache.storm.tuple.Tuple)'",
+    "java.lang.UnsupportedOperationException\n\tat java.base/java.util.Collections$UnmodifiableCollection.add(Collections.java:1067)",
+  ])
+    it(`names no cause for the message alone: ${exception.split("\n")[0]}`, () =>
+      assert.match(explain(exception), /\nit was thrown at a\.Main\.main\(Main\.java:9\)\ncorrect the program/));
+
+  it("names a file that the program has missed before, and the line that failed", () => {
+    const printed = [
+      "java.io.FileNotFoundException: D:/trees.txt (No such file or directory)",
+      "10:00:00 Utils [ERROR] Async loop died!",
+      "java.lang.NullPointerException",
+      "\tat b.c.Library.read(Library.java:1)",
+      "\tat a.Trees.nextTuple(Trees.java:22)",
+    ];
+    assert.match(
+      `${programFailedError(run, 1, printed.join("\n")).why}`,
+      /read D:\/trees\.txt: .* at a\.Trees\.nextTuple/,
+    );
+  });
+
+  it("names the close that has ended a supervisor", () => {
+    const printed = [
+      "10:00:00 Slot [ERROR] Error when processing event",
+      "java.lang.IllegalStateException: my own mistake",
+      "\tat a.Source.close(Source.java:15)",
+      "10:00:00 Utils [ERROR] Halting process: Error when processing an event",
+      "java.lang.RuntimeException: Halting process: Error when processing an event",
+      "\tat org.apache.storm.utils.Utils.exitProcess(Utils.java:519)",
+    ];
+    assert.equal(
+      programFailedError(run, 20, printed.join("\n")).why,
+      "it was thrown at a.Source.close(Source.java:15)",
+    );
+  });
+
   it("names the original cause and the user's own line", () => {
     const exception = [
       "java.lang.RuntimeException: wrapped",
-      "Caused by: java.io.FileNotFoundException: words.txt (No such file or directory)",
+      "Caused by: java.io.FileNotFoundException: words.txt (Permission denied)",
       "\tat java.base/java.io.FileInputStream.open0(Native Method)",
       "\tat a.Words.<init>(Words.java:4)",
     ];
     assert.deepEqual(explain(exception.join("\n")).split("\n"), [
-      "a.Main of app.jar threw FileNotFoundException: words.txt (No such file or directory)",
+      "a.Main of app.jar threw FileNotFoundException: words.txt (Permission denied)",
       "it was thrown at a.Words.<init>(Words.java:4)",
       "correct the program or its arguments",
     ]);

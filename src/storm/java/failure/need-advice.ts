@@ -1,0 +1,125 @@
+/** Says what a program could not reach, and what to do about it. This code is pure. */
+import { suggest } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import type { JarCommand } from "../jar-errors.ts";
+import { isLoopback, type MissingFile, type MissingServer, type UnmetNeed } from "./unmet-need.ts";
+
+export interface Advice {
+  readonly why: Text;
+  readonly hint: Text;
+}
+
+/** The word after `--with` that starts each server. */
+const services = { Kafka: "kafka", ZooKeeper: "kafka", Redis: "redis", MySQL: "mysql" } as const;
+
+export function adviseNeed(need: UnmetNeed, command: JarCommand): Advice {
+  if (need.kind === "file") return adviseFile(need);
+  if (need.kind === "clientBug") return clientBug;
+  return { why: describeServer(need), hint: suggestServer(need, command) };
+}
+
+/** Returns the same as one sentence, for a run that goes on or has ended well. */
+export function formatNeedWarning(need: UnmetNeed): Text {
+  const { why, hint } = adviseNeed(need, "local");
+  return { en: `${why.en}. To mend that, ${hint.en}`, zh: `${why.zh}。办法：${hint.zh}` };
+}
+
+function describeServer({ kind, host, port, server }: MissingServer): Text {
+  const address = host === null || port === null ? host : `${host}:${port}`;
+  const target = {
+    en: [server ?? (address === null ? "a server" : null), address].filter((part) => part !== null).join(" at "),
+    zh: [address, server ?? (address === null ? "服务器" : null)].filter((part) => part !== null).join(" 上的 "),
+  };
+  const reason = reasons[kind as keyof typeof reasons];
+  return {
+    en: `the program could not connect to ${target.en}: ${reason.en}`,
+    zh: `程序连不上 ${target.zh}：${reason.zh}`,
+  };
+}
+
+const reasons = {
+  refused: { en: "nothing listens there", zh: "那里没有程序在监听" },
+  unreachable: { en: "that machine does not answer", zh: "那台机器没有响应" },
+  unknownHost: { en: "no machine has that name", zh: "没有叫这个名字的机器" },
+} as const;
+
+function suggestServer({ kind, host, server }: MissingServer, command: JarCommand): Text {
+  if (server === null) return kind === "refused" ? startServer : correctAddress;
+  const option = `--with ${services[server]}`;
+  if (command === "local")
+    return {
+      en: `add ${option} to the same command; it starts ${server} on this machine`,
+      zh: `在同一条命令后加上 ${option}，它会在本机启动 ${server}`,
+    };
+  const up = `storm-lab up ${option}`;
+  if (host === null || isLoopback(host)) return suggest({ en: "{0}   starts it", zh: "{0}   会启动它" }, up);
+  return suggest(
+    {
+      en: "{0}   starts it on this machine; the program reaches it at localhost",
+      zh: "{0}   会在本机启动它；程序用 localhost 就能连上",
+    },
+    up,
+  );
+}
+
+function adviseFile({ path, isWritten, namesake }: MissingFile): Advice {
+  if (/\.jar![/\\]/.test(path)) return resourceInJar(path.replace(/.*\.jar!/, "").replaceAll("\\", "/"));
+  if (isWritten)
+    return {
+      why: {
+        en: `the program could not write ${path}: its folder does not exist`,
+        zh: `程序无法写入 ${path}：它所在的文件夹不存在`,
+      },
+      hint: {
+        en: "make that folder, or write a path of this machine into the program",
+        zh: "创建这个文件夹，或者在程序里改用本机的路径",
+      },
+    };
+  return {
+    why: { en: `the program could not read ${path}: there is no such file`, zh: `程序无法读取 ${path}：没有这个文件` },
+    hint:
+      namesake === undefined
+        ? {
+            en: "put the file there, or give the program its right path",
+            zh: "把文件放到那里，或者把正确的路径告诉程序",
+          }
+        : {
+            en: `write ${namesake} in place of that path; the project has this file`,
+            zh: `把这个路径改成 ${namesake}；项目里有这个文件`,
+          },
+  };
+}
+
+function resourceInJar(name: string): Advice {
+  return {
+    why: {
+      en: `the program opens the resource ${name} as a file, but it lies inside the jar`,
+      zh: `程序把资源 ${name} 当作文件打开，但它在 jar 里面`,
+    },
+    hint: {
+      en: `read it with getClass().getResourceAsStream("${name}")`,
+      zh: `改用 getClass().getResourceAsStream("${name}") 读取`,
+    },
+  };
+}
+
+const startServer: Text = {
+  en: "start that server, or correct its address in the program",
+  zh: "启动这个服务器，或者改正程序里的地址",
+};
+
+const correctAddress: Text = {
+  en: "write the address of a server that you can reach into the program",
+  zh: "在程序里改用你能访问的服务器地址",
+};
+
+const clientBug: Advice = {
+  why: {
+    en: "the program's client of ZooKeeper resolves no address; version 3.4.14 has that fault since Java 14",
+    zh: "程序的 ZooKeeper 客户端解析不了任何地址；3.4.14 版在 Java 14 及以后有这个缺陷",
+  },
+  hint: {
+    en: "name org.apache.zookeeper:zookeeper:3.4.6 as a dependency in pom.xml",
+    zh: "在 pom.xml 里添加依赖 org.apache.zookeeper:zookeeper:3.4.6",
+  },
+};
