@@ -1,6 +1,6 @@
 /**
- * `node scripts/run.mjs scripts/pin-jars.ts` asks Maven which jars the default Apache Storm needs, and writes their sizes and checksums
- * into src/tools/apache/jar-checksums.ts. Run it after a change of `apacheStormVersion` or `pinnedLibraries`.
+ * `node scripts/run.mjs scripts/pin-jars.ts` asks Maven which jars the default Apache Storm and Kafka need, and writes their sizes and
+ * checksums into src/tools/apache/jar-checksums.ts. Run it after a change of `apacheStormVersion`, `kafkaVersion` or `pinnedLibraries`.
  */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -9,6 +9,7 @@ import {
   allThatItNeeds,
   apacheStormVersion,
   getArtifacts,
+  kafkaVersion,
   listArtifacts,
   pinnedLibraries,
   storm1Version,
@@ -43,6 +44,8 @@ writeFileSync(
 export const stormChecksums = ${formatJars(await getArtifacts(runtime, listArtifacts("apache-storm", apacheStormVersion), []))};
 
 export const storm1Checksums = ${formatJars(await getArtifacts(runtime, [storm1], []))};
+
+export const kafkaChecksums = ${formatJars(await getArtifacts(runtime, listArtifacts("apache-kafka", kafkaVersion), []))};
 
 export const libraryChecksums = ${formatJars(await getLibraries())};
 `,

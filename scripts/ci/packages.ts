@@ -12,6 +12,8 @@ const programs: Readonly<Record<string, readonly string[]>> = {
   ip: ["iproute2"],
   javac: ["default-jdk-headless"],
   "locale-gen": ["locales"],
+  mariadb: ["mariadb-client-core"],
+  mariadbd: ["mariadb-server-core"],
   mvn: ["maven"],
   patchelf: ["patchelf"],
   podman: ["podman", "netavark", "aardvark-dns"],

@@ -30,6 +30,7 @@ import { doctorCommand } from "./commands/doctor.ts";
 import { drpcCommand } from "./commands/drpc.ts";
 import { explainCommand } from "./commands/explain.ts";
 import { gradeCommand } from "./commands/grade.ts";
+import { kafkaCommand } from "./commands/kafka.ts";
 import { labCommand } from "./commands/lab.ts";
 import { localCommand, localWorkerCommand } from "./commands/local.ts";
 import { migrateCommand } from "./commands/migrate.ts";
@@ -84,6 +85,7 @@ export const commandTable: readonly CommandSpec[] = [
     killCommand,
     savepointCommand,
     plotCommand,
+    kafkaCommand,
   ]),
   ...assignGroup(helpGroups.cluster, [
     initCommand,

@@ -47,7 +47,7 @@ export class ClusterHome implements AsyncDisposable {
     return `${this.home}/clusters/${name}`;
   }
 
-  get #env(): Record<string, string | undefined> {
+  protected get env(): Record<string, string | undefined> {
     return {
       STORM_LAB_HOME: this.home,
       STORM_LAB_CLUSTER: undefined,
@@ -60,29 +60,29 @@ export class ClusterHome implements AsyncDisposable {
 
   /** Runs the command in the home folder. */
   start(args: readonly string[], input?: string): RunningProcess {
-    const env = this.#env;
+    const env = this.env;
     return startStormLab(args, { cwd: this.directory.path, env, ...(input === undefined ? {} : { input }) });
   }
 
   /** Linux shares the processor among sessions, and each daemon has one. Many commands in the test's own session would starve. */
   startInOwnSession(args: readonly string[]): RunningProcess {
-    return startStormLab(args, { cwd: this.directory.path, env: this.#env, detached: true });
+    return startStormLab(args, { cwd: this.directory.path, env: this.env, detached: true });
   }
 
   /** Runs the command in another folder. */
   startIn(folder: string, args: readonly string[]): RunningProcess {
-    return startStormLab(args, { cwd: folder, env: this.#env });
+    return startStormLab(args, { cwd: folder, env: this.env });
   }
 
   /** Runs Node itself in the home folder. */
   startNode(args: readonly string[]): RunningProcess {
-    return startProcess(process.execPath, args, { cwd: this.directory.path, env: this.#env });
+    return startProcess(process.execPath, args, { cwd: this.directory.path, env: this.env });
   }
 
   /** `script` of util-linux provides the terminal, so its end closes that. */
   startOnTerminal(args: readonly string[], input?: string, variables: Record<string, string> = {}): RunningProcess {
     const command = [...getStormLabCommand(), ...args];
-    const env = { ...this.#env, TERM: "xterm-256color", CI: undefined, ...variables };
+    const env = { ...this.env, TERM: "xterm-256color", CI: undefined, ...variables };
     const argv = ["-qc", command.map((arg) => `'${arg}'`).join(" "), "/dev/null"];
     return startProcess("script", argv, { cwd: this.directory.path, env, ...(input === undefined ? {} : { input }) });
   }
@@ -99,7 +99,7 @@ export class ClusterHome implements AsyncDisposable {
     const printed: string[] = [];
     for (const [command] of text.matchAll(/storm-lab (?:(?! {3}).)+/g)) {
       const argv = ["-c", command.replace("storm-lab", '"$@"'), "sh", ...getStormLabCommand()];
-      await using shell = startProcess("sh", argv, { cwd: this.directory.path, env: this.#env });
+      await using shell = startProcess("sh", argv, { cwd: this.directory.path, env: this.env });
       await shell.assertExit(0, timeouts.command);
       printed.push(shell.stdout);
     }

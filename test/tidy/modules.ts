@@ -293,6 +293,12 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts"],
   },
   {
+    path: "provision/services",
+    job: "Kafka, Redis and MySQL on this machine: starts them for a run or as daemons of a cluster, and reads and writes topics",
+    mayImport: ["base", "runtime", "i18n", "tools", "zookeeper", "java", "connectors"],
+    entryPoints: ["index.ts", "names.ts"],
+  },
+  {
     path: "provision/doctor",
     job: "what is wrong with a machine, a cluster or configuration files: checks over facts, findings, a report",
     mayImport: [
@@ -386,7 +392,8 @@ export const modules: readonly Module[] = [
       "base", "runtime", "topology", "conf", "wire", "rpc", "http", "zookeeper", "cluster-state", "client", "results", "scheduler",
       "flux", "user-code", "nimbus", "drpc", "ui", "transport", "executor", "multilang", "worker", "local", "stateful", "connectors",
       "trident", "savepoint", "submit", "dev", "java", "supervisor", "simulation", "scenarios", "tools", "provision", "bundle",
-      "migrate", "doctor", "i18n", "tui", "plot", "docs", "lab-engine", "homework", "classroom", "checker", "topology-check", "labs",
+      "services", "migrate", "doctor", "i18n", "tui", "plot", "docs", "lab-engine", "homework", "classroom", "checker", "topology-check",
+      "labs",
     ],
     entryPoints: ["index.ts"],
   },

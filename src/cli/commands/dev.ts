@@ -2,6 +2,7 @@
 import type { ArgumentSpec, OptionSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
 import { fluxOptions } from "./flux-options.ts";
+import { serviceOptions } from "./service-options.ts";
 import { confOptions } from "./storm-conf.ts";
 
 const args = [
@@ -31,6 +32,7 @@ const options = [
       zh: "用于集群：同名的 topology 即使不是这条命令提交的，也终止它",
     },
   },
+  ...serviceOptions,
   ...fluxOptions,
 ] as const satisfies readonly OptionSpec[];
 

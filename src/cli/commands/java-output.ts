@@ -53,11 +53,10 @@ function printStormInstallEvent(context: CommandContext, event: StormInstallEven
   const { globals, stderr } = context;
   const translate = getCommandTranslator(context);
   if (event.type === "stormInstallStarted") {
-    const { source } = event.software;
-    const size =
-      getSoftwareKind(source) === "version"
-        ? ` ${translate(source === storm1Version ? "storm1Size" : "stormSize")}`
-        : "";
+    const { program, source } = event.software;
+    const stormKey = source === storm1Version ? "storm1Size" : "stormSize";
+    const key = program === "apache-kafka" ? "kafkaSize" : stormKey;
+    const size = getSoftwareKind(source) === "version" ? ` ${translate(key)}` : "";
     stderr.write(`${getText(event.software)[globals.language]}${size}\n`);
   } else if (stderr.interactive)
     stderr.write(

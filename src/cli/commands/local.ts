@@ -7,6 +7,7 @@ import { fluxOptions } from "./flux-options.ts";
 import { isJavaProgram } from "./java-program.ts";
 import { integer } from "./option-values.ts";
 import { resolveProgramPath } from "./program-path.ts";
+import { parseServiceRequest, serviceOptions } from "./service-options.ts";
 import { startedManuallyError } from "./started-manually.ts";
 
 const workersMax = 64;
@@ -30,6 +31,7 @@ export const localCommand = defineCommand({
       "local app.jar org.example.WordCountTopology",
       { en: "a Java program, in Apache Storm's own local mode", zh: "Java 程序，用 Apache Storm 自己的本地模式" },
     ],
+    ["local my-project --with kafka,redis", { en: "with Kafka and Redis beside it", zh: "同时启动 Kafka 和 Redis" }],
     [
       "local topology.yaml --filter dev.properties",
       { en: "a topology in YAML, with values for its variables", zh: "YAML 写的 topology，以及其中变量的值" },
@@ -76,23 +78,29 @@ export const localCommand = defineCommand({
       },
       repeatable: true,
     },
+    ...serviceOptions,
     ...fluxOptions,
   ],
   takesRest: true,
   run: async (context, input) => {
     const file = await resolveProgramPath(input.args.file);
     const overrides = input.options.conf;
+    const request = parseServiceRequest(input);
+    await using _services =
+      request.services.length === 0
+        ? null
+        : await (await import("./run-services.ts")).startRunServices(context, request);
     if (await isJavaProgram(file)) {
       const { runLocalJar } = await import("./local/local-jar.ts");
       const { askForProgram } = await import("./java-build.ts");
       const { path, argv } = await askForProgram(context, { command: "local", path: file, argv: input.rest });
-      return runLocalJar(context, { file: path, args: argv, workers: 1, overrides });
+      return await runLocalJar(context, { file: path, args: argv, workers: 1, overrides });
     }
     const { runLocal } = await import("./local/run-local.ts");
     const { parseOverrides } = await import("../../storm/conf/index.ts");
     const given = parseOverrides(overrides)["topology.workers"];
     const workers = typeof given === "number" ? Math.min(given, workersMax) : input.options.workers;
-    return runLocal(context, { file, args: input.rest, workers, overrides });
+    return await runLocal(context, { file, args: input.rest, workers, overrides });
   },
 });
 

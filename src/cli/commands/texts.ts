@@ -192,6 +192,7 @@ const texts = {
   },
   noComponentErrors: { en: "No component of {name} has reported an error.", zh: "{name} 的组件都没有报告错误。" },
   stormSize: { en: "(150 MB, once for all clusters here)", zh: "（150 MB，本机的所有集群共用）" },
+  kafkaSize: { en: "(47 MB, only this once)", zh: "（47 MB，只需下载一次）" },
   storm1Size: { en: "(24 MB, to compile code for Storm 1)", zh: "（24 MB，用于编译 Storm 1 的代码）" },
   downloading: { en: "downloading {bar} {megabytes} of {total} MB", zh: "正在下载 {bar} {megabytes}/{total} MB" },
   mavenBuilds: { en: "build {folder} with Maven", zh: "用 Maven 构建 {folder}" },

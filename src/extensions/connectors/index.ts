@@ -7,8 +7,15 @@ export { endOfLines, type Line, markAt, readLines } from "./files/lines.ts";
 export { MissingFiles } from "./files/missing-files.ts";
 export { reopenFile } from "./files/reopen-file.ts";
 export { restoreFiles, saveFiles } from "./files/saved-files.ts";
-export { invalidOptionError } from "./kafka/errors.ts";
-export type { IsolationLevel, KafkaReader, KafkaReaderOptions } from "./kafka/kafka-reader.ts";
+export { invalidOptionError, kafkaUnreachableError, notWrittenError } from "./kafka/errors.ts";
+export { type KafkaAdmin, loadKafkaAdmin } from "./kafka/kafka-admin.ts";
+export {
+  formatPartition,
+  type IsolationLevel,
+  type KafkaReader,
+  type KafkaReaderOptions,
+} from "./kafka/kafka-reader.ts";
+export { loadKafkaWriter } from "./kafka/kafka-writer.ts";
 export { fetchKafkaLag, type KafkaLag } from "./kafka/offset-lag.ts";
 export { type BatchRanges, RangePlanner } from "./kafka/range-planner.ts";
 export { RangeReader } from "./kafka/range-reader.ts";

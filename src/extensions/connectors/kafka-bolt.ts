@@ -2,7 +2,7 @@
 import type { SystemContext, Tuple } from "../../storm/topology/index.ts";
 import { BatchWriterBolt, type Entry } from "./batch-writer-bolt.ts";
 import { notWrittenError } from "./kafka/errors.ts";
-import type { KafkaWriter, ProducerRecord } from "./kafka/kafka-writer.ts";
+import { type KafkaWriter, loadKafkaWriter, type ProducerRecord } from "./kafka/kafka-writer.ts";
 
 /** Where a KafkaBolt writes, and which fields. */
 export interface KafkaBoltConfig {
@@ -38,8 +38,7 @@ export class KafkaBolt extends BatchWriterBolt<ProducerRecord> {
   }
 
   protected override async connect({ topologyName, thisTaskId }: SystemContext): Promise<void> {
-    const { openKafkaWriter } = await import("./kafka/platformatic-client.ts");
-    this.writer = openKafkaWriter(this.config.bootstrapServers, `${topologyName}-${thisTaskId}`);
+    this.writer = await loadKafkaWriter(this.config.bootstrapServers, `${topologyName}-${thisTaskId}`);
   }
 
   protected override disconnect(): Promise<void> {

@@ -62,7 +62,7 @@ export async function findStormJars(fs: FileSystem, home: string): Promise<strin
   return jars;
 }
 
-async function installIfMissing(
+export async function installIfMissing(
   { runtime, onEvent }: JavaContext<StormInstallEvent>,
   software: ApacheSoftware,
 ): Promise<void> {

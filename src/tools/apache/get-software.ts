@@ -4,7 +4,7 @@ import type { Runtime } from "../../runtime/index.ts";
 import { unpackArchive } from "./archive.ts";
 import { downloadJars, type PinnedJar } from "./download-jars.ts";
 import { getArtifacts } from "./get-artifacts.ts";
-import { storm1Checksums, stormChecksums } from "./jar-checksums.ts";
+import { kafkaChecksums, storm1Checksums, stormChecksums } from "./jar-checksums.ts";
 import { workerLibrary } from "./java-process.ts";
 import { type Artifact, allThatItNeeds, assemble, type OnDownload } from "./maven.ts";
 import {
@@ -12,6 +12,7 @@ import {
   apacheStormVersion,
   formatSoftwareTitle,
   getSoftwareKind,
+  kafkaVersion,
   storm1Version,
 } from "./software.ts";
 
@@ -82,10 +83,11 @@ export function parseChecksums(list: string): PinnedArtifact[] {
 /** Returns no jars for a version that only Maven can resolve. */
 function listPinnedJars({ program, source }: ApacheSoftware): PinnedArtifact[] {
   const checksums: Readonly<Record<string, string>> = {
-    [apacheStormVersion]: stormChecksums,
-    [storm1Version]: storm1Checksums,
+    [`apache-storm ${apacheStormVersion}`]: stormChecksums,
+    [`apache-storm ${storm1Version}`]: storm1Checksums,
+    [`apache-kafka ${kafkaVersion}`]: kafkaChecksums,
   };
-  const list = program === "apache-storm" ? checksums[source] : undefined;
+  const list = checksums[`${program} ${source}`];
   return list === undefined ? [] : parseChecksums(list);
 }
 

@@ -45,6 +45,12 @@ export function listArtifacts(program: ApacheProgram, version: string): Artifact
       // This artifact has Storm's commands.
       { group: "org.apache.storm", artifact: "storm-core", version, without: allThatItNeeds },
     ];
+  if (program === "apache-kafka")
+    return [
+      { group: "org.apache.kafka", artifact: "kafka_2.13", version },
+      // Kafka's artifact has no library that writes the log.
+      { group: "org.slf4j", artifact: "slf4j-simple", version: "1.7.36" },
+    ];
   return [
     { group: "org.apache.zookeeper", artifact: "zookeeper", version },
     // The artifact's description expects this one in Storm's archive ("provided").

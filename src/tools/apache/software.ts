@@ -7,12 +7,21 @@ export const apacheStormVersion = "2.8.3";
 /** The version whose classes compile sources that were written for Storm 1. */
 export const storm1Version = "1.1.1";
 
+/** The last line of Kafka that keeps its nodes in ZooKeeper and serves clients from 0.8 on, which most programs for Storm need. */
+export const kafkaVersion = "3.9.2";
+
 /** Nodes without Maven find a version in this blob, a tar archive. `submit` stores it for the cluster. */
 export function getStormBlobKey(version: string): string {
   return `storm-lab-apache-storm-${version}.tar`;
 }
 
-export type ApacheProgram = "apache-storm" | "apache-zookeeper";
+export type ApacheProgram = keyof typeof programTitles;
+
+const programTitles = {
+  "apache-storm": "Apache Storm",
+  "apache-zookeeper": "Apache ZooKeeper",
+  "apache-kafka": "Apache Kafka",
+} as const;
 
 export interface ApacheSoftware {
   readonly program: ApacheProgram;
@@ -53,6 +62,11 @@ export function resolveSoftware(
   return { program, source, home: `${base}/apache/${names[kind]()}` };
 }
 
+/** `base`: STORM_LAB_HOME. */
+export function resolveKafka(base: string): ApacheSoftware {
+  return resolveSoftware(base, "apache-kafka", kafkaVersion);
+}
+
 /**
  * Reads Storm's major version from a version, or from the name of an archive, a folder or Storm's own jar. Returns null if it does not
  * tell.
@@ -64,7 +78,7 @@ export function parseStormMajorFromName(name: string): number | null {
 
 /** Returns a title such as `Apache Storm 2.8.3`. */
 export function formatSoftwareTitle({ program, source }: ApacheSoftware): string {
-  const name = program === "apache-storm" ? "Apache Storm" : "Apache ZooKeeper";
+  const name = programTitles[program];
   return getSoftwareKind(source) === "version" ? `${name} ${source}` : `${name} (${source})`;
 }
 

@@ -1,12 +1,11 @@
 /** Runs a real broker of Kafka, alone or with others on a ZooKeeper, with its data in a folder. Tests kill it and start it again. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { fetchKafka } from "../../../scripts/interop/apache-kafka-jars.ts";
 import { fetchMavenJars } from "../../../scripts/interop/maven-jars.ts";
 import { findFreePort, findFreePorts, type RunningProcess, startProcess, timeouts } from "../../kit/index.ts";
 
 const version = "4.4.0";
-/** Kafka 4 no longer uses ZooKeeper. */
-const zooKeeperModeVersion = "3.9.2";
 /** Any id works, as long as it never changes. */
 const clusterId = "MkU3OEVBNTcwNTJENDM2Qg";
 
@@ -24,7 +23,7 @@ export class KafkaBroker implements AsyncDisposable {
 
   static async start(folder: string): Promise<KafkaBroker> {
     const [port = 0, controllerPort = 0] = await findFreePorts(2);
-    const broker = new KafkaBroker(folder, await fetchClassPath(version), port);
+    const broker = new KafkaBroker(folder, await fetchClassPath(), port);
     await broker.#writeConfig(`
 process.roles=broker,controller
 node.id=1
@@ -37,9 +36,9 @@ offsets.topic.replication.factor=1`);
     return broker.#startOrKill();
   }
 
-  /** Starts one of two brokers that keep their metadata in ZooKeeper. */
+  /** Starts one of two brokers that keep their metadata in ZooKeeper. Kafka 4 cannot, so it is the version of `--with kafka`. */
   static async startOnZooKeeper(folder: string, id: number, connectString: string): Promise<KafkaBroker> {
-    const broker = new KafkaBroker(folder, await fetchClassPath(zooKeeperModeVersion), await findFreePort());
+    const broker = new KafkaBroker(folder, join(await fetchKafka(), "lib", "*"), await findFreePort());
     await broker.#writeConfig(`
 broker.id=${id}
 zookeeper.connect=${connectString}
@@ -99,9 +98,9 @@ log.segment.delete.delay.ms=100
   }
 }
 
-async function fetchClassPath(kafkaVersion: string): Promise<string> {
-  const jars = await fetchMavenJars(`apache-kafka-${kafkaVersion}`, [
-    { group: "org.apache.kafka", artifact: "kafka_2.13", version: kafkaVersion },
+async function fetchClassPath(): Promise<string> {
+  const jars = await fetchMavenJars(`apache-kafka-${version}`, [
+    { group: "org.apache.kafka", artifact: "kafka_2.13", version },
     { group: "org.slf4j", artifact: "slf4j-simple", version: "1.7.36" },
   ]);
   return join(jars, "*");

@@ -1,7 +1,8 @@
 /** What `dev` and the processes of its runs both read from their command line and environment. */
-import { wrongUsageError } from "../../../platform/base/index.ts";
+import { suggestCommand, wrongUsageError } from "../../../platform/base/index.ts";
 import type { CommandInput } from "../../define-command.ts";
 import type { devCommand } from "../dev.ts";
+import { parseServiceRequest } from "../service-options.ts";
 import type { ConfSource } from "../storm-conf.ts";
 
 export type DevInput = CommandInput<typeof devCommand>;
@@ -12,9 +13,20 @@ export const sessionVariable = "STORM_LAB_DEV_SESSION";
 export const fileVariable = "STORM_LAB_DEV_FILE";
 
 /** Returns null for runs on this machine, without a cluster. Throws SL-USAGE. */
-export function parseCluster({ options: { cluster, config, conf, replace } }: DevInput): ConfSource | null {
-  if (cluster !== undefined || config !== undefined)
-    return { file: config, cluster: cluster === "" ? undefined : cluster, overrides: conf };
+export function parseCluster(input: DevInput): ConfSource | null {
+  const { cluster, config, conf, replace } = input.options;
+  if (cluster !== undefined || config !== undefined) {
+    const { services } = parseServiceRequest(input);
+    if (services.length === 0) return { file: config, cluster: cluster === "" ? undefined : cluster, overrides: conf };
+    throw wrongUsageError({
+      what: { en: "--with and --sql work only without a cluster", zh: "--with 和 --sql 只能在不使用集群时使用" },
+      why: {
+        en: "a topology on a cluster uses that cluster's services",
+        zh: "集群上的 topology 使用的是那个集群的服务",
+      },
+      hint: suggestCommand(`storm-lab up --with ${services.join(",")}`),
+    });
+  }
   if (!replace) return null;
   throw wrongUsageError({
     what: { en: "--replace works only on a cluster", zh: "--replace 只用于集群" },

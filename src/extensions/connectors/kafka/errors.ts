@@ -5,8 +5,8 @@ import { findRootCause } from "./kafka-reader.ts";
 export const kafkaUnreachableError = defineError({
   code: "SL-KAFKA-AWAY",
   meaning: {
-    en: "A spout cannot read its topics: Kafka does not run, or cannot be reached.",
-    zh: "spout 无法读取 topic：Kafka 没有运行，或无法连接。",
+    en: "A spout or a command cannot read topics: Kafka does not run, or cannot be reached.",
+    zh: "spout 或命令无法读取 topic：Kafka 没有运行，或无法连接。",
   },
   hint: {
     en: "Check that Kafka runs. Check its advertised.listeners, too: clients connect to these addresses.",

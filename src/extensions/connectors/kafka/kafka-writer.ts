@@ -12,3 +12,8 @@ export interface KafkaWriter {
   send(records: readonly ProducerRecord[]): Promise<unknown>;
   close(): Promise<void>;
 }
+
+/** The client is large, so it is loaded only when it is needed. */
+export async function loadKafkaWriter(bootstrapServers: string, clientId: string): Promise<KafkaWriter> {
+  return (await import("./platformatic-client.ts")).openKafkaWriter(bootstrapServers, clientId);
+}

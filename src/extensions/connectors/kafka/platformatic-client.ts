@@ -4,6 +4,7 @@
  */
 /// <reference path="./platformatic-kafka.d.ts" />
 import {
+  Admin,
   Consumer,
   compatibilityPartitioner,
   type FetchRequestTopic,
@@ -15,6 +16,7 @@ import {
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { groupInUse } from "./errors.ts";
 import { parsePartition } from "./fetch-response.ts";
+import type { KafkaAdmin } from "./kafka-admin.ts";
 import {
   type Fetched,
   formatPartition,
@@ -37,6 +39,8 @@ const isolationLevels = { read_uncommitted: 0, read_committed: 1 };
 const sessionErrorCodes: ReadonlySet<number> = new Set([70, 71, 106]);
 /** Kafka's `acks=all`. */
 const allReplicas = -1;
+/** Kafka's TOPIC_ALREADY_EXISTS. */
+const topicExistsCode = 36;
 
 export function openKafkaWriter(bootstrapServers: string, clientId: string): KafkaWriter {
   let recordsWithoutKey = 0;
@@ -52,6 +56,30 @@ export function openKafkaWriter(bootstrapServers: string, clientId: string): Kaf
     partitioner: (record, key) => (key === undefined ? recordsWithoutKey++ : compatibilityPartitioner(record, key)),
   });
   return { send: (messages) => producer.send({ messages }), close: () => producer.close() };
+}
+
+export function openKafkaAdmin(bootstrapServers: string): KafkaAdmin {
+  const admin = new Admin({ clientId: "storm-lab", bootstrapBrokers: splitServers(bootstrapServers) });
+  return {
+    isServing: async (topics) => {
+      const known = await admin.metadata({ topics: [...topics], forceUpdate: true, retries: 0 }).catch(() => null);
+      const hasLeaders = (topic: string) => known?.topics.get(topic)?.partitions.every(({ leader }) => leader >= 0);
+      return known !== null && known.brokers.size > 0 && topics.every(hasLeaders);
+    },
+    listTopics: () => admin.listTopics(),
+    createTopic: async (topic) => {
+      await admin.createTopics({ topics: [topic], partitions: 1, replicas: 1 }).catch((error: unknown) => {
+        if (!hasErrorCode(error, topicExistsCode)) throw error;
+      });
+    },
+    close: () => admin.close(),
+  };
+}
+
+/** The package wraps Kafka's error in several others. */
+function hasErrorCode(error: unknown, code: number): boolean {
+  if (error instanceof AggregateError) return error.errors.some((inner) => hasErrorCode(inner, code));
+  return (error as { readonly apiCode?: number }).apiCode === code;
 }
 
 export function openKafka(options: KafkaReaderOptions): KafkaReader {

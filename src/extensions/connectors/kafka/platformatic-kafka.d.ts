@@ -60,6 +60,11 @@ declare module "@platformatic/kafka" {
 
   export class Admin {
     constructor(options: { clientId: string; bootstrapBrokers: readonly string[] });
+    metadata(options: { topics: readonly string[]; forceUpdate: boolean; retries: number }): Promise<{
+      readonly brokers: ReadonlyMap<number, unknown>;
+      readonly topics: ReadonlyMap<string, TopicMetadata>;
+    }>;
+    listTopics(): Promise<string[]>;
     createTopics(options: {
       topics: readonly string[];
       partitions: number;

@@ -1,4 +1,5 @@
 /** Gives daemons what they need of Java: a supervisor gets Java and Storm for its node, and Apache's own daemons get their commands. */
-export { parseJavaOptions } from "../jvm.ts";
+export { parseJavaOptions, requireJava } from "../jvm.ts";
+export { installIfMissing } from "../storm-home.ts";
 export { buildApacheDaemonCommand } from "./apache-daemon.ts";
 export { createNodeJava } from "./node-java.ts";

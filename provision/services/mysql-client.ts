@@ -1,0 +1,111 @@
+/** Creates databases and loads .sql files, with MariaDB's own client. It changes no server but one that storm-lab has started. */
+import { decodeText, verbatim } from "../../src/platform/base/index.ts";
+import { basename } from "../../src/platform/base/paths.ts";
+import { createLineSplitter, type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
+import { sqlError } from "./errors.ts";
+import { getServiceAddress, serviceHost, servicePorts } from "./names.ts";
+import { requireServiceProgram } from "./programs.ts";
+import { mysqlMark } from "./server-commands.ts";
+
+export interface SqlFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+const clientTimeoutMs = 300_000;
+const linesMax = 100;
+
+/** Throws SL-SERVICE-SQL. */
+export function readSqlFiles({ fs }: Runtime, paths: readonly string[]): Promise<SqlFile[]> {
+  const read = async (path: string) => {
+    const bytes = await fs.readFile(path).catch(() => null);
+    if (bytes !== null) return { path, text: decodeText(bytes) };
+    throw sqlError({
+      what: { en: `the file ${path} cannot be read`, zh: `无法读取文件 ${path}` },
+      why: { en: "--sql needs a file with SQL statements", zh: "--sql 需要一个写有 SQL 语句的文件" },
+      hint: { en: "correct the path; it counts from the current folder", zh: "改正路径；它从当前文件夹算起" },
+    });
+  };
+  return Promise.all(paths.map(read));
+}
+
+/** Creates the missing ones. False means that the server is not storm-lab's, and stays as it is. Throws SL-SERVICE-MISSING. */
+export async function createDatabases(runtime: Runtime, names: readonly string[]): Promise<boolean> {
+  if (!(await isOwnServer(runtime))) return false;
+  await runClient(runtime, names.map(formatCreateDatabase).join(""));
+  return true;
+}
+
+/**
+ * Runs the file's statements, and returns MariaDB's message for each that has failed. Those before the first USE go to `database`; null
+ * means one with the file's name. Throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
+ */
+export async function loadSql(runtime: Runtime, file: SqlFile, database: string | null): Promise<string[]> {
+  if (!(await isOwnServer(runtime)))
+    throw sqlError({
+      what: { en: `${file.path} was not loaded`, zh: `没有载入 ${file.path}` },
+      why: {
+        en: `storm-lab has not started the MySQL at ${getServiceAddress("mysql")}, and the file could change your data there`,
+        zh: `${getServiceAddress("mysql")} 上的 MySQL 不是 storm-lab 启动的，而这个文件可能会改动你在那里的数据`,
+      },
+      hint: {
+        en: "load the file with that server's own client, and leave --sql out; or stop that server",
+        zh: "用那台服务器自己的客户端载入文件，并去掉 --sql；或者停止那台服务器",
+      },
+    });
+  const { errors } = await runClient(runtime, prepareSql(file, database));
+  return errors;
+}
+
+/** Returns the text for the client. Each line keeps its number. This code is pure. */
+export function prepareSql({ path, text }: SqlFile, database: string | null): string {
+  const adapted = text
+    // The databases of the program exist already.
+    .replaceAll(/^(\s*CREATE\s+(?:DATABASE|SCHEMA)\s+)(?!\s|IF\b|\/\*)/gim, "$1IF NOT EXISTS ")
+    // Dumps of MySQL 8 name its default collation, which MariaDB before 11.4 lacks.
+    .replaceAll(/(COLLATE[\s=]+)utf8mb4_0900_ai_ci/gi, "$1utf8mb4_general_ci");
+  const name = database ?? basename(path).replace(/\.sql$/i, "");
+  return `${formatCreateDatabase(name)} USE ${quoteName(name)}; ${adapted}`;
+}
+
+function formatCreateDatabase(name: string): string {
+  return `CREATE DATABASE IF NOT EXISTS ${quoteName(name)};`;
+}
+
+function quoteName(name: string): string {
+  return `\`${name.replaceAll("`", "``")}\``;
+}
+
+async function isOwnServer(runtime: Runtime): Promise<boolean> {
+  return (await runClient(runtime, "SELECT @@report_host;")).rows.includes(mysqlMark);
+}
+
+async function runClient(runtime: Runtime, sql: string): Promise<{ rows: string[]; errors: string[] }> {
+  const { processes, timers } = runtime;
+  const args = [
+    ...["--no-defaults", `--host=${serviceHost}`, `--port=${servicePorts.mysql}`, "--user=root", "--skip-ssl"],
+    // In binary mode, a file cannot run commands of the shell.
+    ...["--default-character-set=utf8mb4", "--batch", "--skip-column-names", "--binary-mode", "--force"],
+  ];
+  const child = await processes.spawn({
+    program: await requireServiceProgram(runtime, "mariadb"),
+    args,
+    output: "talk",
+  });
+  const rows: string[] = [];
+  const errors: string[] = [];
+  const splitter = createLineSplitter((line) => rows.length < linesMax && rows.push(line));
+  child.onOutput((_stream, line) => line.startsWith("ERROR") && errors.length < linesMax && errors.push(line));
+  child.pipe?.handle({ data: (bytes) => splitter.write(bytes), close: () => {} });
+  child.pipe?.write(Buffer.from(`${sql}\n`));
+  child.pipe?.end();
+  const timer = timers.after(stretchTimeout(timers, clientTimeoutMs), () => child.signal("SIGKILL"));
+  const { signal } = await child.exited;
+  timer.cancel();
+  if (signal === null) return { rows, errors };
+  throw sqlError({
+    what: { en: "MySQL has not finished the statements in time", zh: "MySQL 没有及时执行完这些语句" },
+    why: verbatim(errors.at(-1) ?? signal),
+    hint: { en: "load a smaller file", zh: "请载入小一些的文件" },
+  });
+}

@@ -1,0 +1,66 @@
+/** Starts the services of `--with` for `local` and `dev`, and says what becomes of them. */
+import type { ServiceEvent } from "../../../provision/services/index.ts";
+import { getServiceAddress, serviceTitles } from "../../../provision/services/names.ts";
+import { escapeControls } from "../../platform/base/index.ts";
+import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
+import { getLabHome, Scope } from "../../runtime/index.ts";
+import type { CommandContext } from "../command.ts";
+import { printBuildEvent } from "./java-output.ts";
+import type { ServiceRequest } from "./service-options.ts";
+import { warn } from "./texts.ts";
+
+const texts = {
+  starting: {
+    en: "Starting {title} at {address}. It ends with this command, and its data are not kept.",
+    zh: "正在 {address} 启动 {title}。它随这条命令一起结束，数据不会保留。",
+  },
+  anyPassword: {
+    en: "This MySQL is MariaDB. It takes any user and password, from everybody on this machine.",
+    zh: "这个 MySQL 是 MariaDB。它接受任何用户名和密码，本机的所有人都能连接。",
+  },
+  found: {
+    en: "{title} already runs at {address}. The topology uses it with the data that it has, and it goes on running.",
+    zh: "{title} 已经在 {address} 运行。topology 会使用它和它已有的数据，之后它继续运行。",
+  },
+  ended: { en: "{title} has ended. Its last message: {lastWords}", zh: "{title} 退出了。它最后的消息：{lastWords}" },
+  loaded: { en: "Loaded {file}.", zh: "已载入 {file}。" },
+} as const satisfies Catalogue;
+
+/**
+ * Resolves when the services serve; disposing ends them. `databases`: those that the program names. They are created in MySQL, and the
+ * first one gets the tables of .sql files that name none.
+ */
+export async function startRunServices(
+  context: CommandContext,
+  { services, sqlFiles }: ServiceRequest,
+  databases: readonly string[] = [],
+): Promise<AsyncDisposable> {
+  const { createDatabases, loadSql, readSqlFiles, startServices } = await import(
+    "../../../provision/services/index.ts"
+  );
+  const runtime = context.openRuntime({ name: "services", level: "error" });
+  const files = await readSqlFiles(runtime, sqlFiles);
+  const scope = new Scope(runtime);
+  await scope.start(async () => {
+    const onEvent = (event: ServiceEvent) => printServiceEvent(context, event);
+    await startServices({ runtime, labHome: getLabHome(), onEvent }, scope, services, context.interrupted);
+    if (services.includes("mysql") && databases.length > 0) await createDatabases(runtime, databases);
+    for (const file of files) {
+      const errors = await loadSql(runtime, file, databases[0] ?? null);
+      for (const error of errors) warn(context, escapeControls(`${file.path}: ${error}`));
+      context.stderr.write(`${createTranslator(texts, context.globals.language)("loaded", { file: file.path })}\n`);
+    }
+  });
+  return scope;
+}
+
+function printServiceEvent(context: CommandContext, event: ServiceEvent): void {
+  const t = createTranslator(texts, context.globals.language);
+  if (event.type === "serviceEnded") warn(context, escapeControls(t("ended", event)));
+  else if (event.type === "serviceStarting" || event.type === "serviceFound") {
+    const values = { title: serviceTitles[event.service], address: getServiceAddress(event.service) };
+    const isNew = event.type === "serviceStarting";
+    context.stderr.write(`${t(isNew ? "starting" : "found", values)}\n`);
+    if (isNew && event.service === "mysql") context.stderr.write(`${t("anyPassword")}\n`);
+  } else printBuildEvent(context, event);
+}

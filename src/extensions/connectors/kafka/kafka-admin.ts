@@ -1,0 +1,16 @@
+/** The interface between storm-lab's commands and a Kafka client. */
+
+export interface KafkaAdmin {
+  /** True means that a broker is ready, and that all partitions of these topics have a leader. It never rejects. */
+  isServing(topics: readonly string[]): Promise<boolean>;
+  /** Returns the sorted names, without Kafka's own topics. */
+  listTopics(): Promise<readonly string[]>;
+  /** Creates a topic with one partition, unless it exists. */
+  createTopic(topic: string): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** The client is large, so it is loaded only when it is needed. */
+export async function loadKafkaAdmin(bootstrapServers: string): Promise<KafkaAdmin> {
+  return (await import("./platformatic-client.ts")).openKafkaAdmin(bootstrapServers);
+}

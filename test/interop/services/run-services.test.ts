@@ -1,0 +1,77 @@
+/** `--with` of `local` and `dev` starts the real servers, and `storm-lab kafka` talks to the broker. */
+import assert from "node:assert/strict";
+import { readdir, writeFile } from "node:fs/promises";
+import { it } from "node:test";
+import { exitCodes } from "../../../src/platform/base/index.ts";
+import { timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { createServicesHome } from "./services-home.ts";
+
+const topology = `import { BaseRichSpout, TopologyBuilder } from "storm-lab";
+class Nothing extends BaseRichSpout {
+  open(_conf, _context, collector) { this.collector = collector; }
+  nextTuple() { this.collector.exhausted(); }
+  declareOutputFields(declarer) { return declarer.declare(["word"]); }
+}
+export default () => {
+  const builder = new TopologyBuilder();
+  builder.setSpout("nothing", new Nothing());
+  return { name: "nothing", topology: builder.createTopology() };
+};
+`;
+
+const sql = `CREATE TABLE words (word varchar(20)) CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci;
+INSERT INTO missing VALUES (1);
+INSERT INTO WORDS VALUES ('你好');
+`;
+
+it("dev keeps Kafka, Redis and MySQL on loopback, and they end even if it is killed", {
+  skip: interopSkipped,
+}, async () => {
+  await using lab = await createServicesHome();
+  await writeFile(lab.directory.join("topology.mjs"), topology);
+  await writeFile(lab.directory.join("shop.sql"), sql);
+  assert.match(await lab.run(["kafka", "topics"], exitCodes.noCluster), /SL-KAFKA-NONE/);
+  await using dev = lab.start(["dev", "topology.mjs", "--with", "kafka,redis", "--sql", "shop.sql"]);
+  await dev.waitForLine(/whenever you save/, timeouts.cluster);
+  const addresses = [2181, 3306, 6379, 9092].map((port) => `127.0.0.1:${port}`);
+  assert.deepEqual(await lab.listListeners(), addresses);
+  assert.match(dev.stderr, /shop\.sql: ERROR 1146 .* at line 2/);
+  const client = ["mariadb", "-h127.0.0.1", "-uanybody", "-psecret", "--default-character-set=utf8mb4", "-N"];
+  assert.equal(await lab.runProgram([...client, "-e", "SELECT * FROM shop.words"]), "你好\n");
+
+  await using send = lab.start(["kafka", "send", "lines"], "a b\r\n\n你好");
+  await send.assertExit(0, timeouts.command);
+  await using follow = lab.start(["kafka", "read", "lines", "--follow"]);
+  await follow.waitForLine(/^你好$/, timeouts.command);
+  await writeFile(lab.directory.join("gbk.txt"), Buffer.from([0xd6, 0xd0, 0x0a]));
+  assert.equal(await lab.run(["kafka", "send", "lines", "gbk.txt", "--rate", "100"]), "Sent 1 record to lines.\n");
+  await follow.waitForLine(/^中$/, timeouts.command);
+  assert.equal(await lab.run(["kafka", "read", "lines"]), "a b\n你好\n中\n");
+  assert.match(await lab.run(["kafka", "read", "line"], exitCodes.usage), /has no topic line\n.*it has: lines/);
+  const topics = JSON.parse(await lab.run(["kafka", "topics", "-o", "json"])) as unknown;
+  assert.deepEqual(topics, [{ topic: "lines", partitions: 1, records: 3 }]);
+
+  await using second = lab.start(["local", "topology.mjs", "--with", "kafka", "--with", "redis"]);
+  await second.waitForLine(/^Kafka already runs/, timeouts.command);
+  await second.waitForLine(/^Redis already runs/, timeouts.command);
+  await second.assertExit(0, timeouts.command);
+  assert.deepEqual(await lab.listListeners(), addresses);
+
+  await dev.kill();
+  await lab.waitUntilNothingListens();
+  await lab.run(["local", "topology.mjs", "--with", "redis"]);
+  assert.deepEqual(await readdir(`${lab.home}/services`), []);
+  assert.deepEqual(await lab.listListeners(), []);
+});
+
+it("a run leaves a MySQL of the user's as it is", { skip: interopSkipped }, async () => {
+  await using lab = await createServicesHome();
+  await writeFile(lab.directory.join("topology.mjs"), topology);
+  await writeFile(lab.directory.join("shop.sql"), sql);
+  const data = [`--datadir=${lab.directory.path}`, "--socket=own.sock", "--innodb-log-file-size=8M"];
+  await using own = lab.startProgram(["mariadbd", "--no-defaults", "--user=root", "--skip-grant-tables", ...data]);
+  await own.waitForLine(/ready for connections/, timeouts.command);
+  assert.match(await lab.run(["local", "topology.mjs", "--sql", "shop.sql"], exitCodes.usage), /SL-SERVICE-SQL/);
+  assert.equal(await lab.runProgram(["mariadb", "-h127.0.0.1", "-Ne", "SHOW DATABASES LIKE 'shop'"]), "");
+});
