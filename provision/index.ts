@@ -34,6 +34,7 @@ export {
 } from "./cluster/layout.ts";
 export { describeUncheckedPorts, listUncheckedDaemons, openPortLines, toPortRanges } from "./cluster/open-ports.ts";
 export { parseClusterFile, readClusterFile, readClusterFileText } from "./cluster/read-cluster-file.ts";
+export { getClusterServices } from "./cluster/service-daemons.ts";
 export { getTraits } from "./cluster/target-traits.ts";
 export { formatClusterFile } from "./cluster/template.ts";
 export { chooseDefaultHome } from "./hosts/default-home.ts";

@@ -9,6 +9,7 @@ import {
   getSoftware,
   getSoftwareKind,
   packSoftware,
+  resolveKafka,
   resolveSoftware,
   storm1Version,
   unpackSoftware,
@@ -45,7 +46,7 @@ export async function packFor(
 /**
  * Packs the Apache Storm that runs Java topologies, like `packFor`: the usual one, which `local` and the labs use, and the one that a
  * cluster has chosen. That is the cluster of `clusterFile`; without a file, each cluster of this machine. The jar of Storm 1
- * comes along, since the compiler needs it for old sources.
+ * comes along, since the compiler needs it for old sources. So does Kafka, which needs Java too.
  */
 export async function packStorm(
   provisionContext: ProvisionContext,
@@ -60,6 +61,7 @@ export async function packStorm(
   for (const file of files) versions.add(getWorkerStormVersion(await readClusterFile(provisionContext.runtime, file)));
   for (const version of versions)
     await pack(provisionContext, resolveSoftware(provisionContext.home, "apache-storm", version), packs);
+  await pack(provisionContext, resolveKafka(provisionContext.home), packs);
 }
 
 async function pack(

@@ -1,6 +1,7 @@
 /** Defines what cluster.yaml may contain. Only this file knows zod. Commands that read or write cluster files load it; daemons never do. */
+
 import * as z from "zod";
-import { pluralize } from "../../src/platform/base/index.ts";
+import { allServices, pluralize } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { serviceNames } from "../../src/runtime/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
@@ -16,6 +17,7 @@ import {
   supervisorsMax,
 } from "./cluster-spec.ts";
 import { countNodes } from "./layout.ts";
+import { getTraits } from "./target-traits.ts";
 
 /** One mistake: its place, and a sentence. */
 export interface SchemaIssue {
@@ -50,6 +52,10 @@ const mountList = encodeMessage({
   zh: "必须是文件夹的列表，例如 ./data:/data 或 /srv/texts:/texts:ro，不能用 ~",
 });
 
+const servicesMessage = encodeMessage({
+  en: "must be a list of kafka, redis and mysql, such as [kafka, redis]",
+  zh: "必须是由 kafka、redis、mysql 组成的列表，例如 [kafka, redis]",
+});
 const serverAddress = encodeMessage({
   en: "must be a list of servers, host:port each",
   zh: "必须是服务器的列表，每个写成 主机:端口",
@@ -202,6 +208,10 @@ const schema = z.strictObject(
       .enum(["file", "server"], encodeMessage({ en: 'must be "file" or "server"', zh: "必须是 file 或 server" }))
       .optional()
       .describe("file: write files for Prometheus and Grafana. server: also run this machine's Prometheus."),
+    services: z
+      .array(z.enum(allServices, servicesMessage), servicesMessage)
+      .optional()
+      .describe("Servers that run beside the cluster, on this machine's loopback."),
     apache: section({
       storm: softwareSource(defaultSpec.apache.storm).describe(
         "A version of Apache Storm, its archive, or its folder.",
@@ -230,12 +240,21 @@ export function checkClusterFile(value: unknown): ClusterSpec | readonly SchemaI
     const { target, hosts, supervisors } = result.data;
     const count = supervisors.count ?? getDefaultSupervisorCount({ target, hosts: hosts.length });
     const spec: ClusterSpec = { ...result.data, supervisors: { ...supervisors, count } };
-    return checkHosts(spec) ?? checkNimbus(spec) ?? checkScheduler(spec) ?? spec;
+    return checkServices(spec) ?? checkHosts(spec) ?? checkNimbus(spec) ?? checkScheduler(spec) ?? spec;
   }
   return result.error.issues.map((issue) => ({
     path: issue.path.filter((part): part is string | number => typeof part !== "symbol"),
     message: JSON.parse(issue.message) as Text,
   }));
+}
+
+function checkServices({ target, services = [] }: ClusterSpec): readonly SchemaIssue[] | null {
+  if (services.length === 0 || getTraits({ target }).sharesMachine) return null;
+  const message = {
+    en: "needs target: processes. Kafka, Redis and MySQL listen on this machine's loopback, which hosts and containers cannot reach",
+    zh: "只能用于 target: processes。Kafka、Redis 和 MySQL 只监听本机的回环地址，其他主机和容器连不上",
+  };
+  return [{ path: ["services"], message }];
 }
 
 function checkNimbus(spec: ClusterSpec): readonly SchemaIssue[] | null {

@@ -1,5 +1,6 @@
 /** Describes a cluster as its owner has written it: the contents of cluster.yaml, with all defaults. */
 
+import type { Service } from "../../src/platform/base/index.ts";
 import type { AllowEntry } from "../../src/runtime/index.ts";
 import { apacheStormVersion } from "../../src/tools/index.ts";
 import { getTraits, type Target } from "./target-traits.ts";
@@ -67,6 +68,8 @@ export interface ClusterSpec {
   readonly ui: { readonly count: number };
   /** `file`: `up` writes files for Prometheus and Grafana. `server`: it also runs Prometheus, if the cluster is on this machine. */
   readonly prometheus?: "file" | "server" | undefined;
+  /** The servers that run beside the cluster, on node1. Default: none. */
+  readonly services?: readonly Service[] | undefined;
   /** Where Apache's programs come from, if the cluster needs any: a version, the path or URL of an archive, or a folder. */
   readonly apache: { readonly storm: string; readonly zookeeper: string };
   /** Keys of storm.yaml for every daemon. They override those of the pace. */

@@ -14,6 +14,7 @@ import type { ClusterLayout, Node } from "./layout.ts";
 import { listUncheckedDaemons } from "./open-ports.ts";
 import { buildMonitoringFiles } from "./prometheus.ts";
 import { startAllScript, stopAllScript } from "./scripts.ts";
+import { buildServiceFiles, listServiceDaemons } from "./service-daemons.ts";
 import { buildClientStormYaml, buildNodeStormYaml, getLogFolder, hasNimbus } from "./storm-yaml.ts";
 import { getTraits } from "./target-traits.ts";
 
@@ -42,6 +43,7 @@ export function buildClusterFiles(
     ...buildAccessFiles(layout),
     ...buildEnsembleFiles(layout.ensemble, program, part.ensemble.servers, isKept),
     ...part.nodes.flatMap((each) => buildStormFiles(layout, each)),
+    ...buildServiceFiles(part),
     ...(part === layout ? buildMonitoringFiles(layout, folder) : []),
     { path: clientYaml, text: buildClientStormYaml({ ...layout, clientYaml }), isPrivate: true },
     { path: `${folder}/start-all.sh`, text: startAllScript(part, program, isKept), executable: true },
@@ -137,5 +139,6 @@ export function listClusterFolders(layout: ClusterLayout): string[] {
       `${folder}/logs`,
       ...(layout.spec.engine === "storm-lab" ? [] : [getLogFolder(folder)]),
     ]),
+    ...listServiceDaemons(layout.daemons).map(({ folder }) => folder),
   ];
 }

@@ -1,7 +1,7 @@
 /** Writes firewall.sh, which applies the allow list to the ports of Apache's daemons. It runs only on request. This code is pure. */
 import { createHash } from "node:crypto";
 import { quoteShellArg } from "../../src/platform/base/index.ts";
-import { type AllowList, listAllowedSources, type ServiceName } from "../../src/runtime/index.ts";
+import { type AllowList, listAllowedSources, type ServiceName, serviceNames } from "../../src/runtime/index.ts";
 import type { Daemon } from "./layout.ts";
 
 /** `folder`: that of the cluster. */
@@ -19,7 +19,7 @@ export function buildFirewallScript(list: AllowList, daemons: readonly Daemon[])
   const services = new Map<number, ServiceName | undefined>();
   for (const { role, ports } of daemons)
     for (const [index, { port }] of ports.entries())
-      services.set(port, index === 0 && role !== "prometheus" ? role : undefined);
+      services.set(port, index === 0 ? serviceNames.find((name) => name === role) : undefined);
   const lines = [...services].map(([port, service]) =>
     ["close", port, ...listAllowedSources(list, service).map(quoteShellArg)].join(" "),
   );

@@ -9,8 +9,9 @@
  * machine has further loopback addresses (Linux), each node has its own. So every node has the same ports, as on real machines.
  */
 
+import { allServices, type Service } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type ApacheSoftware, resolveSoftware } from "../../src/tools/index.ts";
+import { type ApacheSoftware, resolveKafka, resolveSoftware } from "../../src/tools/index.ts";
 import {
   type EnsembleLayout,
   type EnsembleServer,
@@ -19,9 +20,10 @@ import {
 } from "../zookeeper-ensemble/layout.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { describeUse, type PortUse } from "./port-uses.ts";
+import { createServiceDaemon } from "./service-daemons.ts";
 import { getTraits } from "./target-traits.ts";
 
-export type Role = "zookeeper" | "nimbus" | "supervisor" | "drpc" | "ui" | "prometheus";
+export type Role = "zookeeper" | "nimbus" | "supervisor" | "drpc" | "ui" | "prometheus" | Service;
 
 export interface PlannedPort {
   readonly host: string;
@@ -118,7 +120,7 @@ export function layoutCluster(
   hosts: readonly string[] = [],
 ): ClusterLayout {
   const ports = resolvePorts(spec.ports);
-  const { storm, zookeeper } = selectSoftware(spec, folder);
+  const { storm, zookeeper, kafka } = selectSoftware(spec, folder);
   const numbers = Array.from({ length: countNodes(spec) }, (_, index) => index + 1);
   const addresses =
     storm !== null && ownAddresses && hosts.length === 0 ? numbers.map((number) => `127.0.0.${number}`) : hosts;
@@ -136,8 +138,15 @@ export function layoutCluster(
     nodes
       .slice(first - 1, first - 1 + count)
       .map((node, index) => createStormDaemon(folder, ports, node, role, index + 1, engine));
+  const existing = spec.zookeeper.existing.map((address, index) => {
+    const [host = "", port] = address.split(":");
+    return { id: index + 1, host, clientPort: Number(port) };
+  });
+  const zooKeepers = existing.length > 0 ? existing : ensemble.servers;
+  const services = allServices.filter((service) => spec.services?.includes(service));
   const daemons = [
     ...ensemble.servers.map((server) => createZooKeeperDaemon(folder, ensemble, server)),
+    ...services.map((service) => createServiceDaemon(folder, service, kafka.home, zooKeepers)),
     ...createDaemons(1, spec.nimbus.count, "nimbus", storm),
     ...createDaemons(firstSupervisorNode, spec.supervisors.count, "supervisor", storm),
     ...createDaemons(1, spec.drpc.count, "drpc"),
@@ -146,12 +155,7 @@ export function layoutCluster(
       ? [createPrometheusDaemon(folder, ports)]
       : []),
   ];
-  const software = [storm, zookeeper].filter((one) => one !== null);
-  const existing = spec.zookeeper.existing.map((address, index) => {
-    const [host = "", port] = address.split(":");
-    return { id: index + 1, host, clientPort: Number(port) };
-  });
-  const zooKeepers = existing.length > 0 ? existing : ensemble.servers;
+  const software = [storm, zookeeper, services.includes("kafka") ? kafka : null].filter((one) => one !== null);
   const clientYaml = getClientYamlPath(folder);
   return { spec, folder, nodes, daemons, ensemble, zooKeepers, software, clientYaml, ports, secret: null };
 }
@@ -166,6 +170,7 @@ function selectSoftware({ target, engine, zookeeper, apache }: ClusterSpec, fold
   // Containers cannot see the folders of their machine.
   const isCopied = getTraits({ target }).createsMachines;
   return {
+    kafka: resolveKafka(base),
     storm: engine === "apache-storm" ? resolveSoftware(base, "apache-storm", apache.storm, isCopied) : null,
     zookeeper:
       zookeeper.engine === "apache" && zookeeper.existing.length === 0
@@ -319,7 +324,7 @@ export function getWorkerMetricsOffset({ target, ports, supervisors }: ClusterSp
   return supervisors.slots <= portsPerNode / 2 ? portsPerNode / 2 : -1;
 }
 
-type StormRole = Exclude<Role, "zookeeper" | "prometheus">;
+type StormRole = Exclude<Role, "zookeeper" | "prometheus" | Service>;
 
 /** The role is the daemon's command, too. `storm`: Apache Storm, when it runs this daemon. */
 function createStormDaemon(

@@ -46,7 +46,7 @@ ui:
   # The number of UI servers. They run on the first nodes.
   count: ${spec.ui.count}
 
-${formatPrometheus(spec)}${formatApache(spec)}# Any keys of Storm, for the storm.yaml of all daemons.
+${formatServices(spec)}${formatPrometheus(spec)}${formatApache(spec)}# Any keys of Storm, for the storm.yaml of all daemons.
 storm:${own.length === 0 ? " {}" : `\n${own.map(([key, value]) => `  ${key}: ${writeJson(value)}`).join("\n")}`}
 `;
 }
@@ -63,6 +63,11 @@ function formatSupervisors({ target, hosts, supervisors: { count } }: ClusterSpe
 function formatExistingServers({ zookeeper: { existing } }: ClusterSpec): string {
   if (existing.length === 0) return "";
   return `\n  # These servers run already. The cluster starts none.\n  existing: ${JSON.stringify(existing)}`;
+}
+
+function formatServices({ services }: ClusterSpec): string {
+  if (services === undefined) return "";
+  return `# Servers beside the cluster: kafka, redis, mysql.\nservices: [${services.join(", ")}]\n\n`;
 }
 
 function formatPrometheus({ prometheus }: ClusterSpec): string {

@@ -1,5 +1,6 @@
 /** Carries out the steps of a migration. Each step may run again: it notices what an earlier attempt has already done. */
 
+import { allServices } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { stretchTimeout, waitFor } from "../../src/runtime/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
@@ -117,7 +118,7 @@ async function changeHands(migration: Migration): Promise<void> {
   const { to } = migration;
   const { site } = migration.operations;
   const rows = await site.list();
-  const ofStorm = rows.filter(({ role }) => !["zookeeper", "drpc", "prometheus"].includes(role));
+  const ofStorm = rows.filter(({ role }) => !["zookeeper", "drpc", "prometheus", ...allServices].includes(role));
   await site.stop(ofStorm);
   await requireNoLeftovers(migration);
   await using cluster = await migration.operations.connect();

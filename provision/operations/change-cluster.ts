@@ -1,4 +1,5 @@
 /** The ways to bring a cluster up or to change it. Each takes the cluster's lock, chooses the wanted file, and calls `converge`. */
+import type { Service } from "../../src/platform/base/index.ts";
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import { type ClusterSpec, defaultSpec } from "../cluster/cluster-spec.ts";
@@ -33,6 +34,8 @@ export interface ClusterRequest {
   readonly scheduler?: string | undefined;
   /** Adds the files for Prometheus. It is also started, if it is installed and the cluster can run it. */
   readonly prometheus?: { readonly isInstalled: boolean } | undefined;
+  /** These are added to the services in the file. */
+  readonly services?: readonly Service[];
 }
 
 /** Creates the cluster, or changes it to what the request describes. See `converge` for the errors. */
@@ -163,6 +166,8 @@ async function resolveRequest(
     edits.push([schedulerKey, scheduler === "default" ? defaultScheduler : resolve(scheduler)]);
   if (prometheus !== undefined)
     edits.push([["prometheus"], getTraits(spec).canRunPrometheus && prometheus.isInstalled ? "server" : "file"]);
+  const services = [...new Set([...(spec.services ?? []), ...(request.services ?? [])])];
+  if (request.services?.some((service) => !spec.services?.includes(service))) edits.push([["services"], services]);
   const text = edits.reduce((before, [path, value]) => editClusterFile(before, path, value), base.text);
   await parseClusterFile(text, null);
   return { name, file: edits.length === 0 ? base : { text, source: base.source, isEdited: true } };

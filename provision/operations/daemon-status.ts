@@ -2,11 +2,20 @@
  * Describes the daemons of a cluster, a sentence for each role. A daemon that does not answer this machine may still work, so that is "not
  * known" unless its process is known to be stopped or paused. This code is pure.
  */
-import { escapeControls, type Hint, suggest } from "../../src/platform/base/index.ts";
+
+import {
+  escapeControls,
+  getServiceAddress,
+  type Hint,
+  type Service,
+  serviceTitles,
+  suggest,
+} from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ClusterSummary } from "../../src/platform/wire/thrift/index.ts";
 import { diskFullPrefix } from "../../src/runtime/index.ts";
 import { type ClusterLayout, listUiUrls } from "../cluster/layout.ts";
+import { listServiceDaemons } from "../cluster/service-daemons.ts";
 import type { ProcessRow } from "../site/site.ts";
 import type { ServerRole } from "../zookeeper-ensemble/servers.ts";
 
@@ -30,6 +39,8 @@ export interface DaemonFacts {
   /** `host:port` of those that do not answer. */
   readonly silentDrpc: readonly string[];
   readonly silentUi: readonly string[];
+  /** The services that do not answer. Default: none. */
+  readonly silentServices?: readonly Service[];
 }
 
 export function describeDaemons(layout: ClusterLayout, facts: DaemonFacts): StatusPart[] {
@@ -41,6 +52,7 @@ export function describeDaemons(layout: ClusterLayout, facts: DaemonFacts): Stat
     ...listSupervisorProblems(facts.summary),
     ...checkDrpc(layout, facts),
     ...checkUi(layout, facts),
+    ...listServiceDaemons(layout.daemons).map(({ role }) => checkService(role, facts)),
   ];
   const processes = checkProcesses(facts.rows);
   if (!parts.some(({ well }) => well === null)) return [...parts, processes];
@@ -166,6 +178,22 @@ function checkUi(layout: ClusterLayout, { silentUi, rows }: DaemonFacts): Status
   const text =
     shown === "" ? { en: "UI: does not answer", zh: "UI：没有应答" } : { en: `UI: ${shown}`, zh: `UI：${shown}` };
   return [{ well: silentUi.length > countIdle(rows, "ui") ? null : silentUi.length === 0, text }];
+}
+
+/** A service is on this machine, so its silence is certain. Another server may answer at the port of a stopped one. */
+function checkService(service: Service, { silentServices = [], rows }: DaemonFacts): StatusPart {
+  const title = serviceTitles[service];
+  const address = getServiceAddress(service);
+  if (rows.some(({ role, state }) => role === service && state === "stopped")) {
+    const hints = [suggest({ en: "{0}   starts it", zh: "{0}   启动它" }, `storm-lab start ${service}`)];
+    return { well: false, text: { en: `${title}: does not run`, zh: `${title}：没有在运行` }, hints };
+  }
+  if (silentServices.includes(service))
+    return {
+      well: false,
+      text: { en: `${title}: does not answer at ${address}`, zh: `${title}：${address} 没有应答` },
+    };
+  return { well: true, text: { en: `${title}: ${address}`, zh: `${title}：${address}` } };
 }
 
 export function checkProcesses(rows: readonly ProcessRow[]): StatusPart {

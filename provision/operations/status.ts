@@ -21,6 +21,7 @@ import { type MemoryReport, parseMemoryError } from "../../src/storm/conf/index.
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { callEachNimbus, fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
 import { describeLostCode, findLostCode, suggestCodeRepair } from "../processes/lost-code.ts";
+import { findSilentServices } from "../processes/service-checks.ts";
 import { findSilentDaemons } from "../processes/silent-daemons.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type { ProcessRow } from "../site/site.ts";
@@ -121,7 +122,7 @@ async function askDaemons(
 ): Promise<Omit<DaemonFacts, "rows"> & { readonly otherNimbus: string | null }> {
   // The daemons get little time to answer, and a login must not use it up.
   await hosts.enter(layout.spec).catch(() => false);
-  const [summary, leaderless, roles, silentDrpc, silentUi, otherNimbus] = await Promise.all([
+  const [summary, leaderless, roles, silentDrpc, silentUi, silentServices, otherNimbus] = await Promise.all([
     fetchClusterSummary(runtime, layout),
     callEachNimbus(runtime, layout, (calls) =>
       calls.getLeader({}).then(
@@ -133,9 +134,10 @@ async function askDaemons(
     Promise.all(layout.zooKeepers.map((server) => askServerRole(runtime, server))),
     findSilentDaemons(runtime, layout, "drpc"),
     findSilentDaemons(runtime, layout, "ui"),
+    findSilentServices(runtime, layout.daemons),
     findOtherNimbus(runtime, layout),
   ]);
-  return { summary, isLeaderless: leaderless.includes(true), roles, silentDrpc, silentUi, otherNimbus };
+  return { summary, isLeaderless: leaderless.includes(true), roles, silentDrpc, silentUi, silentServices, otherNimbus };
 }
 
 async function fetchTopologyStatus(

@@ -2,11 +2,13 @@
  * Computes the actions that lead from the present state of a cluster to the wanted one. This code is pure, so the plan that is shown is the
  * one that is carried out.
  */
-import { pluralize, quoteShellArg } from "../../src/platform/base/index.ts";
+
+import { allServices, pluralize, quoteShellArg, serviceTitles } from "../../src/platform/base/index.ts";
 import type { Catalogue, Text } from "../../src/platform/i18n/index.ts";
 import { type DesiredFile, formatSoftwareTitle } from "../../src/tools/index.ts";
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import { extractNodeLayout } from "../cluster/node-part.ts";
+import { listServiceDaemons } from "../cluster/service-daemons.ts";
 import { getLocalStateFolder } from "../cluster/storm-yaml.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { Action, Plan } from "./actions.ts";
@@ -158,8 +160,20 @@ function planWorkerRecovery({ daemons, nodes }: ClusterLayout, observed: Observe
   });
 }
 
-/** Nimbus would move workers, so it ends first. A supervisor would restart its workers, so it ends before them. */
-export const stopOrder = ["nimbus", "prometheus", "ui", "drpc", "supervisor", "worker", "zookeeper"] as const;
+/**
+ * Nimbus would move workers, so it ends first. A supervisor would restart its workers, so it ends before them.
+ * Workers write to the services until they end.
+ */
+export const stopOrder = [
+  "nimbus",
+  "prometheus",
+  "ui",
+  "drpc",
+  "supervisor",
+  "worker",
+  ...allServices,
+  "zookeeper",
+] as const;
 
 /** Stops everything. `keepData`: keeps the folder. `isIdle`: nothing of the cluster runs on other machines. */
 export function planDown(
@@ -209,7 +223,7 @@ function stop(process: ManagedProcess, why: Text): Action {
   return { kind: "stop", process, why };
 }
 
-export function verifyText({ spec }: ClusterLayout): Text {
+export function verifyText({ spec, daemons }: ClusterLayout): Text {
   const { zookeeper, supervisors, drpc, ui } = spec;
   const servers =
     zookeeper.servers === 1
@@ -218,9 +232,14 @@ export function verifyText({ spec }: ClusterLayout): Text {
   const registered = pluralize(supervisors.count, "supervisor is", "supervisors are");
   const calls = drpc.count === 0 ? { en: "", zh: "" } : { en: ", DRPC takes calls", zh: "，DRPC 可以调用" };
   const shown = ui.count === 0 ? { en: "", zh: "" } : { en: ", the UI answers", zh: "，UI 有应答" };
+  const titles = listServiceDaemons(daemons).map(({ role }) => serviceTitles[role]);
+  const serving = {
+    en: titles.map((title) => `, ${title} serves`).join(""),
+    zh: titles.map((title) => `，${title} 可用`).join(""),
+  };
   return {
-    en: `wait until ${servers.en}, nimbus leads, ${registered} there${calls.en}${shown.en}`,
-    zh: `等待：${servers.zh}，nimbus 选出 leader，${supervisors.count} 个 supervisor 就位${calls.zh}${shown.zh}`,
+    en: `wait until ${servers.en}, nimbus leads, ${registered} there${calls.en}${shown.en}${serving.en}`,
+    zh: `等待：${servers.zh}，nimbus 选出 leader，${supervisors.count} 个 supervisor 就位${calls.zh}${shown.zh}${serving.zh}`,
   };
 }
 

@@ -33,6 +33,7 @@ import { listProcesses } from "./list-processes.ts";
 import { createLocalFiles } from "./local-files.ts";
 import { observe, observeProcesses } from "./observe.ts";
 import { recordComputer, refuseOtherComputer, releaseComputer } from "./other-computer.ts";
+import { requireStartableServices, waitForServices } from "./service-checks.ts";
 import { requireFreePorts, requireNewPorts, requireSurvival } from "./start-errors.ts";
 import { verifyCluster } from "./verify.ts";
 
@@ -114,6 +115,7 @@ export class LocalSite implements Site {
     const starts = plan.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
     // A daemon that is to be restarted may use its own ports.
     const fresh = starts.filter(({ id }) => !stops.has(id));
+    await requireStartableServices(runtime, fresh);
     await requireFreePorts(this.#context, fresh, (await observeProcesses(runtime, layout.folder)).workers);
     const started: LaunchedDaemon[] = [];
     const checkpoint = createCheckpoint(interrupted);
@@ -201,11 +203,17 @@ export class LocalSite implements Site {
       const { running, workers } = await observeProcesses(runtime, this.#layout.folder);
       // keep-running.sh may have been faster.
       const missing = daemons.filter(({ id }) => !running.has(id));
+      await requireStartableServices(runtime, missing);
       await requireFreePorts(this.#context, missing, workers);
       await recordComputer(this.#context, this.#layout);
       const launched = await Promise.all(missing.map((daemon) => launchDaemon(runtime, daemon)));
       for (const { id } of daemons) await this.#kept.add(id);
       await requireSurvival(runtime, launched);
+      const servers = this.#layout.daemons.filter(({ role }) => role === "zookeeper");
+      const stopped = servers.filter((server) => !running.has(server.id) && !missing.includes(server));
+      // Kafka cannot serve before a majority of ZooKeeper runs.
+      if (stopped.length === 0 || stopped.length < servers.length / 2)
+        await waitForServices(runtime, missing, launched);
       return daemons.map(({ id }) => id);
     });
   }

@@ -1,6 +1,13 @@
 /** Waits until a cluster works. If it does not, the error says what was missing. */
 
-import { defineError, exitCodes, pluralize, suggest } from "../../src/platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  getServiceAddress,
+  pluralize,
+  serviceTitles,
+  suggest,
+} from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, stretchTimeout, waitFor } from "../../src/runtime/index.ts";
 import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
@@ -10,6 +17,7 @@ import { fetchServerRole, type ServerRole } from "../zookeeper-ensemble/servers.
 import { fetchClusterSummary } from "./call-nimbus.ts";
 import { createLocalFiles } from "./local-files.ts";
 import { type Disks, findLostCode, lostCodeError, selectLostCode } from "./lost-code.ts";
+import { findSilentServices } from "./service-checks.ts";
 import { findSilentDaemons } from "./silent-daemons.ts";
 import { daemonExitedError } from "./start-errors.ts";
 
@@ -115,6 +123,11 @@ async function findUnmetCondition(
   if (drpc.length > 0)
     return { en: `the DRPC server at ${drpc.join(", ")}`, zh: `${drpc.join(", ")} 上的 DRPC 服务器` };
   if (ui.length > 0) return { en: `the UI at ${ui.join(", ")}`, zh: `${ui.join(", ")} 上的 UI` };
+  const [service] = await findSilentServices(runtime, layout.daemons);
+  if (service !== undefined) {
+    const address = getServiceAddress(service);
+    return { en: `${serviceTitles[service]} at ${address}`, zh: `${address} 上的 ${serviceTitles[service]}` };
+  }
   const [prometheus] = await findSilentDaemons(runtime, layout, "prometheus");
   return prometheus === undefined ? null : { en: `Prometheus at ${prometheus}`, zh: `${prometheus} 上的 Prometheus` };
 }

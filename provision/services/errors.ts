@@ -44,6 +44,36 @@ export const servicePortError = defineError({
   }),
 });
 
+export const serviceRunsError = defineError({
+  code: "SL-SERVICE-RUNS",
+  meaning: {
+    en: "A cluster cannot start its Kafka, Redis or MySQL, because another program has that port.",
+    zh: "集群无法启动它的 Kafka、Redis 或 MySQL，因为别的程序占用了那个端口。",
+  },
+  hint: {
+    en: "End that program. Or leave the service out of the cluster: topologies can use the server that runs.",
+    zh: "结束那个程序。或者不把这个服务加入集群：topology 可以使用正在运行的那台服务器。",
+  },
+  exitCode: exitCodes.conflict,
+  describe: (title: string, address: string) => ({
+    what: {
+      en: `the cluster cannot start ${title}, because a program already listens at ${address}`,
+      zh: `集群无法启动 ${title}，因为已经有程序在监听 ${address}`,
+    },
+    why: {
+      en: `it may be the ${title} of the system, of another cluster, or of a local or dev that still runs`,
+      zh: `它可能是系统自己的 ${title}，也可能属于另一个集群，或仍在运行的 local 或 dev`,
+    },
+    hint: suggest(
+      {
+        en: "{0}   shows which program it is. End it; or leave the service out of the cluster, and let topologies use that server",
+        zh: "{0}   显示是哪个程序。结束它；或者不把这个服务加入集群，让 topology 使用那台服务器",
+      },
+      listPortsCommand,
+    ),
+  }),
+});
+
 export const serviceStartError = defineError({
   code: "SL-SERVICE-START",
   meaning: {

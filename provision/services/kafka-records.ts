@@ -1,4 +1,5 @@
 /** Writes and reads the records of a topic in the Kafka of this machine. Kafka's jars on Maven Central have no console producer. */
+
 import {
   formatPartition,
   type KafkaReader,
@@ -7,9 +8,9 @@ import {
   loadKafkaWriter,
   notWrittenError,
 } from "../../src/extensions/connectors/index.ts";
-import { isStormLabError } from "../../src/platform/base/index.ts";
+import { getServiceAddress, isStormLabError } from "../../src/platform/base/index.ts";
 import { pause, type Runtime } from "../../src/runtime/index.ts";
-import { getServiceAddress } from "./names.ts";
+import { splitIntoBatches } from "./line-batches.ts";
 
 export interface SendOptions {
   readonly topic: string;
@@ -37,11 +38,6 @@ export interface TopicSummary {
   readonly partitions: number;
   readonly records: number;
 }
-
-/** Kafka refuses a batch above 1 MB. A character has at most three bytes, and a record about ten of its own. */
-const batchCharsMax = 200_000;
-const batchLinesMax = 2000;
-const batchesPerSecond = 20;
 
 /**
  * Sends each line that is not empty as a record without a key, and returns their number. Nothing is compressed, since old clients cannot
@@ -74,24 +70,6 @@ export async function sendLines(
   } finally {
     await writer.close();
   }
-}
-
-/** Leaves out empty lines. This code is pure. */
-export function* splitIntoBatches(lines: readonly string[], rate: number | null): Generator<string[]> {
-  const linesMax = Math.min(batchLinesMax, Math.ceil((rate ?? Infinity) / batchesPerSecond));
-  let batch: string[] = [];
-  let chars = 0;
-  for (const line of lines) {
-    if (line === "") continue;
-    if (batch.length >= linesMax || (batch.length > 0 && chars + line.length > batchCharsMax)) {
-      yield batch;
-      batch = [];
-      chars = 0;
-    }
-    batch.push(line);
-    chars += line.length;
-  }
-  if (batch.length > 0) yield batch;
 }
 
 /** Reports the records from the first one on. It commits no offset, so no spout misses a record. Throws SL-KAFKA-AWAY. */

@@ -1,8 +1,8 @@
 /** Lists and creates topics in the Kafka of this machine. */
 import { type KafkaAdmin, kafkaUnreachableError, loadKafkaAdmin } from "../../src/extensions/connectors/index.ts";
+import { getServiceAddress } from "../../src/platform/base/index.ts";
 import { type Runtime, waitFor } from "../../src/runtime/index.ts";
 import { noKafkaError, unknownTopicError } from "./errors.ts";
-import { getServiceAddress } from "./names.ts";
 import { isListening } from "./probe.ts";
 
 const leaderTimeoutMs = 20_000;

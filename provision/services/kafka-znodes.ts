@@ -1,12 +1,12 @@
 /** Looks after Kafka's znodes. They and the broker's folder belong together: neither may outlive the other. */
-import { isStormLabError } from "../../src/platform/base/index.ts";
+import { getServiceAddress, isStormLabError } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { listSubtree, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
 import { otherKafkaError } from "./errors.ts";
-import { getServiceAddress } from "./names.ts";
 
 /** A run writes its process into the data of this znode. Kafka itself leaves it empty. */
 const markedPath = "/brokers";
+const brokerPath = "/brokers/ids/0";
 
 /** Source: ZkData.scala of Kafka 3.9. The marked one is removed last. */
 const kafkaPaths = [
@@ -39,4 +39,15 @@ export async function removeKafkaZnodes(client: ZooKeeperClient): Promise<void> 
     });
     for (const path of paths.reverse()) await client.delete(path);
   }
+}
+
+/**
+ * Removes the znodes of a broker at our address, whose port is free. After `kill -9` they would stay until its session expires, and a new
+ * broker ends when it finds them.
+ */
+export async function removeDeadBroker(client: ZooKeeperClient): Promise<void> {
+  const read = async (path: string) => (await client.getData(path))?.data?.toString() ?? "";
+  if (!(await read(brokerPath)).includes(`//${getServiceAddress("kafka")}"`)) return;
+  if (/"brokerid":0\b/.test(await read("/controller"))) await client.delete("/controller");
+  await client.delete(brokerPath);
 }

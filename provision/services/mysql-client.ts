@@ -1,16 +1,10 @@
 /** Creates databases and loads .sql files, with MariaDB's own client. It changes no server but one that storm-lab has started. */
-import { decodeText, verbatim } from "../../src/platform/base/index.ts";
-import { basename } from "../../src/platform/base/paths.ts";
+import { decodeText, getServiceAddress, serviceHost, servicePorts, verbatim } from "../../src/platform/base/index.ts";
 import { createLineSplitter, type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
 import { sqlError } from "./errors.ts";
-import { getServiceAddress, serviceHost, servicePorts } from "./names.ts";
 import { requireServiceProgram } from "./programs.ts";
 import { mysqlMark } from "./server-commands.ts";
-
-export interface SqlFile {
-  readonly path: string;
-  readonly text: string;
-}
+import { formatCreateDatabase, prepareSql, type SqlFile } from "./sql-text.ts";
 
 const clientTimeoutMs = 300_000;
 const linesMax = 100;
@@ -55,25 +49,6 @@ export async function loadSql(runtime: Runtime, file: SqlFile, database: string 
     });
   const { errors } = await runClient(runtime, prepareSql(file, database));
   return errors;
-}
-
-/** Returns the text for the client. Each line keeps its number. This code is pure. */
-export function prepareSql({ path, text }: SqlFile, database: string | null): string {
-  const adapted = text
-    // The databases of the program exist already.
-    .replaceAll(/^(\s*CREATE\s+(?:DATABASE|SCHEMA)\s+)(?!\s|IF\b|\/\*)/gim, "$1IF NOT EXISTS ")
-    // Dumps of MySQL 8 name its default collation, which MariaDB before 11.4 lacks.
-    .replaceAll(/(COLLATE[\s=]+)utf8mb4_0900_ai_ci/gi, "$1utf8mb4_general_ci");
-  const name = database ?? basename(path).replace(/\.sql$/i, "");
-  return `${formatCreateDatabase(name)} USE ${quoteName(name)}; ${adapted}`;
-}
-
-function formatCreateDatabase(name: string): string {
-  return `CREATE DATABASE IF NOT EXISTS ${quoteName(name)};`;
-}
-
-function quoteName(name: string): string {
-  return `\`${name.replaceAll("`", "``")}\``;
 }
 
 async function isOwnServer(runtime: Runtime): Promise<boolean> {

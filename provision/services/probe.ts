@@ -1,7 +1,7 @@
 /** Asks the servers at their ports whether they work. */
 import { loadKafkaAdmin } from "../../src/extensions/connectors/index.ts";
+import { getServiceAddress, serviceHost, servicePorts } from "../../src/platform/base/index.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../src/runtime/index.ts";
-import { getServiceAddress, serviceHost, servicePorts } from "./names.ts";
 
 export type Server = keyof typeof servicePorts;
 

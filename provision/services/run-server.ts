@@ -1,7 +1,9 @@
-/** Runs one server for the time of a run. It ends with this process, however that ends, and Ctrl-C does not reach it before the topology. */
+/** Runs one server for the time of a run. It ends with this process, however that ends. Ctrl-C stops the topology first. */
+
+import { serviceTitles } from "../../src/platform/base/index.ts";
 import { createLineSplitter, type Runtime, type Scope, systemFeatures, waitFor } from "../../src/runtime/index.ts";
 import { serviceStartError } from "./errors.ts";
-import { serviceTitles } from "./names.ts";
+import { chooseLastWords } from "./last-words.ts";
 import { isServing, type Server } from "./probe.ts";
 import type { ServerCommand } from "./server-commands.ts";
 
@@ -55,14 +57,4 @@ export async function runServer(runtime: Runtime, scope: Scope, options: RunServ
   signal.throwIfAborted();
   if (hasEnded || isOver === undefined) throw serviceStartError(serverTitles[server], hasEnded, lastWords);
   void child.exited.then(() => scope.signal.aborted || options.onEnd(lastWords));
-}
-
-const complaint = /\b(?:ERROR|FATAL|[Ee]rror|Failed)\b|Exception\b/;
-/** These lines follow the one with the cause. */
-const afterthought = /^\s|^$|Aborting|Exiting Kafka/;
-
-/** Returns the line that best tells why a server has ended: its last complaint, or else its last line. This code is pure. */
-export function chooseLastWords(before: string, line: string): string {
-  if (afterthought.test(line)) return before;
-  return complaint.test(line) || !complaint.test(before) ? line : before;
 }

@@ -1,22 +1,16 @@
 /** Starts the services for one run of `local` or `dev`. They begin empty, and nothing of them stays afterwards. */
-import { getErrorMessage } from "../../src/platform/base/index.ts";
+
+import { getErrorMessage, getServiceAddress, type Service } from "../../src/platform/base/index.ts";
 import { listFolderIfExists, type Runtime, type Scope, stretchTimeout, waitFor } from "../../src/runtime/index.ts";
 import type { StormInstallEvent } from "../../src/storm/java/index.ts";
 import { resolveKafka } from "../../src/tools/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
 import { servicePortError } from "./errors.ts";
+import { formatKafkaConfig, formatZooKeeperConfig, kafkaConfigName } from "./kafka-config.ts";
 import { claimKafkaZnodes, removeKafkaZnodes } from "./kafka-znodes.ts";
-import { getServiceAddress, type Service } from "./names.ts";
 import { isListening, isServing, type Server } from "./probe.ts";
 import { runServer, serverTitles } from "./run-server.ts";
-import {
-  formatKafkaConfig,
-  formatZooKeeperConfig,
-  kafkaConfigName,
-  listServerArgs,
-  requireServer,
-  type ServerCommand,
-} from "./server-commands.ts";
+import { listServerArgs, requireServer, type ServerCommand } from "./server-commands.ts";
 
 export type ServiceEvent =
   | StormInstallEvent

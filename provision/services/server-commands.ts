@@ -1,15 +1,15 @@
 /** Makes the commands that start the servers. Each runs in a folder of its own, and keeps its data in `data` below that. */
+
+import { type Service, serviceHost, servicePorts } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
-import { readLocalJavaFacts } from "../../src/tools/index.ts";
-import { getServiceAddress, type Service, serviceHost, servicePorts } from "./names.ts";
+import { listUtf8Options, readLocalJavaFacts } from "../../src/tools/index.ts";
+import { kafkaConfigName } from "./kafka-config.ts";
 import { requireServiceProgram } from "./programs.ts";
 
 export interface ServerCommand {
   readonly program: string;
   readonly args: readonly string[];
 }
-
-export const kafkaConfigName = "server.properties";
 
 /** MariaDB reports this name, so a client can tell storm-lab's server from one of the user's. */
 export const mysqlMark = "storm-lab";
@@ -33,7 +33,9 @@ export function listServerArgs(service: Service, folder: string, kafkaHome: stri
 function listKafkaArgs(home: string): string[] {
   const logging = { showDateTime: true, dateTimeFormat: "yyyy-MM-dd HH:mm:ss.SSS", showThreadName: false };
   return [
-    ...["-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"],
+    ...["-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", ...listUtf8Options()],
+    // The logs of all daemons have their times in UTC.
+    "-Duser.timezone=UTC",
     ...Object.entries(logging).map(([key, value]) => `-Dorg.slf4j.simpleLogger.${key}=${value}`),
     ...["-cp", `${home}/lib/*`, "kafka.Kafka", kafkaConfigName],
   ];
@@ -59,46 +61,4 @@ function listMariaDbArgs(data: string): string[] {
     ...["--character-set-server=utf8mb4", "--lower-case-table-names=1"],
     ...["--innodb-buffer-pool-size=32M", "--innodb-log-file-size=8M"],
   ];
-}
-
-/** `zooKeeper`: the servers, as `host:port,host:port`. */
-export function formatKafkaConfig(zooKeeper: string): string {
-  return `# storm-lab wrote this file.
-broker.id=0
-listeners=PLAINTEXT://${getServiceAddress("kafka")}
-advertised.listeners=PLAINTEXT://${getServiceAddress("kafka")}
-# There is no chroot, because ZkHosts of storm-kafka looks at /brokers.
-zookeeper.connect=${zooKeeper}
-zookeeper.connection.timeout.ms=120000
-log.dirs=data
-# There is only one broker.
-offsets.topic.replication.factor=1
-offsets.topic.num.partitions=1
-transaction.state.log.replication.factor=1
-transaction.state.log.min.isr=1
-transaction.state.log.num.partitions=1
-group.initial.rebalance.delay.ms=0
-controlled.shutdown.enable=false
-# On Windows, the broker stops when it renames an open file (KAFKA-1194). So it deletes and compacts nothing.
-delete.topic.enable=false
-log.retention.ms=-1
-log.cleaner.enable=false
-# A classroom needs little disk and few threads.
-log.index.size.max.bytes=65536
-num.network.threads=1
-num.io.threads=2
-background.threads=2
-`;
-}
-
-/** Returns the zoo.cfg of a server that only Kafka and its clients use. */
-export function formatZooKeeperConfig(): string {
-  return `tickTime=2000
-dataDir=data
-clientPortAddress=${serviceHost}
-clientPort=${servicePorts.zookeeper}
-maxClientCnxns=0
-admin.enableServer=false
-4lw.commands.whitelist=*
-`;
 }

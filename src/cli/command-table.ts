@@ -44,6 +44,7 @@ import { remoteConfValueCommand } from "./commands/remote-conf-value.ts";
 import { resultsCommand } from "./commands/results.ts";
 import { runCommand } from "./commands/run.ts";
 import { savepointCommand } from "./commands/savepoint.ts";
+import { serviceCommand } from "./commands/service.ts";
 import { simulateCommand } from "./commands/simulate.ts";
 import { submitCommand } from "./commands/submit.ts";
 import { killWorkersCommand, nodeHealthCheckCommand, supervisorCommand } from "./commands/supervisor.ts";
@@ -135,6 +136,7 @@ export const commandTable: readonly CommandSpec[] = [
     drpcCommand,
     uiCommand,
     prometheusCommand,
+    serviceCommand,
     workerCommand,
     nodeCommand,
     componentCommand,

@@ -296,7 +296,7 @@ export const modules: readonly Module[] = [
     path: "provision/services",
     job: "Kafka, Redis and MySQL on this machine: starts them for a run or as daemons of a cluster, and reads and writes topics",
     mayImport: ["base", "runtime", "i18n", "tools", "zookeeper", "java", "connectors"],
-    entryPoints: ["index.ts", "names.ts"],
+    entryPoints: ["index.ts", "kafka-config.ts"],
   },
   {
     path: "provision/doctor",
@@ -312,7 +312,7 @@ export const modules: readonly Module[] = [
     job: "clusters on machines: their folders, their processes, and the plan from one to the other",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "tools", "stateful",
-      "connectors",
+      "connectors", "services",
     ],
     entryPoints: ["index.ts", "machine/managed-process.ts", "processes/probe-data.ts"],
   },

@@ -51,8 +51,8 @@ export const bundleCommand = defineCommand({
         {
           flags: "--java",
           summary: {
-            en: "take Storm's jars and Maven's plugins along; the machines there need JDK 17 and Maven",
-            zh: "带上 Storm 的 jar 和 Maven 的插件；目标机器需要有 JDK 17 和 Maven",
+            en: "take the jars of Storm and Kafka and Maven's plugins along; the machines there need JDK 17 and Maven",
+            zh: "带上 Storm 和 Kafka 的 jar，以及 Maven 的插件；目标机器需要有 JDK 17 和 Maven",
           },
         },
         {

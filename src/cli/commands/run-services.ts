@@ -1,22 +1,24 @@
 /** Starts the services of `--with` for `local` and `dev`, and says what becomes of them. */
-import type { ServiceEvent } from "../../../provision/services/index.ts";
-import { getServiceAddress, serviceTitles } from "../../../provision/services/names.ts";
-import { escapeControls } from "../../platform/base/index.ts";
+import {
+  createDatabases,
+  loadSql,
+  readSqlFiles,
+  type ServiceEvent,
+  type SqlFile,
+  startServices,
+} from "../../../provision/services/index.ts";
+import { escapeControls, getServiceAddress, serviceTitles } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
-import { getLabHome, Scope } from "../../runtime/index.ts";
+import { getLabHome, type Runtime, Scope } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import { printBuildEvent } from "./java-output.ts";
 import type { ServiceRequest } from "./service-options.ts";
-import { warn } from "./texts.ts";
+import { getCommandTranslator, warn } from "./texts.ts";
 
 const texts = {
   starting: {
     en: "Starting {title} at {address}. It ends with this command, and its data are not kept.",
     zh: "正在 {address} 启动 {title}。它随这条命令一起结束，数据不会保留。",
-  },
-  anyPassword: {
-    en: "This MySQL is MariaDB. It takes any user and password, from everybody on this machine.",
-    zh: "这个 MySQL 是 MariaDB。它接受任何用户名和密码，本机的所有人都能连接。",
   },
   found: {
     en: "{title} already runs at {address}. The topology uses it with the data that it has, and it goes on running.",
@@ -35,9 +37,6 @@ export async function startRunServices(
   { services, sqlFiles }: ServiceRequest,
   databases: readonly string[] = [],
 ): Promise<AsyncDisposable> {
-  const { createDatabases, loadSql, readSqlFiles, startServices } = await import(
-    "../../../provision/services/index.ts"
-  );
   const runtime = context.openRuntime({ name: "services", level: "error" });
   const files = await readSqlFiles(runtime, sqlFiles);
   const scope = new Scope(runtime);
@@ -45,13 +44,22 @@ export async function startRunServices(
     const onEvent = (event: ServiceEvent) => printServiceEvent(context, event);
     await startServices({ runtime, labHome: getLabHome(), onEvent }, scope, services, context.interrupted);
     if (services.includes("mysql") && databases.length > 0) await createDatabases(runtime, databases);
-    for (const file of files) {
-      const errors = await loadSql(runtime, file, databases[0] ?? null);
-      for (const error of errors) warn(context, escapeControls(`${file.path}: ${error}`));
-      context.stderr.write(`${createTranslator(texts, context.globals.language)("loaded", { file: file.path })}\n`);
-    }
+    await loadSqlFiles(context, runtime, files, databases[0] ?? null);
   });
   return scope;
+}
+
+/** `database` gets the tables of a file that names none. Null means one with the file's name. */
+export async function loadSqlFiles(
+  context: CommandContext,
+  runtime: Runtime,
+  files: readonly SqlFile[],
+  database: string | null,
+): Promise<void> {
+  for (const file of files) {
+    for (const error of await loadSql(runtime, file, database)) warn(context, escapeControls(`${file.path}: ${error}`));
+    context.stderr.write(`${createTranslator(texts, context.globals.language)("loaded", { file: file.path })}\n`);
+  }
 }
 
 function printServiceEvent(context: CommandContext, event: ServiceEvent): void {
@@ -61,6 +69,6 @@ function printServiceEvent(context: CommandContext, event: ServiceEvent): void {
     const values = { title: serviceTitles[event.service], address: getServiceAddress(event.service) };
     const isNew = event.type === "serviceStarting";
     context.stderr.write(`${t(isNew ? "starting" : "found", values)}\n`);
-    if (isNew && event.service === "mysql") context.stderr.write(`${t("anyPassword")}\n`);
+    if (isNew && event.service === "mysql") context.stderr.write(`${getCommandTranslator(context)("anyPassword")}\n`);
   } else printBuildEvent(context, event);
 }

@@ -1,7 +1,6 @@
 /** The options with which a command asks for Kafka, Redis or MySQL. */
-import { allServices, type Service } from "../../../provision/services/names.ts";
+import { allServices, type Service } from "../../platform/base/index.ts";
 import type { OptionSpec, ValueType } from "../command.ts";
-import type { OptionsInput } from "../define-command.ts";
 import { badOptionError } from "./option-values.ts";
 
 /** Some of `choices`, with commas between them. PowerShell passes such a list to a script with blanks instead. */
@@ -17,6 +16,12 @@ export function choiceList<const Choice extends string>(choices: readonly Choice
   };
 }
 
+export const sqlOption = {
+  flags: "--sql <file>",
+  repeatable: true,
+  summary: { en: "start mysql, and load this .sql file into it", zh: "启动 mysql，并载入这个 .sql 文件" },
+} as const satisfies OptionSpec;
+
 export const serviceOptions = [
   {
     flags: "--with <services>",
@@ -27,19 +32,20 @@ export const serviceOptions = [
       zh: "启动 kafka、redis 或 mysql，直到这条命令结束；多个之间用逗号分隔",
     },
   },
-  {
-    flags: "--sql <file>",
-    repeatable: true,
-    summary: { en: "start mysql, and load this .sql file into it", zh: "启动 mysql，并载入这个 .sql 文件" },
-  },
+  sqlOption,
 ] as const satisfies readonly OptionSpec[];
+
+/** `--with` of `up` also has values that are no services. */
+interface ServiceInput {
+  readonly options: { readonly with: readonly (readonly string[])[]; readonly sql: readonly string[] };
+}
 
 export interface ServiceRequest {
   readonly services: readonly Service[];
   readonly sqlFiles: readonly string[];
 }
 
-export function parseServiceRequest({ options }: OptionsInput<(typeof serviceOptions)[number]>): ServiceRequest {
+export function parseServiceRequest({ options }: ServiceInput): ServiceRequest {
   const named = [...options.with.flat(), ...(options.sql.length > 0 ? ["mysql"] : [])];
   return { services: allServices.filter((service) => named.includes(service)), sqlFiles: options.sql };
 }

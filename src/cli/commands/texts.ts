@@ -192,6 +192,10 @@ const texts = {
   },
   noComponentErrors: { en: "No component of {name} has reported an error.", zh: "{name} 的组件都没有报告错误。" },
   stormSize: { en: "(150 MB, once for all clusters here)", zh: "（150 MB，本机的所有集群共用）" },
+  anyPassword: {
+    en: "This MySQL is MariaDB. It takes any user and password, from everybody on this machine.",
+    zh: "这个 MySQL 是 MariaDB。它接受任何用户名和密码，本机的所有人都能连接。",
+  },
   kafkaSize: { en: "(47 MB, only this once)", zh: "（47 MB，只需下载一次）" },
   storm1Size: { en: "(24 MB, to compile code for Storm 1)", zh: "（24 MB，用于编译 Storm 1 的代码）" },
   downloading: { en: "downloading {bar} {megabytes} of {total} MB", zh: "正在下载 {bar} {megabytes}/{total} MB" },
@@ -422,8 +426,8 @@ const texts = {
     zh: "在每台机器上，把这个文件放进一个空文件夹，然后：   tar xzf {file} && ./storm-lab bundle import {file} --dir lab",
   },
   bundleGetsJava: {
-    en: "get Apache Storm and Maven's plugins (300 MB); the first time takes some minutes",
-    zh: "获取 Apache Storm 和 Maven 的插件（300 MB）；第一次需要几分钟",
+    en: "get Apache Storm, Kafka and Maven's plugins (350 MB); the first time takes some minutes",
+    zh: "获取 Apache Storm、Kafka 和 Maven 的插件（350 MB）；第一次需要几分钟",
   },
   mavenInstalled: { en: "files for Maven: {folder}", zh: "Maven 需要的文件：{folder}" },
   softwareInstalled: { en: "Apache's programs: {home}", zh: "Apache 的程序：{home}" },

@@ -5,6 +5,7 @@ import {
   type ClusterLayout,
   checkFirewall,
   describeUncheckedPorts,
+  getClusterServices,
   getFirewallScriptPath,
   listUiUrls,
   openPortLines,
@@ -14,7 +15,7 @@ import {
   type UpCallbacks,
   type UpResult,
 } from "../../../../provision/index.ts";
-import { isStormLabError } from "../../../platform/base/index.ts";
+import { getServiceAddress, isStormLabError, serviceTitles } from "../../../platform/base/index.ts";
 import { formatLeftTable, localize, type Text } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
@@ -112,7 +113,21 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
   const prometheus = listUiUrls(layout, "prometheus");
   const zookeeper = ensemble.servers.map(({ host, clientPort }) => `${host}:${clientPort}`);
   const slots = spec.supervisors.count * spec.supervisors.slots;
-  const event = { v: 1, type: "up", name: spec.name, folder, seconds, nimbus, zookeeper, slots, drpc, ui };
+  const { services } = getClusterServices(layout);
+  const addresses = Object.fromEntries(services.map((service) => [service, [getServiceAddress(service)]]));
+  const event = {
+    v: 1,
+    type: "up",
+    name: spec.name,
+    folder,
+    seconds,
+    nimbus,
+    zookeeper,
+    slots,
+    drpc,
+    ui,
+    ...addresses,
+  };
   const t = getCommandTranslator(context);
   const rows: ReadonlyArray<readonly [string, readonly string[]]> = [
     ["ZooKeeper", zookeeper],
@@ -120,6 +135,7 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
     ["supervisor", [t("supervisors", { count: spec.supervisors.count, slots })]],
     ["DRPC", drpc],
     ["UI", ui],
+    ...services.map((service) => [serviceTitles[service], [getServiceAddress(service)]] as const),
     ["Prometheus", spec.prometheus === undefined ? [] : [...prometheus, "conf/prometheus.yml"]],
     ["Grafana", spec.prometheus === undefined ? [] : ["conf/storm-cluster.json", "conf/storm-topology.json"]],
     [t("folder"), [folder]],
@@ -132,6 +148,7 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
     event,
     `\n${t("isUp", { name: spec.name, seconds: seconds.toFixed(1) })}\n${lines.join("\n")}\n`,
   );
+  if (services.includes("mysql")) printText(context, `${t("anyPassword")}\n`);
 }
 
 /** Tells people which ports other machines can reach, when that is news. Ports that are open to everybody are named each time. */

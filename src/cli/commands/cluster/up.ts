@@ -1,10 +1,12 @@
 /** `storm-lab up` makes a whole cluster on this machine, or changes it to what its file describes. */
 
 import type { ClusterRequest, UpOptions } from "../../../../provision/index.ts";
+import { allServices } from "../../../platform/base/index.ts";
 import { isOnPath, type Runtime } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand, type OptionsInput } from "../../define-command.ts";
 import { badOptionError, integer } from "../option-values.ts";
+import { choiceList, parseServiceRequest, sqlOption } from "../service-options.ts";
 import { printText } from "../texts.ts";
 import {
   acceptStateLossOption,
@@ -28,6 +30,7 @@ export const upCommand = defineCommand({
       { en: "as the file says, on ports that are free", zh: "按文件所写，用空闲端口" },
     ],
     ["up --cluster two --supervisors 4", { en: "another cluster beside it", zh: "再启动一个集群" }],
+    ["up --with kafka,redis", { en: "with Kafka and Redis beside it", zh: "同时启动 Kafka 和 Redis" }],
     ["up --with prometheus", { en: "and Prometheus watches it", zh: "并由 Prometheus 监控" }],
   ],
   summary: {
@@ -67,13 +70,15 @@ export const upCommand = defineCommand({
       },
     },
     {
-      flags: "--with <tool>",
-      choices: ["prometheus"],
+      flags: "--with <services>",
+      type: choiceList([...allServices, "prometheus"]),
+      repeatable: true,
       summary: {
-        en: "write files for Prometheus and Grafana, and start Prometheus if it is installed",
-        zh: "写出 Prometheus 和 Grafana 的文件；如果装了 Prometheus 就启动它",
+        en: "add kafka, redis or mysql; prometheus writes files for it and Grafana, and starts it if it is installed",
+        zh: "加上 kafka、redis 或 mysql；prometheus 会写出它和 Grafana 的文件，如果已安装就启动它",
       },
     },
+    sqlOption,
   ],
   run: (context, input): Promise<void> => run(context, input),
 });
@@ -82,14 +87,19 @@ async function run(context: CommandContext, input: CommandInput<typeof upCommand
   const { up } = await import("../../../../provision/index.ts");
   const { createUpCallbacks, nextCommands, offerFirewall, printUpResult } = await import("./up-output.ts");
   const provisionContext = openProvisionContext(context, "up");
+  const { runtime } = provisionContext;
+  const { sql } = input.options;
+  const sqlFiles =
+    sql.length === 0 ? [] : await (await import("../../../../provision/services/index.ts")).readSqlFiles(runtime, sql);
   const result = await up(
     provisionContext,
-    await parseRequest(provisionContext.runtime, input),
+    await parseRequest(runtime, input),
     parseUpOptions(input),
     createUpCallbacks(context),
   );
   printUpResult(context, result);
   if (result.outcome !== "up") return;
+  if (sqlFiles.length > 0) await (await import("../run-services.ts")).loadSqlFiles(context, runtime, sqlFiles, null);
   await offerFirewall(context, provisionContext, result.layout);
   printText(context, await nextCommands(context, provisionContext, result.layout.spec.name));
 }
@@ -126,7 +136,10 @@ async function parseRequest(runtime: Runtime, input: CommandInput<typeof upComma
     supervisors: options.supervisors,
     zooKeeperServers: options.zookeeper,
     scheduler,
-    prometheus: options.with === "prometheus" ? { isInstalled: await isOnPath(runtime, "prometheus") } : undefined,
+    services: parseServiceRequest(input).services,
+    prometheus: options.with.flat().includes("prometheus")
+      ? { isInstalled: await isOnPath(runtime, "prometheus") }
+      : undefined,
   };
 }
 

@@ -18,13 +18,14 @@ export function parseCluster(input: DevInput): ConfSource | null {
   if (cluster !== undefined || config !== undefined) {
     const { services } = parseServiceRequest(input);
     if (services.length === 0) return { file: config, cluster: cluster === "" ? undefined : cluster, overrides: conf };
+    const command = `storm-lab up --with ${services.join(",")}`;
     throw wrongUsageError({
       what: { en: "--with and --sql work only without a cluster", zh: "--with 和 --sql 只能在不使用集群时使用" },
       why: {
         en: "a topology on a cluster uses that cluster's services",
         zh: "集群上的 topology 使用的是那个集群的服务",
       },
-      hint: suggestCommand(`storm-lab up --with ${services.join(",")}`),
+      hint: suggestCommand(command),
     });
   }
   if (!replace) return null;

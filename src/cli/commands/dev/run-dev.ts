@@ -10,7 +10,6 @@ import type { CommandContext } from "../../command.ts";
 import { isJavaProgram } from "../java-program.ts";
 import { createRetryReporter } from "../nimbus-call.ts";
 import { resolveProgramPath } from "../program-path.ts";
-import { startRunServices } from "../run-services.ts";
 import { parseServiceRequest } from "../service-options.ts";
 import { type ClientContext, findClusterByFile, openClientFrom } from "../storm-conf.ts";
 import { warn } from "../texts.ts";
@@ -33,7 +32,10 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   if (opened !== null) await requireNimbus(context, opened);
   const request = parseServiceRequest(input);
   // The services outlast the runs, so a save costs no start of Kafka.
-  await using _services = request.services.length === 0 ? null : await startRunServices(context, request);
+  await using _services =
+    request.services.length === 0
+      ? null
+      : await (await import("../run-services.ts")).startRunServices(context, request);
   // The prefix keeps Storm from reading the id as a number.
   const sessionId = `dev-${Buffer.from(runtime.random.bytes(8)).toString("hex")}`;
   const cluster = findOwnCluster(opened);

@@ -1,10 +1,10 @@
 /** The pure parts of the services: what goes to MariaDB, to Kafka, and into an error. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { splitIntoBatches } from "../../../../provision/services/kafka-records.ts";
 import { isTopicName } from "../../../../provision/services/kafka-topics.ts";
-import { prepareSql } from "../../../../provision/services/mysql-client.ts";
-import { chooseLastWords } from "../../../../provision/services/run-server.ts";
+import { chooseLastWords } from "../../../../provision/services/last-words.ts";
+import { splitIntoBatches } from "../../../../provision/services/line-batches.ts";
+import { prepareSql } from "../../../../provision/services/sql-text.ts";
 
 it("a .sql file begins in the program's database, or else in one with its own name", () => {
   const file = { path: "db/shop.sql", text: "SELECT 1;" };

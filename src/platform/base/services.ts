@@ -1,4 +1,4 @@
-/** Names the services that storm-lab can run beside a topology. This code is pure, and small enough for every command to load. */
+/** Names the services that storm-lab can run beside a topology. This code is pure. */
 
 export const allServices = ["kafka", "redis", "mysql"] as const;
 

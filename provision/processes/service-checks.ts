@@ -1,0 +1,38 @@
+/** Checks the services of a cluster. Most clusters have none, so their code is loaded only when it is needed. */
+import type { Service } from "../../src/platform/base/index.ts";
+import { type Runtime, waitFor } from "../../src/runtime/index.ts";
+import type { Daemon } from "../cluster/layout.ts";
+import { listServiceDaemons } from "../cluster/service-daemons.ts";
+import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
+import { daemonExitedError } from "./start-errors.ts";
+
+const loadServices = () => import("../services/index.ts");
+const startTimeoutMs = 60_000;
+const pollMs = 100;
+
+/** Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING and SL-APACHE-JAVA for a service among these daemons. */
+export async function requireStartableServices(runtime: Runtime, daemons: readonly Daemon[]): Promise<void> {
+  for (const { role } of listServiceDaemons(daemons)) await (await loadServices()).requireStartable(runtime, role);
+}
+
+/** Returns the services among these daemons that do not serve. */
+export async function findSilentServices(runtime: Runtime, daemons: readonly Daemon[]): Promise<Service[]> {
+  const found = listServiceDaemons(daemons).map(async ({ role, folder }) =>
+    (await (await loadServices()).isDaemonServing(runtime, role, folder)) ? [] : [role],
+  );
+  return (await Promise.all(found)).flat();
+}
+
+/** Waits until the services among `daemons` serve, since the user's next command needs them. Throws SL-DAEMON-ENDED. */
+export async function waitForServices(
+  runtime: Runtime,
+  daemons: readonly Daemon[],
+  launched: readonly LaunchedDaemon[],
+): Promise<void> {
+  const ended: LaunchedDaemon[] = [];
+  for (const one of launched) void one.child.exited.then(() => ended.push(one));
+  await waitFor(runtime, { what: "the services", intervalMs: pollMs, timeoutMs: startTimeoutMs }, async () => {
+    if (ended[0] !== undefined) throw await daemonExitedError(runtime, ended[0], false);
+    return (await findSilentServices(runtime, daemons)).length === 0;
+  });
+}

@@ -1,0 +1,80 @@
+/** Prepares and watches the services that are daemons of a cluster. Their data stay until the cluster is removed. */
+import { getServiceAddress, type Service, serviceTitles } from "../../src/platform/base/index.ts";
+import { listFolderIfExists, type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
+import { openZooKeeper } from "../../src/zookeeper/index.ts";
+import { serviceRunsError, serviceStartError } from "./errors.ts";
+import { removeAbandonedZnodes, removeDeadBroker } from "./kafka-znodes.ts";
+import { chooseLastWords } from "./last-words.ts";
+import { isListening, isServing } from "./probe.ts";
+import { listServerArgs, requireServer, type ServerCommand } from "./server-commands.ts";
+
+export interface ServiceDaemonOptions {
+  /** The working folder, an absolute path. */
+  readonly folder: string;
+  /** The folder with Kafka's `lib`. Only Kafka reads it, and the next one. */
+  readonly kafkaHome: string;
+  /** The cluster's servers, as `host:port,host:port`. */
+  readonly zooKeeper: string;
+  readonly signal: AbortSignal;
+}
+
+const bootstrapTimeoutMs = 60_000;
+/** All daemons start at once, so ZooKeeper may still elect its leader. */
+const zooKeeperTimeoutMs = 120_000;
+
+/** Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING and SL-APACHE-JAVA. */
+export async function requireStartable(runtime: Runtime, service: Service): Promise<void> {
+  if (await isListening(runtime, service)) throw serviceRunsError(serviceTitles[service], getServiceAddress(service));
+  await requireServer(runtime, service);
+}
+
+/** Returns the command that the daemon becomes. Throws SL-ZK-UNREACHABLE, and the errors of `requireStartable`. */
+export async function prepareServiceDaemon(
+  runtime: Runtime,
+  service: Service,
+  { folder, kafkaHome, zooKeeper, signal }: ServiceDaemonOptions,
+): Promise<ServerCommand> {
+  // The start scripts check nothing, and a broker that lives must keep its znode.
+  if (await isListening(runtime, service)) throw serviceRunsError(serviceTitles[service], getServiceAddress(service));
+  const program = await requireServer(runtime, service);
+  if (service === "mysql" && (await runtime.fs.stat(`${folder}/data`)) === null)
+    await createMariaDbData(runtime, program, folder);
+  await runtime.fs.makeDirectory(`${folder}/data`);
+  if (service === "kafka") {
+    const connectionTimeoutMs = stretchTimeout(runtime.timers, zooKeeperTimeoutMs);
+    await using client = openZooKeeper(runtime, { servers: zooKeeper, connectionTimeoutMs });
+    await client.session({ signal });
+    await removeAbandonedZnodes(client, runtime);
+    await removeDeadBroker(client);
+  }
+  return { program, args: listServerArgs(service, folder, kafkaHome) };
+}
+
+/** Kafka must also serve the topics in its folder, whose partitions have folders such as `lines-0`. */
+export async function isDaemonServing(runtime: Runtime, service: Service, folder: string): Promise<boolean> {
+  const names = service === "kafka" ? await listFolderIfExists(runtime.fs, `${folder}/data`) : [];
+  const topics = names.flatMap((name) => /^(.+)-0$/.exec(name)?.[1] ?? []);
+  return isServing(runtime, service, topics);
+}
+
+/** InnoDB's new files survive `kill -9` only after one orderly end. A bootstrap without statements makes them, and ends. */
+async function createMariaDbData({ fs, processes, timers }: Runtime, program: string, folder: string): Promise<void> {
+  const work = `${folder}/new`;
+  await fs.remove(work);
+  await fs.makeDirectory(`${work}/data`);
+  const child = await processes.spawn({
+    program,
+    args: [...listServerArgs("mysql", work, ""), "--bootstrap"],
+    output: "talk",
+  });
+  let lastWords = "";
+  child.onOutput((_stream, line) => (lastWords = chooseLastWords(lastWords, line)));
+  child.pipe?.handle({ data: () => {}, close: () => {} });
+  child.pipe?.end();
+  const timer = timers.after(stretchTimeout(timers, bootstrapTimeoutMs), () => child.signal("SIGKILL"));
+  const { code } = await child.exited;
+  timer.cancel();
+  if (code !== 0) throw serviceStartError(serviceTitles.mysql, code !== null, lastWords);
+  await fs.rename(`${work}/data`, `${folder}/data`);
+  await fs.remove(work);
+}

@@ -1,0 +1,26 @@
+/** Makes the statements that go to MariaDB. This code is pure. */
+import { basename } from "../../src/platform/base/paths.ts";
+
+export interface SqlFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** Returns the text for the client. Each line keeps its number. */
+export function prepareSql({ path, text }: SqlFile, database: string | null): string {
+  const adapted = text
+    // The databases of the program exist already.
+    .replaceAll(/^(\s*CREATE\s+(?:DATABASE|SCHEMA)\s+)(?!\s|IF\b|\/\*)/gim, "$1IF NOT EXISTS ")
+    // Dumps of MySQL 8 name its default collation, which MariaDB before 11.4 lacks.
+    .replaceAll(/(COLLATE[\s=]+)utf8mb4_0900_ai_ci/gi, "$1utf8mb4_general_ci");
+  const name = database ?? basename(path).replace(/\.sql$/i, "");
+  return `${formatCreateDatabase(name)} USE ${quoteName(name)}; ${adapted}`;
+}
+
+export function formatCreateDatabase(name: string): string {
+  return `CREATE DATABASE IF NOT EXISTS ${quoteName(name)};`;
+}
+
+function quoteName(name: string): string {
+  return `\`${name.replaceAll("`", "``")}\``;
+}

@@ -1,0 +1,49 @@
+/** `up --with` makes Kafka, Redis and MySQL daemons of a cluster, whose data outlive a kill. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { it } from "node:test";
+import { exitCodes } from "../../../src/platform/base/index.ts";
+import { eventually, timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { createServicesHome } from "./services-home.ts";
+
+it("a cluster's services are shown, killed, started with their data, and removed", {
+  skip: interopSkipped,
+}, async () => {
+  await using lab = await createServicesHome();
+  await writeFile(lab.directory.join("lines.txt"), "one\ntwo\n");
+  await writeFile(lab.directory.join("shop.sql"), "CREATE TABLE words (word text); INSERT INTO words VALUES ('kept');");
+  await writeFile(lab.directory.join("topology.mjs"), "export default () => { throw new Error('it has run'); };");
+  await lab.run(["up", "--zookeeper", "1", "--supervisors", "0"]);
+
+  // A run's broker is a guest in the cluster's ZooKeeper. The topic of a killed run must not reach the cluster's own broker.
+  await using dev = lab.start(["dev", "topology.mjs", "--with", "kafka"]);
+  await dev.waitForLine(/it has run/, timeouts.cluster);
+  await lab.run(["kafka", "send", "guest", "lines.txt"]);
+  assert.match(await lab.run(["up", "--with", "kafka"], exitCodes.conflict), /SL-SERVICE-RUNS/);
+  await dev.kill();
+  const isFree = async () => !(await lab.listListeners()).includes("127.0.0.1:9092") || undefined;
+  await eventually(isFree, timeouts.command, "the end of the run's broker");
+
+  assert.match(await lab.run(["up", "--with", "kafka,redis", "--sql", "shop.sql"]), /Kafka +127\.0\.0\.1:9092/);
+  assert.equal(await lab.run(["kafka", "topics", "-o", "json"]), "[]\n");
+  await lab.run(["kafka", "send", "lines", "lines.txt"]);
+  await lab.runProgram(["redis-cli", "SET", "word", "kept"]);
+  assert.match(await lab.run(["status"]), /✓ Kafka: 127\.0\.0\.1:9092\n✓ Redis: .*\n✓ MySQL: /);
+  assert.match(await lab.run(["logs", "kafka", "--grep", "started"]), /KafkaServer id=0\] started/);
+  assert.match(await lab.run(["fault", "delay", "node1", "1"]), /fault heal 1/);
+
+  await lab.listProcesses();
+  for (const service of ["kafka", "redis", "mysql"]) await lab.run(["fault", "kill", service]);
+  assert.match(await lab.run(["status"]), /✗ Kafka: does not run\n {2}storm-lab start kafka/);
+  const refusal = await lab.run(["local", "topology.mjs", "--with", "kafka"], exitCodes.conflict);
+  assert.match(refusal, /SL-SERVICE-ZOOKEEPER/);
+  await lab.run(["fault", "heal"]);
+  assert.equal(await lab.run(["kafka", "read", "lines"]), "one\ntwo\n");
+  assert.equal(await lab.runProgram(["redis-cli", "GET", "word"]), "kept\n");
+  assert.equal(await lab.runProgram(["mariadb", "-h127.0.0.1", "-Ne", "SELECT * FROM shop.words"]), "kept\n");
+
+  await lab.listProcesses();
+  await lab.run(["down", "--yes"]);
+  assert.deepEqual(await lab.listListeners(), []);
+});
