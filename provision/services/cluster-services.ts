@@ -50,10 +50,13 @@ export async function prepareServiceDaemon(
   return { program, args: listServerArgs(service, folder, kafkaHome) };
 }
 
-/** Kafka must also serve the topics in its folder, whose partitions have folders such as `lines-0`. */
+/**
+ * Kafka must also serve the topics in its folder, whose partitions have folders such as `lines-0`. The client hides Kafka's own topics,
+ * such as `__consumer_offsets`.
+ */
 export async function isDaemonServing(runtime: Runtime, service: Service, folder: string): Promise<boolean> {
   const names = service === "kafka" ? await listFolderIfExists(runtime.fs, `${folder}/data`) : [];
-  const topics = names.flatMap((name) => /^(.+)-0$/.exec(name)?.[1] ?? []);
+  const topics = names.flatMap((name) => /^(?!__)(.+)-0$/.exec(name)?.[1] ?? []);
   return isServing(runtime, service, topics);
 }
 

@@ -31,7 +31,14 @@ export function listServerArgs(service: Service, folder: string, kafkaHome: stri
 }
 
 function listKafkaArgs(home: string): string[] {
-  const logging = { showDateTime: true, dateTimeFormat: "yyyy-MM-dd HH:mm:ss.SSS", showThreadName: false };
+  const logging = {
+    showDateTime: true,
+    dateTimeFormat: "yyyy-MM-dd HH:mm:ss.SSS",
+    showThreadName: false,
+    // At each start, the controller warns that it cannot reach its own broker yet.
+    "log.kafka.controller.RequestSendThread": "error",
+    "log.org.apache.kafka.clients.NetworkClient": "error",
+  };
   return [
     ...["-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", ...listUtf8Options()],
     // The logs of all daemons have their times in UTC.

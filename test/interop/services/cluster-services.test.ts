@@ -1,11 +1,19 @@
 /** `up --with` makes Kafka, Redis and MySQL daemons of a cluster, whose data outlive a kill. */
 import assert from "node:assert/strict";
-import { writeFile } from "node:fs/promises";
+import { access, writeFile } from "node:fs/promises";
 import { it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { createServicesHome } from "./services-home.ts";
+
+const reader = `import { KafkaSpout, TopologyBuilder } from "storm-lab";
+export default () => {
+  const builder = new TopologyBuilder();
+  builder.setSpout("lines", new KafkaSpout({ bootstrapServers: "127.0.0.1:9092", topics: ["lines"], groupId: "reader" }));
+  return { name: "reader", topology: builder.createTopology() };
+};
+`;
 
 it("a cluster's services are shown, killed, started with their data, and removed", {
   skip: interopSkipped,
@@ -28,6 +36,12 @@ it("a cluster's services are shown, killed, started with their data, and removed
   assert.match(await lab.run(["up", "--with", "kafka,redis", "--sql", "shop.sql"]), /Kafka +127\.0\.0\.1:9092/);
   assert.equal(await lab.run(["kafka", "topics", "-o", "json"]), "[]\n");
   await lab.run(["kafka", "send", "lines", "lines.txt"]);
+  // A spout makes the broker create a topic of its own, which clients do not see.
+  await writeFile(lab.directory.join("reader.mjs"), reader);
+  await using local = lab.start(["local", "reader.mjs", "--with", "kafka"]);
+  await local.waitForLine(/\blines\b.* 2\b/, timeouts.cluster);
+  await local.kill();
+  await access(`${lab.getFolder()}/node1/kafka/data/__consumer_offsets-0`);
   await lab.runProgram(["redis-cli", "SET", "word", "kept"]);
   assert.match(await lab.run(["status"]), /✓ Kafka: 127\.0\.0\.1:9092\n✓ Redis: .*\n✓ MySQL: /);
   assert.match(await lab.run(["logs", "kafka", "--grep", "started"]), /KafkaServer id=0\] started/);
