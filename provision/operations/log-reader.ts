@@ -16,7 +16,8 @@ export type LogFilter = (entry: LogEntry) => boolean;
 
 /** At most this many bytes of a log are searched, from its end. */
 const searchedBytesMax = 64 * 1024 * 1024;
-const head = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d[.,]\d{3}) (?:.*?\[)?(TRACE|DEBUG|INFO|WARN|ERROR)\b/;
+/** A line of `worker.log.metrics` has two numbers in place of a level. */
+const head = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d[.,]\d{3}) (?:\d+ +\d+\t|(?:.*?\[)?(TRACE|DEBUG|INFO|WARN|ERROR)\b)/;
 
 export class LogReader {
   readonly #fs: FileSystem;

@@ -78,13 +78,13 @@ async function listWorkerLogs({ runtime }: ProvisionContext, { nodes }: ClusterL
       for (const port of await listFolderIfExists(runtime.fs, `${artifacts}/${topologyId}`)) {
         const path = `${artifacts}/${topologyId}/${port}/worker.log`;
         // Only Storm's own worker has this log.
-        const isJava = (await runtime.fs.stat(`${path}.metrics`)) !== null;
-        found.push({
-          name: `${node}:${port} ${topologyId}${isJava ? " (Java)" : ""}`,
-          path,
-          selectors: [`${node}:${port}`, node, "worker", topologyId],
-          topology,
-        });
+        const metrics = await runtime.fs.stat(`${path}.metrics`);
+        const worker = `${node}:${port} ${topologyId}`;
+        const source = { selectors: [`${node}:${port}`, node, "worker", topologyId], topology };
+        found.push({ ...source, name: metrics === null ? worker : `${worker} (Java)`, path });
+        // It stays empty without a LoggingMetricsConsumer.
+        if (metrics !== null && metrics.size > 0)
+          found.push({ ...source, name: `${worker} (metrics)`, path: `${path}.metrics` });
       }
     }
   }

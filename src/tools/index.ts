@@ -21,13 +21,13 @@ export {
   buildZooKeeperProcess,
   describeStormProcess,
   formatLoggingFile,
+  type JarProcessOptions,
   listStormJars,
   listUtf8Options,
   workerLibrary,
 } from "./apache/java-process.ts";
 export {
   clusterLogging,
-  localClusterMark,
   submitterLogging,
   workerLogging,
   zooKeeperLogging,

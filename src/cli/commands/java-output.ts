@@ -17,6 +17,9 @@ export function printJavaEvent(context: CommandContext, cluster: string, event: 
         `${translate("givesStorm", { version: event.version, megabytes: toMegabytes(event.totalBytes) })}\n`,
       );
       break;
+    case "localClusterRedirected":
+      stderr.write(`${translate("localClusterRedirected")}\n`);
+      break;
     case "keyIgnored":
       warn(context, translate("ignoredInTopology", { key: event.key, name: event.name }));
       break;

@@ -216,7 +216,7 @@ export function listDaemonConfFiles({ STORM_CONF_DIR: confDir = "" }: NodeJS.Pro
  * cluster that every command means. Null means that the options say where the cluster is, or nothing does; then Storm's defaults count.
  * Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
  */
-async function findClientConfFile(
+export async function findClientConfFile(
   context: CommandContext,
   runtime: Runtime,
   source: ConfSource,

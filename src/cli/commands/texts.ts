@@ -268,8 +268,8 @@ const texts = {
     zh: "用 Maven 获取 {names} 及其依赖",
   },
   nothingSubmitted: {
-    en: "{program} has ended and submitted nothing: it did not call StormSubmitter",
-    zh: "{program} 已结束，但没有提交任何 topology：它没有调用 StormSubmitter",
+    en: "{program} has ended and submitted nothing. It may need an argument, such as a name",
+    zh: "{program} 已结束，但没有提交任何 topology。它可能需要参数，例如一个名字",
   },
   noWorkers: { en: "it has no workers yet: {reason}", zh: "它还没有 worker：{reason}" },
   notPlaced: { en: "nimbus has not placed it", zh: "nimbus 还没有分配它" },
@@ -372,9 +372,9 @@ const texts = {
     en: "topology.debug is on: at most {lines} lines about tuples are shown in {seconds} s",
     zh: "topology.debug 已打开：每 {seconds} 秒最多显示 {lines} 行 tuple 日志",
   },
-  ownCluster: {
-    en: "This program makes its own LocalCluster. On a cluster, it must call StormSubmitter. Many programs do so if they get a name.",
-    zh: "这个程序自己创建了 LocalCluster。要在集群上运行，它必须调用 StormSubmitter。许多程序得到一个名字参数就会这样做。",
+  localClusterRedirected: {
+    en: "The program's LocalCluster has submitted to the cluster. The topology stays there, even if the program kills it.",
+    zh: "程序的 LocalCluster 已把 topology 提交到集群。即使程序终止它，它也会留在集群上。",
   },
   toBeLoaded: { en: "{file} to be loaded", zh: "{file} 加载完" },
   toOpen: { en: "{components} to open", zh: "{components} 打开" },

@@ -37,6 +37,8 @@ export type StormInstallEvent =
 /** What happens while a program's jars are made to fit the running Storm. */
 export type LinkEvent =
   | StormInstallEvent
+  /** Jars that storm-lab knows by their checksums are downloaded, without Maven. */
+  | { readonly type: "librariesDownloadStarted"; readonly coordinates: readonly string[] }
   /** The program starts, although something about its jar is wrong. */
   | { readonly type: "jarWarning"; readonly text: Text }
   /** The program is for Storm 0.x or 1.x, and gets its behaviour. `builtFor` is null if the jar does not name the version. */
@@ -46,15 +48,19 @@ export type LinkEvent =
 export type BuildEvent =
   | LinkEvent
   | { readonly type: "artifactsDownloadStarted"; readonly artifacts: readonly Artifact[] }
-  /** Jars that storm-lab knows by their checksums are downloaded, without Maven. */
-  | { readonly type: "librariesDownloadStarted"; readonly coordinates: readonly string[] }
   /** The compiler or the program has printed a line. */
   | { readonly type: "output"; readonly stream: "stdout" | "stderr"; readonly line: string }
   /** The pom in this folder generates code, and its jar is missing or older than its sources. */
   | { readonly type: "mavenBuildStarted"; readonly folder: string };
 
-export type JavaEvent =
+/** What happens up to the end of a program that talks to a cluster. */
+export type ProgramEvent =
   | BuildEvent
+  /** The program has given a topology to its LocalCluster, and the cluster has got it. */
+  | { readonly type: "localClusterRedirected" };
+
+export type JavaEvent =
+  | ProgramEvent
   /** The cluster lacks Apache Storm for its nodes, and gets it now. */
   | { readonly type: "stormUploadStarted"; readonly version: string; readonly totalBytes: number }
   /** A submitted topology sets a key that has no effect on storm-lab's own engine. */

@@ -2,7 +2,7 @@
  * Runs topologies that are written in Java, with Apache Storm's own jars. There are seven entry points, so that each process loads only its
  * part:
  *
- * - `index.ts` submits a jar, and gets Apache Storm for this machine and for a cluster.
+ * - `index.ts` submits a jar, runs a client, and gets Apache Storm for this machine and for a cluster.
  * - `local/index.ts` runs a jar in Storm's local mode.
  * - `program/index.ts` prepares and inspects a program, for a module that starts Java by itself.
  * - `sources/index.ts` compiles a source file or a folder into a jar.
@@ -32,6 +32,7 @@ export { parseJavaOptions } from "./jvm.ts";
 export { linkJars } from "./link/link-jars.ts";
 export { loadExtensionFiles } from "./listening/extension-files.ts";
 export { installStorm, resolveStorm, uploadStorm } from "./storm-home.ts";
+export { runJavaClient } from "./submit/run-client.ts";
 export { type SubmitJarOptions, submitJar } from "./submit/submit-jar.ts";
 export { compileSupportJar } from "./support/compile-support.ts";
 export { cacheClassesForChecks, loadSupportClasses } from "./support/support-classes.ts";

@@ -12,8 +12,9 @@ import {
   suggestCommand,
 } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
+import { fluxMainClass } from "./link/flux.ts";
 
-export type JarCommand = "submit" | "local" | "check";
+export type JarCommand = "submit" | "local" | "check" | "run";
 
 /** Returns the class that the user names. `rest`: the command's arguments after the jar. Throws SL-JAR-CLASS if there is none. */
 export function requireClass(
@@ -24,7 +25,7 @@ export function requireClass(
 ): string {
   const [mainClass] = rest;
   if (mainClass === undefined || mainClass.startsWith("-")) throw classNotFoundError(command, jar, rest, classes);
-  if (classes.has(mainClass)) return mainClass;
+  if (classes.has(mainClass) || mainClass === fluxMainClass) return mainClass;
   const hasPackage = mainClass.includes(".");
   // A word such as word-count is the topology's name, even if a bolt's class has a similar one. Without a class to put before it, the
   // similar one is the better guess.
@@ -32,7 +33,7 @@ export function requireClass(
   const isArgument = !hasPackage && (looksLikeName || suggestClass(mainClass, classes) === undefined);
   if (isArgument) throw classNotFoundError(command, jar, rest, classes);
   // On a cluster the class may also be one of Storm's own.
-  if (command === "local" || !hasPackage) throw wrongClassError(command, jar, rest, classes);
+  if (command === "local" || command === "run" || !hasPackage) throw wrongClassError(command, jar, rest, classes);
   return mainClass;
 }
 

@@ -1,11 +1,10 @@
 /** Explains why the program in a jar has failed, from the exception that Java has printed. This code is pure. */
 
-import { pluralize, quoteTypedArg, type StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
+import { pluralize, quoteTypedArg, type StormLabError, suggest } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
-import type { Text } from "../../platform/i18n/index.ts";
 import { type Advice, adviseNeed } from "./failure/need-advice.ts";
 import { findUnmetNeed, type UnmetNeed } from "./failure/unmet-need.ts";
-import { formatCommand, type JarCommand, jarFailedError } from "./jar-errors.ts";
+import { type JarCommand, jarFailedError } from "./jar-errors.ts";
 import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
 import { adviseStorm2Change } from "./storm-2-changes.ts";
 
@@ -38,9 +37,9 @@ const refusedNames = [
 ];
 /** A link error that is about a member of Storm's, or about one of its interfaces. Any method may have a parameter of Storm's. */
 const stormMember = /(^|[' ])org[./]apache[./]storm[\w$./]+\(|(interface|class|Class) org\.apache\.storm\./;
+const localCluster = /org[./]apache[./]storm[./]LocalCluster\b/;
 /** Frames of Java itself, of Storm and its Kryo, of the launcher, of the bridge and of a check. */
-const foreignFrame =
-  /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLab(Launcher|Local|Monitor|Bridge|OldStorm)[\w$]*)\./;
+const foreignFrame = /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLab[\w$]+)\./;
 
 /** Keeps a part of Java's standard error: the exception of `main` if there is one, otherwise the last lines. */
 export class ErrorOutput {
@@ -86,30 +85,6 @@ export function programFailedError(
         ? { en: "Java's own message is above", zh: "原因见上面 Java 的输出" }
         : { en: `it was thrown at ${frame}`, zh: `抛出的位置：${frame}` }),
     hint: advice?.hint ?? { en: "correct the program or its arguments", zh: "改正程序或它的参数" },
-  });
-}
-
-/** Returns SL-JAR-FAILED for a program that `submit` has ended. `submitted`: the topologies that it had submitted before. */
-export function ownClusterError(
-  mainClass: string,
-  args: readonly string[],
-  submitted: readonly string[],
-): StormLabError {
-  const names = submitted.join(", ");
-  const outcome =
-    names === ""
-      ? { en: "it has submitted nothing", zh: "它没有提交任何 topology" }
-      : { en: `it has submitted only ${names}`, zh: `它只提交了 ${names}` };
-  return jarFailedError({
-    what: {
-      en: `${mainClass} started a LocalCluster, so storm-lab has ended it; ${outcome.en}`,
-      zh: `${mainClass} 启动了 LocalCluster，所以 storm-lab 结束了它；${outcome.zh}`,
-    },
-    why: {
-      en: "a LocalCluster runs a topology inside the program; only a StormSubmitter submits to a cluster",
-      zh: "LocalCluster 在程序内部运行 topology；只有 StormSubmitter 才会提交到集群",
-    },
-    hint: args.length === 0 ? addName : useSubmitter,
   });
 }
 
@@ -163,12 +138,14 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   if (changed !== undefined) return changed;
   const isMissingClass = type === "NoClassDefFoundError" || type === "ClassNotFoundException";
   const isLinkError = isMissingClass || /^(NoSuchMethod|NoSuchField|AbstractMethod)Error$/.test(type);
-  if (isLinkError && /org[./]apache[./]storm[./]LocalCluster$/.test(message)) return adviseLocal(run);
+  // The stand-in for LocalCluster can only submit and kill, and a client gets none.
+  const isOfLocalCluster = isLinkError
+    ? localCluster.test(message)
+    : frames[0]?.startsWith("StormLabSubmitter.openCluster(") === true;
+  if (isOfLocalCluster && (run.command === "submit" || run.command === "run")) return adviseLocal(run);
   if (isLinkError && !isMissingClass && stormMember.test(message)) return adviseVersion(run.stormVersion);
   if (isMissingClass && !message.startsWith("Could not initialize"))
     return missingClass[run.command === "submit" ? "submit" : "local"];
-  if (run.command === "submit" && frames.some((frame) => frame.startsWith("org.apache.storm.LocalCluster.")))
-    return adviseLocal(run);
   const isInMain = frames[0]?.startsWith(`${run.mainClass}.main(`) === true;
   if (type === "ArrayIndexOutOfBoundsException" && isInMain && message.endsWith(`for length ${run.args.length}`))
     return adviseArguments(run, frames[0] ?? "");
@@ -209,13 +186,18 @@ function adviseVersion(version: string): Advice {
   };
 }
 
-function adviseLocal({ jar, mainClass, args }: ProgramRun): Advice {
+function adviseLocal({ command }: ProgramRun): Advice {
+  const ofSubmit = {
+    en: "on a cluster, a LocalCluster can only submit and kill, and the program asks more of it",
+    zh: "在集群上，LocalCluster 只能提交和终止 topology，而程序还要它做别的事",
+  };
+  const ofRun = {
+    en: "the program makes a LocalCluster, so it is no client",
+    zh: "程序创建了 LocalCluster，所以它不是客户端",
+  };
   return {
-    why: {
-      en: "the program makes its own LocalCluster; only a StormSubmitter submits to a cluster",
-      zh: "程序自己创建了 LocalCluster；只有 StormSubmitter 才会提交到集群",
-    },
-    hint: args.length === 0 ? addName : suggestCommand(formatCommand("local", [jar, mainClass], args)),
+    why: command === "run" ? ofRun : ofSubmit,
+    hint: { en: `write local for ${command} in the same command`, zh: `把同一条命令里的 ${command} 换成 local` },
   };
 }
 
@@ -228,17 +210,6 @@ function adviseArguments({ args }: ProgramRun, frame: string): Advice {
     hint: { en: "write the program's arguments after the name of its class", zh: "把程序的参数写在类名之后" },
   };
 }
-
-/** The examples of Storm 1 call StormSubmitter if they get a name, and make a LocalCluster otherwise. */
-const addName: Text = {
-  en: "many programs submit only if they get a name: add wordcount to the same command. Or write local for submit",
-  zh: "许多程序只有得到名字才会提交：请在同一条命令后加上 wordcount。也可以把 submit 换成 local",
-};
-
-const useSubmitter: Text = {
-  en: "in the program, write StormSubmitter.submitTopology(name, conf, topology) in place of the LocalCluster. Or write local for submit",
-  zh: "在程序里用 StormSubmitter.submitTopology(name, conf, topology) 代替 LocalCluster。也可以把 submit 换成 local",
-};
 
 const insideStorm: Advice = {
   why: {

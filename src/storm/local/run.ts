@@ -40,8 +40,6 @@ export interface LocalRun {
   readonly warnings: readonly Text[];
   /** The topology's own conf. Default: none. */
   readonly conf?: Conf;
-  /** True means that the program makes its own LocalCluster, so `submit` would not bring its topology to a cluster. Default: false. */
-  readonly hasOwnCluster?: boolean;
   /** Component ids, each after those that feed it. */
   readonly flow: readonly string[];
   /** Resolves when the topology is complete; rejects when it failed. */

@@ -1,4 +1,4 @@
 /** Components in any language: spouts and bolts that are processes and speak Storm's multilang protocol. */
-export { openScriptFolder } from "./script-folder.ts";
+export { findScriptFolder, openScriptFolder, supplyModules } from "./script-folder.ts";
 export { ShellBolt } from "./shell-bolt.ts";
 export { ShellSpout } from "./shell-spout.ts";

@@ -66,6 +66,8 @@ export interface JarProcessOptions {
   readonly library: "lib" | "lib-worker";
   /** Jars whose classes replace Storm's own. Default: none. */
   readonly replacements?: readonly string[];
+  /** Jars that come before the program's on the class path, and are not uploaded. Default: none. */
+  readonly front?: readonly string[];
   /** The folder with the launcher's class. */
   readonly launcher: string;
   readonly jar: string;
@@ -87,7 +89,10 @@ export interface JarProcessOptions {
 export function buildJarProcess({ home, library, jar, jars, artifacts, ...rest }: JarProcessOptions): JavaProcess {
   const storm = [...(rest.replacements ?? []), ...listStormJars(home, library)];
   const args = [
-    ...["-cp", [...storm, jar, ...jars, ...Object.values(artifacts), rest.launcher].join(delimiter)],
+    ...[
+      "-cp",
+      [...storm, ...(rest.front ?? []), jar, ...jars, ...Object.values(artifacts), rest.launcher].join(delimiter),
+    ],
     `-Dstorm.home=${home}`,
     `-Dstorm.conf.file=${rest.config ?? ""}`,
     `-Dstorm.options=${rest.overrides.map(formEncode).join(",")}`,

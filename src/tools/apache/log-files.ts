@@ -51,19 +51,13 @@ export const workerLogging = `<?xml version="1.0" encoding="UTF-8"?>
 </configuration>
 `;
 
-/** Marks the lines that tell `submit` about a LocalCluster. The program's `storm.home` and Storm's message follow. */
-export const localClusterMark = "storm-lab-local-cluster: ";
-
 /** A program that submits shows its own lines and Storm's warnings. Storm's other lines would show passwords. */
 export const submitterLogging = `<configuration>
   <appenders>
     <Console name="OUT"><PatternLayout pattern="%d{HH:mm:ss} %c{1} [%p] %msg%n"/></Console>
-    <Console name="MARKED" target="SYSTEM_ERR"><PatternLayout pattern="${localClusterMark}$\${sys:storm.home} %msg%n"/></Console>
   </appenders>
   <loggers>
     <logger name="org.apache.storm" level="warn"/>
-    <logger name="org.apache.storm.shade.org.apache.zookeeper.server" level="error"/>
-    <logger name="org.apache.storm.zookeeper.Zookeeper" level="info" additivity="false"><appender-ref ref="MARKED"/></logger>
     <logger name="org.apache.storm.starter" level="info"/>
     <root level="info"><appender-ref ref="OUT"/></root>
   </loggers>

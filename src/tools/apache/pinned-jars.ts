@@ -13,6 +13,7 @@ export const pinnedLibraries = {
   clojure: "org.clojure:clojure:1.5.1",
   commonsCollections: "commons-collections:commons-collections:3.2.2",
   commonsIo: "commons-io:commons-io:2.5",
+  flux: "org.apache.storm:flux-core:2.8.3",
   guava: "com.google.guava:guava:16.0.1",
   jaxbApi: "jakarta.xml.bind:jakarta.xml.bind-api:2.3.3",
   jaxbRuntime: "com.sun.xml.bind:jaxb-impl:2.3.9",

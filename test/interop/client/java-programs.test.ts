@@ -1,11 +1,11 @@
 /** Runs Java programs that fail, or that print their result only at the end. The user's own first error must be the one that is shown. */
 import assert from "node:assert/strict";
-import { mkdir, readdir, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { readFindings } from "../../e2e/doctor-findings.ts";
-import { startStormLab, timeouts } from "../../kit/index.ts";
+import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
 import { buildJar, compileJava } from "../word-count-jar.ts";
@@ -18,6 +18,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     lab = await createClusterHome();
     await shareStorm(lab.home);
     const classes = await compileJava(lab.directory.join("classes"), [join(import.meta.dirname, "programs.java")]);
+    await writeFile(join(classes, "tree.txt"), "oak");
     await buildJar(lab.directory.join("app.jar"), classes, ["."]);
   });
   after(() => lab?.[Symbol.asyncDispose]());
@@ -28,11 +29,25 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     assert.match(output, /storm-lab(\.mjs)? submit app\.jar Student submit$/m);
   });
 
-  it("prints in cleanup() with its own LocalCluster too, and gets no hint to submit", async () => {
+  it("prints in cleanup() with its own LocalCluster too, and gets the hint to submit", async () => {
     const output = await lab.run(["local", "app.jar", "Student", "own-cluster"]);
     assert.match(output, /^counted \{a=2, b=2\}$/m);
-    assert.match(output, /makes its own LocalCluster/);
-    assert.doesNotMatch(output, /storm-lab(\.mjs)? submit/);
+    assert.match(output, /storm-lab(\.mjs)? submit app\.jar Student own-cluster$/m);
+  });
+
+  it("opens its resources as files in a local run", async () => {
+    assert.match(await lab.run(["local", "app.jar", "Student", "resource"]), /^oak oak$/m);
+  });
+
+  it("is a folder with a Flux file", async () => {
+    await mkdir(lab.directory.join("flux"));
+    await copyFile(join(import.meta.dirname, "programs.java"), lab.directory.join("flux/programs.java"));
+    const yaml = "name: letters\nspouts: [{ id: s, className: org.apache.storm.testing.TestWordSpout }]\n";
+    await writeFile(lab.directory.join("flux/words.yaml"), yaml);
+    await using local = lab.start(["local", "flux", "words.yaml"]);
+    await local.waitForLine(/ s {2}s [1-9]/, timeouts.largeCluster);
+    local.signal("SIGINT");
+    await local.exit(timeouts.command);
   });
 
   it("prints in cleanup() after Ctrl-C, which reaches Java, too", async () => {
@@ -69,20 +84,16 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
       assert.match(errors, /threw IllegalStateException: my mistake\n.* thrown at Student\.main\(programs\.java:\d+\)/);
     });
 
-    it("is ended by submit when it starts a LocalCluster, and leaves no temporary folder", async () => {
-      const temporary = lab.directory.join("java-tmp");
-      await mkdir(temporary);
-      const env = { STORM_LAB_HOME: lab.home, STORM_JAR_JVM_OPTS: `-Djava.io.tmpdir=${temporary}` };
-      await using submit = startStormLab(["submit", "app.jar", "Student", "own-cluster"], {
-        cwd: lab.directory.path,
-        env,
-      });
-      await submit.assertExit(refused, timeouts.command);
-      assert.match(
-        submit.stderr,
-        /Student started a LocalCluster, so storm-lab has ended it; it has submitted nothing/,
-      );
-      assert.deepEqual(await readdir(temporary), []);
+    it("leaves the topology of its LocalCluster on the cluster, where its LocalDRPC and a client call it", async () => {
+      assert.match(await lab.run(["submit", "app.jar", "Student", "drpc"]), /^answer tea$.*^submitted echo /ms);
+      assert.match(await lab.run(["run", "app.jar", "Student", "client"]), /^answer milk$/m);
+      await lab.run(["kill", "echo", "-w", "0"]);
+    });
+
+    it("is ended by submit when it sleeps after its LocalCluster has submitted; run refuses it", async () => {
+      assert.match(await lab.run(["run", "app.jar", "Student", "sleeper"], refused), /write local for run/);
+      assert.match(await lab.run(["submit", "app.jar", "Student", "sleeper", "--no-wait"]), /^submitted sleeper /m);
+      await lab.run(["kill", "sleeper", "-w", "0"]);
     });
 
     it("gets a usable error for a missing argument, a wrong class and a topology name in use", async () => {

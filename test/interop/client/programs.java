@@ -1,8 +1,13 @@
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.storm.Config;
 import org.apache.storm.LocalCluster;
+import org.apache.storm.LocalDRPC;
 import org.apache.storm.StormSubmitter;
+import org.apache.storm.drpc.DRPCSpout;
+import org.apache.storm.drpc.ReturnResults;
 import org.apache.storm.generated.StormTopology;
 import org.apache.storm.spout.SpoutOutputCollector;
 import org.apache.storm.task.TopologyContext;
@@ -14,6 +19,8 @@ import org.apache.storm.topology.base.BaseRichSpout;
 import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
+import org.apache.storm.utils.DRPCClient;
+import org.apache.storm.utils.Utils;
 import org.slf4j.LoggerFactory;
 
 /** Programs as students write them. The argument says what this one does. */
@@ -27,6 +34,19 @@ class Student {
             case "unreadable": StormSubmitter.submitTopology("unreadable", new Config(), build("letters", true)); break;
             case "own-cluster": new LocalCluster().submitTopology("letters", new Config(), build("letters", false)); break;
             case "misspelt": new LocalCluster().submitTopology("letters", new Config(), build("leters", false)); break;
+            case "sleeper":
+                new LocalCluster().submitTopology("sleeper", new Config(), build("letters", false));
+                Thread.sleep(Long.MAX_VALUE);
+                break;
+            case "drpc": callOwnFunction(); break;
+            case "client":
+                System.out.println("answer " + DRPCClient.getConfiguredClient(Utils.readStormConfig()).execute("echo", "milk"));
+                break;
+            case "resource":
+                Path file = Path.of(Student.class.getResource("/tree.txt").getFile());
+                Path root = Path.of(Student.class.getResource("/").getPath());
+                System.out.println(Files.readString(file) + " " + Files.readString(root.resolve("tree.txt")));
+                break;
             case "endless":
                 StormSubmitter.submitTopology("letters", new Config(), build("letters", false));
                 System.out.println("pid " + ProcessHandle.current().pid());
@@ -46,6 +66,17 @@ class Student {
                 new Thread(() -> org.apache.storm.utils.Utils.sleep(Long.MAX_VALUE)).start();
                 throw new IllegalStateException("my mistake");
             default: throw new IllegalArgumentException(args[0]);
+        }
+    }
+
+    static void callOwnFunction() throws Exception {
+        try (LocalDRPC drpc = new LocalDRPC(); LocalCluster cluster = new LocalCluster()) {
+            TopologyBuilder builder = new TopologyBuilder();
+            builder.setSpout("calls", new DRPCSpout("echo", drpc));
+            builder.setBolt("answers", new ReturnResults()).shuffleGrouping("calls");
+            cluster.submitTopology("echo", new Config(), builder.createTopology());
+            System.out.println("answer " + drpc.execute("echo", "tea"));
+            cluster.killTopology("echo");
         }
     }
 

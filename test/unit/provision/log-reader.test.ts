@@ -13,6 +13,13 @@ const { fs } = createRealRuntime({ name: "logs", self: { command: [] } });
 const acceptAll = () => true;
 
 describe("the log reader", () => {
+  it("reads the time of a metrics consumer's line, which has no level", () => {
+    const [entry] = parseLogEntries([
+      "2026-01-31 12:00:01,000 38705    1769860801\t 127.0.0.2:6710\t 6:seen \tERROR \t6",
+    ]);
+    assert.deepEqual([entry?.level, entry?.timeMs], [null, Date.UTC(2026, 0, 31, 12, 0, 1)]);
+  });
+
   it("groups a timestamped line and its continuation lines into one entry", () => {
     const entries = parseLogEntries(
       [formatLine(1, "one"), "    at author.ts:1\n", "2026-01-31 12:00:02.000 WARN  nimbus two\n"].join("").split("\n"),

@@ -128,7 +128,7 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
   try {
     if (report === null) screen.printNote(screen.t("stoppedBeforeOpen", { seconds: seconds.toFixed(1) }));
     else {
-      const last = renderSummary(localArgs, run, seconds, interrupted.aborted, screen.t);
+      const last = renderSummary(localArgs, seconds, interrupted.aborted, screen.t);
       endRun(context, { live: screen.live, flow: run.flow }, report, seconds, last);
     }
     if (closeError === null) return;
@@ -162,16 +162,9 @@ function showProgress({ flow }: LocalRun, screen: Screen): ProgressOptions {
   };
 }
 
-function renderSummary(
-  localArgs: LocalArgs,
-  run: LocalRun,
-  seconds: number,
-  isStopped: boolean,
-  t: CommandTranslator,
-): string[] {
+function renderSummary(localArgs: LocalArgs, seconds: number, isStopped: boolean, t: CommandTranslator): string[] {
   const lines = [t(isStopped ? "stoppedAfter" : "doneIn", { seconds: seconds.toFixed(1) }), ""];
   if (isStopped || localArgs.showsNext === false) return lines;
-  if (run.hasOwnCluster === true) return [...lines, t("ownCluster")];
   return [
     ...lines,
     `${t("next")}:`,

@@ -24,7 +24,8 @@ const betweenWordsMs = 100;
 export class TestWordSpout extends BaseRichSpout {
   private readonly isDistributed: boolean;
   private context!: SystemContext;
-  private collector!: SpoutOutputCollector;
+  /** Null means that the spout is not open. It may be closed during its pause. */
+  private collector: SpoutOutputCollector | null = null;
 
   constructor(isDistributed = true) {
     super();
@@ -39,7 +40,11 @@ export class TestWordSpout extends BaseRichSpout {
   override async nextTuple(): Promise<void> {
     const { timers, random } = this.context.runtime;
     await pause(timers, betweenWordsMs);
-    this.collector.emit([words[random.below(words.length)]]);
+    this.collector?.emit([words[random.below(words.length)]]);
+  }
+
+  override close(): void {
+    this.collector = null;
   }
 
   override declareOutputFields(declarer: OutputFieldsDeclarer): unknown {

@@ -1,8 +1,9 @@
 /** Says what a program could not reach, and what to do about it. This code is pure. */
 import { suggest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
+import { isLoopback } from "../../../runtime/index.ts";
 import type { JarCommand } from "../jar-errors.ts";
-import { isLoopback, type MissingFile, type MissingServer, type UnmetNeed } from "./unmet-need.ts";
+import type { MissingFile, MissingServer, UnmetNeed } from "./unmet-need.ts";
 
 export interface Advice {
   readonly why: Text;
@@ -19,8 +20,8 @@ export function adviseNeed(need: UnmetNeed, command: JarCommand): Advice {
 }
 
 /** Returns the same as one sentence, for a run that goes on or has ended well. */
-export function formatNeedWarning(need: UnmetNeed): Text {
-  const { why, hint } = adviseNeed(need, "local");
+export function formatNeedWarning(need: UnmetNeed, command: JarCommand): Text {
+  const { why, hint } = adviseNeed(need, command);
   return { en: `${why.en}. To mend that, ${hint.en}`, zh: `${why.zh}。办法：${hint.zh}` };
 }
 

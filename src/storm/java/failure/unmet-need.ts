@@ -2,7 +2,7 @@
  * Finds in Java's output the first server or file that a program could not reach. Programs often print that exception and go on, and then
  * fail for a reason that says nothing. This code is pure.
  */
-import { splitLines } from "../../../platform/base/index.ts";
+import { servicePorts, splitLines } from "../../../platform/base/index.ts";
 
 export type UnmetNeed = MissingServer | MissingFile;
 
@@ -32,10 +32,10 @@ export const addressesInExceptions = "-Djdk.includeInExceptions=hostInfo";
 
 /** Kafka's old clients call ZooKeeper's, so that comes before them. */
 const servers = {
-  Redis: { port: 6379, client: /\bredis\.clients\.|\bio\.lettuce\./ },
-  MySQL: { port: 3306, client: /\bcom\.mysql\.|\borg\.mariadb\./ },
-  ZooKeeper: { port: 2181, client: /\borg\.apache\.zookeeper\./ },
-  Kafka: { port: 9092, client: /bootstrap\.servers|\bkafka\.(clients|common|network)\./ },
+  Redis: { port: servicePorts.redis, client: /\bredis\.clients\.|\bio\.lettuce\./ },
+  MySQL: { port: servicePorts.mysql, client: /\bcom\.mysql\.|\borg\.mariadb\./ },
+  ZooKeeper: { port: servicePorts.zookeeper, client: /\borg\.apache\.zookeeper\./ },
+  Kafka: { port: servicePorts.kafka, client: /bootstrap\.servers|\bkafka\.(clients|common|network)\./ },
 } as const;
 
 /** Java writes `name/address:port`, and leaves out a name that it does not have. */
@@ -95,11 +95,6 @@ export function findUnmetNeed(output: string): UnmetNeed | null {
   const reader = new NeedReader();
   for (const line of splitLines(output)) reader.add(line);
   return reader.first;
-}
-
-/** True if this host is the machine itself. */
-export function isLoopback(host: string): boolean {
-  return /^(localhost|127\.[\d.]+|0\.0\.0\.0)$/.test(host);
 }
 
 function parseNeed(trace: readonly string[]): UnmetNeed | null {

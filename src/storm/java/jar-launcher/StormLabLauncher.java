@@ -134,20 +134,23 @@ public final class StormLabLauncher implements Runnable {
         thread.start();
     }
 
-    /** The file has fields with a NUL between them: the number of jars, the jars, the class, its arguments. Returns the last two. */
+    /**
+     * The file has fields with a NUL between them: the program's jar, the length of its class path, that path, the class, its arguments.
+     * Returns the last two.
+     */
     private static String[] awaitProgram(File file) throws IOException, InterruptedException, ReflectiveOperationException {
         while (!file.exists()) Thread.sleep(POLL_MS / 5);
         String[] fields = new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8).split("\0", -1);
-        int end = 1 + Integer.parseInt(fields[0]);
+        int end = 2 + Integer.parseInt(fields[1]);
         // Java's own agents add jars with this method.
         ClassLoader loader = ClassLoader.getSystemClassLoader();
         Method append = loader.getClass().getDeclaredMethod("appendToClassPathForInstrumentation", String.class);
         append.setAccessible(true);
-        for (String jar : Arrays.copyOfRange(fields, 1, end)) {
+        for (String jar : Arrays.copyOfRange(fields, 2, end)) {
             append.invoke(loader, jar);
             System.setProperty("java.class.path", System.getProperty("java.class.path") + File.pathSeparator + jar);
         }
-        System.setProperty("storm.jar", fields[1]);
+        System.setProperty("storm.jar", fields[0]);
         return Arrays.copyOfRange(fields, end, fields.length);
     }
 

@@ -34,7 +34,6 @@ public final class StormLabMonitor implements Runnable {
     private static final Map<String, Topology> TOPOLOGIES = new LinkedHashMap<>();
 
     static volatile boolean hasReturned;
-    static volatile boolean hasOwnCluster;
     /** How often the launcher has sent the last ticks. */
     static volatile int tickRounds;
     private static volatile boolean isExiting;
@@ -159,7 +158,6 @@ public final class StormLabMonitor implements Runnable {
         List<Object> topologies = new ArrayList<>();
         for (Topology topology : TOPOLOGIES.values()) topologies.add(describe(topology));
         status.put("topologies", topologies);
-        status.put("hasOwnCluster", hasOwnCluster);
         status.put("isExiting", isExiting);
         try {
             Files.write(getPath("status.new"), Utils.toCompressedJsonConf(status));

@@ -15,6 +15,7 @@ import { type AdaptedJar, adaptJars, hasStorm, isForOldStorm, type ProgramJar, r
 import { readBuiltFor } from "./built-for.ts";
 import { ClassFile } from "./class-file.ts";
 import { ClassPath } from "./class-path.ts";
+import { findFluxJars } from "./flux.ts";
 import { JarFile } from "./jar-file.ts";
 import { formatBundledStormWarning, formatLinkWarning, linkCheckVariable, linkError } from "./link-errors.ts";
 import { findLinkProblems, type LinkProblem } from "./link-problems.ts";
@@ -39,6 +40,8 @@ export interface LinkOptions {
 export interface LinkedJars extends AsyncDisposable {
   /** What Java gets in place of `jars`, in the same order. */
   readonly paths: readonly string[];
+  /** These jars must come before them on the class path. Workers do not need them. */
+  readonly front: readonly string[];
 }
 
 /** Storm's jar of shaded libraries has 40 MB, and few programs need it. It has Thrift, too, whose classes the generated ones extend. */
@@ -50,15 +53,16 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   const { runtime, onEvent } = context;
   const { fs, processes } = runtime;
   const open = (paths: readonly string[]) => Promise.all(paths.map((path) => JarFile.open(fs, path)));
+  const flux = await findFluxJars(context, options.mainClass);
   const [storm, jars, artifacts] = await Promise.all([
     openStormJars(fs, options.stormHome, /^storm-(?!shaded).*\.jar$/),
-    open(options.jars),
+    open([...options.jars, ...flux]),
     open((options.artifacts ?? []).filter((path) => path.endsWith(".jar"))),
   ]);
   const [first] = jars;
   // Java itself says what is wrong with such a Storm.
   if (first === undefined || !storm.some(hasStorm))
-    return { paths: options.jars, [Symbol.asyncDispose]: async () => {} };
+    return { paths: options.jars, front: flux, [Symbol.asyncDispose]: async () => {} };
   const addShaded = async () => storm.push(...(await openStormJars(fs, options.stormHome, /^storm-shaded.*\.jar$/)));
   if (jars.some(hasStorm)) await addShaded();
   const programs = jars.map((jar) => readProgramJar(jar, storm));
@@ -84,7 +88,9 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   for (const { path } of jars.filter((jar) => hasStorm(jar) && !basename(jar.path).startsWith("jstorm-core-")))
     onEvent({ type: "jarWarning", text: formatBundledStormWarning({ ...facts, jar: path }) });
   if (isOld) onEvent({ type: "oldStormDetected", builtFor });
-  return writeCopies(context, adapted);
+  const copies = await writeCopies(context, adapted);
+  const count = options.jars.length;
+  return { ...copies, paths: copies.paths.slice(0, count), front: copies.paths.slice(count) };
 }
 
 /** A program for the cluster often has a branch with a LocalCluster, so the jars of the daemons always count. */
@@ -122,7 +128,7 @@ export function isLibrary(className: string, mainClass: string): boolean {
 async function writeCopies(
   { runtime: { fs, random } }: LinkContext,
   adapted: readonly AdaptedJar[],
-): Promise<LinkedJars> {
+): Promise<Omit<LinkedJars, "front">> {
   const folder = `${fs.temporaryDirectory}/storm-lab-jars-${random.uint32().toString(16)}`;
   const paths: string[] = [];
   try {

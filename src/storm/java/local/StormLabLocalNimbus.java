@@ -96,11 +96,6 @@ public final class StormLabLocalNimbus extends NimbusStandIn {
     }
 
     @Override
-    public void openCluster() {
-        StormLabMonitor.hasOwnCluster = true;
-    }
-
-    @Override
     public synchronized void submit(String name, Map<String, Object> given, StormTopology topology, SubmitOptions options)
         throws TException {
         if (!Utils.isValidConf(given)) throw new IllegalArgumentException("Topology conf is not json-serializable");

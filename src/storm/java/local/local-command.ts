@@ -4,17 +4,19 @@ import type { Conf } from "../../topology/index.ts";
 import { launcherClass, writeLauncher } from "../jar-launcher/shared-files.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
 import { findRewriter } from "../rewriter/rewrite-classes.ts";
+import { writeStandInJar } from "../stand-ins/stand-in-classes.ts";
 import type { Toolchain } from "../support/support-classes.ts";
 import { emptyCallsMin } from "./end-detector.ts";
 import { openLocalArchive } from "./local-archive.ts";
 import { localAddress, writeLoopbackJar } from "./loopback-jar.ts";
 import { writeShortSleeps } from "./short-sleeps.ts";
-import { writeStandInJar } from "./stand-in-jar.ts";
 
 /** What Java runs in the local mode. */
 export interface LocalProgram {
   /** The program's jar, and then further ones. */
   readonly jars: readonly string[];
+  /** Jars that come before them on the class path. */
+  readonly front: readonly string[];
   /** The class with `main`, followed by its arguments. */
   readonly argv: readonly string[];
 }
@@ -64,7 +66,7 @@ export async function prepareLocalCommand(
   const hasDaemons = needsDaemons || isAsked || shortSleeps === null;
   const cluster = hasDaemons
     ? rewriter && (await writeLoopbackJar(runtime, labHome, home, rewriter))
-    : await writeStandInJar(toolchain);
+    : await writeStandInJar(toolchain, "local-mode");
   const replacements = [shortSleeps, cluster].filter((jar) => jar !== null);
   const forced = { ...conf, ...exactCounts };
   const given = Object.entries(forced).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
@@ -83,9 +85,10 @@ export async function prepareLocalCommand(
     hasDaemons,
     isLoopbackOnly: cluster !== null,
     // An empty entry of a class path would mean the working directory.
-    buildArgs: ({ jars: [jar = launcher, ...jars], argv }, flags) =>
+    buildArgs: ({ jars: [jar = launcher, ...jars], front, argv }, flags) =>
       buildJarProcess({
         ...{ home, library: "lib", launcher, jar, jars, artifacts: {}, config: null, overrides, replacements },
+        front,
         flags: [
           noUploads,
           ...properties,

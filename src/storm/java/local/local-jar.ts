@@ -9,6 +9,7 @@ import { prepareLocalCommand } from "./local-command.ts";
 import { isOwnLogger } from "./local-log.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
 import { isSelfContained, needsDaemons } from "./program-needs.ts";
+import { unpackResources } from "./resource-folder.ts";
 import type { LocalStandby } from "./standby.ts";
 
 export interface LocalJarOptions
@@ -42,12 +43,21 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
   });
   const description = { mainClass: run.mainClass, isSelfContained: !command.hasDaemons && isSelfContained(code) };
   const classes = new Set((await listJarClasses(runtime.fs, linked.paths[0] ?? options.jar)).keys());
-  const program = { jars: linked.paths, argv };
+  const resources = await unpackResources(runtime, linked.paths[0] ?? options.jar, code);
+  // `getResource("/")` returns the first place that Java searches, and a Java that has started cannot get an earlier one.
+  const resourceFlags = resources === null ? [] : [`-Xbootclasspath/a:${resources.path}`];
+  const standby = resources === null ? options.standby : null;
+  if (resources !== null) await options.standby?.[Symbol.asyncDispose]();
+  const program = {
+    jars: linked.paths,
+    front: linked.front,
+    argv,
+  };
   const runOptions: JavaRunOptions = {
     runtime,
     java,
     workingFolder: options.workingFolder ?? null,
-    argsWith: (flags) => command.buildArgs(program, [...jvmOptions, ...flags]),
+    argsWith: (flags) => command.buildArgs(program, [...resourceFlags, ...jvmOptions, ...flags]),
     hasDaemons: command.hasDaemons,
     describeProgram: () => description,
     onEnding: options.onEnding,
@@ -55,11 +65,15 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
     onWarning: options.onWarning,
     onOpenPort: command.isLoopbackOnly ? () => {} : onOpenPort,
     isOwnLogger: (name) => isOwnLogger(name, run.mainClass, classes),
-    onStopped: () => command.finish().then(() => linked[Symbol.asyncDispose]()),
+    onStopped: async () => {
+      await command.finish();
+      await resources?.[Symbol.asyncDispose]();
+      await linked[Symbol.asyncDispose]();
+    },
     failed: (...failure) => programFailedError(run, ...failure),
   };
   return {
     mainClass: run.mainClass,
-    program: (await options.standby?.take(program, runOptions)) ?? new JavaProgram(runOptions),
+    program: (await standby?.take(program, runOptions)) ?? new JavaProgram(runOptions),
   };
 }

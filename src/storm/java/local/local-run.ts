@@ -66,7 +66,6 @@ export class JavaProgram {
   #child: Child | null = null;
   #exitCode: number | null | undefined;
   #status: RunStatus | null = null;
-  #hasOwnZooKeeper = false;
   #orderedTickRounds = 0;
   #hasWarnedOfNeed = false;
   #closeError: StormLabError | null = null;
@@ -97,7 +96,6 @@ export class JavaProgram {
       workers: 1,
       warnings: [],
       conf: code.conf,
-      hasOwnCluster: this.#hasOwnZooKeeper || this.#status?.hasOwnCluster === true,
       flow: listFlow(code),
       completed: this.#waitForCompletion(),
       open: async () => {},
@@ -115,13 +113,14 @@ export class JavaProgram {
   /** Says which server or file the program has missed first. Returns null if its output has shown none. */
   async describeUnmetNeed(): Promise<Text | null> {
     const need = await this.#findUnmetNeed();
-    return need && formatNeedWarning(need);
+    return need && formatNeedWarning(need, "local");
   }
 
   /** Gives the program to a Java that was started without one. */
-  async sendProgram({ jars, argv }: LocalProgram): Promise<void> {
+  async sendProgram({ jars, front, argv }: LocalProgram): Promise<void> {
     await this.#scope.start(() => this.#serveComponents());
-    await this.#order("program", [jars.length, ...jars, ...argv].join("\0"));
+    const classPath = [...front, ...jars];
+    await this.#order("program", [jars[0], classPath.length, ...classPath, ...argv].join("\0"));
   }
 
   /** Starts Java before `run`. `prepare` is called when the folder exists. */
@@ -287,10 +286,7 @@ export class JavaProgram {
 
   #handleOutput(stream: "stdout" | "stderr", line: string): void {
     const { onOutput, onOpenPort, onWarning } = this.#options;
-    if (line.startsWith(`${mark}Starting inprocess zookeeper at port `)) {
-      this.#hasOwnZooKeeper = true;
-      onOpenPort(Number(/\d+/.exec(line)?.[0]));
-    }
+    if (line.startsWith(`${mark}Starting inprocess zookeeper at port `)) onOpenPort(Number(/\d+/.exec(line)?.[0]));
     if (stream === "stdout") {
       this.#log.needs.add(line);
       onOutput(stream, line);

@@ -29,7 +29,7 @@ export const noTuplesError = defineError({
 /** This is no error, since a project may also have a `main` that only makes data. */
 export function describeNoTopology(mainClass: string): Text {
   return {
-    en: `${mainClass} has submitted no topology. It may need an argument, such as a name. Or name the class that calls submitTopology`,
-    zh: `${mainClass} 没有提交任何 topology。它可能需要参数，例如一个名字。也可以写出调用 submitTopology 的那个类`,
+    en: `${mainClass} has submitted no topology. It may need an argument, such as a name. A client runs with storm-lab run`,
+    zh: `${mainClass} 没有提交任何 topology。它可能需要参数，例如一个名字。客户端程序请用 storm-lab run 运行`,
   };
 }

@@ -11,7 +11,6 @@ export interface RunStatus<Stats = ExecutorStats> {
   readonly timeMs: number;
   /** True once the program's `main` has returned. */
   readonly hasReturned: boolean;
-  readonly hasOwnCluster: boolean;
   /** True while Java's shutdown hooks run. */
   readonly isExiting: boolean;
   /** How often the launcher has finished sending last ticks. */

@@ -43,7 +43,8 @@ export async function startLocalStandby(
     hasDaemons: command.hasDaemons,
     describeProgram: () => must(taker, "the program of a standby").describeProgram(),
     onEnding: (ending) => taker?.onEnding(ending),
-    argsWith: (flags) => command.buildArgs({ jars: [], argv: [] }, [openClassLoader, ...jvmOptions, ...flags]),
+    argsWith: (flags) =>
+      command.buildArgs({ jars: [], front: [], argv: [] }, [openClassLoader, ...jvmOptions, ...flags]),
     onOutput: (...output) => (taker === null ? void earlyOutput.push(output) : taker.onOutput(...output)),
     onWarning: (text) => taker?.onWarning(text),
     onOpenPort: (port) => taker?.onOpenPort(port),

@@ -66,7 +66,7 @@ export function listChoices(name: ProgramName, programs: Programs): ProgramChoic
   return candidates.length > 1 ? candidates.map((main) => toChoice(name, programs, main)) : [];
 }
 
-function listCandidates({ argv }: ProgramName, { sources, given, usual }: Programs): MainClass[] {
+function listCandidates({ command, argv }: ProgramName, { sources, given, usual }: Programs): MainClass[] {
   const all = listMains(sources, argv);
   const [first, ...rest] = argv;
   const exact = all.filter(({ mainClass }) => mainClass === first);
@@ -78,6 +78,7 @@ function listCandidates({ argv }: ProgramName, { sources, given, usual }: Progra
   if (given === null) return all.slice(0, 1);
   // A build file's main class is often left over from the first program, so it hides no other.
   const isUsual = ({ mainClass }: MainClass) => mainClass === usual;
+  if (command === "run") return all.every(hasTopology) ? all : all.filter((main) => !hasTopology(main));
   const topologies = all.filter(hasTopology);
   if (topologies.length === 0) return all.some(isUsual) ? all.filter(isUsual) : all;
   return [...all.filter(isUsual), ...topologies.filter((main) => !isUsual(main))];
@@ -91,7 +92,7 @@ function preferTopologies(mains: MainClass[]): MainClass[] {
   return mains.some(hasTopology) ? mains.filter(hasTopology) : mains;
 }
 
-function hasTopology({ source }: MainClass): boolean {
+export function hasTopology({ source }: Pick<MainClass, "source">): boolean {
   return topologyWord.test(source.code);
 }
 

@@ -3,6 +3,7 @@ import { basename, dirname, join, resolve } from "../../../platform/base/paths.t
 import type { FileSystem } from "../../../runtime/index.ts";
 import type { JarCommand } from "../jar-errors.ts";
 import { noSourceError, otherLanguageError } from "./build-errors.ts";
+import { findFluxProgram } from "./flux-project.ts";
 import { chooseMainClass, listChoices, type MainClass, type ProgramChoice, type Programs } from "./main-class.ts";
 import { collectNeeded } from "./needed-sources.ts";
 import { findProject, listOwnJars, listResources, type Project } from "./project.ts";
@@ -87,6 +88,8 @@ export async function findProgram(
 ): Promise<MainClass & { readonly given: string | null }> {
   const programs = await readPrograms(tree, name.path);
   const { sources, given } = programs;
+  const flux = await findFluxProgram(tree, name, programs);
+  if (flux !== null) return { ...flux, given };
   if (given !== null && sources.every(({ mainClasses }) => mainClasses.length === 0)) {
     const language = await findOtherLanguage(tree, given);
     if (language !== undefined) throw otherLanguageError(name, language);

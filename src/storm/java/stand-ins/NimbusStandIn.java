@@ -25,9 +25,14 @@ public abstract class NimbusStandIn {
         return installed;
     }
 
+    /** Only a LocalCluster gets this object. StormSubmitter reaches the real nimbus. */
+    public final void installForLocalCluster() {
+        installed = this;
+    }
+
     /** Each client of nimbus in this process gets this object, so the program cannot reach a cluster. */
     public final void install() {
-        installed = this;
+        installForLocalCluster();
         Class<?>[] types = {Nimbus.Iface.class};
         Object nimbus = Proxy.newProxyInstance(getClass().getClassLoader(), types, (proxy, method, args) -> answer(method, args));
         new NimbusClient.LocalOverride((Nimbus.Iface) nimbus);

@@ -1,12 +1,15 @@
-/** The Java classes of this folder let Storm's own worker run without daemons, for `local` and for `check`. */
+/** The Java classes of this folder let Storm's own worker run without daemons, for `local` and `check`. `submit` uses two of them. */
 import { must } from "../../../platform/base/index.ts";
+import { dirname } from "../../../platform/base/paths.ts";
+import { replaceFile } from "../../../runtime/index.ts";
 import { accessFlags, ClassFile } from "../link/class-file.ts";
 import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
+import { findSupportSources } from "../support/support-sources.ts";
 
 /** Works like `loadSupportClasses`. The classes below `org/` replace Storm's, if they come first on the class path. */
 export async function loadWithStandIns(
   toolchain: Toolchain,
-  jar: "local-mode" | "check-agent",
+  jar: "local-mode" | "submitter" | "check-agent",
 ): Promise<Map<string, Buffer>> {
   const classes = await loadSupportClasses(toolchain, jar);
   // The class lacks most methods of its interfaces. The compiler refuses that, but Java does not.
@@ -14,4 +17,15 @@ export async function loadWithStandIns(
   const { flags, constantsEnd } = new ClassFile(localCluster);
   localCluster.writeUInt16BE(flags & ~accessFlags.abstract, constantsEnd);
   return classes;
+}
+
+/** Returns a jar of these classes, which must come before Storm's on the class path. */
+export async function writeStandInJar(toolchain: Toolchain, jar: "local-mode" | "submitter"): Promise<string> {
+  const { fs, random } = toolchain.runtime;
+  const file = `${toolchain.labHome}/java/local/${(await findSupportSources(fs, jar)).id}.jar`;
+  if ((await fs.stat(file)) !== null) return file;
+  const { zipFiles } = await import("../../user-code/index.ts");
+  await fs.makeDirectory(dirname(file));
+  await replaceFile(fs, file, await zipFiles(await loadWithStandIns(toolchain, jar)), `.${random.uint32()}`);
+  return file;
 }

@@ -1,16 +1,11 @@
 /** Runs the program in a jar on this machine, like `storm jar`. The program's StormSubmitter uploads and submits the topology. */
 
-import type { SpawnOptions } from "../../../runtime/index.ts";
 import {
   type ApacheSoftware,
   type Artifact,
   type ArtifactRepository,
   apacheStormVersion,
-  buildJarProcess,
-  formatLoggingFile,
   getArtifacts,
-  listUtf8Options,
-  workerLibrary,
 } from "../../../tools/index.ts";
 import { fetchJavaEngineInfo, type NimbusClient } from "../../client/index.ts";
 import { findIgnoredKeys } from "../../conf/index.ts";
@@ -18,15 +13,15 @@ import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts
 import type { Conf } from "../../topology/index.ts";
 import { findCompatibleJava } from "../bytecode.ts";
 import type { JarOptions, JavaContext } from "../context.ts";
-import { addressesInExceptions, NeedReader } from "../failure/unmet-need.ts";
+import { formatNeedWarning } from "../failure/need-advice.ts";
 import { type JarClasses, listJarClasses } from "../jar-classes.ts";
 import { noJavaOnNodesError, requireClass, submissionBrokenError, wrongClassError } from "../jar-errors.ts";
-import { launcherClass, writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
+import { fluxMainClass } from "../link/flux.ts";
 import { linkJars } from "../link/link-jars.ts";
-import { ErrorOutput, ownClusterError, programFailedError } from "../program-failure.ts";
+import { programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm, uploadStorm } from "../storm-home.ts";
 import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-proxy.ts";
-import { OwnClusterGuard } from "./own-cluster.ts";
+import { runProgram } from "./run-program.ts";
 
 /** What a submission must know about the place where the cluster lives. A `Site` of provision is one, and explains the fields. */
 interface JarSite {
@@ -58,9 +53,6 @@ export type SubmitJarResult =
 
 /** A key in the conf of the topologies that this run submits, since others may submit at the same time. */
 const runKey = "storm-lab.submit.run";
-
-/** Most programs end within seconds, before Java's better compiler pays. */
-const quickStart = "-XX:TieredStopAtLevel=1";
 
 /** This is in Java's stack when the connection breaks during the submission itself. */
 const brokenSubmission = /TTransportException: (?!.*Timeout)[\s\S]*Nimbus\$Client\.\w+_submitTopology/;
@@ -97,29 +89,19 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   if (engine === "storm-lab" && site?.sharesDownloads !== true) await uploadStorm(context, client, storm.home, version);
   const before = new Set((await client.calls.getTopologySummaries()).map(({ id }) => id));
   const run = `run-${runtime.random.uint32()}`;
-  const logging = `-Dlog4j.configurationFile=${formatLoggingFile(await writeSubmitterLogging(runtime, labHome))}`;
-  // The proxy writes into `labHome`, which the line above has made.
+  await runtime.fs.makeDirectory(labHome);
   await using proxy = await openNimbusProxy(context, options);
-  const { args } = buildJarProcess({
-    ...{ home: storm.home, library: workerLibrary, jar: linkedJar, jars: linkedJars, artifacts, config: proxy.config },
-    ...{ launcher: await writeLauncher({ ...context, ...running }), mainClass: launcherClass, args: argv },
+  const { code, errors, need } = await runProgram(context, {
+    ...options,
+    ...{ java, stormHome: storm.home, jar: linkedJar, jars: linkedJars, front: linked.front, artifacts },
+    config: proxy.config,
     overrides: [...proxy.overrides, `${runKey}=${run}`],
-    flags: [
-      quickStart,
-      logging,
-      addressesInExceptions,
-      ...listUtf8Options(options.inheritStdout),
-      ...(options.jvmOptions ?? []),
-    ],
+    inheritStdout: options.inheritStdout === true,
   });
-  const output = options.inheritStdout === true ? "terminal" : "pipe";
-  const cwd = options.workingFolder ?? ".";
-  const { code, errors, need, hasOwnCluster } = await runJava(context, { program: java, args, output, cwd });
   if (context.signal.aborted) return { status: "interrupted" };
-  if (hasOwnCluster)
-    throw ownClusterError(mainClass, argv.slice(1), [...(await fetchSubmittedConfs(run, before, client)).keys()]);
   if (code !== 0 && brokenSubmission.test(errors)) throw submissionBrokenError(callBytesMax);
-  if (code !== 0 && !classes.has(mainClass)) throw wrongClassError("submit", jar, argv, classes);
+  if (code !== 0 && !classes.has(mainClass) && mainClass !== fluxMainClass)
+    throw wrongClassError("submit", jar, argv, classes);
   if (code !== 0) {
     const stormVersion = storm.version ?? version;
     throw programFailedError(
@@ -129,6 +111,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
       need,
     );
   }
+  if (need !== null) onEvent({ type: "jarWarning", text: formatNeedWarning(need, "submit") });
   const codeBytes = (await runtime.fs.stat(linkedJar))?.size ?? 0;
   const topologies: SubmittedTopology[] = [];
   for (const [name, conf] of await fetchSubmittedConfs(run, before, client)) {
@@ -162,25 +145,4 @@ async function fetchSubmittedConfs(
     if (conf[runKey] === run) confs.set(name, conf);
   }
   return confs;
-}
-
-/** Returns the program's exit code, which is null after a signal, and the part of its standard error that explains a failure. */
-async function runJava(
-  { runtime, signal, onEvent }: SubmitJarContext,
-  options: Pick<SpawnOptions, "program" | "args" | "cwd"> & { readonly output: "terminal" | "pipe" },
-) {
-  const child = await runtime.processes.spawn({ ...options, pipesErrors: true });
-  const errors = new ErrorOutput();
-  const needs = new NeedReader();
-  const guard = new OwnClusterGuard(child);
-  child.onOutput((stream, line) => {
-    if (guard.handleLine(line)) return;
-    onEvent({ type: "output", stream, line });
-    errors.add(line);
-    needs.add(line);
-  });
-  signal.addEventListener("abort", () => child.signal("SIGTERM"));
-  const { code } = await child.exited;
-  await guard.removeFolders(runtime.fs);
-  return { code, errors: errors.text, need: needs.first, hasOwnCluster: guard.hasOwnCluster };
 }

@@ -8,14 +8,17 @@ export const supportFolders = {
   rewriter: "src/storm/java/rewriter",
   extension: "src/storm/java/listening/extension",
   "local-mode": "src/storm/java/local",
+  submitter: "src/storm/java/submit",
   "check-agent": "src/teaching/topology-check/java/agent",
 } as const;
 
 export type SupportJar = keyof typeof supportFolders;
 
 const standIns = "src/storm/java/stand-ins";
-const sharedFolders: Partial<Record<SupportJar, readonly string[]>> = {
+/** Each is a folder or a file. */
+const sharedSources: Partial<Record<SupportJar, readonly string[]>> = {
   "local-mode": [standIns, supportFolders.launcher],
+  submitter: [`${standIns}/LocalCluster.java`, `${standIns}/NimbusStandIn.java`, supportFolders.launcher],
   "check-agent": [standIns],
 };
 
@@ -29,9 +32,10 @@ export interface SupportSources {
 
 export async function findSupportSources(fs: FileSystem, jar: SupportJar): Promise<SupportSources> {
   const paths: string[] = [];
-  for (const each of [...(sharedFolders[jar] ?? []), supportFolders[jar]]) {
-    const folder = `${getPackageFolder()}/${each}`;
-    for (const name of (await fs.list(folder)).toSorted()) if (name.endsWith(".java")) paths.push(`${folder}/${name}`);
+  for (const each of [...(sharedSources[jar] ?? []), supportFolders[jar]]) {
+    const path = `${getPackageFolder()}/${each}`;
+    const files = path.endsWith(".java") ? [path] : (await fs.list(path)).toSorted().map((name) => `${path}/${name}`);
+    for (const file of files) if (file.endsWith(".java")) paths.push(file);
   }
   const hash = createHash("sha256");
   for (const path of paths) hash.update(await fs.readFile(path));

@@ -1,6 +1,7 @@
 /** Collects the folder `resources` beside a topology's file. It holds what the topology's processes need, as in Storm's jar. */
 import { dirname, join } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
+import { findScriptFolder, supplyModules } from "../../multilang/index.ts";
 import { codeTooLargeError } from "../errors/code-errors.ts";
 import { codeBytesMax, codeFilesMax } from "./code-limits.ts";
 import { resourcesFolder } from "./manifest.ts";
@@ -10,8 +11,8 @@ const leftBehind = new Set(["__pycache__", ".git"]);
 
 /** Returns the files by path; none when there is no such folder. Throws SL-CODE-TOO-LARGE. */
 export async function collectResources({ fs }: Runtime, modulePath: string): Promise<Map<string, Uint8Array>> {
-  const root = join(dirname(modulePath), resourcesFolder);
-  const files = new Map<string, Uint8Array>();
+  const root = await findScriptFolder(fs, join(dirname(modulePath), resourcesFolder));
+  const files = await supplyModules(fs, root);
   let bytes = 0;
   const waiting = [""];
   for (let folder = waiting.pop(); folder !== undefined; folder = waiting.pop()) {
@@ -37,7 +38,7 @@ export async function listExecutables(
   modulePath: string,
   paths: readonly string[],
 ): Promise<string[]> {
-  const root = join(dirname(modulePath), resourcesFolder);
+  const root = await findScriptFolder(fs, join(dirname(modulePath), resourcesFolder));
   const stats = await Promise.all(paths.map((path) => fs.stat(join(root, path))));
   return paths.filter((_, index) => ((stats[index]?.mode ?? 0) & 0o100) !== 0);
 }

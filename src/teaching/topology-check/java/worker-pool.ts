@@ -77,7 +77,13 @@ export class WorkerPool implements AsyncDisposable {
   startCapture(): Promise<JavaProcess> {
     const { folder, program } = this.#options;
     const { home, linked, run } = program;
-    const classPath = [this.#agent.capture, ...listStormJars(home, "lib"), this.#agent.worker, ...linked.paths];
+    const classPath = [
+      this.#agent.capture,
+      ...listStormJars(home, "lib"),
+      this.#agent.worker,
+      ...linked.front,
+      ...linked.paths,
+    ];
     // StormSubmitter uploads this file, which nobody keeps.
     const flags = [`-Dstorm.jar=${this.#agent.capture}`];
     return this.#start(

@@ -13,9 +13,16 @@ export const jarOptions = { jar: "/app.jar", argv: ["a.Main", "first"], stormHom
 
 export const launcherSource = `${getPackageFolder()}/${supportFolders.launcher}/StormLabLauncher.java`;
 
-/** Writes the text of the launcher's source as its class. */
+/** An abstract class `A` without members. */
+const emptyClass = Buffer.from(`cafebabe0000003400030100014107000104210002${"00".repeat(10)}`, "hex");
+
+/** Writes the text of the launcher's source as its class, and an empty class for the stand-in of LocalCluster. */
 export const copyingJavac: Java = async ({ fs }, args) => {
-  await fs.writeFile(`${args[args.indexOf("-d") + 1]}/StormLabLauncher.class`, await fs.readFile(args.at(-1) ?? ""));
+  const folder = args[args.indexOf("-d") + 1];
+  await fs.writeFile(`${folder}/StormLabLauncher.class`, await fs.readFile(args.at(-1) ?? ""));
+  if (!args.some((arg) => arg.endsWith("/LocalCluster.java"))) return 0;
+  await fs.makeDirectory(`${folder}/org/apache/storm`);
+  await fs.writeFile(`${folder}/org/apache/storm/LocalCluster.class`, emptyClass);
   return 0;
 };
 
@@ -51,6 +58,11 @@ export async function createMachine(java: Java, compiledFor = 17, javac = copyin
     await runtime.fs.writeFile(jarOptions.jar, jar);
     await runtime.fs.makeDirectory(dirname(launcherSource));
     await runtime.fs.writeFile(launcherSource, Buffer.from("first"));
+    for (const name of ["stand-ins/LocalCluster", "stand-ins/NimbusStandIn", "submit/StormLabSubmitter"]) {
+      const path = `${getPackageFolder()}/src/storm/java/${name}.java`;
+      await runtime.fs.makeDirectory(dirname(path));
+      await runtime.fs.writeFile(path, Buffer.from(name));
+    }
   };
   await world.finish(install(), { what: "the files" });
   return { world, runtime, started };

@@ -76,13 +76,13 @@ describe("the error of a program that has failed", () => {
     ["a name that nimbus has", "AlreadyAliveException(msg:wc is already active)", /^storm-lab kill wc -w 0 /m],
     [
       "a call of Storm 1",
-      "java.lang.NoSuchMethodError: 'void org.apache.storm.LocalCluster.submitTopology(java.lang.String, java.util.Map)'",
+      "java.lang.NoSuchMethodError: 'int org.apache.storm.utils.Utils.getInt(java.lang.Object)'",
       /another version of Storm.*\nname Storm 2\.8\.3 in pom\.xml/,
     ],
     [
-      "a LocalCluster",
-      "java.lang.NoClassDefFoundError: org/apache/storm/LocalCluster",
-      /^storm-lab local \/p\/app\.jar a\.Main (['"])x y\1$/m,
+      "a LocalCluster that does more than submit",
+      "java.lang.NoSuchMethodError: 'void org.apache.storm.LocalCluster.activate(java.lang.String)'",
+      /can only submit and kill.*\nwrite local for submit/,
     ],
     ["a missing library", "java.lang.NoClassDefFoundError: com/google/gson/Gson", /gson\/Gson\n.*\n.*--jars/],
     [
@@ -161,14 +161,10 @@ describe("the error of a program that has failed", () => {
     assert.doesNotMatch(`${hint}`, /correct the program/);
   });
 
-  it("blames the program's own LocalCluster when that fails in submit", () => {
-    const exception = [
-      "java.lang.IllegalArgumentException: The cluster is configured for zookeeper authentication, but no payload was provided.",
-      "\tat org.apache.storm.LocalCluster.submitTopology(LocalCluster.java:456)",
-    ].join("\n");
-    assert.match(explain(exception, { args: [] }), /its own LocalCluster.*\n.*add wordcount to the same command/);
-    assert.match(explain(exception), /^storm-lab local /m);
-    assert.doesNotMatch(explain(exception, { command: "local" }), /its own LocalCluster/);
+  it("does not blame a LocalCluster for the error of its submission", () => {
+    const exception =
+      "java.lang.IllegalArgumentException: no\n\tat org.apache.storm.LocalCluster.submitTopology(LocalCluster.java:26)";
+    assert.doesNotMatch(explain(exception), /write local/);
   });
 
   it("names the exception and the line of a bolt that has ended the local mode", () => {

@@ -286,3 +286,36 @@ describe("a folder", () => {
     );
   });
 });
+
+describe("a folder with Flux files", () => {
+  const flux = "name: a\nspouts: [{ id: s, className: demo.Five }]";
+  const files = {
+    "pom.xml": "<project/>",
+    "src/main/java/demo/Five.java": "package demo; public class Five {}",
+    "src/main/java/demo/Tool.java": `package demo; public class Tool { ${main} }`,
+    "src/main/resources/settings.yaml": "name: b",
+    "a.yaml": flux,
+  };
+
+  it("runs the only one with Flux, and compiles the classes that it names", async () => {
+    await using directory = await createFolder(files);
+    const words = ["org.apache.storm.flux.Flux", "--no-splash", "-e", directory.join("a.yaml")];
+    assert.deepEqual(await choose(directory.path, "-e"), words);
+    assert.deepEqual((await listNeeded(files)).sources, ["a.yaml", "src/main/java/demo/Five.java"]);
+    assert.deepEqual(await choose(directory.path, "Tool"), ["demo.Tool"]);
+  });
+
+  it("lists several, and takes the one that is named", async () => {
+    await using directory = await createFolder({ ...files, "b.yaml": flux });
+    await assert.rejects(choose(directory.path), { code: "SL-JAR-CLASS", hint: /a\.yaml.*\n.*b\.yaml/ });
+    assert.equal((await choose(directory.path, "b.yaml")).at(-1), directory.join("b.yaml"));
+  });
+
+  it("prefers a program with a topology", async () => {
+    await using directory = await createFolder({
+      ...files,
+      "src/main/java/Top.java": `class Top { LocalCluster c; ${main} }`,
+    });
+    assert.deepEqual(await choose(directory.path), ["Top"]);
+  });
+});

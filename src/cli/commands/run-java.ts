@@ -1,0 +1,35 @@
+/** Runs `storm-lab run` for a program in Java. */
+import { exitCodes } from "../../platform/base/index.ts";
+import { resolve } from "../../platform/base/paths.ts";
+import { getLabHome } from "../../runtime/index.ts";
+import { parseJavaOptions, runJavaClient } from "../../storm/java/index.ts";
+import type { CommandContext } from "../command.ts";
+import { askForProgram, prepareJavaProgram } from "./java-build.ts";
+import { printJavaEvent } from "./java-output.ts";
+import { findClientConfFile } from "./storm-conf.ts";
+
+/** `path`: a jar, a source file or a folder. Returns the program's exit code. */
+export async function runJava(context: CommandContext, path: string, argv: readonly string[]): Promise<number> {
+  const runtime = context.openRuntime({ name: "run", level: "error" });
+  const stormHome = process.env.STORM_HOME;
+  const name = await askForProgram(context, { command: "run", path, argv });
+  const program = await prepareJavaProgram(context, runtime, { ...name, stormHome });
+  // Many clients need no cluster, so it is no error if there are several.
+  const confFile = await findClientConfFile(context, runtime, {}).catch(() => null);
+  const code = await runJavaClient(
+    {
+      runtime,
+      labHome: getLabHome(),
+      signal: context.interrupted,
+      onEvent: (event) => printJavaEvent(context, "", event),
+    },
+    {
+      ...program,
+      jar: resolve(program.jar),
+      stormHome,
+      confFile,
+      jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
+    },
+  );
+  return code ?? exitCodes.interrupted;
+}

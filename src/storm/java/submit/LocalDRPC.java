@@ -1,0 +1,67 @@
+package org.apache.storm;
+
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.storm.generated.DRPCExecutionException;
+import org.apache.storm.generated.DRPCRequest;
+import org.apache.storm.thrift.TException;
+import org.apache.storm.utils.DRPCClient;
+import org.apache.storm.utils.Utils;
+
+/** Takes the place of Storm's class for StormLabSubmitter.java. The program's calls go to the cluster's DRPC server. */
+public class LocalDRPC implements ILocalDRPC {
+    public static final AtomicLong STARTED_CALLS = new AtomicLong();
+    public static final AtomicLong ENDED_CALLS = new AtomicLong();
+    public static volatile boolean exists;
+
+    public LocalDRPC() {
+        exists = true;
+    }
+
+    /** A DRPCSpout without this id asks the cluster's servers. */
+    @Override
+    public String getServiceId() {
+        return null;
+    }
+
+    @Override
+    public String execute(String function, String args) throws TException {
+        STARTED_CALLS.incrementAndGet();
+        Map<String, Object> conf = Utils.readStormConfig();
+        try (DRPCClient client = DRPCClient.getConfiguredClient(conf)) {
+            return client.execute(function, args);
+        } finally {
+            ENDED_CALLS.incrementAndGet();
+        }
+    }
+
+    @Override
+    public DRPCRequest fetchRequest(String function) {
+        throw refuse();
+    }
+
+    @Override
+    public void result(String id, String result) {
+        throw refuse();
+    }
+
+    @Override
+    public void failRequest(String id) {
+        throw refuse();
+    }
+
+    @Override
+    public void failRequestV2(String id, DRPCExecutionException thrown) {
+        throw refuse();
+    }
+
+    @Override
+    public void shutdown() {}
+
+    @Override
+    public void close() {}
+
+    private static UnsupportedOperationException refuse() {
+        return new UnsupportedOperationException("on a cluster, only the topology answers the calls of a LocalDRPC");
+    }
+}

@@ -1,0 +1,26 @@
+import assert from "node:assert/strict";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { it } from "node:test";
+import { createRealRuntime } from "../../../../src/runtime/index.ts";
+import { findScriptFolder, openScriptFolder } from "../../../../src/storm/multilang/index.ts";
+import { createTemporaryDirectory } from "../../../kit/index.ts";
+
+const runtime = createRealRuntime({ name: "scripts", self: { command: [] } });
+
+it("the scripts of a project for Maven get storm.py in a copy of their folder, unless they have their own", async () => {
+  await using directory = await createTemporaryDirectory();
+  const scripts = directory.join("multilang/resources");
+  await mkdir(scripts, { recursive: true });
+  await writeFile(`${scripts}/shout.py`, "import storm\n");
+  const open = () => openScriptFolder(runtime, directory.join("src/main/resources/resources"), ["python3", "shout.py"]);
+  await using copy = await open();
+  assert.deepEqual(
+    [(await readdir(copy.path)).sort(), await readdir(scripts)],
+    [["shout.py", "storm.py"], ["shout.py"]],
+  );
+  assert.match(await readFile(`${copy.path}/storm.py`, "utf8"), /^class BasicBolt/m);
+  await writeFile(`${scripts}/storm.py`, "");
+  assert.equal((await open()).path, scripts);
+  const ofOther = directory.join("other/resources");
+  assert.equal(await findScriptFolder(runtime.fs, ofOther), ofOther);
+});
