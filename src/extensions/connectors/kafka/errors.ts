@@ -128,8 +128,8 @@ export const offsetOutOfRangeError = defineError({
 export const notWrittenError = defineError({
   code: "SL-KAFKA-WRITE",
   meaning: {
-    en: "Kafka has not taken the records of a KafkaBolt. Their tuples fail, so that a spout can replay them.",
-    zh: "Kafka 没有接收 KafkaBolt 的记录。这些 tuple 会失败，spout 可以重发它们。",
+    en: "Kafka has not taken the records of a KafkaBolt or of kafka send. A bolt's tuples fail, so that a spout can replay them.",
+    zh: "Kafka 没有接收 KafkaBolt 或 kafka send 的记录。bolt 的这些 tuple 会失败，spout 可以重发它们。",
   },
   hint: {
     en: "Check that Kafka runs, that the topic exists, and that no record is larger than its max.message.bytes.",
