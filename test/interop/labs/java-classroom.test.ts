@@ -34,6 +34,10 @@ describe("a classroom that uses Java", { skip: interopSkipped }, () => {
       imported.software.includes(`${classHome.home}/apache/apache-storm-1.1.1`),
       "old sources need storm-core 1.1.1",
     );
+    assert.ok(
+      imported.software.includes(`${classHome.home}/apache/apache-kafka-3.9.2`),
+      "a course project needs Kafka",
+    );
 
     await classHome.up();
     const folders: string[] = [];

@@ -6,7 +6,7 @@ import { defaultSpec, formatClusterFile, getClusterServices, parseClusterFile } 
 
 it("services keep their usual ports, and Kafka gets the cluster's ZooKeeper and its own jars", async () => {
   const text = formatClusterFile({ ...defaultSpec, ports: 20_000, services: ["redis", "kafka", "redis"] });
-  const layout = layoutCluster(await parseClusterFile(text, null), "/home/clusters/classroom", true);
+  const layout = layoutCluster(await parseClusterFile(text, null), "/lab/clusters/classroom", true);
   const zooKeeper = "127.0.0.1:20001,127.0.0.1:20002,127.0.0.1:20003";
   assert.deepEqual(getClusterServices(layout), { services: ["kafka", "redis"], zooKeeper });
   assert.equal(layout.daemons.find(({ id }) => id === "kafka1")?.ports[0]?.port, 9092);
