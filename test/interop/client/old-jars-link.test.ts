@@ -18,6 +18,7 @@ const getSource = (name: string) => join(import.meta.dirname, "old-storm", name)
 const pom = `<project><properties><storm.version>1.1.1</storm.version></properties><dependencies><dependency>
   <groupId>org.apache.storm</groupId><artifactId>storm-core</artifactId><version>\${storm.version}</version>
 </dependency></dependencies></project>`;
+const plain = "class Plain { public static void main(String[] args) { new org.apache.storm.Config(); } }";
 
 /** The jar, its main class, and what the error says: the version, the cause and the hint. Only one.jar has a pom. */
 const refusals: readonly (readonly [string, string, string, RegExp, RegExp])[] = [
@@ -46,8 +47,6 @@ const refusals: readonly (readonly [string, string, string, RegExp, RegExp])[] =
     /^name Storm 2\.8\.3 in pom\.xml/,
   ],
   ["two", "Json", "2.5 or older", /shade\.org\.json\.simple\.JSONValue/, /import org\.json\.simple/],
-  ["two", "Opaque", "2.6 or older", /^Opaque lacks .*Emitter\.emitBatchNew/, /emitBatchNew.* for emitPartitionBatch;/],
-  ["two", "Partitioned", "2.6 or older", /^Partitioned lacks /, /emitBatchNew.*reEmitPartitionBatch/],
   ["two", "Hook", "2.8.0 or older", /^Hook has IWorkerHook\.start.*never calls$/, /start\(Map, WorkerUserContext\)/],
 ];
 
@@ -67,6 +66,8 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
     ]);
     const storm2 = await fetchOldStorm("2.4.0", ["storm-client", "storm-shaded-deps"]);
     await buildOldJar(directory.join("two"), storm2, [getSource("storm-2.java")]);
+    await writeFile(directory.join("Plain.java"), plain);
+    await buildOldJar(directory.join("plain"), storm2, [directory.join("Plain.java")]);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
@@ -102,8 +103,13 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
     assert.match(warnings.join(), /org\.example\.Library\.log uses .*joda\.time\.DateTime/);
   });
 
+  it("gives Trident's old emitters the methods of today", async () => {
+    assert.deepEqual((await link("two", "Opaque")).warnings, []);
+    assert.deepEqual((await link("two", "Partitioned")).warnings, []);
+  });
+
   it("is copied only if it needs the bridge, and the copy does not stay", async () => {
-    assert.equal((await link("two", "ShutdownHook")).path, lab.directory.join("two.jar"));
+    assert.equal((await link("plain", "Plain")).path, lab.directory.join("plain.jar"));
     const { path, warnings } = await link("one", "OldCalls");
     assert.deepEqual([existsSync(path), warnings], [false, []]);
   });

@@ -1,6 +1,6 @@
 /** Works out what the copies of a program's jars need, to run on today's Storm: new names, the bridge, and no Storm of their own. */
 import { type CallRedirects, hasCall, type RewriteJob } from "../rewriter/rewrite-classes.ts";
-import { listBridgeRedirects, listOldStormRedirects } from "./bridge.ts";
+import { listAdapters, listBridgeRedirects, listOldStormRedirects, misreadMethods } from "./bridge.ts";
 import { type ClassFile, parseClass } from "./class-file.ts";
 import { ClassPath } from "./class-path.ts";
 import type { JarFile } from "./jar-file.ts";
@@ -81,10 +81,17 @@ export async function adaptJars(
   ]);
   const ownNames = programs.flatMap(({ classes }) => classes.map(({ name }) => name));
   const replacements = listStorm0Replacements(ownNames.filter((name) => findNewName(name) !== null));
+  const interfaces = listAdapters(
+    new ClassPath(storm, programs.map(({ jar }) => jar)),
+    bridge,
+    programs.flatMap(({ classes }) => classes),
+  );
   const jobs = programs.map(({ classes }) => ({
-    classes: classes.filter((file) => needsRewrite(file, redirects)),
+    classes: classes.filter((file) => needsRewrite(file, redirects) || interfaces.has(file.name)),
     replacements,
     redirects,
+    interfaces,
+    removals: misreadMethods,
   }));
   const rewritten = jobs.some(({ classes }) => classes.length > 0) ? await rewrite(jobs) : [];
   const hasState = programs.some(({ classes }) => classes.some(({ bytes }) => bytes.includes("Stateful")));

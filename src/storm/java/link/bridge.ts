@@ -1,7 +1,8 @@
-/** Says which calls of Storm 0.x and 1.x go to the classes in `bridge/`. This code is pure. */
+/** Says which calls of Storm 0.x and 1.x go to the classes in `bridge/`, and which classes get an adapter. This code is pure. */
 import { type CallRedirects, formatCall } from "../rewriter/rewrite-classes.ts";
-import type { ClassFile, Reference } from "./class-file.ts";
+import { accessFlags, type ClassFile, type Member, type Reference } from "./class-file.ts";
 import type { ClassPath } from "./class-path.ts";
+import { findNewName } from "./storm-0-names.ts";
 
 type Redirect = readonly [call: Reference, target: Reference];
 
@@ -14,6 +15,14 @@ const constructors: ReadonlyArray<[string, Reference]> = [
     formatCall({ ...values, descriptor: "([Ljava/lang/String;)V" }),
     { ...values, descriptor: "([Ljava/lang/Object;)V" },
   ],
+];
+
+/**
+ * In storm-kafka 1.1 and 1.2, this method takes the coordinator's data. Storm 2 would call it with the partitions, which are a list, too.
+ * Storm's default method deals them in the same way.
+ */
+export const misreadMethods = [
+  "org/apache/storm/kafka/trident/TridentKafkaEmitter$1.getPartitionsForTask:(IILjava/util/List;)Ljava/util/List;",
 ];
 
 /** Returns the calls that StormLabBridge.java has, and that the Storm of `classPath` lacks. */
@@ -34,6 +43,31 @@ export function listOldStormRedirects(classPath: ClassPath, bridge: readonly Cla
     ],
   );
   return new Map([...calls, ...casts].map(([call, target]) => [formatCall(call), target]));
+}
+
+/** Returns the interface of StormLabAdapters.java that a class needs, by the name of that class. `classPath` has the program's jars. */
+export function listAdapters(
+  classPath: ClassPath,
+  bridge: readonly ClassFile[],
+  classes: readonly ClassFile[],
+): Map<string, string> {
+  // The classes still have the packages of Storm 0.x.
+  const simplify = ({ name, descriptor }: Member) => name + descriptor.replaceAll(/L[\w/]*\//g, "L");
+  const adapters = new Map<string, string>();
+  for (const adapter of bridge.filter(({ name }) => name.startsWith("StormLabAdapters$"))) {
+    const [owner = ""] = adapter.interfaces;
+    const gone = [...adapter.members.values()].filter(
+      (method) => (method.flags & accessFlags.abstract) !== 0 && classPath.findMember({ ...method, owner }) === null,
+    );
+    const isOld = (member: Member) =>
+      gone.some((method) => method.name === member.name && simplify(method) === simplify(member));
+    for (const { name, members } of classes) {
+      if (![...members.values()].some(isOld)) continue;
+      if (classPath.listHierarchy(name).some((parent) => (findNewName(parent) ?? parent) === owner))
+        adapters.set(name, adapter.name);
+    }
+  }
+  return adapters;
 }
 
 /** The class `ForX` in `outer` has the methods that take the place of those of Storm's class `X`. */

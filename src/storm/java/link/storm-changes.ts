@@ -46,19 +46,6 @@ const changes: readonly StormChange[] = [
     advice: useLibrary("com.googlecode.json-simple:json-simple:1.1.1", "org.json.simple"),
   },
   {
-    pattern: /\.IOpaquePartitionedTridentSpout\.Emitter\.emitBatchNew$/,
-    lastVersion: "2.6",
-    advice: write("emitBatchNew(tx, collector, partitions, lastBatchMetaMap)", "emitPartitionBatch"),
-  },
-  {
-    pattern: /\.IPartitionedTridentSpout\.Emitter\.(emitBatchNew|reEmitPartitionBatch)$/,
-    lastVersion: "2.6",
-    advice: {
-      en: "write emitBatchNew for emitPartitionBatchNew, and reEmitPartitionBatch for emitPartitionBatch",
-      zh: "把 emitPartitionBatchNew 改成 emitBatchNew，把 emitPartitionBatch 改成 reEmitPartitionBatch",
-    },
-  },
-  {
     pattern: /\.IWorkerHook\.start$/,
     lastVersion: "2.8.0",
     advice: write("start(Map, WorkerUserContext)", "start(Map, WorkerTopologyContext)"),

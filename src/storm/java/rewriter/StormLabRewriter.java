@@ -7,9 +7,12 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -19,8 +22,8 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Changes classes with ASM: it replaces names, and redirects calls. rewrite-classes.ts has the rules, and the form of both files that
- * the arguments name.
+ * Changes classes with ASM: it replaces names, redirects calls, adds interfaces and removes methods. rewrite-classes.ts has the rules,
+ * and the form of both files that the arguments name.
  */
 public final class StormLabRewriter {
     /** Where a class file has its major version, and that of Java 17. */
@@ -31,6 +34,8 @@ public final class StormLabRewriter {
     private static final Map<Pattern, String> REPLACEMENTS = new LinkedHashMap<>();
     private static final Map<String, String> REPLACED = new HashMap<>();
     private static final Map<String, Handle> REDIRECTS = new HashMap<>();
+    private static final Map<String, String> INTERFACES = new HashMap<>();
+    private static final Set<String> REMOVALS = new HashSet<>();
 
     public static void main(String[] args) throws IOException {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(new FileInputStream(args[0])));
@@ -50,10 +55,14 @@ public final class StormLabRewriter {
         REPLACEMENTS.clear();
         REPLACED.clear();
         REDIRECTS.clear();
+        INTERFACES.clear();
+        REMOVALS.clear();
         for (int count = in.readInt(); count > 0; count--) REPLACEMENTS.put(Pattern.compile(readText(in)), readText(in));
         for (int count = in.readInt(); count > 0; count--) {
             REDIRECTS.put(readText(in), new Handle(Opcodes.H_INVOKESTATIC, readText(in), readText(in), readText(in), false));
         }
+        for (int count = in.readInt(); count > 0; count--) INTERFACES.put(readText(in), readText(in));
+        for (int count = in.readInt(); count > 0; count--) REMOVALS.add(readText(in));
     }
 
     /** ASM refuses the classes of a Java that is newer than itself, so it is told an older version. No instruction is new since. */
@@ -62,8 +71,21 @@ public final class StormLabRewriter {
         ByteBuffer.wrap(bytes).putShort(VERSION_AT, (short) Math.min(version, KNOWN_VERSION));
         ClassWriter writer = new ClassWriter(0);
         new RenamingReader(bytes).accept(new ClassVisitor(Opcodes.ASM9, writer) {
+            private String owner;
+
+            @Override
+            public void visit(int version, int access, String name, String signature, String parent, String[] interfaces) {
+                owner = name;
+                if (INTERFACES.containsKey(name)) {
+                    interfaces = Arrays.copyOf(interfaces, interfaces.length + 1);
+                    interfaces[interfaces.length - 1] = INTERFACES.get(name);
+                }
+                super.visit(version, access, name, signature, parent, interfaces);
+            }
+
             @Override
             public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] exceptions) {
+                if (REMOVALS.contains(owner + "." + name + ":" + descriptor)) return null;
                 return new Redirector(super.visitMethod(access, name, descriptor, signature, exceptions));
             }
         }, 0);

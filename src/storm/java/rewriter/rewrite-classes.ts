@@ -29,6 +29,10 @@ export interface RewriteJob {
   readonly classes: readonly ClassFile[];
   readonly replacements?: readonly Replacement[];
   readonly redirects?: CallRedirects;
+  /** A further interface for a class, by the name of that class. */
+  readonly interfaces?: ReadonlyMap<string, string>;
+  /** Methods to remove, as `formatCall` writes them. */
+  readonly removals?: readonly string[];
 }
 
 export interface Rewriter extends Toolchain {
@@ -79,10 +83,13 @@ export function hasCall(file: ClassFile, redirects: CallRedirects): boolean {
   return file.constants.some((_, index) => file.listReferences(index).some((call) => redirects.has(formatCall(call))));
 }
 
-function encodeJob({ classes, replacements = [], redirects = new Map() }: RewriteJob): Buffer {
+function encodeJob(job: RewriteJob): Buffer {
+  const { classes, replacements = [], redirects = new Map(), interfaces = new Map(), removals = [] } = job;
   return Buffer.concat([
     encodeList(replacements, ({ pattern, to }) => encodeTexts(pattern.source, to)),
     encodeList([...redirects], ([call, { owner, name, descriptor }]) => encodeTexts(call, owner, name, descriptor)),
+    encodeList([...interfaces], ([owner, added]) => encodeTexts(owner, added)),
+    encodeList(removals, (method) => encodeTexts(method)),
     encodeList(classes, ({ bytes }) => encodeBytes(bytes)),
   ]);
 }

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import type { StormLabError } from "../../../platform/base/index.ts";
 import { basename, dirname } from "../../../platform/base/paths.ts";
-import { readTextIfExists, replaceFile } from "../../../runtime/index.ts";
+import { type FileSystem, readTextIfExists, replaceFile } from "../../../runtime/index.ts";
 import {
   type ArtifactRequest,
   getAvailableArtifacts,
@@ -10,6 +10,8 @@ import {
   type PinnedLibrary,
 } from "../../../tools/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
+import { hasStorm } from "../link/adapt-jars.ts";
+import { JarFile } from "../link/jar-file.ts";
 import type { ProgramFiles } from "./program.ts";
 import { listClassNames, listLikelyPackages, listPackages, type SourceFile } from "./source-file.ts";
 
@@ -33,6 +35,9 @@ const implied: ReadonlyArray<{ packageName: string; file: RegExp; libraries: rea
   { packageName: "com.alibaba.jstorm", file: /^jstorm-core-/, libraries: ["jstorm"] },
 ];
 
+/** Other jars are not read, since Kafka and Scala alone have 10,000 classes. */
+const connectorFile = /storm|trident|spout|bolt/i;
+
 /** Java, Storm and its logging have these packages. Connectors such as `org.apache.storm.kafka` are told by their libraries. */
 const presentPackage =
   /^(java|backtype\.storm(?!\.contrib)|storm\.trident|org\.apache\.(storm|thrift7|log4j|logging)|org\.slf4j|lombok)(\.|$)/;
@@ -54,14 +59,29 @@ export async function findLibraries(context: JavaContext<BuildEvent>, files: Pro
     packages,
   );
   const jars = [...declared.jars, ...(packages.length > 0 ? files.jars : [])];
-  const lacking = implied.filter(
-    ({ packageName, file }) => usesPackage(sources, packageName) && !jars.some((path) => file.test(basename(path))),
+  const absent = implied.filter(({ file }) => !jars.some((path) => file.test(basename(path))));
+  const connectors = await readConnectorClasses(context.runtime.fs, jars);
+  const lacking = absent.filter(
+    ({ packageName }) =>
+      usesPackage(sources, packageName) ||
+      connectors.some((bytes) => bytes.includes(`${packageName.replaceAll(".", "/")}/`)),
   );
   const supplied = await installLibraries(
     context,
     lacking.flatMap(({ libraries }) => libraries),
   );
   return { ...declared, jars: [...jars, ...supplied] };
+}
+
+/** A library for Storm takes for granted what its Storm brought along, as storm-kafka 0.9 does with json-simple. */
+async function readConnectorClasses(fs: FileSystem, jars: readonly string[]): Promise<Buffer[]> {
+  const paths = jars.filter((path) => connectorFile.test(basename(path)));
+  // The link step says what is wrong with a broken jar.
+  const opened = await Promise.all(paths.map((path) => JarFile.open(fs, path).catch(() => null)));
+  return opened
+    .filter((jar) => jar !== null)
+    .filter((jar) => !hasStorm(jar))
+    .flatMap((jar) => [...jar.names].flatMap((name) => (name.endsWith(".class") ? (jar.read(name) ?? []) : [])));
 }
 
 /** Returns the paths of the jars. Throws SL-APACHE-MAVEN. */

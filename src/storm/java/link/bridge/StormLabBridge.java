@@ -1,3 +1,4 @@
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,11 @@ import org.apache.storm.generated.Nimbus;
 import org.apache.storm.generated.NimbusSummary;
 import org.apache.storm.generated.StormTopology;
 import org.apache.storm.generated.SubmitOptions;
+import org.apache.storm.spout.MultiScheme;
+import org.apache.storm.spout.RawMultiScheme;
+import org.apache.storm.spout.RawScheme;
+import org.apache.storm.spout.Scheme;
+import org.apache.storm.spout.SchemeAsMultiScheme;
 import org.apache.storm.thrift.TBase;
 import org.apache.storm.thrift.TException;
 import org.apache.storm.thrift.TProcessor;
@@ -26,9 +32,9 @@ import org.apache.storm.utils.ReflectionUtils;
 import org.apache.storm.utils.Utils;
 
 /**
- * The calls of Storm 1 that Storm 2 lacks.
+ * The calls of Storm 0.x and 1.x that Storm 2 lacks.
  *
- * The class ForX stands in for Storm's class X. Each method has the name and the types that it had in Storm 1.1.1.
+ * The class ForX stands in for Storm's class X. Each method has the name and the types that it had in Storm 1.1.1, or in 0.10.
  * An instance method takes its object as a further first parameter. bridge.ts finds the methods by these rules.
  */
 public final class StormLabBridge {
@@ -111,6 +117,36 @@ public final class StormLabBridge {
     public static final class ForTuple {
         public static GlobalStreamId getSourceGlobalStreamid(Tuple tuple) {
             return tuple.getSourceGlobalStreamId();
+        }
+    }
+
+    public static final class ForScheme {
+        public static List<Object> deserialize(Scheme scheme, byte[] bytes) {
+            return scheme.deserialize(ByteBuffer.wrap(bytes));
+        }
+    }
+
+    public static final class ForRawScheme {
+        public static List<Object> deserialize(RawScheme scheme, byte[] bytes) {
+            return scheme.deserialize(ByteBuffer.wrap(bytes));
+        }
+    }
+
+    public static final class ForMultiScheme {
+        public static Iterable<List<Object>> deserialize(MultiScheme scheme, byte[] bytes) {
+            return scheme.deserialize(ByteBuffer.wrap(bytes));
+        }
+    }
+
+    public static final class ForRawMultiScheme {
+        public static Iterable<List<Object>> deserialize(RawMultiScheme scheme, byte[] bytes) {
+            return scheme.deserialize(ByteBuffer.wrap(bytes));
+        }
+    }
+
+    public static final class ForSchemeAsMultiScheme {
+        public static Iterable<List<Object>> deserialize(SchemeAsMultiScheme scheme, byte[] bytes) {
+            return scheme.deserialize(ByteBuffer.wrap(bytes));
         }
     }
 
