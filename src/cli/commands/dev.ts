@@ -2,7 +2,7 @@
 import type { ArgumentSpec, OptionSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
 import { fluxOptions } from "./flux-options.ts";
-import { serviceOptions } from "./service-options.ts";
+import { serviceOptions, untilOption } from "./service-options.ts";
 import { confOptions } from "./storm-conf.ts";
 
 const args = [
@@ -33,6 +33,7 @@ const options = [
     },
   },
   ...serviceOptions,
+  untilOption,
   ...fluxOptions,
 ] as const satisfies readonly OptionSpec[];
 

@@ -39,7 +39,7 @@ export async function askForProgram(context: CommandContext, name: ProgramName):
   );
   const chosen = choices[Number(await promptLine(context, translate("whichProgram"), "1")) - 1];
   if (chosen === undefined) return name;
-  const command = `${getShellCommand()} ${name.command} ${formatWords(chosen.path, chosen.argv)}`;
+  const command = `${getShellCommand()} ${name.command} ${formatWords(chosen.path, chosen.argv, name.options)}`;
   context.stdout.write(`${translate("nextTime", { command })}\n`);
   return { command: name.command, path: chosen.path, argv: chosen.argv };
 }
@@ -73,7 +73,7 @@ export async function prepareJavaProgram(
   return { jar: command === "submit" ? resolve(path) : path, argv, jars, workingFolder: null };
 }
 
-function formatWords(path: string, argv: readonly string[]): string {
+function formatWords(path: string, argv: readonly string[], options: readonly string[] = []): string {
   const dashes = argv.some((arg) => arg.startsWith("-")) ? ["--"] : [];
-  return [path, ...dashes, ...argv].map(quoteTypedArg).join(" ");
+  return [path, ...options, ...dashes, ...argv].map(quoteTypedArg).join(" ");
 }

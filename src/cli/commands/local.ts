@@ -7,7 +7,7 @@ import { fluxOptions } from "./flux-options.ts";
 import { isJavaProgram } from "./java-program.ts";
 import { integer } from "./option-values.ts";
 import { resolveProgramPath } from "./program-path.ts";
-import { parseServiceRequest, serviceOptions } from "./service-options.ts";
+import { listRequestWords, parseServiceRequest, serviceOptions, untilOption } from "./service-options.ts";
 import { startedManuallyError } from "./started-manually.ts";
 
 const workersMax = 64;
@@ -43,13 +43,14 @@ export const localCommand = defineCommand({
   },
   description: {
     en:
-      "Runs a topology file, TypeScript, JavaScript or YAML, until its spouts are exhausted and nothing is pending.\n" +
+      "Runs a topology file, TypeScript, JavaScript or YAML, until its spouts are exhausted and nothing is pending. " +
+      "A run that reads Kafka stays until Ctrl-C.\n" +
       "Arguments after the file, such as --input FILE, go to the topology's own function, except local's own options in their long " +
       "form. After --, all arguments go to the topology.\n" +
       "A jar needs Java 17, and the class whose main submits the topology or makes a LocalCluster. The run ends when main has " +
       "returned and no data moves any more. A Java source file or a folder is compiled first (storm-lab docs java-sources).",
     zh:
-      "运行一个 TypeScript、JavaScript 或 YAML 的 topology 文件，直到 spout 没有更多数据，也没有在途的 tuple。\n" +
+      "运行一个 TypeScript、JavaScript 或 YAML 的 topology 文件，直到 spout 没有更多数据，也没有在途的 tuple。读取 Kafka 的运行会持续到按 Ctrl-C。\n" +
       "写在文件后面的参数（例如 --input FILE）都交给 topology 自己的函数，只有 local 自己的长选项除外；-- 后面的全部交给它。\n" +
       "运行 jar 需要 Java 17，并写明类名：它的 main 提交 topology，或者创建 LocalCluster。main 返回后，一旦不再有数据流动，运行就结束。" +
       "Java 源文件或文件夹会先被编译（storm-lab docs java-sources）。",
@@ -79,6 +80,7 @@ export const localCommand = defineCommand({
       repeatable: true,
     },
     ...serviceOptions,
+    untilOption,
     ...fluxOptions,
   ],
   takesRest: true,
@@ -86,21 +88,27 @@ export const localCommand = defineCommand({
     const file = await resolveProgramPath(input.args.file);
     const overrides = input.options.conf;
     const request = parseServiceRequest(input);
+    const { until } = input.options;
+    if (await isJavaProgram(file)) {
+      const { runLocalJar } = await import("./local/local-jar.ts");
+      const { askForProgram } = await import("./java-build.ts");
+      const { path, argv } = await askForProgram(context, {
+        command: "local",
+        path: file,
+        argv: input.rest,
+        options: listRequestWords(request),
+      });
+      return await runLocalJar(context, { file: path, args: argv, workers: 1, overrides, request, until });
+    }
     await using _services =
       request.services.length === 0
         ? null
         : await (await import("./run-services.ts")).startRunServices(context, request);
-    if (await isJavaProgram(file)) {
-      const { runLocalJar } = await import("./local/local-jar.ts");
-      const { askForProgram } = await import("./java-build.ts");
-      const { path, argv } = await askForProgram(context, { command: "local", path: file, argv: input.rest });
-      return await runLocalJar(context, { file: path, args: argv, workers: 1, overrides });
-    }
     const { runLocal } = await import("./local/run-local.ts");
     const { parseOverrides } = await import("../../storm/conf/index.ts");
     const given = parseOverrides(overrides)["topology.workers"];
     const workers = typeof given === "number" ? Math.min(given, workersMax) : input.options.workers;
-    return await runLocal(context, { file, args: input.rest, workers, overrides });
+    return await runLocal(context, { file, args: input.rest, workers, overrides, request, until });
   },
 });
 

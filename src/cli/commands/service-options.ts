@@ -40,6 +40,15 @@ interface ServiceInput {
   readonly options: { readonly with: readonly (readonly string[])[]; readonly sql: readonly string[] };
 }
 
+export const untilOption = {
+  flags: "--until <end>",
+  choices: ["idle", "ctrl-c"],
+  summary: {
+    en: "when a run without a cluster ends; by default, one that reads Kafka stays until ctrl-c, and others end when idle",
+    zh: "不使用集群的运行何时结束；默认情况下，读取 Kafka 的运行持续到 ctrl-c，其他运行在空闲（idle）时结束",
+  },
+} as const satisfies OptionSpec;
+
 export interface ServiceRequest {
   readonly services: readonly Service[];
   readonly sqlFiles: readonly string[];
@@ -48,4 +57,12 @@ export interface ServiceRequest {
 export function parseServiceRequest({ options }: ServiceInput): ServiceRequest {
   const named = [...options.with.flat(), ...(options.sql.length > 0 ? ["mysql"] : [])];
   return { services: allServices.filter((service) => named.includes(service)), sqlFiles: options.sql };
+}
+
+/** Returns the options that ask for this again. */
+export function listRequestWords({ services, sqlFiles }: ServiceRequest): string[] {
+  return [
+    ...(services.length === 0 ? [] : ["--with", services.join(",")]),
+    ...sqlFiles.flatMap((path) => ["--sql", path]),
+  ];
 }

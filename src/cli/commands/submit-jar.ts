@@ -17,6 +17,7 @@ import { createRetryReporter } from "./nimbus-call.ts";
 import { type ClientContext, openClient } from "./storm-conf.ts";
 import type { submitCommand } from "./submit.ts";
 import { printNextCommands } from "./submit-output.ts";
+import { provideOnCluster } from "./submit-services.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
 
 /** `storm jar` handles these options itself. */
@@ -70,12 +71,13 @@ export async function submitJavaProgram(
   const stormHome = submission.stormHome ?? process.env.STORM_HOME;
   const program = await prepareJavaProgram(context, runtime, { ...submission, command: "submit", stormHome });
   const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
+  const isOwn = (await listClusterNames(provisionContext)).includes(cluster);
+  const layout = isOwn ? await loadCluster(provisionContext, cluster) : null;
+  const site = layout && createSite(provisionContext, layout);
   const result = await submitJar(
     {
       ...{ runtime, client, signal: context.interrupted, labHome: provisionContext.home, confFile: file, isForwarded },
-      site: (await listClusterNames(provisionContext)).includes(cluster)
-        ? createSite(provisionContext, await loadCluster(provisionContext, cluster))
-        : null,
+      site,
       openPrivateRuntime: () => context.openRuntime({ name: "submit", level: "error", keepsFilesPrivate: true }),
       onEvent: (event) => printJavaEvent(context, cluster, event),
     },
@@ -83,6 +85,10 @@ export async function submitJavaProgram(
       ...submission,
       ...program,
       stormHome,
+      provide:
+        layout !== null && site?.sharesDownloads === true
+          ? (needs) => provideOnCluster(context, runtime, layout, needs, program.workingFolder)
+          : undefined,
       jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
       // With JSON, standard output is only for the list of submitted topologies.
       inheritStdout: context.globals.output === "text",

@@ -3,6 +3,7 @@ import { isStormLabError } from "../../platform/base/index.ts";
 import {
   BaseRichSpout,
   type Conf,
+  createKafkaSourceConf,
   type OutputFieldsDeclarer,
   type RestoredContent,
   type SavedEntries,
@@ -52,7 +53,7 @@ class EmittedRecord {
 /**
  * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, the last two as texts, or null. Like Storm's spout, it deals the
  * partitions to its tasks, emits failed records again with growing delays, and commits to Kafka how far all are acked. `storm-lab local`
- * ends at the end of the topics. It reports a missing topic and records that Kafka has deleted, and reads on. The constructor throws
+ * stays until Ctrl-C. The spout reports a missing topic and records that Kafka has deleted, and reads on. The constructor throws
  * SL-KAFKA-CONFIG.
  *
  * @example
@@ -79,7 +80,7 @@ export class KafkaSpout extends BaseRichSpout {
 
   /** Returns the conf keys by which the spout's lag is looked up, and by which `submit` knows that it continues where it stopped. */
   getComponentConfiguration(): Conf {
-    return { ...createLagConf(this.config), [stateKeys.kind]: "kafka" };
+    return { ...createLagConf(this.config), ...createKafkaSourceConf(this.config), [stateKeys.kind]: "kafka" };
   }
 
   /** Throws SL-KAFKA-AWAY, SL-KAFKA-GROUP, and SL-KAFKA-TOPIC if none of the topics exists. */

@@ -12,6 +12,7 @@
  *
  * `failure/` reads why a program has failed. `rewriter/` changes bytecode, for all of them. `listening/` has the Netty extension that
  * decides who reaches the ports of workers and of the local mode. `stand-ins/` lets Storm's worker run without daemons.
+ * `needs/` finds the services and files that a program needs, and leads it to the services of this machine.
  *
  * Some code about Java is a format or an algorithm of another module, and stays there:
  *

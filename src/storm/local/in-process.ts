@@ -31,6 +31,8 @@ export interface InProcessOptions extends CompletionSettings {
   readonly hooks?: readonly TaskHook[];
   /** Only for one worker whose topology comes from a file. Default: one thread. */
   readonly threads?: ThreadOptions;
+  /** True means that the topology never completes, since more input may come. Default: false. */
+  readonly stays?: boolean;
   /** Gets reported errors and problems between workers; the topology goes on. An error that ends it rejects `completed`. */
   readonly onError?: (error: StormLabError) => void;
 }
@@ -91,6 +93,7 @@ export class InProcessTopology {
     const completion = new Completion(options);
     this.#scope = new Scope(runtime);
     this.#scope.ended.catch(reject);
+    if (options.stays === true) return;
     this.#scope.every(completionPollMs, () => {
       const ending = completion.check(this.#workers.map((worker) => worker.localProgress));
       if (ending === null) return;

@@ -11,7 +11,7 @@ export {
 } from "./complete-topology.ts";
 export { LocalCluster, type LocalClusterOptions, type LocalTopology } from "./local-cluster.ts";
 export { hangSecs } from "./messages.ts";
-export { type LocalRun, loadLocalRun } from "./run.ts";
+export { type LocalRun, loadLocalRun, type Until } from "./run.ts";
 export { type ProgressOptions, runToCompletion } from "./run-to-completion.ts";
 export { sortByFlow } from "./sort-by-flow.ts";
 export { type ConnectableWorker, WorkerGroup } from "./worker-group.ts";

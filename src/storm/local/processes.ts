@@ -28,6 +28,8 @@ export interface ProcessesOptions {
   /** The storm-lab command that runs a worker. */
   readonly workerCommand: string;
   readonly order: Omit<WorkerSpec, "worker">;
+  /** True means that the topology never completes, since more input may come. Default: false. */
+  readonly stays?: boolean;
   readonly onError: (error: StormLabError) => void;
   /** Gets the lines that user code prints. */
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
@@ -150,7 +152,7 @@ export class ProcessesTopology {
     if (signal.aborted || opened.includes(false)) return;
     this.#startedMs = runtime.clock.monotonicMs();
     this.#group.notifyAll.start();
-    void this.#failOnError(this.#watchCompletion());
+    if (this.#options.stays !== true) void this.#failOnError(this.#watchCompletion());
   }
 
   async #watchCompletion(): Promise<void> {

@@ -5,7 +5,14 @@ import { resolve } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type Runtime, Scope } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";
-import { type Conf, mergeConf, stateKeys, validateConf } from "../topology/index.ts";
+import {
+  type Conf,
+  type KafkaSource,
+  listKafkaSources,
+  mergeConf,
+  stateKeys,
+  validateConf,
+} from "../topology/index.ts";
 import { type LoadedTopology, loadTopology } from "../user-code/index.ts";
 import { describeScope, type Hang, hangError, readMemoryLimitMb, type TopologyReport } from "../worker/index.ts";
 import { assignTasks } from "./assign.ts";
@@ -14,6 +21,9 @@ import { InProcessTopology } from "./in-process.ts";
 import { hangSecs, type WorkerSpec } from "./messages.ts";
 import { ProcessesTopology } from "./processes.ts";
 import { sortByFlow } from "./sort-by-flow.ts";
+
+/** When a run ends: as soon as no data moves any more, or when the user stops it. */
+export type Until = "idle" | "ctrl-c";
 
 export interface LocalRunOptions {
   readonly runtime: Runtime;
@@ -27,6 +37,8 @@ export interface LocalRunOptions {
   readonly conf?: Conf;
   /** True means that states in a database start anew, as after `submit --fresh`. Default: false. */
   readonly fresh?: boolean;
+  /** Default: a run stays until Ctrl-C if it reads Kafka. */
+  readonly until?: Until | undefined;
   /** Gets reported errors and problems; the run goes on. */
   readonly onError: (error: StormLabError) => void;
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
@@ -40,6 +52,10 @@ export interface LocalRun {
   readonly warnings: readonly Text[];
   /** The topology's own conf. Default: none. */
   readonly conf?: Conf;
+  /** What the spouts of storm-lab read from Kafka. Default: nothing. */
+  readonly kafkaSources?: readonly KafkaSource[];
+  /** True means that `completed` never resolves. Default: false. */
+  readonly stays?: boolean;
   /** Component ids, each after those that feed it. */
   readonly flow: readonly string[];
   /** Resolves when the topology is complete; rejects when it failed. */
@@ -73,7 +89,11 @@ export async function loadLocalRun(options: LocalRunOptions): Promise<LocalRun> 
   const plan = planTopology(loaded.topology.description, mergeConf(loaded.conf, conf));
   const workers = assignTasks(plan, options.workers).size;
   const { warnings, components } = loaded.topology.description;
+  const kafkaSources = listKafkaSources(components);
+  const stays = options.until === undefined ? kafkaSources.length > 0 : options.until === "ctrl-c";
   const described = {
+    kafkaSources,
+    stays,
     name: loaded.name,
     conf: { ...loaded.conf, ...options.conf },
     workers,
@@ -82,10 +102,10 @@ export async function loadLocalRun(options: LocalRunOptions): Promise<LocalRun> 
   };
   const memoryLimitMb = readMemoryLimitMb(described.conf);
   if (workers === 1)
-    return { ...described, ...runHere(options, loaded, { topologyId, conf: overrides, memoryLimitMb }) };
+    return { ...described, ...runHere(options, loaded, { topologyId, conf: overrides, memoryLimitMb }, stays) };
   return {
     ...described,
-    ...runInProcesses(options, { file: resolve(file), args, topologyId, conf, workers, memoryLimitMb }),
+    ...runInProcesses(options, { file: resolve(file), args, topologyId, conf, workers, memoryLimitMb }, stays),
   };
 }
 
@@ -95,6 +115,7 @@ function runHere(
   options: LocalRunOptions,
   loaded: LoadedTopology,
   { topologyId, conf: overrides, memoryLimitMb }: Pick<WorkerSpec, "topologyId" | "conf" | "memoryLimitMb">,
+  stays: boolean,
 ): Running {
   const { runtime, file, args, onError } = options;
   const { name, topology, codeDirectory } = loaded;
@@ -107,6 +128,7 @@ function runHere(
     workers: 1,
     codeDirectory,
     sendsLastTicks: true,
+    stays,
     onError,
     threads: {
       code: { file: resolve(file), args, conf: { ...overrides, "topology.workers": 1 } },
@@ -136,9 +158,9 @@ function runHere(
   };
 }
 
-function runInProcesses(options: LocalRunOptions, order: Omit<WorkerSpec, "worker">): Running {
+function runInProcesses(options: LocalRunOptions, order: Omit<WorkerSpec, "worker">, stays: boolean): Running {
   const { runtime, workerCommand, onError, onOutput } = options;
-  const running = new ProcessesTopology({ runtime, workerCommand, order, onError, onOutput });
+  const running = new ProcessesTopology({ runtime, workerCommand, order, stays, onError, onOutput });
   return {
     completed: running.completed,
     open: () => running.open(),

@@ -57,6 +57,7 @@ export type {
   TaskHook,
 } from "./hooks.ts";
 export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
+export { createKafkaSourceConf, type KafkaSource, kafkaSourcesKey, listKafkaSources } from "./kafka-sources.ts";
 export { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "./keys.ts";
 export { NamedValues } from "./named-values.ts";
 export type {

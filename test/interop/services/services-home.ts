@@ -15,7 +15,7 @@ import {
 } from "../../kit/index.ts";
 
 /** `start`, `run` and the methods that call them work in the namespace. It has only loopback, so nothing can be downloaded there. */
-class ServicesHome extends ClusterHome {
+export class ServicesHome extends ClusterHome {
   readonly #holder: RunningProcess;
 
   constructor(directory: TemporaryDirectory, holder: RunningProcess) {

@@ -6,6 +6,8 @@ import type { LocalStandby } from "../../../storm/java/local/index.ts";
 import { observeSources, preloadTools } from "../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { isJavaProgram } from "../java-program.ts";
+import type { LocalArgs } from "../local/run-local.ts";
+import { parseServiceRequest } from "../service-options.ts";
 import { type DevInput, fileVariable, parseCluster, sessionVariable } from "./dev-input.ts";
 
 export async function runOnce(given: CommandContext, input: DevInput): Promise<void> {
@@ -20,7 +22,7 @@ export async function runOnce(given: CommandContext, input: DevInput): Promise<v
   const run = await loadRun(input, file, isJava, sessionId);
   if (!isJava) await preloadTools();
   const isLocalJava = isJava && parseCluster(input) === null;
-  const program = { file, args: input.rest, overrides: input.options.conf };
+  const program = describeRun(input, file);
   await using standby = isLocalJava
     ? await (await import("../local/local-jar.ts")).startStandby(context, program)
     : null;
@@ -44,13 +46,19 @@ async function loadRun(input: DevInput, file: string, isJava: boolean, sessionId
     const run = { source, sessionId, isJava, file, args: rest, replacesAny: options.replace };
     return (context: CommandContext) => runOnCluster(context, run);
   }
-  const localArgs = { file, args: rest, overrides: options.conf, workers: 1, fresh: true, showsNext: false };
+  const localArgs = describeRun(input, file);
   if (isJava) {
     const { runLocalJar } = await import("../local/local-jar.ts");
     return (context: CommandContext, standby: LocalStandby | null) => runLocalJar(context, localArgs, standby);
   }
   const { runLocal } = await import("../local/run-local.ts");
   return (context: CommandContext) => runLocal(context, localArgs);
+}
+
+function describeRun(input: DevInput, file: string): LocalArgs {
+  const { conf: overrides, until } = input.options;
+  const request = parseServiceRequest(input);
+  return { file, args: input.rest, overrides, request, until, workers: 1, fresh: true, isDev: true };
 }
 
 function startedManuallyError(): StormLabError {

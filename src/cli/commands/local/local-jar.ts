@@ -15,14 +15,19 @@ import { findWorkingFolder } from "../../../storm/java/sources/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { prepareJavaProgram } from "../java-build.ts";
 import { printBuildEvent } from "../java-output.ts";
+import { listRequestWords } from "../service-options.ts";
 import { warn } from "../texts.ts";
+import { ProgramServices } from "./program-services.ts";
 import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
+import { printStayEvent } from "./waiting.ts";
 
 /** Starts Java for a `runLocalJar` that follows. Returns null if that has to start Java itself, and reports what is wrong. */
 export async function startStandby(
   context: CommandContext,
-  { file: path, args: argv, overrides = [] }: Pick<LocalArgs, "file" | "args" | "overrides">,
+  { file: path, args: argv, overrides = [], request, until }: Omit<LocalArgs, "workers">,
 ): Promise<LocalStandby | null> {
+  // Such a run needs options of Java that depend on its program.
+  if ((request?.services.length ?? 0) > 0 || until === "ctrl-c") return null;
   const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
   const options = {
     stormHome: process.env.STORM_HOME,
@@ -45,11 +50,18 @@ export async function runLocalJar(
   const { file: path, args: argv, overrides = [] } = localArgs;
   const conf = parseOverrides(overrides);
   await using standby = given ?? (path.endsWith(".jar") ? null : await startStandby(context, localArgs));
+  await using services = new ProgramServices(context, localArgs);
   let program: JavaProgram | null = null;
-  const load: RunLoader = async (screen) => {
+  const load: RunLoader = async (screen, _, onBusy) => {
     const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
     const stormHome = process.env.STORM_HOME;
-    const built = await prepareJavaProgram(context, runtime, { command: "local", path, argv, stormHome });
+    const built = await prepareJavaProgram(context, runtime, {
+      command: "local",
+      path,
+      argv,
+      stormHome,
+      options: localArgs.request === undefined ? [] : listRequestWords(localArgs.request),
+    });
     const prepared = await prepareLocalJar(
       { runtime, labHome: getLabHome(), onEvent: (event) => printBuildEvent(context, event) },
       {
@@ -58,16 +70,21 @@ export async function runLocalJar(
         conf,
         stormHome,
         jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
+        until: localArgs.until,
+        provide: (needs) => services.provide({ runtime, screen, needs, folder: built.workingFolder, onBusy }),
+        onStaying: (event) => printStayEvent(screen, event, services.isKafkaHere),
         onOutput: screen.printed,
         onEnding: ({ isComplete, reason }) => screen.printNote(`${isComplete ? "" : "! "}${reason[screen.t.language]}`),
         onWarning: (text) => screen.printNote(`! ${escapeControls(text[screen.t.language])}`),
         onOpenPort: (port) => screen.printNote(`! ${screen.t("opensZooKeeper", { port })}`),
       },
     );
+    program = prepared.program;
+    // Ctrl-C has ended the command while this went on.
+    if (context.interrupted.aborted) return program.stop().then(() => null);
     screen.printNote(screen.t("startsStorm", { program: prepared.mainClass }));
     const folder = relative(".", built.workingFolder ?? ".");
     if (folder !== "") screen.printNote(screen.t("worksIn", { folder }));
-    program = prepared.program;
     const run = await program.run();
     if (run?.conf?.["topology.debug"] === true) screen.printNote(screen.t("debugLimit", debugLimit));
     return run;

@@ -2,17 +2,26 @@
 import { escapeControls, isStormLabError, joinCommands, quoteTypedArg } from "../../../platform/base/index.ts";
 import { type Runtime, type Timer, waitForAbort } from "../../../runtime/index.ts";
 import { parseOverrides } from "../../../storm/conf/index.ts";
-import { type LocalRun, loadLocalRun, type ProgressOptions, runToCompletion } from "../../../storm/local/index.ts";
+import {
+  type LocalRun,
+  loadLocalRun,
+  type ProgressOptions,
+  runToCompletion,
+  type Until,
+} from "../../../storm/local/index.ts";
 import { createZeromqLinks } from "../../../storm/transport/index.ts";
 import { waitForLocalRun } from "../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getShellCommand } from "../../shell.ts";
 import { captureOutput } from "../../user-code-output.ts";
+import { listOwnTopics } from "../kafka-sources.ts";
+import type { ServiceRequest } from "../service-options.ts";
 import type { CommandTranslator } from "../texts.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
 import { renderProgress } from "./report-text.ts";
 import { endRun, Screen } from "./screen.ts";
 import { UserCodeGuard } from "./user-code-guard.ts";
+import { printStayEvent } from "./waiting.ts";
 
 export interface LocalArgs {
   readonly file: string;
@@ -24,12 +33,16 @@ export interface LocalArgs {
   readonly isJava?: boolean;
   /** True means that states in a database start anew. Default: false. */
   readonly fresh?: boolean;
-  /** False means that the last lines name no further commands. Default: true. */
-  readonly showsNext?: boolean;
+  /** True means that this is a run of `dev`. Its last lines name no further commands. Default: false. */
+  readonly isDev?: boolean;
+  /** The services of `--with`. Default: none. */
+  readonly request?: ServiceRequest;
+  /** Default: a run stays if it reads Kafka. */
+  readonly until?: Until | undefined;
 }
 
-/** Starts what runs. Null means that it has already ended. */
-export type RunLoader = (screen: Screen, runtime: Runtime) => Promise<LocalRun | null>;
+/** Starts what runs. Null means that it has already ended. After `onBusy`, nobody says that this takes long. */
+export type RunLoader = (screen: Screen, runtime: Runtime, onBusy: () => void) => Promise<LocalRun | null>;
 
 const redrawMs = 500;
 /** How often results are read, since they may be large. */
@@ -37,6 +50,8 @@ const resultsMs = 2000;
 /** The last table is exact while no task has more entries than this. JSON has all entries. */
 const finalEntriesMax = 100_000;
 const plainLineMs = 2000;
+/** Trident finds the ends of its topics just after `open`. */
+const readyMs = 500;
 /** After this time, storm-lab says what it is waiting for. Java takes longer to start. */
 const slowMs = 5000;
 const slowJavaMs = 20_000;
@@ -50,7 +65,8 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
   const screen = new Screen(context, runtime.timers);
   const userCodeGuard = new UserCodeGuard<LocalRun>(context, () => screen.restore());
   const { globals, stdout } = context;
-  if (globals.output !== "text" || stdout.interactive)
+  // Only a topology file runs in this process.
+  if (load === undefined && (globals.output !== "text" || stdout.interactive))
     userCodeGuard.releasePrints = captureOutput(process, screen.printed);
   if (load === undefined) watchLocalRun(context, screen, runtime.timers, () => userCodeGuard.run?.conf);
   const slowAfterMs = load === undefined ? slowMs : slowJavaMs;
@@ -61,7 +77,7 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
   const alive = runtime.timers.every(slowMs, () => {});
   try {
     const run = await Promise.race([
-      (load ?? loadFile(context, localArgs))(screen, runtime),
+      (load ?? loadFile(context, localArgs))(screen, runtime, () => slow.cancel()),
       userCodeGuard.failed,
       waitForAbort(context.interrupted).then(() => null),
     ]);
@@ -88,8 +104,8 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
 }
 
 function loadFile(context: CommandContext, localArgs: LocalArgs): RunLoader {
-  return (screen, runtime) =>
-    loadLocalRun({
+  return async (screen, runtime) => {
+    const run = await loadLocalRun({
       runtime,
       ...localArgs,
       conf: parseOverrides(localArgs.overrides ?? []),
@@ -98,6 +114,16 @@ function loadFile(context: CommandContext, localArgs: LocalArgs): RunLoader {
       onOutput: screen.printed,
       onHang: (hang) => showHang(context, screen, hang),
     });
+    const topics = localArgs.request?.services.includes("kafka") === true ? listOwnTopics(run.kafkaSources ?? []) : [];
+    try {
+      if (topics.length > 0)
+        await (await import("../../../../provision/services/index.ts")).createTopics(runtime, topics);
+    } catch (error) {
+      await run.stop();
+      throw error;
+    }
+    return run;
+  };
 }
 
 interface LocalRunContext {
@@ -114,17 +140,24 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
     screen.t("toOpen", { components: run.describePending()[screen.t.language] }),
   );
   void waitForAbort(interrupted).then(() => slow.cancel());
+  let announcement = null as Timer | null;
   const abandon = () => {
     slow.cancel();
+    announcement?.cancel();
     screen.restore();
   };
   const { report, seconds, closeError } = await runToCompletion(runtime, run, {
     signal: interrupted,
     progress: globals.output === "text" ? showProgress(run, screen) : null,
     ...(globals.output === "text" ? { entriesMax: finalEntriesMax } : {}),
-    onOpen: () => slow.cancel(),
+    onOpen: () => {
+      slow.cancel();
+      // A run whose component has failed in `open` must not be called ready.
+      announcement = runtime.timers.after(readyMs, () => announceWaiting(run, screen));
+    },
     onFailure: abandon,
   });
+  announcement?.cancel();
   try {
     if (report === null) screen.printNote(screen.t("stoppedBeforeOpen", { seconds: seconds.toFixed(1) }));
     else {
@@ -141,6 +174,12 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
   }
 }
 
+function announceWaiting({ stays, kafkaSources = [] }: LocalRun, screen: Screen): void {
+  const topics = [...new Set(kafkaSources.flatMap((source) => source.topics))];
+  if (stays !== true || topics.length === 0) return;
+  printStayEvent(screen, { type: "waiting", topics, startingTasks: 0 }, listOwnTopics(kafkaSources).length > 0);
+}
+
 function warnWhenSlow(runtime: Runtime, screen: Screen, afterMs: number, what: () => string): Timer {
   return runtime.timers.after(afterMs, () =>
     screen.printNote(`! ${screen.t("stillWaiting", { seconds: afterMs / 1000, what: escapeControls(what()) })}`),
@@ -155,16 +194,23 @@ function showProgress({ flow }: LocalRun, screen: Screen): ProgressOptions {
       resultsIntervalMs: resultsMs,
       onProgress: (report, seconds) => live.draw(report, seconds),
     };
+  let lastCounts = "";
   return {
     intervalMs: plainLineMs,
     resultsIntervalMs: null,
-    onProgress: ({ components }, seconds) => screen.printNote(renderProgress(components, flow, seconds, screen.t)),
+    onProgress: ({ components }, seconds) => {
+      const counts = renderProgress(components, flow, 0, screen.t);
+      // The same line again and again would push away the command that the user must type.
+      if (!screen.isWaiting || counts !== lastCounts)
+        screen.printNote(renderProgress(components, flow, seconds, screen.t));
+      lastCounts = counts;
+    },
   };
 }
 
 function renderSummary(localArgs: LocalArgs, seconds: number, isStopped: boolean, t: CommandTranslator): string[] {
   const lines = [t(isStopped ? "stoppedAfter" : "doneIn", { seconds: seconds.toFixed(1) }), ""];
-  if (isStopped || localArgs.showsNext === false) return lines;
+  if (isStopped || localArgs.isDev === true) return lines;
   return [
     ...lines,
     `${t("next")}:`,
@@ -173,13 +219,15 @@ function renderSummary(localArgs: LocalArgs, seconds: number, isStopped: boolean
 }
 
 function nextCommands(
-  { file, args, workers, isJava, overrides = [] }: LocalArgs,
+  { file, args, workers, isJava, overrides = [], request }: LocalArgs,
   t: CommandTranslator,
 ): Array<readonly [string, string]> {
   const program = getShellCommand();
   const line = [...overrides.flatMap((each) => ["--conf", each]), file, ...args].map(quoteTypedArg).join(" ");
-  if (isJava) return [[t("onCluster"), joinCommands([`${program} up`, `${program} submit ${line}`], process.env)]];
-  const again = `${program} local ${line}`;
+  const services = request?.services.length ? ` --with ${request.services.join(",")}` : "";
+  if (isJava)
+    return [[t("onCluster"), joinCommands([`${program} up${services}`, `${program} submit ${line}`], process.env)]];
+  const again = `${program} local${services} ${line}`;
   const next: Array<readonly [string, string]> = [];
   if (workers === 1) next.push([t("inWorkers"), `${again} --workers 2`]);
   next.push([t("asJson"), `${again} --output json`]);

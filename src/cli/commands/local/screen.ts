@@ -17,6 +17,8 @@ export class Screen {
   readonly #seen = new Map<string, number>();
   readonly t: CommandTranslator;
   live: LiveTable | null = null;
+  /** True once the run waits for the user's records. */
+  isWaiting = false;
 
   constructor(context: CommandContext, timers: Timers) {
     this.#context = context;

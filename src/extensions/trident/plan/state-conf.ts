@@ -1,5 +1,11 @@
 /** Makes the conf from which `submit` and savepoints learn what Trident's components keep. */
-import { type Conf, savepointKeys, stateKeys, type TridentStateSpec } from "../../../storm/topology/index.ts";
+import {
+  type Conf,
+  kafkaSourcesKey,
+  savepointKeys,
+  stateKeys,
+  type TridentStateSpec,
+} from "../../../storm/topology/index.ts";
 import { ChangelogMapStateFactory } from "../state/changelog-map-state.ts";
 import { DatabaseMapStateFactory } from "../state/database-map-state.ts";
 import { MemoryMapStateFactory } from "../state/memory-map-state.ts";
@@ -16,7 +22,9 @@ export function createSourceConf({ nodes }: Segment, hasDatabase: boolean): Conf
   const confs = nodes.map(({ source }) => source?.spout.getComponentConfiguration?.() ?? {});
   const [kind] = confs.flatMap((conf) => conf[stateKeys.kind] ?? []);
   const files = confs.flatMap((conf) => conf[stateKeys.files] ?? []);
+  const sources = confs.flatMap((conf) => conf[kafkaSourcesKey] ?? []);
   return {
+    ...(sources.length > 0 && { [kafkaSourcesKey]: sources }),
     ...(kind !== undefined && { [stateKeys.kind]: kind === "position" && hasDatabase ? "database" : kind }),
     ...(files.length > 0 && { [stateKeys.files]: files }),
   };

@@ -1,5 +1,11 @@
 /** Emits records of Kafka in batches, so that each counts once. Source: KafkaTridentSpoutOpaque of storm-kafka-client 2.8. */
-import { type Conf, type FieldList, type TopologyContext, toSystemContext } from "../../../storm/topology/index.ts";
+import {
+  type Conf,
+  createKafkaSourceConf,
+  type FieldList,
+  type TopologyContext,
+  toSystemContext,
+} from "../../../storm/topology/index.ts";
 import {
   type BatchRanges,
   checkSourceConfig,
@@ -24,8 +30,8 @@ const recordsMaxDefault = 5000;
 /**
  * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, like KafkaSpout. With an opaque state, which is the default,
  * each record counts exactly once. The tasks share the partitions. A replayed batch has the same offsets, but Kafka may have deleted or
- * compacted some of its records; so the spout is opaque. While a partition has no leader, the stream waits. `storm-lab local` ends at the
- * end of the topics. The topology fails with SL-KAFKA-AWAY or SL-KAFKA-TOPIC if nothing can be read at its start.
+ * compacted some of its records; so the spout is opaque. While a partition has no leader, the stream waits. `storm-lab local` stays until
+ * Ctrl-C. The topology fails with SL-KAFKA-AWAY or SL-KAFKA-TOPIC if nothing can be read at its start.
  *
  * @example
  * const spout = new KafkaTridentSpoutOpaque({ bootstrapServers: "localhost:9092", topics: ["words"] });
@@ -48,6 +54,11 @@ export class KafkaTridentSpoutOpaque implements ITridentSpout<BatchRanges> {
   /** Returns the field names of the spout's tuples. */
   getOutputFields(): FieldList {
     return ["topic", "partition", "offset", "key", "value"];
+  }
+
+  /** Returns the conf key by which `local` and `submit` know the topics. */
+  getComponentConfiguration(): Conf {
+    return createKafkaSourceConf(this.config);
   }
 
   async getCoordinator(

@@ -216,7 +216,7 @@ public final class StormLabLauncher implements Runnable {
     }
 
     /** At its own end, Java removes the signal's file, too. That must not change the exit code. */
-    private static boolean isShuttingDown() {
+    static boolean isShuttingDown() {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
             return false;

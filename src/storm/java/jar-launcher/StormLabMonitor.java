@@ -30,6 +30,8 @@ public final class StormLabMonitor implements Runnable {
     private static final long START_SECS = 30;
     /** A program that ends its topology right after the submission still sees some tuples, as with daemons that are slow to close. */
     private static final long RUN_MS_MIN = 1000;
+    /** StormLabKafka.java sets this property. */
+    private static final String TOPICS = "storm-lab.kafka.topics";
 
     private static final Map<String, Topology> TOPOLOGIES = new LinkedHashMap<>();
 
@@ -37,6 +39,7 @@ public final class StormLabMonitor implements Runnable {
     /** How often the launcher has sent the last ticks. */
     static volatile int tickRounds;
     private static volatile boolean isExiting;
+    private static volatile boolean isHeld;
     private static volatile long startedMs = readClockMs();
 
     /** It keeps the executors of workers that have ended, since they have the last counts. */
@@ -79,10 +82,22 @@ public final class StormLabMonitor implements Runnable {
     /** Call it before the program ends the topology with this name. Null means all of them. */
     static void prepareKill(String name) {
         if (!listWorkers().isEmpty()) Utils.sleepNoSimulation(Math.max(0, startedMs + RUN_MS_MIN - readClockMs()));
+        if (!listWorkers().isEmpty()) holdIfStaying();
         synchronized (StormLabMonitor.class) {
             findExecutors();
             for (Topology each : TOPOLOGIES.values())
                 each.isKilled |= name == null || name.equals(each.state.getTopologyConf().get(Config.TOPOLOGY_NAME));
+        }
+    }
+
+    /** Many programs end their topology after some seconds, before anybody has typed a record. See local/staying.ts. */
+    private static void holdIfStaying() {
+        String until = System.getProperty("storm-lab.until");
+        boolean stays = "ctrl-c".equals(until) || ("auto".equals(until) && System.getProperty(TOPICS) != null);
+        // A shutdown hook must not keep Java from ending.
+        while (stays && !StormLabLauncher.isShuttingDown()) {
+            isHeld = true;
+            Utils.sleepNoSimulation(POLL_MS_MAX);
         }
     }
 
@@ -159,6 +174,8 @@ public final class StormLabMonitor implements Runnable {
         for (Topology topology : TOPOLOGIES.values()) topologies.add(describe(topology));
         status.put("topologies", topologies);
         status.put("isExiting", isExiting);
+        status.put("isHeld", isHeld);
+        status.put("kafkaTopics", System.getProperty(TOPICS));
         try {
             Files.write(getPath("status.new"), Utils.toCompressedJsonConf(status));
         } catch (IOException thrown) {

@@ -82,7 +82,10 @@ export async function adaptJars(
   const ownNames = programs.flatMap(({ classes }) => classes.map(({ name }) => name));
   const replacements = listStorm0Replacements(ownNames.filter((name) => findNewName(name) !== null));
   const interfaces = listAdapters(
-    new ClassPath(storm, programs.map(({ jar }) => jar)),
+    new ClassPath(
+      storm,
+      programs.map(({ jar }) => jar),
+    ),
     bridge,
     programs.flatMap(({ classes }) => classes),
   );

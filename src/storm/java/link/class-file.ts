@@ -35,6 +35,7 @@ export interface Instruction {
 
 /** The bytes of each constant behind its tag, by the tag. A text has its own length. */
 const constantBytes = [0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4, 4, 4, 0, 0, 3, 2, 4, 4, 2, 2];
+const pushShort = 17;
 const ldc = 18;
 const ldcWide = 19;
 const increment = 132;
@@ -112,19 +113,22 @@ export class ClassFile {
     return this.constants.flatMap((_, index) => (this.getTag(index) === tags.utf8 ? [this.#getText(index)] : []));
   }
 
-  listInstructions({ codeAt }: Member): Instruction[] {
-    if (codeAt === null) return [];
+  listInstructions(member: Member): Instruction[] {
     const { bytes } = this;
-    const start = codeAt + 8;
     const instructions: Instruction[] = [];
-    const end = start + bytes.readUInt32BE(codeAt + 4);
-    for (let at = start; at < end; at += measureInstruction(bytes, start, at)) {
+    for (const at of this.#listStarts(member)) {
       const opcode = bytes.readUInt8(at);
       if (opcode === ldc) instructions.push({ at, opcode, index: bytes.readUInt8(at + 1) });
       else if (opcode === ldcWide || (opcode >= 178 && opcode <= 186) || classOpcodes.has(opcode))
         instructions.push({ at, opcode, index: bytes.readUInt16BE(at + 1) });
     }
     return instructions;
+  }
+
+  /** Returns the whole numbers of two bytes that a method's code contains, such as ports. */
+  listShorts(member: Member): { readonly at: number; readonly value: number }[] {
+    const starts = this.#listStarts(member).filter((at) => this.bytes.readUInt8(at) === pushShort);
+    return starts.map((at) => ({ at, value: this.bytes.readInt16BE(at + 1) }));
   }
 
   /** Returns the classes in a method's `catch` clauses. */
@@ -143,6 +147,14 @@ export class ClassFile {
     return this.getTag(index) === tags.string ? this.#getText(this.#read(index, 1)) : null;
   }
 
+  /** Returns a string, or the constant parts of a concatenation. Since Java 9, those are one string with U+0001 for each other part. */
+  listStrings(index: number): string[] {
+    const isDynamic = this.getTag(index) === tags.invokeDynamic;
+    return (isDynamic ? (this.#bootstrapArgs[this.#read(index, 1)] ?? []) : [index]).flatMap(
+      (each) => this.getString(each) ?? [],
+    );
+  }
+
   /** Returns where the code of each line begins, in the order of the code. `at` is that of an instruction. */
   listLines(member: Member): { readonly at: number; readonly line: number }[] {
     const { codeAt } = member;
@@ -152,6 +164,16 @@ export class ClassFile {
     this.#at = this.#findAttribute("LineNumberTable") ?? 0;
     if (this.#at === 0) return [];
     return this.#readList(() => ({ at: codeAt + 8 + this.#next(), line: this.#next() })).sort((a, b) => a.at - b.at);
+  }
+
+  /** Returns where each instruction begins. */
+  #listStarts({ codeAt }: Member): number[] {
+    if (codeAt === null) return [];
+    const start = codeAt + 8;
+    const end = start + this.bytes.readUInt32BE(codeAt + 4);
+    const starts: number[] = [];
+    for (let at = start; at < end; at += measureInstruction(this.bytes, start, at)) starts.push(at);
+    return starts;
   }
 
   #readConstants(): void {

@@ -1,6 +1,7 @@
 /** Runs the program in a jar without a cluster. Only this entry point loads nimbus and ZooKeeper. */
 export { parseJavaOptions } from "../jvm.ts";
-export { prepareLocalJar } from "./local-jar.ts";
+export { type Provision, prepareLocalJar } from "./local-jar.ts";
 export { debugLimit } from "./local-log.ts";
 export type { JavaProgram } from "./local-run.ts";
 export { type LocalStandby, startLocalStandby } from "./standby.ts";
+export type { StayEvent } from "./staying.ts";

@@ -1,8 +1,12 @@
 /** Prepares the program in a jar to run on this machine, in Apache Storm's own local mode. */
+import type { Service } from "../../../platform/base/index.ts";
+import type { Until } from "../../local/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import type { JarOptions, JavaContext, LinkEvent } from "../context.ts";
 import { listJarClasses } from "../jar-classes.ts";
-import { prepareProgram } from "../program/prepare-program.ts";
+import { listAgentOptions } from "../needs/agent-options.ts";
+import { type Needs, serverSigns } from "../needs/find-needs.ts";
+import { type PreparedProgram, prepareProgram } from "../program/prepare-program.ts";
 import { ProgramCode } from "../program/program-code.ts";
 import { programFailedError } from "../program-failure.ts";
 import { prepareLocalCommand } from "./local-command.ts";
@@ -11,6 +15,14 @@ import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
 import { isSelfContained, needsDaemons } from "./program-needs.ts";
 import { unpackResources } from "./resource-folder.ts";
 import type { LocalStandby } from "./standby.ts";
+import { type StayEvent, Staying } from "./staying.ts";
+
+export interface Provision {
+  /** The services of this machine that the user has asked for. The program's addresses lead to them. */
+  readonly services: readonly Service[];
+  /** Those that the program needs, and that do not answer. */
+  readonly missing: readonly Service[];
+}
 
 export interface LocalJarOptions
   extends JarOptions,
@@ -19,6 +31,11 @@ export interface LocalJarOptions
   readonly conf?: Conf;
   /** A Java that waits for its program. Default: none; a new one starts. */
   readonly standby?: LocalStandby | null;
+  /** Default: a run stays if it reads Kafka. */
+  readonly until?: Until | undefined;
+  readonly onStaying: (event: StayEvent) => void;
+  /** Is called before Java starts. It may start services. */
+  readonly provide: (needs: Needs) => Promise<Provision>;
 }
 
 export interface LocalJar {
@@ -43,21 +60,24 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
   });
   const description = { mainClass: run.mainClass, isSelfContained: !command.hasDaemons && isSelfContained(code) };
   const classes = new Set((await listJarClasses(runtime.fs, linked.paths[0] ?? options.jar)).keys());
+  const { flags, staying } = await prepareServices(prepared, code, options).catch(async (error: unknown) => {
+    await command.finish();
+    await linked[Symbol.asyncDispose]();
+    throw error;
+  });
   const resources = await unpackResources(runtime, linked.paths[0] ?? options.jar, code);
   // `getResource("/")` returns the first place that Java searches, and a Java that has started cannot get an earlier one.
   const resourceFlags = resources === null ? [] : [`-Xbootclasspath/a:${resources.path}`];
-  const standby = resources === null ? options.standby : null;
-  if (resources !== null) await options.standby?.[Symbol.asyncDispose]();
-  const program = {
-    jars: linked.paths,
-    front: linked.front,
-    argv,
-  };
+  const ownFlags = [...resourceFlags, ...flags];
+  const standby = ownFlags.length === 0 ? options.standby : null;
+  if (ownFlags.length > 0) await options.standby?.[Symbol.asyncDispose]();
+  const program = { jars: linked.paths, front: linked.front, argv };
   const runOptions: JavaRunOptions = {
     runtime,
     java,
     workingFolder: options.workingFolder ?? null,
-    argsWith: (flags) => command.buildArgs(program, [...resourceFlags, ...jvmOptions, ...flags]),
+    argsWith: (ofRun) => command.buildArgs(program, [...ownFlags, ...jvmOptions, ...ofRun]),
+    staying,
     hasDaemons: command.hasDaemons,
     describeProgram: () => description,
     onEnding: options.onEnding,
@@ -76,4 +96,20 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
     mainClass: run.mainClass,
     program: (await standby?.take(program, runOptions)) ?? new JavaProgram(runOptions),
   };
+}
+
+async function prepareServices({ toolchain, run }: PreparedProgram, code: ProgramCode, options: LocalJarOptions) {
+  const needs = code.findNeeds(run.args);
+  const { services, missing } = await options.provide(needs);
+  const calls = [...code.calls.own, ...code.calls.libraries];
+  // Flux makes its spouts by reflection, so its calls do not show them.
+  const usesKafka = services.includes("kafka") || calls.some((call) => serverSigns.kafka.client.test(call));
+  // Without its broker the run must end, and say why.
+  const until = options.until ?? (usesKafka && !missing.includes("kafka") ? "auto" : "idle");
+  const hasAgent = services.length > 0 || (usesKafka && until !== "idle");
+  const flags = [
+    ...(hasAgent ? await listAgentOptions(toolchain, needs, { services }) : []),
+    ...(until === "idle" ? [] : [`-Dstorm-lab.until=${until}`]),
+  ];
+  return { flags, staying: new Staying(until, options.onStaying) };
 }

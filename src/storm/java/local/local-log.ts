@@ -21,6 +21,11 @@ const eventLayout = `<PatternLayout charset="UTF-8" alwaysWriteExceptions="false
         pattern="${mark}event %p %c %replace{${linePattern}%ex}{\\R}{${lineBreak}}%n"/>`;
 const apacheAppenders = '<appender-ref ref="ERRORS" level="error"/><appender-ref ref="EVENTS"/>';
 
+/** Kafka's older clients log dozens of lines at their start, so they are treated like those below `org.apache`. */
+const oldKafkaLoggers = ["kafka", "storm.kafka", "org.I0Itec"].map(
+  (name) => `<logger name="${name}" level="info" additivity="false">${apacheAppenders}</logger>`,
+);
+
 /** Each of these loggers has its own appender beside those of all below `org.apache`. */
 function formatLogger(name: string, appender: string, level = "info"): string {
   return `<logger name="org.apache.${name}" level="${level}" additivity="false">
@@ -57,6 +62,7 @@ export const logging = `<configuration>
   </appenders>
   <loggers>
     <logger name="org.apache" level="info" additivity="false">${apacheAppenders}</logger>
+    ${oldKafkaLoggers.join("")}
     <logger name="org.apache.storm.shade" level="error"/>
     <logger name="org.apache.storm.daemon" level="warn"/>
     <logger name="org.apache.storm.executor" level="warn"/>
@@ -94,6 +100,8 @@ export class LocalLog {
   firstWarning: string | null = null;
   /** True once Storm has begun to end Java, since a worker or a daemon has died. */
   isHalting = false;
+  /** True once the components are told to close. A library then warns of each connection that is cut. */
+  isClosing = false;
   /** It also reads the events of libraries that are not shown. */
   readonly needs = new NeedReader();
   readonly #warnings = new Set<string>();
@@ -123,7 +131,7 @@ export class LocalLog {
     if (this.#isOwnLogger(logger)) return lines;
     const kind = (lines[0] ?? "").replaceAll(/\d+/g, "");
     const isNew = !this.#warnings.has(kind) && this.#warnings.size < warningsMax;
-    if (level !== "WARN" || isCluster || !isNew) return [];
+    if (level !== "WARN" || this.isClosing || isCluster || !isNew) return [];
     this.#warnings.add(kind);
     return lines.filter((each) => !each.startsWith("\t"));
   }
@@ -135,10 +143,10 @@ export class LocalLog {
 }
 
 /**
- * True if a logger below `org.apache` is the program's. `classes`: those of its jar, without Storm's. A jar may also contain libraries,
- * such as Kafka's client.
+ * True if a logger of Apache's or Kafka's packages is the program's. `classes`: those of its jar, without Storm's.
+ * A jar may also contain libraries, such as Kafka's client.
  */
 export function isOwnLogger(name: string, mainClass: string, classes: ReadonlySet<string>): boolean {
   const project = mainClass.split(".", 3).join(".");
-  return classes.has(name) && (name.startsWith("org.apache.storm.") || name.startsWith(project));
+  return classes.has(name) && (!/^org\.apache\.(?!storm\.)/.test(name) || name.startsWith(project));
 }

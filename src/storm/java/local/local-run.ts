@@ -18,6 +18,7 @@ import type { LocalProgram } from "./local-command.ts";
 import { LocalLog, logging, mark } from "./local-log.ts";
 import { describeNoTopology, noTuplesError } from "./no-tuples.ts";
 import { buildReport, type RunStatus, readCode, readStatus, type TopologyCode } from "./run-status.ts";
+import type { Staying } from "./staying.ts";
 
 export interface JavaRunOptions {
   readonly runtime: Runtime;
@@ -28,6 +29,8 @@ export interface JavaRunOptions {
   readonly hasDaemons: boolean;
   /** A Java that is started ahead learns this later, so it is not called before there is a program. */
   readonly describeProgram: () => { readonly mainClass: string; readonly isSelfContained: boolean };
+  /** Decides whether the run stays. Default: it ends when it is idle. */
+  readonly staying?: Staying;
   /** Called for each topology that storm-lab ends, in contrast to the program or the user; and if there is no topology. */
   readonly onEnding: (ending: Ending) => void;
   /** Makes the arguments of `java`. `flags`: options that the local mode needs. */
@@ -182,7 +185,8 @@ export class JavaProgram {
   async #waitForCompletion(): Promise<void> {
     let endings = null as Ending[] | null;
     await this.#watch("the end of the topology", async (status) => {
-      endings = status.hasReturned ? await this.#advance(status) : null;
+      const stays = this.#options.staying?.observe(status) === true;
+      endings = status.hasReturned && !stays ? await this.#advance(status) : null;
       return endings !== null;
     });
     if (this.#scope.signal.aborted) return;
@@ -267,6 +271,7 @@ export class JavaProgram {
     try {
       // A worker may have started since the last status.
       if (this.hasEnded || (await runtime.fs.stat(`${this.#folder}/code-0`)) === null) return;
+      this.#log.isClosing = true;
       await this.#order("stop");
       const wait = { what: "close and cleanup", intervalMs: 10, timeoutMs: closeMs };
       const isClosed = await waitFor(

@@ -1,4 +1,5 @@
 /** The code that a program's `main` can reach: which calls it makes, and a copy of its jar in which some of them go elsewhere. */
+import { dirname } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
 import { signature } from "../link/adapt-jars.ts";
 import type { ClassFile } from "../link/class-file.ts";
@@ -6,6 +7,8 @@ import { ClassPath } from "../link/class-path.ts";
 import { JarFile } from "../link/jar-file.ts";
 import { isLibrary, openStormJars } from "../link/link-jars.ts";
 import { findReachable } from "../link/reachability.ts";
+import { listClassConstants, listSettings, settingsFile } from "../needs/constants.ts";
+import { findNeeds, isClientClass, type Needs } from "../needs/find-needs.ts";
 import { type CallRedirects, findRewriter, formatCall, hasCall, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 import type { PreparedProgram } from "./prepare-program.ts";
 
@@ -24,9 +27,14 @@ export class ProgramCode {
   readonly calls = { own: new Set<string>(), libraries: new Set<string>() };
   readonly #ownClasses: ClassFile[] = [];
   readonly #jar: JarFile | undefined;
+  /** True for a class that may have been packed into the jar with its library. */
+  readonly #mayBePacked: (name: string) => boolean;
 
   /** Throws SL-JAR. */
-  static async read(fs: FileSystem, { home, linked, run }: PreparedProgram): Promise<ProgramCode> {
+  static async read(
+    fs: FileSystem,
+    { home, linked, run }: Pick<PreparedProgram, "home" | "linked"> & { readonly run: { readonly mainClass: string } },
+  ): Promise<ProgramCode> {
     const storm = await openStormJars(fs, home, /^storm-(?!shaded).*\.jar$/);
     const jars = await Promise.all(linked.paths.map((path) => JarFile.open(fs, path)));
     return new ProgramCode(storm, jars, run.mainClass.replaceAll(".", "/"));
@@ -34,6 +42,7 @@ export class ProgramCode {
 
   constructor(storm: readonly JarFile[], jars: readonly JarFile[], mainClass: string) {
     this.#jar = jars[0];
+    this.#mayBePacked = (name) => jars.length === 1 && dirname(name) !== dirname(mainClass);
     const classPath = new ClassPath(storm, jars);
     const { loaded, methods } = findReachable(classPath, mainClass);
     for (const name of loaded) {
@@ -70,6 +79,22 @@ export class ProgramCode {
         });
       }),
     );
+  }
+
+  /** `args`: those of `main`. */
+  findNeeds(args: readonly string[]): Needs {
+    // A jar may contain the clients, and not all of their packages look like a library's.
+    const classes = this.#ownClasses.filter(({ name }) => !this.#mayBePacked(name) || !isClientClass(name));
+    const own = new Set(classes.map(({ name }) => name));
+    const listCalls = (file: ClassFile) =>
+      file.constants.flatMap((_, index) => file.listReferences(index)).filter(({ owner }) => !own.has(owner));
+    const jar = this.#jar;
+    const names = [...(jar?.names ?? [])].filter((name) => settingsFile.test(name));
+    return findNeeds({
+      calls: classes.flatMap(listCalls).map(formatCall),
+      constants: [...classes.flatMap(listClassConstants), { target: "main", values: args, site: "main" }],
+      listSettings: () => names.flatMap((name) => listSettings(name, jar?.read(name)?.toString() ?? "")),
+    });
   }
 
   /** Returns a copy of the program's first jar. Null: its own classes make none of these calls, or its Storm has no ASM. */

@@ -160,6 +160,10 @@ export function listLibraryPackages(sources: readonly SourceFile[], libraries: r
     ...source.literals.flatMap(listClassNames).map((name) => name.slice(0, name.lastIndexOf("."))),
   ]);
   const isForeign = (name: string) => !own.has(name) && (isConnector(name) || !presentPackage.test(name));
+  // Code in a connector's own package, such as `storm.kafka`, uses its classes without an import.
+  const shared = [...own].filter((name) =>
+    connectors.includes(/^(?:org\.apache\.)?storm\.(\w+)/.exec(name)?.[1] ?? ""),
+  );
   // No import names the driver of a database.
-  return [...new Set(named)].filter((name) => name === "java.sql" || isForeign(name)).sort();
+  return [...new Set([...named.filter((name) => name === "java.sql" || isForeign(name)), ...shared])].sort();
 }

@@ -54,7 +54,11 @@ export function chooseMainClass(
   const commands = shown.map((main) => {
     const { path, argv } = toChoice(name, programs, main);
     const isClassNamed = argv.length > main.args.length;
-    return formatCommand(name.command, isClassNamed ? [path, main.mainClass] : [path], main.args);
+    return formatCommand(
+      name.command,
+      [path, ...(isClassNamed ? [main.mainClass] : []), ...(name.options ?? [])],
+      main.args,
+    );
   });
   if (commands.length > commandsInHintMax) onLongList(commands);
   throw mainClassError(name.path, only !== undefined, commands);

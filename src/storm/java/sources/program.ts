@@ -18,6 +18,8 @@ export interface ProgramName {
   readonly path: string;
   /** The program's arguments. The first may name the main class. */
   readonly argv: readonly string[];
+  /** Options that a command in a hint must have, too. Default: none. */
+  readonly options?: readonly string[];
 }
 
 /** All paths are absolute. */

@@ -20,6 +20,7 @@ import { fluxMainClass } from "../link/flux.ts";
 import { linkJars } from "../link/link-jars.ts";
 import { programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm, uploadStorm } from "../storm-home.ts";
+import { mapServices, type Provide } from "./map-services.ts";
 import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-proxy.ts";
 import { runProgram } from "./run-program.ts";
 
@@ -40,6 +41,8 @@ export interface SubmitJarOptions extends JarOptions, ProxyOptions {
   readonly artifacts?: readonly Artifact[];
   /** Further repositories for `artifacts`. Default: none. */
   readonly repositories?: readonly ArtifactRepository[];
+  /** Only for a cluster on this machine. Default: nobody looks at what the program needs. */
+  readonly provide?: Provide | undefined;
   /** False: does not wait until the topologies have slots. Default: true. */
   readonly wait?: boolean;
   /** True: the program shares this process's standard output, and only its errors come as events. Default: false. */
@@ -88,6 +91,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   // Nodes on this machine have the same folder.
   if (engine === "storm-lab" && site?.sharesDownloads !== true) await uploadStorm(context, client, storm.home, version);
   const before = new Set((await client.calls.getTopologySummaries()).map(({ id }) => id));
+  const mapped = await mapServices({ ...context, ...running }, linked, argv, options.provide);
   const run = `run-${runtime.random.uint32()}`;
   await runtime.fs.makeDirectory(labHome);
   await using proxy = await openNimbusProxy(context, options);
@@ -95,8 +99,9 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
     ...options,
     ...{ java, stormHome: storm.home, jar: linkedJar, jars: linkedJars, front: linked.front, artifacts },
     config: proxy.config,
-    overrides: [...proxy.overrides, `${runKey}=${run}`],
+    overrides: [...proxy.overrides, ...mapped.overrides, `${runKey}=${run}`],
     inheritStdout: options.inheritStdout === true,
+    jvmOptions: [...mapped.jvmOptions, ...(options.jvmOptions ?? [])],
   });
   if (context.signal.aborted) return { status: "interrupted" };
   if (code !== 0 && brokenSubmission.test(errors)) throw submissionBrokenError(callBytesMax);

@@ -9,6 +9,7 @@ export const supportFolders = {
   extension: "src/storm/java/listening/extension",
   "local-mode": "src/storm/java/local",
   submitter: "src/storm/java/submit",
+  "services-agent": "src/storm/java/needs/agent",
   "check-agent": "src/teaching/topology-check/java/agent",
 } as const;
 

@@ -17,6 +17,9 @@ type Conf = Readonly<Record<string, unknown>>;
 /** The folder for the jars that a Java topology needs besides its own. */
 export const dependenciesFolder = "dependencies";
 
+/** In a topology's conf: the options of Java that lead its addresses to the cluster's services. Only a cluster on one machine has any. */
+export const agentOptionsKey = "storm-lab.worker.agent.childopts";
+
 /** Java on this node. */
 export interface NodeJava {
   /** Returns its major version. Returns null if there is none. */
@@ -134,6 +137,7 @@ export function buildJavaCommand(worker: JavaWorker): Pick<SpawnOptions, "progra
     ...worker.options,
     ...listListenOptions(listenHost(String(conf.get("storm.local.hostname")))),
     ...Object.entries(properties).map(([key, value]) => `-D${key}=${value}`),
+    ...splitArgs(merged[agentOptionsKey]),
     ...expandOptions(conf.get("worker.childopts")),
     ...expandOptions(merged["topology.worker.childopts"]),
     ...expandOptions(merged["topology.worker.gc.childopts"] ?? conf.get("worker.gc.childopts")),

@@ -19,6 +19,8 @@ async function setUp(java: Java) {
       onOpenPort: () => {},
       onWarning: () => {},
       onEnding: () => {},
+      onStaying: () => {},
+      provide: async () => ({ services: [], missing: [] }),
     },
   );
   const { program } = await machine.world.finish(prepared, { what: "the checks" });

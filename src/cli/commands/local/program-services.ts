@@ -1,0 +1,120 @@
+/** Says what a Java program needs, offers what is missing, and starts the services before Java starts. */
+import { allServices, escapeControls, quoteTypedArg, serviceTitles } from "../../../platform/base/index.ts";
+import { relative } from "../../../platform/base/paths.ts";
+import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import type { Provision } from "../../../storm/java/local/index.ts";
+import { checkNeeds, describeMapping, type Needs } from "../../../storm/java/program/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { getShellCommand } from "../../shell.ts";
+import { canPrompt, confirm } from "../cluster/confirm.ts";
+import { listRequestWords, type ServiceRequest } from "../service-options.ts";
+import type { LocalArgs } from "./run-local.ts";
+import type { Screen } from "./screen.ts";
+
+const texts = {
+  offer: { en: "Start {titles} on this machine for this run?", zh: "要为这次运行在本机启动 {titles} 吗？" },
+  command: {
+    en: "This command starts {titles} on this machine, and leads the program there:",
+    zh: "下面的命令会在本机启动 {titles}，并把程序引到那里：",
+  },
+  nextTime: { en: "Next time, type:", zh: "下次可以直接输入：" },
+  tables: {
+    en: "The project has {file}. To create its tables, add --sql {file}",
+    zh: "项目里有 {file}。要创建其中的表，请加上 --sql {file}",
+  },
+} as const satisfies Catalogue;
+
+export interface ProvisionJob {
+  readonly runtime: Runtime;
+  readonly screen: Screen;
+  readonly needs: Needs;
+  /** That of the project. Null means that there is none. */
+  readonly folder: string | null;
+  /** Is called before the user is asked, or services start. */
+  readonly onBusy: () => void;
+}
+
+/** Disposing ends the services. */
+export class ProgramServices implements AsyncDisposable {
+  readonly #context: CommandContext;
+  readonly #args: LocalArgs;
+  #started: Promise<AsyncDisposable> | null = null;
+  /** True if `storm-lab kafka send` reaches the Kafka that the program reads. */
+  isKafkaHere = false;
+
+  constructor(context: CommandContext, args: LocalArgs) {
+    this.#context = context;
+    this.#args = args;
+  }
+
+  async provide({ runtime, screen, needs, folder, onBusy }: ProvisionJob): Promise<Provision> {
+    const { language } = screen.t;
+    const t = createTranslator(texts, language);
+    let request = this.#args.request ?? { services: [], sqlFiles: [] };
+    const report = await checkNeeds(runtime, needs, request.services, folder);
+    for (const { text, isMet } of report.lines)
+      screen.printNote(`${isMet ? "" : "! "}${escapeControls(text[language])}`);
+    const found = request.sqlFiles.length > 0 ? [] : report.sqlFiles.map((path) => relative(".", path));
+    if (report.wanted.length > 0) {
+      const services = allServices.filter((each) => [...request.services, ...report.wanted].includes(each));
+      const loaded = services.includes("mysql") && found.length === 1 ? found : [];
+      const offered = { services, sqlFiles: [...request.sqlFiles, ...loaded] };
+      const titles = report.wanted.map((each) => serviceTitles[each]).join(", ");
+      const isAccepted = this.#canAsk && (await this.#ask(t("offer", { titles }), onBusy));
+      if (this.#context.interrupted.aborted) return { services: [], missing: report.missing };
+      screen.printNote(isAccepted ? t("nextTime") : t("command", { titles }));
+      screen.printNote(`    ${escapeControls(this.#formatCommand(offered))}`);
+      if (isAccepted) request = offered;
+    }
+    const { services } = request;
+    if (services.includes("mysql") && request.sqlFiles.length === 0)
+      for (const file of found) screen.printNote(escapeControls(t("tables", { file: quoteTypedArg(file) })));
+    if (services.length > 0) {
+      onBusy();
+      await this.#start(runtime, request, needs.databases);
+    }
+    const mapping = describeMapping(needs, { services });
+    if (mapping !== null) screen.printNote(escapeControls(mapping[language]));
+    this.isKafkaHere = services.includes("kafka") || report.isKafkaHere;
+    return { services, missing: report.missing.filter((each) => !services.includes(each)) };
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    // Ctrl-C may have come during the start. Its error has been thrown there.
+    await (await this.#started?.catch(() => null))?.[Symbol.asyncDispose]();
+  }
+
+  /** A run of `dev` does not have the keyboard. */
+  get #canAsk(): boolean {
+    return this.#args.isDev !== true && canPrompt(this.#context) && process.stdin.isTTY === true;
+  }
+
+  #ask(question: string, onBusy: () => void): Promise<boolean> {
+    onBusy();
+    return confirm(this.#context, question, true);
+  }
+
+  /** `dev` has started its services for all runs, before the program was known. */
+  async #start(runtime: Runtime, request: ServiceRequest, databases: readonly string[]): Promise<void> {
+    if (this.#args.isDev !== true) {
+      this.#started = import("../run-services.ts").then((each) =>
+        each.startRunServices(this.#context, request, databases),
+      );
+      await this.#started;
+    } else if (request.services.includes("mysql") && databases.length > 0)
+      await (await import("../../../../provision/services/index.ts")).createDatabases(runtime, databases);
+  }
+
+  #formatCommand(request: ServiceRequest): string {
+    const { file, args, overrides = [], until, isDev } = this.#args;
+    const words = [
+      ...listRequestWords(request),
+      ...overrides.flatMap((each) => ["--conf", each]),
+      ...(until === undefined ? [] : ["--until", until]),
+      ...(args.some((arg) => arg.startsWith("-")) ? ["--"] : []),
+      ...args,
+    ];
+    return `${getShellCommand()} ${isDev === true ? "dev" : "local"} ${[file, ...words].map(quoteTypedArg).join(" ")}`;
+  }
+}

@@ -1,0 +1,18 @@
+/** A component tells in its conf which topics of Kafka it reads. So a command can create them, and wait for their records. */
+import type { Conf } from "./config.ts";
+
+export interface KafkaSource {
+  readonly bootstrapServers: string;
+  readonly topics: readonly string[];
+}
+
+/** Its value is a list of `KafkaSource`, since one component of Trident may have several spouts. */
+export const kafkaSourcesKey = "storm-lab.kafka.sources";
+
+export function createKafkaSourceConf({ bootstrapServers, topics }: KafkaSource): Conf {
+  return { [kafkaSourcesKey]: [{ bootstrapServers, topics: [...topics] }] };
+}
+
+export function listKafkaSources(components: readonly { readonly conf: Conf }[]): KafkaSource[] {
+  return components.flatMap(({ conf }) => (conf[kafkaSourcesKey] ?? []) as unknown as KafkaSource[]);
+}

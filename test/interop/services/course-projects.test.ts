@@ -1,0 +1,91 @@
+/** Projects that name their author's machines run unchanged, and carry a record from Kafka to their last bolt. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { exitCodes } from "../../../src/platform/base/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { buildJavaSources } from "../../../src/storm/java/sources/index.ts";
+import { type RunningProcess, timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { shareStorm } from "../shared-storm.ts";
+import { createServicesHome, type ServicesHome } from "./services-home.ts";
+
+const storm0 = join(import.meta.dirname, "projects", "storm-0");
+const storm1 = join(import.meta.dirname, "projects", "storm-1");
+const topology = `import { KafkaTridentSpoutOpaque, TridentTopology } from "storm-lab/trident";
+export default () => {
+  const trident = new TridentTopology();
+  const spout = new KafkaTridentSpoutOpaque({ bootstrapServers: "localhost:9092", topics: ["typed"] });
+  trident.newStream("typed", spout).peek((tuple) => console.log("got " + tuple.getValue(4)));
+  return { name: "typed", topology: trident.build() };
+};
+`;
+
+describe("a project of a course", { skip: interopSkipped }, () => {
+  let lab: ServicesHome;
+  before(async () => {
+    lab = await createServicesHome();
+    await shareStorm(lab.home);
+    // Nothing can be downloaded in the namespace.
+    const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+    for (const path of [storm0, storm1])
+      await buildJavaSources({ runtime, labHome: lab.home, onEvent: () => {} }, { command: "local", path, argv: [] });
+    await lab.run(["up", "--zookeeper", "1", "--supervisors", "1", "--with", "kafka,redis,mysql"]);
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  async function send(topic: string, line: string): Promise<void> {
+    await using sender = lab.start(["kafka", "send", topic], line);
+    await sender.assertExit(0, timeouts.command);
+  }
+
+  const waitFor = (run: RunningProcess, line: RegExp) => run.waitForLine(line, timeouts.largeCluster);
+
+  it("is told what it needs, and is not led anywhere without --with", async () => {
+    await using run = lab.start(["local", storm0, "orders"]);
+    await waitFor(run, /^ +\S.* local .*storm-0 --with kafka,redis,mysql orders$/);
+    await waitFor(run, /could not connect to .*node1\.invalid/);
+    assert.match(run.stdout, /needs Kafka's ZooKeeper at node1\.invalid:2183\. Nothing answers/);
+    assert.match(run.stdout, /needs Redis at 192\.0\.2\.5:6380\. .*\n.* needs MySQL at db\.invalid:3307\./);
+  });
+
+  it("runs with storm-kafka 0.9, and stays although its main wants to end", async () => {
+    await using run = lab.start(["local", storm0, "--with", "kafka,redis,mysql", "orders"]);
+    await waitFor(run, /^The program wants to end its topology/);
+    await waitFor(run, /kafka send orders$/);
+    await send("orders", "tea");
+    await waitFor(run, /^stored TEA 1 in shop$/);
+    assert.match(run.stdout, /node1\.invalid:2183 → 127\.0\.0\.1:2181; 192\.0\.2\.5:6380 → 127\.0\.0\.1:6379; db/);
+    run.signal("SIGINT");
+    await run.assertExit(exitCodes.interrupted, timeouts.command);
+    assert.doesNotMatch(run.stderr, /\[(INFO|WARN)\]/);
+  });
+
+  it("reads Kafka in each of the usual ways", async () => {
+    const topics = ["client", "high-level", "own", "opaque", "transactional"];
+    await using run = lab.start(["local", storm1, "--with", "kafka"]);
+    await run.waitForLine(/^The topology is ready/, timeouts.cluster);
+    for (const topic of topics) await send(topic, `for ${topic}`);
+    for (const topic of topics) await waitFor(run, new RegExp(`^got for ${topic}$`));
+  });
+
+  it("stays in TypeScript, too, unless it is told to end when idle", async () => {
+    await writeFile(lab.directory.join("typed.mjs"), topology);
+    await using run = lab.start(["local", "typed.mjs", "--with", "kafka"]);
+    await waitFor(run, /kafka send typed$/);
+    await send("typed", "milk");
+    await waitFor(run, /^got milk$/);
+    assert.match(await lab.run(["local", "typed.mjs", "--until", "idle"]), /^got milk$/m);
+  });
+
+  it("reaches the cluster's services from its workers", async () => {
+    await using submit = lab.start(["submit", storm1]);
+    await submit.assertExit(0, timeouts.largeCluster);
+    assert.match(submit.stderr, /192\.0\.2\.1:9092 → 127\.0\.0\.1:9092/);
+    // This spout reads its topic from the start.
+    await send("opaque", "in a worker");
+    await using logs = lab.start(["logs", "batches", "--follow"]);
+    await waitFor(logs, /got in a worker$/);
+  });
+});
