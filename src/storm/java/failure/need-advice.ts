@@ -1,5 +1,5 @@
 /** Says what a program could not reach, and what to do about it. This code is pure. */
-import { suggest } from "../../../platform/base/index.ts";
+import { getServiceAddress, suggest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { isLoopback } from "../../../runtime/index.ts";
 import type { JarCommand } from "../jar-errors.ts";
@@ -44,9 +44,15 @@ const reasons = {
   unknownHost: { en: "no machine has that name", zh: "没有叫这个名字的机器" },
 } as const;
 
-function suggestServer({ kind, host, server }: MissingServer, command: JarCommand): Text {
+function suggestServer({ kind, host, server, started = [] }: MissingServer, command: JarCommand): Text {
   if (server === null) return kind === "refused" ? startServer : correctAddress;
   const option = `--with ${services[server]}`;
+  const address = getServiceAddress(server === "ZooKeeper" ? "zookeeper" : services[server]);
+  if (started.includes(services[server]))
+    return {
+      en: `write ${address} as its address into the program; ${option} has started ${server} there`,
+      zh: `在程序里把它的地址改成 ${address}；${option} 已在那里启动了 ${server}`,
+    };
   if (command === "local")
     return {
       en: `add ${option} to the same command; it starts ${server} on this machine`,

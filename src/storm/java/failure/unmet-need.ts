@@ -2,7 +2,7 @@
  * Finds in Java's output the first server or file that a program could not reach. Programs often print that exception and go on, and then
  * fail for a reason that says nothing. This code is pure.
  */
-import { servicePorts, splitLines } from "../../../platform/base/index.ts";
+import { type Service, servicePorts, splitLines } from "../../../platform/base/index.ts";
 
 export type UnmetNeed = MissingServer | MissingFile;
 
@@ -13,6 +13,8 @@ export interface MissingServer {
   readonly host: string | null;
   readonly port: number | null;
   readonly server: Server | null;
+  /** The services that `--with` has started for this run. Default: none. */
+  readonly started?: readonly Service[] | undefined;
 }
 
 export interface MissingFile {

@@ -60,7 +60,7 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
   });
   const description = { mainClass: run.mainClass, isSelfContained: !command.hasDaemons && isSelfContained(code) };
   const classes = new Set((await listJarClasses(runtime.fs, linked.paths[0] ?? options.jar)).keys());
-  const { flags, staying } = await prepareServices(prepared, code, options).catch(async (error: unknown) => {
+  const { flags, services, staying } = await prepareServices(prepared, code, options).catch(async (error: unknown) => {
     await command.finish();
     await linked[Symbol.asyncDispose]();
     throw error;
@@ -77,6 +77,7 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
     java,
     workingFolder: options.workingFolder ?? null,
     argsWith: (ofRun) => command.buildArgs(program, [...ownFlags, ...jvmOptions, ...ofRun]),
+    services,
     staying,
     hasDaemons: command.hasDaemons,
     describeProgram: () => description,
@@ -111,5 +112,5 @@ async function prepareServices({ toolchain, run }: PreparedProgram, code: Progra
     ...(hasAgent ? await listAgentOptions(toolchain, needs, { services }) : []),
     ...(until === "idle" ? [] : [`-Dstorm-lab.until=${until}`]),
   ];
-  return { flags, staying: new Staying(until, options.onStaying) };
+  return { flags, services, staying: new Staying(until, options.onStaying) };
 }

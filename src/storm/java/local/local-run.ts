@@ -1,5 +1,5 @@
 /** Runs a Java program in Apache Storm's own workers, in one Java process, and follows its counts until it has done its work. */
-import { must, type StormLabError } from "../../../platform/base/index.ts";
+import { must, type Service, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type Child, type Runtime, replaceFile, Scope, stretchTimeout, waitFor } from "../../../runtime/index.ts";
 import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../tools/index.ts";
@@ -29,6 +29,8 @@ export interface JavaRunOptions {
   readonly hasDaemons: boolean;
   /** A Java that is started ahead learns this later, so it is not called before there is a program. */
   readonly describeProgram: () => { readonly mainClass: string; readonly isSelfContained: boolean };
+  /** The services that `--with` has started. Default: none. */
+  readonly services?: readonly Service[];
   /** Decides whether the run stays. Default: it ends when it is idle. */
   readonly staying?: Staying;
   /** Called for each topology that storm-lab ends, in contrast to the program or the user; and if there is no topology. */
@@ -235,9 +237,10 @@ export class JavaProgram {
   }
 
   async #findUnmetNeed(): Promise<UnmetNeed | null> {
-    const { runtime, workingFolder } = this.#options;
+    const { runtime, workingFolder, services } = this.#options;
     const need = this.#log.needs.first;
-    if (need?.kind !== "file" || workingFolder === null) return need;
+    if (need?.kind !== "file") return need && { ...need, started: services };
+    if (workingFolder === null) return need;
     return { ...need, namesake: await findNamesake(runtime.fs, workingFolder, need.path) };
   }
 

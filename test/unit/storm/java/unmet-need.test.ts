@@ -104,6 +104,11 @@ describe("the first server or file that a program has missed", () => {
   ])
     it(`is not ${output.split("\n")[0]}`, () => assert.equal(explain(output), null));
 
+  it("is not started again if --with has started it", () => {
+    const need = { kind: "unknownHost", host: "node1", port: 2181, server: "ZooKeeper", started: ["kafka"] } as const;
+    assert.match(adviseNeed(need, "local").hint.en, /^write 127\.0\.0\.1:2181 as its address/);
+  });
+
   it("is started by up for a program that submits", () =>
     assert.match(`${explain(`${refused}: /127.0.0.1:6379`, "submit")}`, /\| storm-lab up --with redis /));
 });
