@@ -169,7 +169,7 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
     [
       "an open that never comes back, with a bolt that is ready",
       {
-        bolt: "cleanup() { console.log('clean'); }",
+        bolt: "prepare() { console.log('ready'); } cleanup() { console.log('clean'); }",
         wire: `class Hung extends Spout { open() { return new Promise(() => {}); } }
   builder.setSpout("h", () => new Hung());`,
       },
@@ -186,6 +186,8 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
       it(`ends a run with ${what} (${workers} worker(s))`, async () => {
         await using directory = await createTemporaryDirectory();
         await using run = startLocal([await writeTopologyFile(directory, parts), "--workers", workers]);
+        // On a busy machine, the notice may come before the workers have loaded the topology.
+        if (what.startsWith("an open")) await run.waitForLine(/^ready$/, timeouts.command);
         await run.waitForLine(begun, timeouts.command);
         const pids = [run.pid, ...listDescendants(run.pid)];
         run.signal("SIGINT");
