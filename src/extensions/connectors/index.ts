@@ -7,15 +7,19 @@ export { endOfLines, type Line, markAt, readLines } from "./files/lines.ts";
 export { MissingFiles } from "./files/missing-files.ts";
 export { reopenFile } from "./files/reopen-file.ts";
 export { restoreFiles, saveFiles } from "./files/saved-files.ts";
+export { getKafkaClients, type KafkaClients, replaceKafkaClients } from "./kafka/clients.ts";
 export { invalidOptionError, kafkaUnreachableError, notWrittenError } from "./kafka/errors.ts";
 export { type KafkaAdmin, loadKafkaAdmin } from "./kafka/kafka-admin.ts";
 export {
+  findRootCause,
   formatPartition,
   type IsolationLevel,
   type KafkaReader,
   type KafkaReaderOptions,
+  type KafkaRecord,
+  type Partition,
 } from "./kafka/kafka-reader.ts";
-export { loadKafkaWriter } from "./kafka/kafka-writer.ts";
+export { loadKafkaWriter, type ProducerRecord } from "./kafka/kafka-writer.ts";
 export { fetchKafkaLag, type KafkaLag } from "./kafka/offset-lag.ts";
 export { type BatchRanges, RangePlanner } from "./kafka/range-planner.ts";
 export { RangeReader } from "./kafka/range-reader.ts";

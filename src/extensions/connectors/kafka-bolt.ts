@@ -1,8 +1,9 @@
 /** Writes tuples to Kafka. Source: KafkaBolt and FieldNameBasedTupleToKafkaMapper of storm-kafka-client 2.8. */
 import type { SystemContext, Tuple } from "../../storm/topology/index.ts";
 import { BatchWriterBolt, type Entry } from "./batch-writer-bolt.ts";
+import { getKafkaClients } from "./kafka/clients.ts";
 import { notWrittenError } from "./kafka/errors.ts";
-import { type KafkaWriter, loadKafkaWriter, type ProducerRecord } from "./kafka/kafka-writer.ts";
+import type { KafkaWriter, ProducerRecord } from "./kafka/kafka-writer.ts";
 
 /** Where a KafkaBolt writes, and which fields. */
 export interface KafkaBoltConfig {
@@ -37,8 +38,9 @@ export class KafkaBolt extends BatchWriterBolt<ProducerRecord> {
     this.config = config;
   }
 
-  protected override async connect({ topologyName, thisTaskId }: SystemContext): Promise<void> {
-    this.writer = await loadKafkaWriter(this.config.bootstrapServers, `${topologyName}-${thisTaskId}`);
+  protected override async connect({ runtime, topologyName, thisTaskId }: SystemContext): Promise<void> {
+    const { openWriter } = getKafkaClients(runtime);
+    this.writer = await openWriter(this.config.bootstrapServers, `${topologyName}-${thisTaskId}`);
   }
 
   protected override disconnect(): Promise<void> {

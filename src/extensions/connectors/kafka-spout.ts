@@ -13,10 +13,11 @@ import {
   type TopologyContext,
   toSystemContext,
 } from "../../storm/topology/index.ts";
+import { getKafkaClients } from "./kafka/clients.ts";
 import { kafkaUnreachableError } from "./kafka/errors.ts";
-import { formatPartition, type KafkaReader, type KafkaReaderOptions } from "./kafka/kafka-reader.ts";
+import { formatPartition } from "./kafka/kafka-reader.ts";
 import { createLagConf } from "./kafka/offset-lag.ts";
-import { checkSourceConfig, type KafkaSourceConfig, loadKafkaReader } from "./kafka/source-config.ts";
+import { checkSourceConfig, type KafkaSourceConfig } from "./kafka/source-config.ts";
 import { type FetchedRecord, TopicConsumer } from "./kafka/topic-consumer.ts";
 import { RetryBackoff } from "./retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
@@ -93,7 +94,8 @@ export class KafkaSpout extends BaseRichSpout {
     const clientId = `${topologyName}-${thisComponentId}-${thisTaskIndex}`;
     const tasks = context.getComponentTasks(thisComponentId).length;
     const isolationLevel = this.config.isolationLevel ?? "read_uncommitted";
-    const reader = await this.openReader({ bootstrapServers, topics, groupId, clientId, isolationLevel });
+    const { openReader } = getKafkaClients(this.context.runtime);
+    const reader = await openReader({ bootstrapServers, topics, groupId, clientId, isolationLevel });
     const consumer = new TopicConsumer({
       runtime: this.context.runtime,
       reader,
@@ -146,11 +148,6 @@ export class KafkaSpout extends BaseRichSpout {
   /** Stops reading from Kafka. */
   override close(): Promise<void> {
     return this.stop();
-  }
-
-  /** Makes the client of one task. */
-  protected openReader(options: KafkaReaderOptions): Promise<KafkaReader> {
-    return loadKafkaReader(options);
   }
 
   private async stop(): Promise<void> {

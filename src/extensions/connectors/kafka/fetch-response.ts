@@ -1,5 +1,5 @@
 /** Turns one partition of Kafka's fetch response into records. Source: the documentation of Kafka's record batches, and KIP-98. */
-import type { FetchResult, IsolationLevel, KafkaRecord } from "./kafka-reader.ts";
+import type { FetchResult, IsolationLevel, KafkaRecord, RecordEncoding } from "./kafka-reader.ts";
 
 interface RecordsBatch {
   readonly firstOffset: bigint;
@@ -25,7 +25,12 @@ const transactionalBit = 0x10;
 const controlBit = 0x20;
 
 /** `offset`: what was requested. A batch may begin before it. */
-export function parsePartition(response: FetchResponsePartition, offset: number, level: IsolationLevel): FetchResult {
+export function parsePartition(
+  response: FetchResponsePartition,
+  offset: number,
+  level: IsolationLevel,
+  encoding: RecordEncoding = "utf8",
+): FetchResult {
   if (response.errorCode === outOfRange) return { kind: "out of range" };
   if (response.errorCode !== 0) return { kind: "refused", errorCode: response.errorCode };
   const last = response.records?.at(-1);
@@ -33,7 +38,7 @@ export function parsePartition(response: FetchResponsePartition, offset: number,
   const isAtEnd = next >= Number(response.highWatermark);
   const isBlocked = level === "read_committed" && !isAtEnd && next >= Number(response.lastStableOffset);
   const records = selectBatches(response)
-    .flatMap(decodeRecords)
+    .flatMap((batch) => decodeRecords(batch, encoding))
     .filter((record) => record.offset >= offset);
   return { kind: "records", records, next, isAtEnd, isBlocked };
 }
@@ -59,14 +64,14 @@ function selectBatches({ records, abortedTransactions }: FetchResponsePartition)
   });
 }
 
-function decodeRecords({ firstOffset, records }: RecordsBatch): KafkaRecord[] {
+function decodeRecords({ firstOffset, records }: RecordsBatch, encoding: RecordEncoding): KafkaRecord[] {
   return records.map(({ offsetDelta, key, value }) => ({
     offset: Number(firstOffset) + offsetDelta,
-    key: decodeText(key),
-    value: decodeText(value),
+    key: decodeText(key, encoding),
+    value: decodeText(value, encoding),
   }));
 }
 
-function decodeText(bytes: Uint8Array | null): string | null {
-  return bytes === null ? null : Buffer.from(bytes).toString();
+function decodeText(bytes: Uint8Array | null, encoding: RecordEncoding): string | null {
+  return bytes === null ? null : Buffer.from(bytes).toString(encoding);
 }

@@ -65,7 +65,11 @@ export interface KafkaReaderOptions {
   readonly groupId: string;
   readonly clientId: string;
   readonly isolationLevel: IsolationLevel;
+  /** How the bytes of keys and values become texts. Default `utf8`. */
+  readonly encoding?: RecordEncoding;
 }
+
+export type RecordEncoding = "utf8" | "base64";
 
 /** Returns the name as Kafka writes it: `words-0`. */
 export function formatPartition({ topic, partition }: Partition): string {

@@ -136,13 +136,14 @@ class PlatformaticReader implements KafkaReader {
   }
 
   async fetch(leader: number, positions: readonly PartitionOffset[]): Promise<readonly Fetched[]> {
+    const { isolationLevel, encoding } = this.#options;
     const byTopic = Map.groupBy(positions, ({ topic }) => this.#topicIds.get(topic) ?? "");
     const { responses } = await this.#requestRecords(leader, [...byTopic].map(toRequestTopic));
     return responses.flatMap(({ topicId, partitions }) =>
       partitions.flatMap((response) => {
         const position = byTopic.get(topicId)?.find(({ partition }) => partition === response.partitionIndex);
         if (position === undefined) return [];
-        return [{ ...position, ...parsePartition(response, position.offset, this.#options.isolationLevel) }];
+        return [{ ...position, ...parsePartition(response, position.offset, isolationLevel, encoding) }];
       }),
     );
   }

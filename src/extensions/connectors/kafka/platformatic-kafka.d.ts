@@ -64,7 +64,7 @@ declare module "@platformatic/kafka" {
       readonly brokers: ReadonlyMap<number, unknown>;
       readonly topics: ReadonlyMap<string, TopicMetadata>;
     }>;
-    listTopics(): Promise<string[]>;
+    listTopics(options?: { includeInternals: boolean }): Promise<string[]>;
     createTopics(options: {
       topics: readonly string[];
       partitions: number;

@@ -9,11 +9,10 @@ import {
 import {
   type BatchRanges,
   checkSourceConfig,
+  getKafkaClients,
   invalidOptionError,
   type KafkaReader,
-  type KafkaReaderOptions,
   type KafkaSourceConfig,
-  loadKafkaReader,
   RangePlanner,
   RangeReader,
 } from "../../connectors/index.ts";
@@ -92,17 +91,14 @@ export class KafkaTridentSpoutOpaque implements ITridentSpout<BatchRanges> {
     };
   }
 
-  /** Makes the client of one task. */
-  protected openReader(options: KafkaReaderOptions): Promise<KafkaReader> {
-    return loadKafkaReader(options);
-  }
-
   private async connect(context: TopologyContext): Promise<KafkaReader> {
     const { bootstrapServers, topics, isolationLevel = "read_uncommitted" } = this.config;
     const clientId = `${context.topologyName}-${context.thisTaskId}`;
+    const system = toSystemContext(context);
+    const { openReader } = getKafkaClients(system.runtime);
     // The client wants the name of a group. Nothing is committed to it.
-    const reader = await this.openReader({ bootstrapServers, topics, groupId: clientId, clientId, isolationLevel });
-    toSystemContext(context).addFailureCleanup(() => reader.close());
+    const reader = await openReader({ bootstrapServers, topics, groupId: clientId, clientId, isolationLevel });
+    system.addFailureCleanup(() => reader.close());
     return reader;
   }
 }

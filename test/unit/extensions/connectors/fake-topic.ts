@@ -1,5 +1,6 @@
 /** Imitates a topic of Kafka for the spout. */
 
+import { getKafkaClients, replaceKafkaClients } from "../../../../src/extensions/connectors/index.ts";
 import {
   type Fetched,
   formatPartition,
@@ -32,6 +33,11 @@ export class Topic {
 
   constructor(...partitions: [offset: number, value: string][][]) {
     this.partitions = partitions;
+  }
+
+  /** Lets the spouts on this runtime read the topic. */
+  serve(runtime: Runtime): void {
+    replaceKafkaClients(runtime, { ...getKafkaClients(runtime), openReader: async () => this.createReader(runtime) });
   }
 
   createReader(runtime: Runtime): KafkaReader {
@@ -89,12 +95,14 @@ export class Topic {
 
 /** A spout that reads the topic in the world of `runtime`. */
 export function createSpout(topic: Topic, runtime: Runtime, options: Partial<KafkaSpoutConfig> = {}): KafkaSpout {
-  class Spout extends KafkaSpout {
-    protected override openReader(): Promise<KafkaReader> {
-      return Promise.resolve(topic.createReader(runtime));
-    }
-  }
-  return new Spout({ bootstrapServers: "none", topics: ["t"], groupId: "g", offsetCommitPeriodMs: 1000, ...options });
+  topic.serve(runtime);
+  return new KafkaSpout({
+    bootstrapServers: "none",
+    topics: ["t"],
+    groupId: "g",
+    offsetCommitPeriodMs: 1000,
+    ...options,
+  });
 }
 
 /** Offsets, and values that begin with `name`. */

@@ -21,15 +21,11 @@ async function startCount(
   onWritten = (_value: string) => {},
 ) {
   const cluster = new VirtualCluster();
-  class Spout extends KafkaTridentSpoutOpaque {
-    protected override async openReader() {
-      return topic.createReader(cluster.runtime);
-    }
-  }
+  topic.serve(cluster.runtime);
   const counts: Record<string, unknown> = {};
   const topology = new TridentTopology();
   topology
-    .newStream("records", new Spout({ ...source, maxPollRecords: 4, ...config }))
+    .newStream("records", new KafkaTridentSpoutOpaque({ ...source, maxPollRecords: 4, ...config }))
     .parallelismHint(2)
     .groupBy(["value"])
     .persistentAggregate(new MemoryMapStateFactory("counts"), ["value"], new Count(), ["count"])

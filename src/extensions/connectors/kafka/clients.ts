@@ -1,0 +1,22 @@
+/** Gives spouts and bolts their clients of Kafka. A check puts others in their place, which reach no broker. */
+import type { Runtime } from "../../../runtime/index.ts";
+import type { KafkaReader, KafkaReaderOptions } from "./kafka-reader.ts";
+import { type KafkaWriter, loadKafkaWriter } from "./kafka-writer.ts";
+import { loadKafkaReader } from "./source-config.ts";
+
+export interface KafkaClients {
+  openReader(options: KafkaReaderOptions): Promise<KafkaReader>;
+  openWriter(bootstrapServers: string, clientId: string): Promise<KafkaWriter>;
+}
+
+const realClients: KafkaClients = { openReader: loadKafkaReader, openWriter: loadKafkaWriter };
+const replaced = new WeakMap<Runtime, KafkaClients>();
+
+export function getKafkaClients(runtime: Runtime): KafkaClients {
+  return replaced.get(runtime) ?? realClients;
+}
+
+/** All components that run on this runtime then get these clients. */
+export function replaceKafkaClients(runtime: Runtime, clients: KafkaClients): void {
+  replaced.set(runtime, clients);
+}
