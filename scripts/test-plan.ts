@@ -11,6 +11,7 @@ const longFiles: readonly string[] = [
   ...toTestPaths("e2e", [
     "homework",
     "check-corpus",
+    "check-kafka",
     "check-mutants",
     "check-processes",
     "topologies-page",

@@ -3,5 +3,6 @@ export { isDaemonServing, prepareServiceDaemon, requireStartable } from "./clust
 export { readRecords, sendLines, summarizeTopics, type TopicRecord } from "./kafka-records.ts";
 export { createTopics, isTopicName, listTopics, requireTopic } from "./kafka-topics.ts";
 export { createDatabases, loadSql, readSqlFiles } from "./mysql-client.ts";
+export { startPrivateRedis } from "./private-redis.ts";
 export { type ServiceEvent, startServices } from "./run-services.ts";
 export type { SqlFile } from "./sql-text.ts";

@@ -16,7 +16,7 @@ const greetings = {
 
 /** True means that some program accepts connections at the server's port. */
 export async function isListening(runtime: Runtime, server: Server): Promise<boolean> {
-  const socket = await connect(runtime, server);
+  const socket = await connect(runtime, servicePorts[server]);
   socket?.handle({ data: () => {}, close: () => {} });
   socket?.destroy();
   return socket !== null;
@@ -24,7 +24,7 @@ export async function isListening(runtime: Runtime, server: Server): Promise<boo
 
 /** `topics`: those that Kafka must serve. For a moment after its start, a broker calls existing topics unknown. */
 export async function isServing(runtime: Runtime, server: Server, topics: readonly string[] = []): Promise<boolean> {
-  if (server !== "kafka") return greetings[server].response.test(await greet(runtime, server));
+  if (server !== "kafka") return isGreeting(runtime, server, servicePorts[server]);
   if (!(await isListening(runtime, server))) return false;
   const admin = await loadKafkaAdmin(getServiceAddress(server));
   try {
@@ -35,10 +35,10 @@ export async function isServing(runtime: Runtime, server: Server, topics: readon
   }
 }
 
-/** Returns the first bytes of the answer, or nothing. */
-async function greet(runtime: Runtime, server: keyof typeof greetings): Promise<string> {
-  const socket = await connect(runtime, server);
-  if (socket === null) return "";
+/** True means that the first bytes at this port are those of such a server. */
+export async function isGreeting(runtime: Runtime, server: keyof typeof greetings, port: number): Promise<boolean> {
+  const socket = await connect(runtime, port);
+  if (socket === null) return false;
   const { promise, resolve } = Promise.withResolvers<string>();
   socket.handle({ data: (bytes) => resolve(Buffer.from(bytes).toString("latin1")), close: () => resolve("") });
   socket.write(Buffer.from(greetings[server].request));
@@ -49,9 +49,9 @@ async function greet(runtime: Runtime, server: keyof typeof greetings): Promise<
     () => "",
   );
   socket.destroy();
-  return response;
+  return greetings[server].response.test(response);
 }
 
-function connect({ net }: Runtime, server: Server) {
-  return net.connect({ host: serviceHost, port: servicePorts[server], timeoutMs: responseTimeoutMs }).catch(() => null);
+function connect({ net }: Runtime, port: number) {
+  return net.connect({ host: serviceHost, port, timeoutMs: responseTimeoutMs }).catch(() => null);
 }

@@ -15,6 +15,8 @@ export interface RunServerOptions extends ServerCommand {
   readonly folder: string;
   /** Ends the wait for the server. */
   readonly signal: AbortSignal;
+  /** Default: the server answers at its usual port. */
+  readonly isReady?: () => Promise<boolean>;
   /** Called if the server ends by itself after it has served. */
   readonly onEnd: (lastWords: string) => void;
 }
@@ -27,7 +29,7 @@ const lifelineScript = 'exec 3<&0; (read -r _ <&3; kill -9 0) >/dev/null 2>&1 & 
 
 /** Resolves when the server serves. The scope kills it, since its data are not kept. Throws SL-SERVICE-START. */
 export async function runServer(runtime: Runtime, scope: Scope, options: RunServerOptions): Promise<void> {
-  const { server, program, args, folder, signal } = options;
+  const { server, program, args, folder, signal, isReady = () => isServing(runtime, server) } = options;
   // Windows itself ends the children of a process, and gives a hidden child a console of its own.
   const needsLifeline = systemFeatures.hasPosixTools && program !== "storm-lab";
   const child = await runtime.processes.spawn({
@@ -53,7 +55,7 @@ export async function runServer(runtime: Runtime, scope: Scope, options: RunServ
   let hasEnded = false;
   void child.exited.then(() => (hasEnded = true));
   const wait = { what: serverTitles[server], intervalMs: pollMs, timeoutMs: startTimeoutMs, signal };
-  const isOver = await waitFor(runtime, wait, () => hasEnded || isServing(runtime, server));
+  const isOver = await waitFor(runtime, wait, () => hasEnded || isReady());
   signal.throwIfAborted();
   if (hasEnded || isOver === undefined) throw serviceStartError(serverTitles[server], hasEnded, lastWords);
   void child.exited.then(() => scope.signal.aborted || options.onEnd(lastWords));

@@ -356,7 +356,7 @@ export const modules: readonly Module[] = [
       " and `java/`), and names the cause of each difference (`analysis/`)",
     mayImport: [
       "stateful", "base", "runtime", "i18n", "topology", "results", "user-code", "transport", "executor", "worker", "drpc", "local",
-      "java", "tools", "checker", "trident",
+      "java", "tools", "checker", "trident", "connectors", "zookeeper", "services",
     ],
     entryPoints: ["index.ts", "published.ts", "node/check-process.ts", "java/index.ts"],
   },

@@ -5,6 +5,7 @@ import { defineCommand } from "../define-command.ts";
 import { captureOutput } from "../user-code-output.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { integer } from "./option-values.ts";
+import { choiceList } from "./service-options.ts";
 import { startedManuallyError } from "./started-manually.ts";
 
 export const checkCommand = defineCommand({
@@ -21,6 +22,7 @@ export const checkCommand = defineCommand({
       { en: "try every single fault at every step", zh: "在每一步试遍每一种单个故障" },
     ],
     ['check reach.ts --call "reach foo.com/blog/1"', { en: "a DRPC function", zh: "DRPC 函数" }],
+    ["check topology.ts --topic lines=lines.txt", { en: "a topology that reads Kafka", zh: "读取 Kafka 的 topology" }],
     ["check topology.ts --seed 12", { en: "repeat the run that has shown a mistake", zh: "重现暴露出错误的那次运行" }],
     [
       "check app.jar org.example.WordCountTopology",
@@ -77,6 +79,23 @@ export const checkCommand = defineCommand({
     {
       flags: "--calls <file>",
       summary: { en: "a file with one such call in each line", zh: "一个文件，每行是一个这样的调用" },
+    },
+    {
+      flags: "--topic <name=file>",
+      repeatable: true,
+      summary: {
+        en: "take the records of this topic from a file, one in each line, and not from Kafka",
+        zh: "这个 topic 的记录取自一个文件（每行一条），而不是 Kafka",
+      },
+    },
+    {
+      flags: "--with <services>",
+      type: choiceList(["kafka", "redis"]),
+      repeatable: true,
+      summary: {
+        en: "kafka: read the topics from this machine's Kafka, whichever address the code names; Redis is always a private one",
+        zh: "kafka：从本机的 Kafka 读取 topic，不管代码里写的是哪个地址；Redis 总是用一个私有的",
+      },
     },
     {
       flags: "--seeds <count>",

@@ -18,6 +18,7 @@ export type ErrorCode =
   | "SL-CHECK-JAVA"
   | "SL-CHECK-OUTSIDE"
   | "SL-CHECK-STOPPED"
+  | "SL-CHECK-TOPIC"
   | "SL-CHILD-TALK"
   | "SL-CHILD-UNTOLD"
   | "SL-CLASS-AWAY"

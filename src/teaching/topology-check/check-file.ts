@@ -49,7 +49,7 @@ export async function checkFile(
     import("./node/process-runner.ts"),
     import("./check.ts"),
   ]);
-  await using runner = await ProcessRunner.open(runtime, source, [last.outside]);
+  await using runner = await ProcessRunner.open(runtime, source, [last.outside], options);
   return await runCheck(runner, options, context);
 }
 

@@ -28,6 +28,10 @@ export interface CheckOptions {
   readonly seed?: number | undefined;
   /** Each spout is stopped after this many tuples. Default: 500, and then 100 for a spout that has more; 20 with `exhaustive`. */
   readonly tuples?: number | undefined;
+  /** The brokers from which the topics of Kafka are read, as `host:port`. Default: those that each spout names. */
+  readonly bootstrapServers?: string | undefined;
+  /** The values of the records of some topics, by the topics' names. Kafka is not asked for these topics. Default: none. */
+  readonly topics?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 
 export interface CheckProgress {
@@ -71,6 +75,7 @@ export async function runCheck(runner: Runner, options: CheckOptions, context: C
       ...new Map(session.notes.map((note) => [note.en, note])).values(),
       ...listViewNotes(baseline),
       ...(runner.topology.notes ?? []),
+      ...(reference.record.topics ?? []).map(texts.noteTopic),
       ...(outside.length > 0 ? [texts.noteOutside(outside)] : []),
       ...limited.map((spout) => texts.noteLimit(spout, tuplesMax)),
     ],

@@ -185,8 +185,12 @@ function listCommitFailures({ reference, coordinators }: Baseline, countMax: num
     1,
     ...getTrace(reference).emits.flatMap(({ message, event }) => (message === null ? [] : (event.batch?.txid ?? []))),
   ]);
+  // The replay of an opaque batch from Kafka has all further records. That matters most for the first batch.
+  const first = reference.record.topics?.length ? [1] : [];
   return coordinators.flatMap((component) =>
-    spread([...txids], countMax).map((txid) => toPlan({ kind: "commit-failure", component, taskIndex: 0, txid })),
+    [...new Set([...first, ...spread([...txids], countMax)])].map((txid) =>
+      toPlan({ kind: "commit-failure", component, taskIndex: 0, txid }),
+    ),
   );
 }
 

@@ -8,6 +8,8 @@ export const limits = {
   tuplesOfLimitedSpout: 100,
   /** The same with `--exhaustive`, whose number of runs grows with the input. */
   tuplesOfExhaustive: 20,
+  /** Each run gets this many records of a topic of Kafka. */
+  records: 100,
   /** The fault `failures` lets one message fail this often. */
   forcedFailures: 10,
   /** A run is given up when one message has failed this often, and once more for each fault. Forced failures do not count. */

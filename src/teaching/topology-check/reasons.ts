@@ -5,6 +5,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 import { shorten } from "./analysis/sentences.ts";
 import { type ComparedView, type Instability, readsTuples } from "./analysis/view.ts";
 import type { Outcome } from "./report.ts";
+import type { TopicSummary } from "./runner.ts";
 
 export const reasons = {
   noTuples: { en: "No spout has emitted a tuple that reached a bolt.", zh: "没有 spout 发出的 tuple 到达 bolt。" },
@@ -129,6 +130,26 @@ export function explainEndlessBatches(tuplesMax: number): Text {
   return {
     en: `Trident's input has more than ${tuplesMax} tuples. Give it a shorter input, or raise the limit with --tuples.`,
     zh: `Trident 的输入超过了 ${tuplesMax} 个 tuple。请换一个短一些的输入，或用 --tuples 提高上限。`,
+  };
+}
+
+export function explainEmptyTopic(topic: string): Text {
+  const option = `--topic ${quoteTypedArg(`${topic}=FILE`)}`;
+  return {
+    en: `The topic "${topic}" has no records, so check has no input. Send some, or name a file with one in each line: ${option}`,
+    zh: `topic "${topic}" 里没有记录，所以 check 没有输入。请发送一些记录，或者指定一个每行一条记录的文件：${option}`,
+  };
+}
+
+export function noteTopic({ name, records, hasMore }: TopicSummary): Text {
+  if (hasMore)
+    return {
+      en: `Each run has got the first ${pluralize(records, "record")} of the topic "${name}". --tuples changes that number.`,
+      zh: `每次运行都得到了 topic "${name}" 的前 ${records} 条记录。--tuples 可以改变这个数量。`,
+    };
+  return {
+    en: `Each run has got the ${pluralize(records, "record")} of the topic "${name}".`,
+    zh: `每次运行都得到了 topic "${name}" 的 ${records} 条记录。`,
   };
 }
 

@@ -192,6 +192,15 @@ export interface RunRecord {
   readonly files?: Readonly<Record<string, string | null>>;
   /** Those of the opened files that the user has already. Default: none. */
   readonly existingFiles?: readonly string[];
+  /** The topics of Kafka that the spouts have read. Default: none. */
+  readonly topics?: readonly TopicSummary[];
+}
+
+export interface TopicSummary {
+  readonly name: string;
+  /** The number of its records that each run gets. */
+  readonly records: number;
+  readonly hasMore: boolean;
 }
 
 /** An attempt of one of Trident's batches. */

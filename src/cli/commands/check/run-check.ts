@@ -1,5 +1,5 @@
 /** Runs a check, shows its progress, and prints its report. */
-import { escapeControls, exitCodes, quoteTypedArg } from "../../../platform/base/index.ts";
+import { escapeControls, exitCodes, getServiceAddress, quoteTypedArg } from "../../../platform/base/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
 import { createTranslator, wrapText } from "../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
@@ -74,20 +74,36 @@ async function check(
   const { expect, result, seeds, exhaustive, seed, tuples } = options;
   const file = await resolveProgramPath(args.file);
   const source = { file, args: rest };
-  const lines = options.calls === undefined ? [] : (await readCallsFile(runtime, options.calls)).split(/\r?\n/);
+  const lines = options.calls === undefined ? [] : await readLines(runtime, "--calls", options.calls);
   const calls = parseCalls([...options.call, ...lines]);
-  const checkOptions = { expect, result, calls, seeds, exhaustive, seed, tuples };
+  const topics = Object.fromEntries(await Promise.all(options.topic.map((each) => readTopicFile(runtime, each))));
+  const bootstrapServers = options.with.flat().includes("kafka") ? getServiceAddress("kafka") : undefined;
+  const checkOptions = { expect, result, calls, seeds, exhaustive, seed, tuples, topics, bootstrapServers };
   if (!(await isJavaProgram(file))) return checkFile(runtime, source, checkOptions, checkContext);
   // Downloads and the compiler print lines of their own.
   progress.clear();
   return (await import("./check-java.ts")).checkJava(context, source, checkOptions, checkContext);
 }
 
-async function readCallsFile({ fs }: Runtime, path: string): Promise<string> {
+async function readTopicFile(runtime: Runtime, value: string): Promise<[string, string[]]> {
+  const [, name, path] = /^([^=]+)=(.+)$/.exec(value) ?? [];
+  if (name === undefined || path === undefined)
+    throw badOptionError("--topic", value, {
+      en: "a topic and a file, such as lines=lines.txt",
+      zh: "topic 和文件，比如 lines=lines.txt",
+    });
+  return [name, await readLines(runtime, "--topic", path)];
+}
+
+/** Leaves out empty lines. */
+async function readLines({ fs }: Runtime, option: string, path: string): Promise<string[]> {
   const bytes = await readBytesIfExists(fs, resolve(path));
-  if (bytes === null) throw badOptionError("--calls", path, { en: "a file that exists", zh: "一个存在的文件" });
+  if (bytes === null) throw badOptionError(option, path, { en: "a file that exists", zh: "一个存在的文件" });
   // The decoder drops the byte order mark that Notepad writes.
-  return new TextDecoder().decode(bytes);
+  return new TextDecoder()
+    .decode(bytes)
+    .split(/\r?\n/)
+    .filter((line) => line !== "");
 }
 
 function formatCommand({ args, rest, options }: Input, seed: number): string {
@@ -96,6 +112,8 @@ function formatCommand({ args, rest, options }: Input, seed: number): string {
     ...(options.result === undefined ? [] : ["--result", options.result]),
     ...options.call.flatMap((call) => ["--call", call]),
     ...(options.calls === undefined ? [] : ["--calls", options.calls]),
+    ...options.topic.flatMap((topic) => ["--topic", topic]),
+    ...options.with.flat().flatMap((service) => ["--with", service]),
     ...(options.exhaustive ? ["--exhaustive"] : []),
     ...(options.tuples === undefined ? [] : ["--tuples", `${options.tuples}`]),
   ];

@@ -15,14 +15,16 @@ const callbacks = ["run:()V", "call:()Ljava/lang/Object;", "readObject:(Ljava/io
 /** A method that catches one of these expects that something is missing. */
 const linkageError = /^java\/lang\/(Linkage|NoClassDefFound|NoSuchMethod|NoSuchField|IncompatibleClassChange)Error$/;
 
-export function findReachable(classPath: ClassPath, mainClass: string): Reachable {
-  const analysis = new Analysis(classPath);
+/** `skipped` matches the names of classes whose methods will not run. */
+export function findReachable(classPath: ClassPath, mainClass: string, skipped?: RegExp): Reachable {
+  const analysis = new Analysis(classPath, skipped);
   analysis.follow({ owner: mainClass, name: "main", descriptor: "([Ljava/lang/String;)V" });
   return analysis.finish();
 }
 
 class Analysis {
   readonly #classPath: ClassPath;
+  readonly #skipped: RegExp | undefined;
   readonly #loaded = new Set<string>();
   readonly #created = new Set<string>();
   readonly #methods = new Map<Member, ClassFile>();
@@ -31,7 +33,8 @@ class Analysis {
   /** The created classes, by each of their supertypes. */
   readonly #subtypes = new Map<string, string[]>();
 
-  constructor(classPath: ClassPath) {
+  constructor(classPath: ClassPath, skipped: RegExp | undefined) {
+    this.#skipped = skipped;
     this.#classPath = classPath;
   }
 
@@ -90,6 +93,7 @@ class Analysis {
   #enter(reference: Reference): void {
     const found = this.#classPath.findMember(reference);
     if (found === null || this.#methods.has(found.member) || this.#classPath.isInStorm(found.file.name)) return;
+    if (this.#skipped?.test(found.file.name) === true) return;
     if (!found.file.listCaught(found.member).some((type) => linkageError.test(type)))
       this.#methods.set(found.member, found.file);
   }

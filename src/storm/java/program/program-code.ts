@@ -2,7 +2,7 @@
 import { dirname } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
 import { signature } from "../link/adapt-jars.ts";
-import type { ClassFile } from "../link/class-file.ts";
+import { ClassFile } from "../link/class-file.ts";
 import { ClassPath } from "../link/class-path.ts";
 import { JarFile } from "../link/jar-file.ts";
 import { isLibrary, openStormJars } from "../link/link-jars.ts";
@@ -26,27 +26,30 @@ export class ProgramCode {
   /** The calls of the program's own classes, and those of its libraries, in the form of the keys of `CallRedirects`. */
   readonly calls = { own: new Set<string>(), libraries: new Set<string>() };
   readonly #ownClasses: ClassFile[] = [];
+  readonly #jars: readonly JarFile[];
   readonly #jar: JarFile | undefined;
   /** True for a class that may have been packed into the jar with its library. */
   readonly #mayBePacked: (name: string) => boolean;
 
-  /** Throws SL-JAR. */
+  /** `skipped` matches the names of classes whose code does not count. Throws SL-JAR. */
   static async read(
     fs: FileSystem,
     { home, linked, run }: Pick<PreparedProgram, "home" | "linked"> & { readonly run: { readonly mainClass: string } },
+    skipped?: RegExp,
   ): Promise<ProgramCode> {
     const storm = await openStormJars(fs, home, /^storm-(?!shaded).*\.jar$/);
     const jars = await Promise.all(linked.paths.map((path) => JarFile.open(fs, path)));
-    return new ProgramCode(storm, jars, run.mainClass.replaceAll(".", "/"));
+    return new ProgramCode(storm, jars, run.mainClass.replaceAll(".", "/"), skipped);
   }
 
-  constructor(storm: readonly JarFile[], jars: readonly JarFile[], mainClass: string) {
+  constructor(storm: readonly JarFile[], jars: readonly JarFile[], mainClass: string, skipped?: RegExp) {
+    this.#jars = jars;
     this.#jar = jars[0];
     this.#mayBePacked = (name) => jars.length === 1 && dirname(name) !== dirname(mainClass);
     const classPath = new ClassPath(storm, jars);
-    const { loaded, methods } = findReachable(classPath, mainClass);
+    const { loaded, methods } = findReachable(classPath, mainClass, skipped);
     for (const name of loaded) {
-      const file = classPath.isInStorm(name) ? null : classPath.load(name);
+      const file = classPath.isInStorm(name) || skipped?.test(name) === true ? null : classPath.load(name);
       if (file === null) continue;
       const isOwn = !isLibrary(name, mainClass) && this.#jar?.has(`${name}.class`) === true;
       if (isOwn) this.#ownClasses.push(file);
@@ -106,5 +109,26 @@ export class ProgramCode {
     const changes = new Map<string, Buffer | null>(rewritten.map(({ name, bytes }) => [`${name}.class`, bytes]));
     for (const name of this.#jar.names) if (signature.test(name)) changes.set(name, null);
     return this.#jar.copy(changes);
+  }
+
+  /**
+   * Returns the changed classes of a library by their file names, for a jar that stands before all others. `prefix` is the start of
+   * their names. The map is empty if no such class makes one of these calls, or if the program's Storm has no ASM.
+   */
+  async redirectLibrary(
+    { toolchain }: PreparedProgram,
+    prefix: string,
+    redirects: CallRedirects,
+  ): Promise<Map<string, Buffer>> {
+    const names = new Set(this.#jars.flatMap((jar) => [...jar.names].filter((name) => name.startsWith(prefix))));
+    const classes = [...names]
+      .filter((name) => name.endsWith(".class"))
+      .flatMap((name) => this.#jars.find((jar) => jar.has(name))?.read(name) ?? [])
+      .map((bytes) => new ClassFile(bytes))
+      .filter((file) => hasCall(file, redirects));
+    const rewriter = await findRewriter(toolchain);
+    if (classes.length === 0 || rewriter === null) return new Map();
+    const [rewritten = []] = await rewriteClasses(rewriter, [{ classes, redirects }]);
+    return new Map(rewritten.map(({ name, bytes }) => [`${name}.class`, bytes]));
   }
 }

@@ -12,7 +12,7 @@ export async function checkJar(
   options: CheckOptions,
   context: FileCheckContext & JavaContext<BuildEvent>,
 ): Promise<CheckReport> {
-  await using runner = await openJavaRunner(context, { ...program, signal: context.signal, calls: options.calls });
+  await using runner = await openJavaRunner(context, { ...options, ...program, signal: context.signal });
   const { outside } = runner.topology;
   if (outside.length > 0 && !(await context.confirmOutside(outside))) throw outsideRefusedError(outside);
   return await runCheck(runner, options, context);

@@ -1,5 +1,5 @@
 /** The errors of a check that only a Java program meets. */
-import { defineError, exitCodes, type StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, quoteTypedArg, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 
 /** `limitMs`: the time for which `main` has run. Null means that it has returned. */
@@ -46,4 +46,31 @@ const createError = defineError({
     why,
     hint,
   }),
+});
+
+export const topicUnreadError = defineError({
+  code: "SL-CHECK-TOPIC",
+  meaning: {
+    en: "check cannot read the topic of a spout for Kafka, so it has no input.",
+    zh: "check 读不到 Kafka spout 的 topic，所以没有输入。",
+  },
+  hint: {
+    en: "Add --topic NAME=FILE, with one record in each line. Or add --with kafka, if the cluster's own Kafka has the records.",
+    zh: "加上 --topic 名字=文件，文件里每行是一条记录。如果记录在集群自己的 Kafka 里，就加上 --with kafka。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (topics: readonly string[], address: string, cause: string) => {
+    const options = topics.map((topic) => `--topic ${quoteTypedArg(`${topic}=FILE`)}`).join(" ");
+    return {
+      what: {
+        en: `check cannot read the topic ${topics.join(", ")} through ${address}: ${cause}`,
+        zh: `check 无法通过 ${address} 读取 topic ${topics.join("、")}：${cause}`,
+      },
+      why: { en: "no Kafka runs there, or it cannot be reached", zh: "那里没有 Kafka 在运行，或者无法连接" },
+      hint: {
+        en: `add ${options}, with one record in each line; or add --with kafka, if the cluster's own Kafka has the records`,
+        zh: `加上 ${options}，文件里每行是一条记录；如果记录在集群自己的 Kafka 里，就加上 --with kafka`,
+      },
+    };
+  },
 });

@@ -29,7 +29,7 @@ import type {
 import { chooseNextStep } from "./next-step.ts";
 import type { TridentBatches } from "./trident-batches.ts";
 
-export interface JavaRunOptions extends Pick<StartCommand, "overlay" | "readsClock" | "reachesOutside"> {
+export interface JavaRunOptions extends Pick<StartCommand, "overlay" | "readsClock" | "reachesOutside" | "partitions"> {
   readonly runtime: Runtime;
   /** The topology's name. */
   readonly name: string;
@@ -80,6 +80,8 @@ export class JavaRun {
   /** True means that a spout has emitted after a silence. */
   hasPaused = false;
   readonly states: StateMessage[] = [];
+  /** The texts of RunStore.java. */
+  readonly store = new Map<string, string>();
   readonly #options: JavaRunOptions;
   readonly #scenario: Scenario;
   readonly #slots: Slot[];
@@ -310,15 +312,14 @@ export class JavaRun {
   }
 
   #createStartCommand(worker: number): StartCommand {
-    const { name, ownClasses, calls } = this.#options;
+    const { name, ownClasses, calls, partitions, overlay, readsClock, reachesOutside } = this.#options;
     const { seed, placement, input, tuplesMax, omissions, recordedInput } = this.#scenario;
     return {
       ...{ name, ownClasses, calls, worker, placement, input, tuplesMax, omissions, recordedInput, limits },
+      ...{ partitions, overlay, readsClock, reachesOutside },
       workers: this.#slots.length,
+      store: Object.fromEntries(this.store),
       trident: this.#options.batches?.progress,
-      overlay: this.#options.overlay,
-      readsClock: this.#options.readsClock,
-      reachesOutside: this.#options.reachesOutside,
       faults: this.#faults,
       pauses: this.#pauses,
       isReference: seed === referenceSeed,
@@ -330,7 +331,7 @@ export class JavaRun {
     else if (message.type === "tuple") this.#deliver(message.worker, `tuple ${message.task} ${message.base64}`);
     else if (message.type === "checkpoint-fail") this.#counts.checkpointFails++;
     else if (message.type === "state") this.states.push(message);
-    else if (message.type === "put") this.#options.batches?.put(message.key, message.text);
+    else if (message.type === "put") this.#put(message.key, message.text);
     else if (message.type === "struck") this.#faults[message.fault] = null;
     else if (message.type === "dying") this.#handleDeath(worker, message);
     else if (message.type === "status") {
@@ -346,6 +347,11 @@ export class JavaRun {
       this.#startedMs = this.#now();
       for (const line of [...slot.inbox.splice(0), "probe"]) slot.java?.send(line);
     }
+  }
+
+  #put(key: string, text: string | null): void {
+    if (text === null) this.store.delete(key);
+    else this.store.set(key, text);
   }
 
   #deliver(worker: number, line: string): void {

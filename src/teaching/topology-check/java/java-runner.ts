@@ -20,24 +20,44 @@ import {
   prepareProgram,
   programFailedError,
 } from "../../../storm/java/program/index.ts";
-import { unpackCode } from "../../../storm/user-code/index.ts";
+import { unpackCode, zipFiles } from "../../../storm/user-code/index.ts";
 import { assertCallsFit } from "../calls.ts";
 import { RunFiles } from "../files/run-files.ts";
 import { isCoordinatorId, listSpouts, listUserComponents } from "../graph.ts";
+import { type RecorderOptions, TopicRecorder } from "../kafka/topic-recorder.ts";
 import { noteFixedBatches } from "../reasons.ts";
-import { type DrpcCall, type Runner, referenceSeed, type Scenario, type TopologyGraph } from "../runner.ts";
+import {
+  type DrpcCall,
+  type Runner,
+  referenceSeed,
+  type Scenario,
+  type TopicSummary,
+  type TopologyGraph,
+} from "../runner.ts";
 import { addDeclarations } from "./declarations.ts";
 import { noTopologyError } from "./errors.ts";
 import { JavaRun } from "./java-run.ts";
-import type { CapturedTopology } from "./messages.ts";
-import { childProcesses, fileWrites, listOutside, mayChangeFiles } from "./outside-calls.ts";
+import { readSpoutTopics } from "./kafka-spouts.ts";
+import type { CapturedTopology, StartCommand } from "./messages.ts";
+import {
+  childProcesses,
+  fileWrites,
+  kafka,
+  listOutside,
+  mayChangeFiles,
+  reachesKafka,
+  redis,
+  skippedClasses,
+  usesOnlyJedis,
+} from "./outside-calls.ts";
+import { jedisRedirects, PrivateRedis } from "./private-redis.ts";
 import { TridentInput } from "./trident-batches.ts";
 import { nameTridentComponent } from "./trident-names.ts";
-import { addStates } from "./trident-states.ts";
+import { addStates, isBookkeeping } from "./trident-states.ts";
 import { ProcessChoice, readsClock, usesProcessState } from "./warm-processes.ts";
 import { type PoolOptions, type ProcessKind, WorkerPool } from "./worker-pool.ts";
 
-export interface JavaRunnerOptions extends JarOptions {
+export interface JavaRunnerOptions extends JarOptions, RecorderOptions {
   /** Ends the wait for the program's `main`. */
   readonly signal: AbortSignal;
   /** The input of a DRPC topology. Default: none. */
@@ -76,7 +96,10 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
   try {
     const temporary = await createTemporaryFolder(runtime, "storm-lab-check-");
     resources.unshift(temporary);
-    const code = await ProgramCode.read(runtime.fs, program);
+    const code = await ProgramCode.read(runtime.fs, program, skippedClasses);
+    const jedis = await redirectJedis(program, code, temporary.path);
+    const privateRedis = jedis === null ? null : await PrivateRedis.start(runtime, temporary.path, options.signal);
+    if (privateRedis !== null) resources.unshift(privateRedis);
     // The overlay needs ASM, which an old Storm lacks. The user is then asked before a file is written.
     const hasOverlay = mayChangeFiles(code.calls) && (await findRewriter(program.toolchain)) !== null;
     const poolOptions = {
@@ -85,7 +108,8 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
       program,
       hasOverlay,
       folder: temporary.path,
-      jvmOptions: options.jvmOptions ?? [],
+      jars: [...(jedis === null ? [] : [jedis]), ...program.linked.paths],
+      jvmOptions: [...(options.jvmOptions ?? []), ...(privateRedis === null ? [] : [privateRedis.jvmOption])],
     };
     const pool = await WorkerPool.open(poolOptions);
     resources.unshift(pool);
@@ -97,8 +121,12 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
         calls,
         topology.components.flatMap(({ functionName }) => functionName ?? []),
       );
+    await privateRedis?.save();
+    const recorder = new TopicRecorder(runtime, options);
+    const partitions = await readSpoutTopics(runtime, recorder, topology.components);
+    const input = { calls, partitions, topics: recorder.summaries, privateRedis };
     return {
-      ...(await createRunner(context, pool, poolOptions, code, { ...topology, calls })),
+      ...(await createRunner(context, pool, poolOptions, code, topology, input)),
       [Symbol.asyncDispose]: dispose,
     };
   } catch (error) {
@@ -107,24 +135,42 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
   }
 }
 
+/** What the runs get besides the topology. */
+interface RunInput extends Pick<StartCommand, "calls" | "partitions"> {
+  readonly topics: readonly TopicSummary[];
+  /** Null means that the program uses no Redis, or the user's own. */
+  readonly privateRedis: PrivateRedis | null;
+}
+
+/** Returns the path of a jar whose classes lead Jedis to a private Redis. Null means that there is no such need, or no such way. */
+async function redirectJedis(program: PreparedProgram, code: ProgramCode, folder: string): Promise<string | null> {
+  if (!usesOnlyJedis(code.calls)) return null;
+  const classes = await code.redirectLibrary(program, "redis/clients/", jedisRedirects);
+  if (classes.size === 0) return null;
+  await program.toolchain.runtime.fs.writeFile(`${folder}/jedis.jar`, await zipFiles(classes));
+  return `${folder}/jedis.jar`;
+}
+
 async function createRunner(
   context: JavaContext<BuildEvent>,
   pool: WorkerPool,
-  { runtime, program, folder, hasOverlay }: PoolOptions,
+  { runtime, program, folder, hasOverlay, jars: allJars }: PoolOptions,
   code: ProgramCode,
-  { name, components, conf, calls }: CapturedTopology & { readonly calls: readonly DrpcCall[] },
+  { name, components, conf }: CapturedTopology,
+  { calls, partitions, topics, privateRedis }: RunInput,
 ): Promise<Omit<Runner, typeof Symbol.asyncDispose>> {
-  const reached = listOutside(code.calls, conf);
+  const unknownSpouts = reachesKafka(code.calls, components) ? [kafka] : [];
+  const reached = [...new Set([...listOutside(code.calls, conf), ...unknownSpouts])].filter(
+    (each) => each !== redis || privateRedis === null,
+  );
   const outside = reached.filter((each) => each !== fileWrites || !hasOverlay);
   const reachesServers = outside.some((each) => each !== fileWrites && each !== childProcesses);
   const hasChildren = outside.includes(childProcesses);
-  const jars = [...program.linked.paths];
   // A sleep may protect a server from too many requests.
   const shortened = reachesServers ? null : await code.redirect(program, sleeps);
-  if (shortened !== null) {
-    jars[0] = `${folder}/short-sleeps.jar`;
-    await runtime.fs.writeFile(jars[0], shortened);
-  }
+  const shortenedJar = `${folder}/short-sleeps.jar`;
+  if (shortened !== null) await runtime.fs.writeFile(shortenedJar, shortened);
+  const jars = allJars.map((path) => (shortened !== null && path === program.linked.paths[0] ? shortenedJar : path));
   if (hasChildren) await unpackCode(runtime.fs, await runtime.fs.readFile(program.run.jar), folder);
   const childOptions = [conf["topology.worker.childopts"]].flat().flatMap(parseJavaOptions);
   // Other options may name a port, or a collector that does not fit ours.
@@ -148,11 +194,12 @@ async function createRunner(
     await using files = new RunFiles(runtime.fs, `${folder}/run-${runs++}`, scenario, folder);
     files.overlay.inherit(`${folder}/main`);
     if (hasChildren) await files.preparePython();
+    await privateRedis?.restore();
     const hasSteadySpouts = isSteady.get(key) === true;
     const batches = isTrident ? input.begin(scenario, traits.readsClock && !hasSteadySpouts) : undefined;
     const run = new JavaRun(
       {
-        ...{ runtime, name, spouts, flow, calls, batches, hasSteadySpouts, ...traits },
+        ...{ runtime, name, spouts, flow, calls, partitions, batches, hasSteadySpouts, ...traits },
         overlay: files.overlay.folder,
         ownClasses: code.ownClassNames,
         messageTimeoutMs: 1000 * Number(conf["topology.message.timeout.secs"] ?? messageTimeoutSecs),
@@ -170,8 +217,10 @@ async function createRunner(
     );
     const record = await run.run(signal);
     isSteady.set(key, isSteady.get(key) !== false && !(batches ?? run).hasPaused && !reachesServers);
-    const whole = await files.addTo(record);
-    return isTrident ? addStates(whole, run.states, reachesServers) : whole;
+    const isResult = (key: string) => !run.store.has(`redis/${key}`) && !(isTrident && isBookkeeping(key));
+    const stored = privateRedis === null ? {} : { [redis]: await privateRedis.read(isResult) };
+    const whole = await files.addTo({ ...record, stored, topics });
+    return isTrident ? addStates(whole, run.states, reachesServers || privateRedis !== null) : whole;
   };
   const choice = new ProcessChoice(chooseProcessKind(context, code, reached));
   return {
@@ -186,7 +235,7 @@ function describeComponents(
   code: ProgramCode,
 ): Omit<TopologyGraph, "name" | "outside"> {
   const calls = code.listLocatedCalls();
-  const nodes = all.map(({ functionName, trident, ...node }) => ({
+  const nodes = all.map(({ functionName, trident, kafka, ...node }) => ({
     ...node,
     ...(trident && nameTridentComponent(trident, calls)),
   }));

@@ -1,5 +1,6 @@
 /** What storm-lab and the classes in `agent/` tell each other, one message a line. */
 import type { ResultObject } from "../../../storm/results/values.ts";
+import type { RecordedPartition, TopicSource } from "../kafka/topic-recorder.ts";
 import type { limits } from "../limits.ts";
 import type { ComponentNode, DrpcCall, Fault, RunRecord, Scenario, TaskEvent } from "../runner.ts";
 
@@ -25,10 +26,12 @@ export interface StartCommand
   /** False means that the code cannot notice how much time passes. */
   readonly readsClock: boolean;
   readonly reachesOutside: boolean;
-  /** Only for Trident: the last batch that may begin, whether the calls have begun, and the texts of RunStore.java. */
-  readonly trident?:
-    | { readonly lastTxid: number; readonly isCalling: boolean; readonly store: Readonly<Record<string, string>> }
-    | undefined;
+  /** The texts of RunStore.java. */
+  readonly store: Readonly<Record<string, string>>;
+  /** What each spout for Kafka reads, by its component's id. Keys and values are in base64. */
+  readonly partitions: Readonly<Record<string, readonly RecordedPartition[]>>;
+  /** Only for Trident: the last batch that may begin, and whether the calls have begun. */
+  readonly trident?: { readonly lastTxid: number; readonly isCalling: boolean } | undefined;
 }
 
 /**
@@ -99,6 +102,14 @@ export interface CapturedComponent extends ComponentNode {
   /** Only for a DRPCSpout. */
   readonly functionName?: string;
   readonly trident: TridentOutline | null;
+  /** `unknown`: the component runs one of Storm's spouts for Kafka, but a check cannot take its place. Null means that it runs none. */
+  readonly kafka: KafkaOutline | "unknown" | null;
+}
+
+/** Where a spout for Kafka reads. */
+export interface KafkaOutline extends Pick<TopicSource, "topics" | "isolationLevel"> {
+  /** The addresses of brokers, or the ZooKeeper and the path in it that has them. */
+  readonly brokers: string | { readonly servers: string; readonly path: string };
 }
 
 /** The parts of the user's code that a component of Trident runs. */

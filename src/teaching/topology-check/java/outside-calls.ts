@@ -1,21 +1,56 @@
 /** Tells from the calls in a Java program what it reaches outside its process. Reading a file is not among that. This code is pure. */
 import type { ProgramCode } from "../../../storm/java/program/index.ts";
+import type { CapturedComponent } from "./messages.ts";
 
 export const childProcesses = "child processes";
 export const fileWrites = "file writes";
+export const kafka = "Kafka";
+export const redis = "Redis";
+
+const kafkaSpouts = /^(org\/apache\/)?storm\/kafka\/(spout\/)?(KafkaSpout|trident\/\w*Spout(Opaque|Transactional)?)$/;
+
+/** The code of these classes does not count. The agent takes the place of the spouts, and Jedis is known by the calls to it. */
+export const skippedClasses = new RegExp(`${kafkaSpouts.source}|^redis/clients/`);
+
+/** These clients need another kind of Redis than a plain single server, or they do not connect through Jedis. */
+const otherRedisClients =
+  /^(io\/lettuce|org\/redisson)\/|^(redis\/clients|org\/apache\/storm\/redis)\/.*(Cluster|Sentinel)/;
+
+/** Returns true if the program uses Redis, and a check can lead all its connections to a server of its own. */
+export function usesOnlyJedis(calls: ProgramCode["calls"]): boolean {
+  return listOutside(calls, {}).includes(redis) && !listOwners(calls).some((owner) => otherRedisClients.test(owner));
+}
+
+/** Returns true if one of Storm's spouts for Kafka would run as it is. That includes one that a spout of the user has inside. */
+export function reachesKafka(
+  calls: ProgramCode["calls"],
+  components: readonly Pick<CapturedComponent, "kafka">[],
+): boolean {
+  const hasSpout = listOwners(calls).some((owner) => kafkaSpouts.test(owner));
+  return (
+    components.some(({ kafka }) => kafka === "unknown") || (hasSpout && components.every(({ kafka }) => kafka === null))
+  );
+}
+
+function listOwners({ own }: ProgramCode["calls"]): string[] {
+  return [...own].map((call) => call.slice(0, call.indexOf(".")));
+}
 
 /** Libraries have many branches that a program never takes. So only the strong signs count there. */
 const strongSigns: Readonly<Record<string, RegExp>> = {
   "java.net":
     /^javax?\/(net\/\w*Socket\.<init>|net\/.*\.createSocket|nio\/channels\/\w*(Socket|Datagram)Channel\.open)/,
   "java.sql": /^(java\/sql\/DriverManager|javax\/sql\/DataSource)\.getConnection/,
+  [redis]: /^redis\/clients\//,
 };
 
 const ownSigns: Readonly<Record<string, RegExp>> = {
   "java.net": /^(java\/net\/(URL\.open|http\/)|org\/apache\/(http|hc)\/|okhttp3\/)/,
   "java.sql": /^(java\/sql\/(Connection|\w*Statement)\.|org\/apache\/storm\/jdbc\/|org\/springframework\/jdbc\/)/,
-  Redis: /^(redis\/clients|io\/lettuce|org\/redisson|org\/apache\/storm\/redis)\//,
-  Kafka: /^(kafka|org\/apache\/kafka|org\/apache\/storm\/kafka)\//,
+  [redis]: /^(redis\/clients|io\/lettuce|org\/redisson|org\/apache\/storm\/redis)\//,
+  // reachesKafka looks at Storm's own spouts.
+  [kafka]:
+    /^((org\/apache\/)?(storm\/)?kafka)\/.*(Producer|Consumer|Connector|Admin(Client|Utils)?|KafkaBolt|KafkaState\w*)\./,
   Hadoop: /^org\/apache\/(hadoop|storm\/(hdfs|hbase|hive))\//,
   MongoDB: /^(com\/mongodb|org\/apache\/storm\/mongodb)\//,
   ZooKeeper: /^org\/apache\/(storm\/shade\/org\/apache\/)?(zookeeper|curator)\//,

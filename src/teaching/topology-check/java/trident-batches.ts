@@ -1,4 +1,4 @@
-/** Trident begins batches for ever. This decides where a run ends, and keeps what survives its kills. This code is pure. */
+/** Trident begins batches for ever. This decides where a run ends. This code is pure. */
 import { referenceSeed, type Scenario, type TaskEvent } from "../runner.ts";
 import type { Command, StartCommand } from "./messages.ts";
 
@@ -41,7 +41,6 @@ export class TridentBatches {
   /** The tuples of all first attempts. */
   tuples = 0;
   readonly #limits: BatchLimits;
-  readonly #store = new Map<string, string>();
   #isAskedAgain = false;
   #isCalling = false;
 
@@ -50,13 +49,7 @@ export class TridentBatches {
   }
 
   get progress(): StartCommand["trident"] {
-    return { lastTxid: this.lastTxid, isCalling: this.#isCalling, store: Object.fromEntries(this.#store) };
-  }
-
-  /** Keeps a text of RunStore.java. Null removes it. */
-  put(key: string, text: string | null): void {
-    if (text === null) this.#store.delete(key);
-    else this.#store.set(key, text);
+    return { lastTxid: this.lastTxid, isCalling: this.#isCalling };
   }
 
   /** Takes an event of a spout. Returns the command for all workers, if there is one. */

@@ -44,8 +44,13 @@ export function addStates(record: RunRecord, messages: readonly StateMessage[], 
   };
 }
 
+/** Returns true if a state probably has this field or key only to recognize a replay. */
+export function isBookkeeping(name: string): boolean {
+  return bookkeepingField.test(name);
+}
+
 function omitBookkeeping(fields: ResultObject): ResultObject {
-  return Object.fromEntries(Object.entries(fields).filter(([name]) => !bookkeepingField.test(name)));
+  return Object.fromEntries(Object.entries(fields).filter(([name]) => !isBookkeeping(name)));
 }
 
 function isEmpty(value: ResultValue): boolean {

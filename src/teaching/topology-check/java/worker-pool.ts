@@ -21,6 +21,8 @@ export interface PoolOptions {
   readonly jvmOptions: readonly string[];
   /** True means that each process uses an overlay in place of the user's files. */
   readonly hasOverlay: boolean;
+  /** The user's jars for `main`. */
+  readonly jars: readonly string[];
 }
 
 /** What the workers get besides Storm and the agent. */
@@ -75,15 +77,9 @@ export class WorkerPool implements AsyncDisposable {
 
   /** Starts the user's `main`. */
   startCapture(): Promise<JavaProcess> {
-    const { folder, program } = this.#options;
+    const { folder, program, jars } = this.#options;
     const { home, linked, run } = program;
-    const classPath = [
-      this.#agent.capture,
-      ...listStormJars(home, "lib"),
-      this.#agent.worker,
-      ...linked.front,
-      ...linked.paths,
-    ];
+    const classPath = [this.#agent.capture, ...listStormJars(home, "lib"), this.#agent.worker, ...linked.front, ...jars];
     // StormSubmitter uploads this file, which nobody keeps.
     const flags = [`-Dstorm.jar=${this.#agent.capture}`];
     return this.#start(

@@ -5,6 +5,7 @@ import { Channel, type ParentChannel, type Runtime } from "../../../runtime/inde
 import { receiveLocalSubmissions } from "../../../storm/user-code/index.ts";
 import { createHangDetector, hangError, toWorkerError, uncaughtError } from "../../../storm/worker/index.ts";
 import { runCheck } from "../check.ts";
+import { TopicRecorder } from "../kafka/topic-recorder.ts";
 import type { CheckWorker, CheckWorkerListener, Simulator, SimulatorListener } from "./messages.ts";
 import { OutsideAccessError, SimulatedRunner } from "./simulated-runner.ts";
 import type { UserCodeHost } from "./user-code-host.ts";
@@ -33,7 +34,12 @@ export async function runCheckProcess(runtime: Runtime, parent: ParentChannel, h
         if (!claim(thrown)) fail(uncaughtError(thrown) ?? toWorkerError(thrown));
         return true;
       });
-    const runner = await SimulatedRunner.open(runtime, source, { ...host, claimErrors });
+    const runner = await SimulatedRunner.open(
+      runtime,
+      source,
+      { ...host, claimErrors },
+      new TopicRecorder(runtime, options),
+    );
     simulator = runner;
     alive.cancel();
     const report = await runCheck(runner, options, { signal: new AbortController().signal, onProgress });

@@ -1,5 +1,6 @@
 /** A real worker whose tasks are wrapped in probes. It runs the same in a simulated process and in a real one. */
 
+import { type KafkaClients, replaceKafkaClients } from "../../../extensions/connectors/index.ts";
 import {
   BatchBolt,
   CallSpout as BatchCallSpout,
@@ -15,6 +16,8 @@ import type { LoadedTopology } from "../../../storm/user-code/index.ts";
 import { componentError, Worker } from "../../../storm/worker/index.ts";
 import { createPythonEnvironment } from "../files/python-overlay.ts";
 import { isInternalId } from "../graph.ts";
+import { createRecordedReader } from "../kafka/recorded-reader.ts";
+import { type KafkaCalls, nameTopic } from "../kafka/run-kafka.ts";
 import { type DrpcCall, type Fault, referenceSeed, type Scenario, type TaskEvent } from "../runner.ts";
 import { findCallSite } from "./call-sites.ts";
 import { CallSpout, replaceDrpcComponent } from "./drpc-calls.ts";
@@ -98,6 +101,7 @@ export class ProbedWorker implements ProbeListener {
     const { loaded, scenarioPlan, worker, listen } = options;
     this.recordsSites = options.scenario.seed === referenceSeed;
     const runtime = this.#createRuntime();
+    replaceKafkaClients(runtime, this.#createKafkaClients());
     const topologyId = `${loaded.name}-1-0`;
     this.worker = new Worker({
       runtime,
@@ -255,8 +259,36 @@ export class ProbedWorker implements ProbeListener {
       scanPage: async (prefix) => ({ texts: await call("scan", prefix), cursor: null }),
       write: (changes) => call("write", changes),
       writeIf: (expected, changes) => call("writeIf", expected, changes),
-      run: (statements) => call("run", statements),
+      // A stateful bolt asks whether Apache Storm has left a state in Redis. That is no write, and a run has no such state.
+      run: async (statements) => (statements[0]?.[0] === "EXISTS" ? [0] : call("run", statements)),
       close: async () => {},
+    };
+  }
+
+  #createKafkaClients(): KafkaClients {
+    const call = async <T>(kafka: keyof KafkaCalls, ...args: unknown[]): Promise<T> => {
+      const response = await this.#request({ kafka, args });
+      if ("error" in response) throw new Error(response.error);
+      return response.value as T;
+    };
+    return {
+      openReader: async ({ groupId, ...source }) =>
+        createRecordedReader(this.#options.runtime.timers, {
+          readPartitions: () => call("readPartitions", source),
+          fetchCommitted: () => call("fetchCommitted", groupId),
+          commit: (offsets) => call("commit", groupId, offsets),
+          isFirstLook: (partition) => call("isFirstLook", groupId, partition),
+        }),
+      openWriter: async () => {
+        const probe = this.#probes.get(getRunningTask());
+        return {
+          send: (records) => {
+            probe?.record({ kind: "write", text: nameTopic(records[0]?.topic ?? "") });
+            return call("send", records);
+          },
+          close: async () => {},
+        };
+      },
     };
   }
 

@@ -7,6 +7,8 @@ import type { Conf } from "../../../storm/topology/index.ts";
 import { checkWorkerCommand } from "../check-file.ts";
 import { workerEndedError } from "../errors.ts";
 import { RunFiles } from "../files/run-files.ts";
+import { RunKafka } from "../kafka/run-kafka.ts";
+import { type RecorderOptions, TopicRecorder } from "../kafka/topic-recorder.ts";
 import {
   isDisturbed,
   type Runner,
@@ -36,6 +38,7 @@ export class ProcessRunner implements Runner {
   readonly #source: TopologyFile;
   readonly #described: PlannableTopology;
   readonly #readSchema: SchemaReader;
+  readonly #recorder: TopicRecorder;
   /** The time that the tuples of the first run took. */
   #workMs: number | null = null;
   #runs = 0;
@@ -45,7 +48,9 @@ export class ProcessRunner implements Runner {
     source: TopologyFile,
     described: PlannableTopology,
     outside: readonly string[],
+    options: RecorderOptions,
   ) {
+    this.#recorder = new TopicRecorder(runtime, options);
     this.#runtime = runtime;
     this.#source = source;
     this.#described = described;
@@ -54,9 +59,14 @@ export class ProcessRunner implements Runner {
   }
 
   /** `outside`: what the code reaches. */
-  static async open(runtime: Runtime, source: TopologyFile, outside: readonly string[]): Promise<ProcessRunner> {
+  static async open(
+    runtime: Runtime,
+    source: TopologyFile,
+    outside: readonly string[],
+    options: RecorderOptions,
+  ): Promise<ProcessRunner> {
     await using workers = new RealWorkers(runtime, { ...source, folder: `${source.folder}/described` }, {});
-    return new ProcessRunner(runtime, source, await workers.describe(), outside);
+    return new ProcessRunner(runtime, source, await workers.describe(), outside, options);
   }
 
   async run(scenario: Scenario, signal: AbortSignal): Promise<RunRecord> {
@@ -69,7 +79,7 @@ export class ProcessRunner implements Runner {
     await using files = new RunFiles(runtime.fs, folder, scenario);
     await files.preparePython();
     await using processes = new RealWorkers(runtime, { ...this.#source, folder }, overrides);
-    const storage = new Storage(this.#readSchema);
+    const storage = new Storage(this.#readSchema, new RunKafka((source) => this.#recorder.read(source)));
     const options = {
       runtime,
       graph: this.topology,
@@ -84,7 +94,7 @@ export class ProcessRunner implements Runner {
     this.#workMs ??= processes.workMs;
     // A worker may hold the lock of a database.
     await processes[Symbol.asyncDispose]();
-    return await files.addTo({ ...record, events: sortByCause(record.events) });
+    return await files.addTo({ ...record, events: sortByCause(record.events), topics: this.#recorder.summaries });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {}

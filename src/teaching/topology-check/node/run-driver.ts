@@ -46,10 +46,11 @@ export class RunDriver {
   #wake: () => void = () => {};
 
   constructor(options: RunDriverOptions) {
+    const { graph, scenarioPlan, scenario, timing, storage } = options;
     this.#options = options;
-    this.#faults = options.scenario.faults;
-    this.#pauses = [...options.scenario.pauses];
-    this.#monitor = new RunMonitor(options.graph, options.scenarioPlan, options.scenario, options.timing);
+    this.#faults = scenario.faults;
+    this.#pauses = [...scenario.pauses];
+    this.#monitor = new RunMonitor(graph, scenarioPlan, scenario, timing, () => storage.kafka.isRead);
   }
 
   /** Rejects with the user's error if it comes before any fault. The caller ends the workers. */

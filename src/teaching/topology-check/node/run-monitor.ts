@@ -40,6 +40,7 @@ export class RunMonitor {
   /** The checkpoints that were committed since the last fault. */
   readonly #commits = new Set<number>();
   readonly #isTransactional: boolean;
+  readonly #readsTopics: () => boolean;
   #batchTuples = 0;
   #boltFailures = 0;
   #isHopeless = false;
@@ -49,11 +50,18 @@ export class RunMonitor {
   #spoutEmitMs = 0;
   #recoversUntilMs = 0;
 
-  constructor(graph: TopologyGraph, { plan, tasks, timeoutMs }: ScenarioPlan, scenario: Scenario, timing: Timing) {
+  constructor(
+    graph: TopologyGraph,
+    { plan, tasks, timeoutMs }: ScenarioPlan,
+    scenario: Scenario,
+    timing: Timing,
+    readsTopics = () => false,
+  ) {
     const spouts = listSpouts(listUserComponents(graph));
     const extendedTimeoutMs = (plan.conf["topology.message.timeout.secs"] as number) * 1000;
     this.#scenario = scenario;
     this.#timing = timing;
+    this.#readsTopics = readsTopics;
     this.#isTransactional = graph.isTransactional;
     this.#spoutOfTask = new Map(
       tasks.filter(({ component }) => spouts.includes(component)).map((task) => [task.id, task.component]),
@@ -138,9 +146,9 @@ export class RunMonitor {
     if (spout === undefined) return;
     this.#seen.spoutEmit = true;
     this.#failing.delete(task);
-    // A batch cannot be cut short, so Trident's input must end by itself. Each fault may replay all of it.
+    // A batch cannot be cut short, so Trident's input must end by itself, as a recorded topic does. Each fault may replay all of it.
     const { tuplesMax, faults } = this.#scenario;
-    if (this.#isTransactional && ++this.#batchTuples > tuplesMax * (1 + 3 * faults.length)) {
+    if (this.#isTransactional && !this.#readsTopics() && ++this.#batchTuples > tuplesMax * (1 + 3 * faults.length)) {
       this.limitedSpouts.add(spout);
       this.#isHopeless = true;
     }

@@ -18,6 +18,8 @@ import type { Conf } from "../../../storm/topology/index.ts";
 import { type LoadedTopology, loadTopologyCopy } from "../../../storm/user-code/index.ts";
 import { uncaughtError } from "../../../storm/worker/index.ts";
 import { RunFiles } from "../files/run-files.ts";
+import { RunKafka } from "../kafka/run-kafka.ts";
+import type { RecordedPartition, TopicRecorder, TopicSource } from "../kafka/topic-recorder.ts";
 import { isDisturbed, type Runner, type RunRecord, type Scenario, type TopologyGraph } from "../runner.ts";
 import { loadDescribed } from "./load-described.ts";
 import { createFileListener, ProbedWorker, type WorkerCommand, type WorkerListener } from "./probed-worker.ts";
@@ -60,6 +62,11 @@ export class SimulatedRunner implements Runner {
   readonly #real: Runtime;
   readonly #source: TopologyFile;
   readonly #readSchema: SchemaReader;
+  readonly #recorder: TopicRecorder;
+  /** Runs a function as none of the user's code, so it has real timers and sockets. */
+  readonly #runOutside = AsyncLocalStorage.snapshot();
+  /** The reads of topics that are under way. The world stands still meanwhile. */
+  readonly #reads = new Set<Promise<void>>();
   #loaded!: PlannableTopology;
   #runs = 0;
   /** The virtual time that the first run took. */
@@ -67,14 +74,20 @@ export class SimulatedRunner implements Runner {
   #outside: OutsideAccessError | null = null;
   #waitsForPendingWork = true;
 
-  private constructor(real: Runtime, source: TopologyFile) {
+  private constructor(real: Runtime, source: TopologyFile, recorder: TopicRecorder) {
+    this.#recorder = recorder;
     this.#real = real;
     this.#source = source;
     this.#readSchema = createSchemaReader(real);
   }
 
-  static async open(real: Runtime, source: TopologyFile, host: UserCodeHost): Promise<SimulatedRunner> {
-    const runner = new SimulatedRunner(real, source);
+  static async open(
+    real: Runtime,
+    source: TopologyFile,
+    host: UserCodeHost,
+    recorder: TopicRecorder,
+  ): Promise<SimulatedRunner> {
+    const runner = new SimulatedRunner(real, source, recorder);
     redirectFiles(() => current.getStore()?.files);
     observeOutsideAccess((access) => {
       if (access.opens && current.getStore() !== undefined) runner.#refuse(access);
@@ -105,6 +118,8 @@ export class SimulatedRunner implements Runner {
     let checkedMs = -1;
     world.holdBy(() => {
       if (processes.loading !== null) return processes.loading;
+      const [read] = this.#reads;
+      if (read !== undefined) return read;
       if (world.nowMs === checkedMs || !this.#waitsForPendingWork) return null;
       checkedMs = world.nowMs;
       return this.#waitForPendingWork();
@@ -116,7 +131,7 @@ export class SimulatedRunner implements Runner {
       scenarioPlan,
       timing: virtualTiming,
       processes,
-      storage: new Storage(this.#readSchema),
+      storage: new Storage(this.#readSchema, new RunKafka((source) => this.#readTopics(source))),
       signal,
     });
     const finished = Promise.withResolvers<RunRecord>();
@@ -127,7 +142,7 @@ export class SimulatedRunner implements Runner {
       const deadlineMs = dayMs + 1000 * scenarioPlan.timeoutMs;
       const record = await world.finish(finished.promise, { what: "the end of the run", deadlineMs });
       this.#referenceMs ??= world.nowMs - startedMs;
-      return await files.addTo(record);
+      return await files.addTo({ ...record, topics: this.#recorder.summaries });
     } finally {
       await processes.abandon();
     }
@@ -145,6 +160,14 @@ export class SimulatedRunner implements Runner {
       ...overrides,
       "topology.message.timeout.secs": Math.ceil(timeoutMs / 1000),
     });
+  }
+
+  #readTopics(source: TopicSource): Promise<RecordedPartition[]> {
+    const partitions = this.#runOutside(() => this.#recorder.read(source));
+    const forget = (): void => void this.#reads.delete(read);
+    const read = partitions.then(forget, forget);
+    this.#reads.add(read);
+    return partitions;
   }
 
   /** The user's code may catch the error, so the run is ended here, too. */

@@ -1,9 +1,9 @@
 /**
- * Stands in for all that storm-lab's own components keep: states, ZooKeeper's positions, and tables of SQLite and Redis. It lives for one
- * run, outside of the workers, so the user's own databases stay untouched.
+ * Stands in for all that storm-lab's own components keep: states, ZooKeeper's positions, tables of SQLite and Redis, and Kafka. It lives
+ * for one run, outside of the workers, so the user's own databases stay untouched.
  */
 
-import { getErrorMessage } from "../../../platform/base/index.ts";
+import { findRootCause } from "../../../extensions/connectors/index.ts";
 import { type Database, parseDatabaseAddress, type Statement } from "../../../runtime/index.ts";
 import { SqliteConnection } from "../../../runtime/real/foreign-code.ts";
 import {
@@ -15,9 +15,12 @@ import {
 } from "../../../storm/results/values.ts";
 import { ChangelogState, MemoryStore, serializeValue } from "../../../storm/stateful/index.ts";
 import { encodeKey, MemoryTransactionalState, type TransactionalState } from "../../../storm/topology/index.ts";
+import type { KafkaCalls, RunKafka } from "../kafka/run-kafka.ts";
+import { toRedisValue } from "../redis-value.ts";
 import { nameState } from "../runner.ts";
 
 export type StorageRequest =
+  | { readonly kafka: keyof KafkaCalls; readonly args: readonly unknown[] }
   | { readonly address: null; readonly method: keyof TransactionalState; readonly args: readonly unknown[] }
   | {
       readonly address: string;
@@ -45,6 +48,7 @@ interface Entry {
 }
 
 export class Storage {
+  readonly kafka: RunKafka;
   readonly #readSchema: SchemaReader;
   readonly #transactional = new MemoryTransactionalState();
   readonly #sqlite = new Map<string, Promise<SqliteConnection>>();
@@ -52,19 +56,22 @@ export class Storage {
   /** The values of states, by address and key. */
   readonly #entries = new Map<string, Map<string, Entry>>();
 
-  constructor(readSchema: SchemaReader) {
+  constructor(readSchema: SchemaReader, kafka: RunKafka) {
+    this.kafka = kafka;
     this.#readSchema = readSchema;
   }
 
   async handle(request: StorageRequest): Promise<StorageResponse> {
     try {
+      if ("kafka" in request)
+        return { value: await Reflect.apply(this.kafka[request.kafka], this.kafka, request.args) };
       const { address, method, args } = request;
       if (address === null)
         return { value: await Reflect.apply(this.#transactional[method], this.#transactional, args) };
       if (method === "run") return { value: await this.#run(address, args[0] as Statement[]) };
       return { value: this.#access(request) };
     } catch (error) {
-      return { error: getErrorMessage(error) };
+      return { error: findRootCause(error) };
     }
   }
 
@@ -91,10 +98,10 @@ export class Storage {
         state[name.replace(/^"(.*)"$/s, "$1")] = JSON.parse(text) as ResultValue;
       }
     }
-    return mergeByName([stored]);
+    return { ...mergeByName([stored]), ...this.kafka.stored };
   }
 
-  #access({ address, method, args, component }: StorageRequest & { address: string }): unknown {
+  #access({ address, method, args, component }: Extract<StorageRequest, { address: string }>): unknown {
     const entries = this.#entries.get(address) ?? new Map<string, Entry>();
     this.#entries.set(address, entries);
     const argument = args.at(-1);
@@ -153,16 +160,15 @@ export function nameWrite(address: string, method: "run" | "write", component: s
 
 /** Knows the commands that RedisStoreBolt sends. A member of a set has the value true. */
 function runRedisCommand(keys: ResultObject, [command, key = "", ...args]: readonly string[]): string {
-  const toValue = (text = ""): ResultValue => (text !== "" && Number.isFinite(Number(text)) ? Number(text) : text);
-  if (command === "SET") keys[key] = toValue(args[0]);
+  if (command === "SET") keys[key] = toRedisValue(args[0]);
   else if (command === "RPUSH") {
     keys[key] ??= [];
-    (keys[key] as ResultValue[]).push(toValue(args[0]));
+    (keys[key] as ResultValue[]).push(toRedisValue(args[0]));
   } else {
     keys[key] ??= copyObject({});
     const members = keys[key] as ResultObject;
-    if (command === "HSET") members[args[0] ?? ""] = toValue(args[1]);
-    else members[args.at(-1) ?? ""] = args.length === 1 || toValue(args.slice(0, -1).join(":"));
+    if (command === "HSET") members[args[0] ?? ""] = toRedisValue(args[1]);
+    else members[args.at(-1) ?? ""] = args.length === 1 || toRedisValue(args.slice(0, -1).join(":"));
   }
   return "OK";
 }

@@ -12,7 +12,7 @@ import { chooseViews } from "../analysis/views.ts";
 import { isCoordinatorId, listLastBolts, listSpouts } from "../graph.ts";
 import { limits } from "../limits.ts";
 import * as texts from "../reasons.ts";
-import { referenceSeed, type Scenario } from "../runner.ts";
+import { nameState, referenceSeed, type Scenario } from "../runner.ts";
 import { placeTasks } from "../scenarios.ts";
 import type { CheckSession } from "./session.ts";
 
@@ -119,15 +119,16 @@ async function hideEarlierResults(session: CheckSession, first: RunSummary): Pro
 }
 
 function findProblem(reference: RunSummary, isTransactional: boolean) {
-  const { ending, limitedSpouts } = reference.record;
-  const isEmpty = reference.nodes.every(
-    ({ id }) =>
-      reference.get(id).executed.length +
-        reference.get(id).written.length +
-        (isTransactional ? reference.get(id).steps : 0) ===
-      0,
-  );
-  if (isEmpty) return texts.reasons.noTuples;
+  const { ending, limitedSpouts, topics = [] } = reference.record;
+  const emptyTopic = topics.find(({ records }) => records === 0);
+  const hasOnlyEmptyTopics = topics.length > 0 && topics.every(({ records }) => records === 0);
+  // A checkpoint writes a state without any tuple, and so does Trident's first batch from an empty topic.
+  const isEmpty = reference.nodes.every(({ id }) => {
+    const { executed, written, steps } = reference.get(id);
+    const hasWorked = isTransactional && !hasOnlyEmptyTopics && steps > 0;
+    return executed.length === 0 && written.every((name) => name === nameState(id)) && !hasWorked;
+  });
+  if (isEmpty) return emptyTopic === undefined ? texts.reasons.noTuples : texts.explainEmptyTopic(emptyTopic.name);
   if (ending === "complete") return null;
   const isEndless = isTransactional && limitedSpouts.length > 0;
   return isEndless ? texts.explainEndlessBatches(reference.scenario.tuplesMax) : texts.reasons.unfinished;

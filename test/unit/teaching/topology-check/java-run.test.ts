@@ -39,6 +39,7 @@ it("a status from before a timeout causes no second one, which would fail the re
         name: "orders",
         spouts: [],
         flow: [],
+        partitions: {},
         ownClasses: [],
         overlay: "",
         calls: [],

@@ -2,7 +2,11 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { TaskStatus } from "../../../../src/teaching/topology-check/java/messages.ts";
 import { chooseNextStep, type IdleRun } from "../../../../src/teaching/topology-check/java/next-step.ts";
-import { listOutside } from "../../../../src/teaching/topology-check/java/outside-calls.ts";
+import {
+  listOutside,
+  reachesKafka,
+  usesOnlyJedis,
+} from "../../../../src/teaching/topology-check/java/outside-calls.ts";
 
 const task: TaskStatus = {
   ...{ id: 1, component: "bolt", isSpout: false, isInternal: false, pending: 0, held: 0 },
@@ -146,12 +150,32 @@ describe("what a Java program reaches outside", () => {
     const calls = {
       "java/sql/DriverManager.getConnection:(Ljava/lang/String;)Ljava/sql/Connection;": "java.sql",
       "redis/clients/jedis/Jedis.<init>:(Ljava/lang/String;I)V": "Redis",
-      "org/apache/storm/kafka/spout/KafkaSpout.<init>:(Lorg/apache/storm/kafka/spout/KafkaSpoutConfig;)V": "Kafka",
+      "org/apache/storm/kafka/bolt/KafkaBolt.<init>:()V": "Kafka",
+      "org/apache/kafka/clients/consumer/KafkaConsumer.<init>:(Ljava/util/Properties;)V": "Kafka",
+      "kafka/javaapi/producer/Producer.<init>:(Lkafka/producer/ProducerConfig;)V": "Kafka",
       "java/net/Socket.<init>:(Ljava/lang/String;I)V": "java.net",
       "org/apache/storm/task/ShellBolt.<init>:([Ljava/lang/String;)V": "child processes",
       "java/io/PrintWriter.<init>:(Ljava/lang/String;)V": "file writes",
     };
     for (const [call, name] of Object.entries(calls)) assert.deepEqual(list([call]), [name]);
+  });
+
+  it("has a spout for Kafka unless the agent takes its place", () => {
+    const own = new Set(["storm/kafka/KafkaSpout.<init>:(Lstorm/kafka/SpoutConfig;)V"]);
+    const calls = { own, libraries: new Set<string>() };
+    const kafka = { brokers: "localhost:9092", topics: ["lines"], isolationLevel: "read_uncommitted" } as const;
+    assert.equal(reachesKafka(calls, [{ kafka }, { kafka: null }]), false);
+    assert.equal(reachesKafka(calls, [{ kafka }, { kafka: "unknown" }]), true);
+    assert.equal(reachesKafka(calls, [{ kafka: null }]), true);
+  });
+
+  it("can have a private Redis only if all clients are Jedis for one server", () => {
+    const jedis = "redis/clients/jedis/Jedis.<init>:()V";
+    const judge = (own: string[], libraries: string[] = []) =>
+      usesOnlyJedis({ own: new Set(own), libraries: new Set(libraries) });
+    assert.deepEqual([judge([jedis]), judge([], [jedis]), judge([])], [true, true, false]);
+    for (const other of ["redis/clients/jedis/JedisCluster.get:()V", "io/lettuce/core/RedisClient.create:()V"])
+      assert.equal(judge([jedis, other]), false);
   });
 
   it("has no file that is only read, and no writer in memory", () => {

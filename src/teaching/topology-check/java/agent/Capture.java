@@ -81,12 +81,15 @@ public final class Capture extends NimbusStandIn {
             boolean isWindowed = WatchedBolt.findWindowed(bolt) != null;
             Map<String, Object> node = Json.object("id", id, "kind", "bolt", "tasks", tasks, "inputs", inputs, "isWindowed", isWindowed);
             node.put("trident", TridentOutline.describe(bolt));
+            Object executor = Reflection.findValue(Trident.findSpoutExecutor(bolt), "spout");
+            node.put("kafka", KafkaSource.describe(RecordedTridentSpout.unwrap(executor)));
             if (bolt instanceof ReturnResults) node.put("drpcRole", "answers");
             return node;
         }
         Object spout = Utils.getSetComponentObject(topology.get_spouts().get(id).get_spout_object());
         Map<String, Object> node = Json.object("id", id, "kind", "spout", "tasks", tasks, "inputs", inputs);
         node.put("trident", TridentOutline.describe(spout));
+        node.put("kafka", KafkaSource.describe(spout));
         if (spout instanceof RichSpoutBatchTriggerer) spout = Json.get(spout, "delegate");
         if (spout instanceof DRPCSpout) node.putAll(Json.object("drpcRole", "calls", "functionName", ((DRPCSpout) spout).get_function()));
         return node;

@@ -87,6 +87,7 @@ public final class CheckWorker {
         isStopping = false;
         pausesOver = 0;
         RedirectedFiles.beginRun((String) scenario.get("overlay"));
+        RunStore.load((Map<?, ?>) scenario.get("store"));
         System.setOut(new PrintStream(new WatchedTask.Output(), true, "UTF-8"));
         if (scenario.get("trident") != null) Trident.configure(conf, topology, (Map<?, ?>) scenario.get("trident"));
         Relay relay = start(conf, topology);

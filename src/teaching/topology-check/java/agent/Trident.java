@@ -13,6 +13,7 @@ import org.apache.storm.generated.Grouping;
 import org.apache.storm.generated.StormTopology;
 import org.apache.storm.grouping.CustomStreamGrouping;
 import org.apache.storm.task.WorkerTopologyContext;
+import org.apache.storm.topology.BasicBoltExecutor;
 import org.apache.storm.trident.drpc.ReturnResultsReducer;
 import org.apache.storm.trident.operation.TridentCollector;
 import org.apache.storm.trident.partition.IdentityGrouping;
@@ -23,6 +24,7 @@ import org.apache.storm.trident.spout.BatchSpoutExecutor;
 import org.apache.storm.trident.spout.IBatchID;
 import org.apache.storm.trident.spout.RichSpoutBatchExecutor;
 import org.apache.storm.trident.spout.RichSpoutBatchTriggerer;
+import org.apache.storm.trident.spout.TridentSpoutCoordinator;
 import org.apache.storm.trident.spout.TridentSpoutExecutor;
 import org.apache.storm.trident.testing.FixedBatchSpout;
 import org.apache.storm.trident.testing.LRUMemoryMapState;
@@ -43,7 +45,6 @@ final class Trident {
 
     /** Call it before each worker. */
     static void configure(Map<String, Object> conf, StormTopology topology, Map<?, ?> progress) {
-        RunStore.load((Map<?, ?>) progress.get("store"));
         TridentCoordinator.lastTxid = ObjectReader.getInt(progress.get("lastTxid"));
         DrpcCalls.isWaiting = !(Boolean) progress.get("isCalling");
         // These static maps would outlive a worker in a warm process.
@@ -57,12 +58,21 @@ final class Trident {
 
     /** Returns any other component as it is. */
     static Object adapt(Object component, WatchedTask task) {
+        replaceKafkaSpouts(component);
         if (component instanceof MasterBatchCoordinator) return new TridentCoordinator((MasterBatchCoordinator) component, task);
         if (component instanceof RichSpoutBatchTriggerer)
             Json.set(component, "delegate", DrpcCalls.replace(Json.get(component, "delegate")));
         for (ProcessorNode node : listNodes(component))
             if (isAnswering(node)) Json.set(node.processor, "reducer", new AnswerReducer());
         return component;
+    }
+
+    /** Three components have a copy of each spout. */
+    private static void replaceKafkaSpouts(Object component) {
+        if (component instanceof MasterBatchCoordinator) Json.<List<Object>>get(component, "spouts").replaceAll(RecordedTridentSpout::replace);
+        Object bolt = component instanceof BasicBoltExecutor ? Json.get(component, "bolt") : findSpoutExecutor(component);
+        if (bolt instanceof TridentSpoutCoordinator || bolt instanceof TridentSpoutExecutor)
+            Json.set(bolt, "spout", RecordedTridentSpout.replace(Json.get(bolt, "spout")));
     }
 
     /** Returns the operations of a bolt in the order of the user's code. */

@@ -17,8 +17,11 @@ final class WarmProcess {
     private static final long STOP_NS = 1_000_000_000L;
     /** Storm and Java keep a little of each worker. */
     private static final int WORKERS_MAX = 100;
-    /** All workers of a process share Storm's MetricStatTimer, and the threads in which Java waits for child processes. */
-    private static final String SHARED_THREADS = "metric/stat timer|process reaper.*";
+    /**
+     * All workers of a process share Storm's MetricStatTimer, and the threads in which Java waits for child processes. The timer of a
+     * JedisPool only closes idle connections.
+     */
+    private static final String SHARED_THREADS = "metric/stat timer|process reaper.*|commons-pool-.*";
 
     private static Set<Thread> threadsBefore;
     private static int workers;

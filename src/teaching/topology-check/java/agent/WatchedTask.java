@@ -88,10 +88,11 @@ public abstract class WatchedTask implements Serializable {
         }
     }
 
-    /** A coordinated bolt has a thread that only forgets old requests. Subprocess watches those of a ShellBolt. */
+    /** A coordinated bolt has a thread that only forgets old requests, and a pool one that closes idle connections. Subprocess watches a ShellBolt's. */
     private static boolean isStartingHelper() {
         return Arrays.stream(new Throwable().getStackTrace()).map(StackTraceElement::getClassName)
-            .anyMatch(name -> name.endsWith(".utils.TimeCacheMap") || name.equals(ShellBolt.class.getName()));
+            .anyMatch(name -> name.endsWith(".utils.TimeCacheMap") || name.endsWith(".impl.EvictionTimer")
+                || name.equals(ShellBolt.class.getName()));
     }
 
     /** Storm's own streams and components have such ids. */
@@ -148,7 +149,7 @@ public abstract class WatchedTask implements Serializable {
         ALL.add(this);
         Object object = Utils.getSetComponentObject(Utils.thriftDeserialize(ComponentObject.class, code));
         if (object instanceof JavaObject) return Thrift.instantiateJavaObject((JavaObject) object);
-        return Trident.adapt(DrpcCalls.replace(object), this);
+        return Trident.adapt(RecordedSpout.replace(DrpcCalls.replace(object)), this);
     }
 
     void start() {

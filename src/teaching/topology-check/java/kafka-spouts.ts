@@ -1,0 +1,45 @@
+/** Reads the topics of a Java topology's spouts for Kafka. The agent gives the records to the spouts that take their place. */
+import { findRootCause } from "../../../extensions/connectors/index.ts";
+import { type Runtime, stretchTimeout } from "../../../runtime/index.ts";
+import { openZooKeeper } from "../../../zookeeper/index.ts";
+import type { RecordedPartition, TopicRecorder } from "../kafka/topic-recorder.ts";
+import { topicUnreadError } from "./errors.ts";
+import type { CapturedComponent, KafkaOutline } from "./messages.ts";
+
+const zooKeeperTimeoutMs = 5000;
+
+/** Returns the partitions by the ids of their components. Keys and values are in base64. Throws SL-CHECK-TOPIC. */
+export async function readSpoutTopics(
+  runtime: Runtime,
+  recorder: TopicRecorder,
+  components: readonly CapturedComponent[],
+): Promise<Record<string, readonly RecordedPartition[]>> {
+  const partitions: Record<string, readonly RecordedPartition[]> = {};
+  for (const { id, kafka } of components) {
+    if (kafka === null || kafka === "unknown") continue;
+    const { brokers, topics, isolationLevel } = kafka;
+    try {
+      const needsLookup = typeof brokers !== "string" && recorder.needsAddress(topics);
+      const bootstrapServers = needsLookup ? await findBrokers(runtime, brokers) : formatAddress(brokers);
+      partitions[id] = await recorder.read({ bootstrapServers, topics, isolationLevel, encoding: "base64" });
+    } catch (error) {
+      throw topicUnreadError(topics, recorder.bootstrapServers ?? formatAddress(brokers), findRootCause(error));
+    }
+  }
+  return partitions;
+}
+
+function formatAddress(brokers: KafkaOutline["brokers"]): string {
+  return typeof brokers === "string" ? brokers : brokers.servers;
+}
+
+/** Source: DynamicBrokersReader of storm-kafka 1.1.1. */
+async function findBrokers(runtime: Runtime, { servers, path }: Exclude<KafkaOutline["brokers"], string>) {
+  const connectionTimeoutMs = stretchTimeout(runtime.timers, zooKeeperTimeoutMs);
+  await using client = openZooKeeper(runtime, { servers, connectionTimeoutMs });
+  const [id] = (await client.getChildren(`${path}/ids`))?.children ?? [];
+  const data = id === undefined ? null : (await client.getData(`${path}/ids/${id}`))?.data;
+  if (!data) throw new Error(`ZooKeeper has no broker below ${path}/ids`);
+  const { host, port } = JSON.parse(data.toString()) as { readonly host: string; readonly port: number };
+  return `${host}:${port}`;
+}

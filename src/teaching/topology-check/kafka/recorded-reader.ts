@@ -1,0 +1,52 @@
+/** Takes the place of a spout's client of Kafka in one run. It gives the recorded records, and the run keeps its offsets. */
+import { formatPartition, type KafkaReader, type Partition } from "../../../extensions/connectors/index.ts";
+import { pause, type Timers } from "../../../runtime/index.ts";
+import type { RecordedPartition } from "./topic-recorder.ts";
+
+/** What outlives the workers of a run. */
+export interface RecordedGroup {
+  readPartitions(): Promise<readonly RecordedPartition[]>;
+  /** Returns the group's offsets, by `formatPartition`. */
+  fetchCommitted(): Promise<ReadonlyMap<string, number>>;
+  commit(offsets: ReadonlyMap<string, number>): Promise<void>;
+  /** Returns true only at the first call of the run for this group and partition. */
+  isFirstLook(partition: string): Promise<boolean>;
+}
+
+const leader = 0;
+/** A broker without new records answers after this time. */
+const idleFetchMs = 500;
+
+export function createRecordedReader(timers: Timers, group: RecordedGroup): KafkaReader {
+  let recorded: Promise<readonly RecordedPartition[]> | null = null;
+  const readPartitions = () => (recorded ??= group.readPartitions());
+  const findRange = async (wanted: Partition) => {
+    const name = formatPartition(wanted);
+    const records = (await readPartitions()).find((each) => formatPartition(each) === name)?.records ?? [];
+    return { name, records, start: records[0]?.offset ?? 0, end: (records.at(-1)?.offset ?? -1) + 1 };
+  };
+  return {
+    listPartitions: async () => (await readPartitions()).map(({ topic, partition }) => ({ topic, partition, leader })),
+    fetchCommitted: () => group.fetchCommitted(),
+    // The records arrive just after the first look at the end. So a spout that begins there gets them all, too.
+    listOffsets: async (which, partitions) => {
+      const offsets = new Map<string, number>();
+      for (const { name, start, end } of await Promise.all(partitions.map(findRange)))
+        offsets.set(name, which === "earliest" || (await group.isFirstLook(name)) ? start : end);
+      return offsets;
+    },
+    fetch: async (_leader, positions) => {
+      const fetched = await Promise.all(
+        positions.map(async (position) => {
+          const { records: all, end } = await findRange(position);
+          const records = all.filter(({ offset }) => offset >= position.offset);
+          return { ...position, kind: "records", records, next: end, isAtEnd: true, isBlocked: false } as const;
+        }),
+      );
+      if (fetched.every(({ records }) => records.length === 0)) await pause(timers, idleFetchMs);
+      return fetched;
+    },
+    commit: (positions) => group.commit(new Map(positions.map((each) => [formatPartition(each), each.offset]))),
+    close: async () => {},
+  };
+}
