@@ -5,6 +5,7 @@ import type { Runtime, Scope } from "../../src/runtime/index.ts";
 import { isGreeting } from "./probe.ts";
 import { requireServiceProgram } from "./programs.ts";
 import { runServer } from "./run-server.ts";
+import { anyPasswordArgs } from "./server-commands.ts";
 
 export interface PrivateRedisOptions {
   /** Its working folder, which exists. */
@@ -21,7 +22,7 @@ export async function startPrivateRedis(runtime: Runtime, scope: Scope, options:
   const listener = await runtime.net.listen({ host: serviceHost, port: 0 }, (socket) => socket.destroy());
   const { port } = listener;
   await listener.close();
-  const args = ["--bind", serviceHost, "--port", `${port}`, "--databases", `${options.databases}`, "--save", ""];
+  const args = ["--bind", serviceHost, "--port", `${port}`, ...anyPasswordArgs, "--databases", `${options.databases}`, "--save", ""];
   const isReady = () => isGreeting(runtime, "redis", port);
   // If the server ends early, the caller's next request fails.
   await runServer(runtime, scope, { ...options, server: "redis", program, args, isReady, onEnd: () => {} });

@@ -39,6 +39,7 @@ it("dev keeps Kafka, Redis and MySQL on loopback, and they end even if it is kil
   assert.match(dev.stderr, /shop\.sql: ERROR 1146 .* at line 2/);
   const client = ["mariadb", "-h127.0.0.1", "-uanybody", "-psecret", "--default-character-set=utf8mb4", "-N"];
   assert.equal(await lab.runProgram([...client, "-e", "SELECT * FROM shop.words"]), "你好\n");
+  assert.equal(await lab.runProgram(["redis-cli", "AUTH", "classroom"]), "classroom\n");
 
   await using send = lab.start(["kafka", "send", "lines"], "a b\r\n\n你好");
   await send.assertExit(0, timeouts.command);

@@ -18,10 +18,9 @@ import java.util.regex.Pattern;
 public final class RedirectedJedis {
     private static final int PORT = Integer.getInteger("storm-lab.check.redis", 0);
     /** Any other command counts as a write. */
-    private static final Pattern READS = Pattern.compile("PING|QUIT|SELECT|CLIENT|HELLO|INFO|ECHO|TIME|DBSIZE|MULTI|(UN)?WATCH|KEYS|TYPE"
+    private static final Pattern READS = Pattern.compile("PING|QUIT|SELECT|CLIENT|HELLO|INFO|AUTH|TIME|DBSIZE|MULTI|(UN)?WATCH|KEYS|TYPE"
         + "|P?TTL|H?M?GET(ALL|BIT|RANGE)?|H?EXISTS|H(KEYS|VALS)|(H|L|STR)LEN|[HSZ]?SCAN|L(RANGE|INDEX)|S(M?ISMEMBER|MEMBERS)|[SZ]CARD"
         + "|Z(SCORE|(REV)?RANK|(REV)?RANGE(BY\\w+)?)|(Z|PF|BIT)COUNT");
-    private static final byte[] PING = "*1\r\n$4\r\nPING\r\n".getBytes(StandardCharsets.US_ASCII);
 
     private RedirectedJedis() {}
 
@@ -80,11 +79,8 @@ public final class RedirectedJedis {
             wordBytes = -1;
             words.add(word);
             if (words.size() < wordCount) return;
-            String name = words.get(0).toUpperCase(Locale.ROOT);
-            // This Redis has no password, and would refuse one.
-            boolean isLogin = name.equals("AUTH");
-            if (!isLogin && !READS.matcher(name).matches()) record(words);
-            socket.write(isLogin ? PING : command.toByteArray());
+            if (!READS.matcher(words.get(0).toUpperCase(Locale.ROOT)).matches()) record(words);
+            socket.write(command.toByteArray());
             command.reset();
             words.clear();
         }
