@@ -5,7 +5,7 @@
  *   .ci/run, npm run ok            the gate: npm test, lint, and one short real run of each other kind
  *   npm run ci:full                the gate, every other test, and the check for lost speed; writes its result into docs/soak.md
  *   npm run ci:full -- --resume    goes on with a stopped or failed run although the sources have changed
- *   npm run ci:platforms           the repetitions under Wine and with the executable, which ci:full leaves out
+ *   npm run ci:platforms           the repetitions on other platforms, which ci:full leaves out
  *
  * On the same commit, ci:full goes on by itself: it keeps what has passed.
  */

@@ -100,6 +100,8 @@ const gateFiles: Readonly<Record<string, string>> = {
 
 /** These kinds repeat on another platform what the others have shown. Only their files of the gate belong to `ci:full`. */
 const platformKinds = ["binary", "windows"];
+/** These files repeat the tests of Docker with Podman, and some of Apache Storm with an older version. */
+const platformFiles = ["test/hosts/podman.test.ts", "test/interop/engines/older-storm.test.ts"];
 
 /** These tests start runs of Node's test runner, which cannot run in one process with them. */
 const aloneFiles = ["test/unit/scripts/tally.test.ts"];
@@ -124,7 +126,7 @@ export interface TestPlan {
 
 /** Chooses among `allFiles`. Throws if a kind is unknown, or if a file of the tables above is missing. */
 export function planTests(allFiles: readonly string[], { set, kinds, filters }: Selection): TestPlan {
-  const missing = [...longFiles, ...Object.values(gateFiles)].filter((file) => !allFiles.includes(file));
+  const missing = [...longFiles, ...platformFiles, ...Object.values(gateFiles)].filter((file) => !allFiles.includes(file));
   if (missing.length > 0) throw new Error(`scripts/test-plan.ts names files that are missing: ${missing.join(", ")}`);
   const known = [...nodeKinds, ...furtherKinds];
   const requested = kinds?.split(",") ?? (set === "quick" || set === "long" ? nodeKinds : known);
@@ -171,6 +173,7 @@ export function startsJavaClusters(file: string): boolean {
 }
 
 function isRepetition(file: string): boolean {
+  if (platformFiles.includes(file)) return true;
   return platformKinds.includes(getKind(file)) && !Object.values(gateFiles).includes(file);
 }
 

@@ -5,7 +5,7 @@
  *   npm test -- --long                         the other files that need nothing but Node
  *   npm test -- --gate                         one short real run of each other kind, as in .ci/run
  *   npm test -- --all                          every file but those of --platforms
- *   npm test -- --platforms                    the repetitions under Wine and with the executable
+ *   npm test -- --platforms                    the repetitions under Wine, and with the executable, Podman and Storm 2.6
  *   npm test -- zookeeper/client               the files whose path contains these words
  *   npm test -- --kinds unit,sim               some kinds only
  *   npm test -- --kinds sim --seed 7           one seed of the simulations

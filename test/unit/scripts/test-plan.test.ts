@@ -16,7 +16,7 @@ describe("the plan of a test run", () => {
     const { files, enabledKinds } = plan({ set: "all" });
     const repeated = plan({ set: "platforms" }).files;
     assert.deepEqual([...files, ...repeated].sort(), allFiles);
-    assert.deepEqual(listKinds(repeated), ["binary", "windows"]);
+    assert.deepEqual(listKinds(repeated), ["binary", "hosts", "interop", "windows"]);
     assert.deepEqual(enabledKinds, ["binary", "interop", "hosts", "windows", "web", "tui"]);
   });
 
