@@ -126,7 +126,9 @@ export interface TestPlan {
 
 /** Chooses among `allFiles`. Throws if a kind is unknown, or if a file of the tables above is missing. */
 export function planTests(allFiles: readonly string[], { set, kinds, filters }: Selection): TestPlan {
-  const missing = [...longFiles, ...platformFiles, ...Object.values(gateFiles)].filter((file) => !allFiles.includes(file));
+  const missing = [...longFiles, ...platformFiles, ...Object.values(gateFiles)].filter(
+    (file) => !allFiles.includes(file),
+  );
   if (missing.length > 0) throw new Error(`scripts/test-plan.ts names files that are missing: ${missing.join(", ")}`);
   const known = [...nodeKinds, ...furtherKinds];
   const requested = kinds?.split(",") ?? (set === "quick" || set === "long" ? nodeKinds : known);

@@ -16,13 +16,23 @@ export interface PrivateRedisOptions {
   readonly signal: AbortSignal;
 }
 
-/** Returns the port on loopback. The server keeps nothing on disk, and ends with `scope`. Throws SL-SERVICE-MISSING and SL-SERVICE-START. */
+/** Returns the port on loopback. The server saves nothing, and ends with `scope`. Throws SL-SERVICE-MISSING and SL-SERVICE-START. */
 export async function startPrivateRedis(runtime: Runtime, scope: Scope, options: PrivateRedisOptions): Promise<number> {
   const program = await requireServiceProgram(runtime, "redis-server");
   const listener = await runtime.net.listen({ host: serviceHost, port: 0 }, (socket) => socket.destroy());
   const { port } = listener;
   await listener.close();
-  const args = ["--bind", serviceHost, "--port", `${port}`, ...anyPasswordArgs, "--databases", `${options.databases}`, "--save", ""];
+  const args = [
+    "--bind",
+    serviceHost,
+    "--port",
+    `${port}`,
+    ...anyPasswordArgs,
+    "--databases",
+    `${options.databases}`,
+    "--save",
+    "",
+  ];
   const isReady = () => isGreeting(runtime, "redis", port);
   // If the server ends early, the caller's next request fails.
   await runServer(runtime, scope, { ...options, server: "redis", program, args, isReady, onEnd: () => {} });

@@ -79,7 +79,13 @@ export class WorkerPool implements AsyncDisposable {
   startCapture(): Promise<JavaProcess> {
     const { folder, program, jars } = this.#options;
     const { home, linked, run } = program;
-    const classPath = [this.#agent.capture, ...listStormJars(home, "lib"), this.#agent.worker, ...linked.front, ...jars];
+    const classPath = [
+      this.#agent.capture,
+      ...listStormJars(home, "lib"),
+      this.#agent.worker,
+      ...linked.front,
+      ...jars,
+    ];
     // StormSubmitter uploads this file, which nobody keeps.
     const flags = [`-Dstorm.jar=${this.#agent.capture}`];
     return this.#start(
