@@ -20,9 +20,9 @@ describe("the launcher with a stop file", { skip: interopSkipped }, () => {
     await writeFile(folder.join("SlowExit.java"), program);
     const options = { cwd: folder.path, env: { STORM_LAB_STOP_FILE: folder.join("stop-") } };
     const run = (tool: string, ...args: string[]) => waitForOutput(startProcess(tool, args, options), timeouts.command);
-    const launcher = `${repositoryRoot}/src/storm/java/jar-launcher/StormLabLauncher.java`;
+    const sources = `${repositoryRoot}/src/storm/java/jar-launcher`;
     const storm = `${await fetchStormJars()}/*`;
-    await run("javac", "-proc:none", "-cp", storm, "-d", ".", "SlowExit.java", launcher);
+    await run("javac", "-proc:none", "-cp", storm, "-sourcepath", sources, "-d", ".", "SlowExit.java");
     // The launcher must win a race to fail, which it did in three of four runs.
     for (let round = 0; round < 4; round++) await run("java", "-cp", `${storm}:.`, "SlowExit");
   });

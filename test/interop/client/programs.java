@@ -58,7 +58,8 @@ class Student {
                 LoggerFactory.getLogger("org.apache.storm.daemon.worker.Worker").error("no heartbeat", interrupted);
                 LoggerFactory.getLogger("org.apache.storm.daemon.worker.Worker").error("no disk", new RuntimeException("full"));
                 LoggerFactory.getLogger("org.apache.storm.executor.error.ReportError").error("my report", interrupted);
-                LoggerFactory.getLogger(Student.class).error("my line", interrupted);
+                // The same trace would be shown only once.
+                LoggerFactory.getLogger(Student.class).error("my line", new RuntimeException(new InterruptedException()));
                 System.exit(0);
                 break;
             case "thread":
