@@ -2,6 +2,7 @@
 
 import { pluralize, quoteTypedArg, type StormLabError, suggest } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
+import { adviseLibraryConflict } from "./failure/library-conflict.ts";
 import { type Advice, adviseNeed } from "./failure/need-advice.ts";
 import { findUnmetNeed, type UnmetNeed } from "./failure/unmet-need.ts";
 import { type JarCommand, jarFailedError } from "./jar-errors.ts";
@@ -98,8 +99,13 @@ export function hasFailedToClose(errors: string): boolean {
 function findOwnFrame(chain: readonly JavaException[], mainClass: string): string | undefined {
   const frames = chain.toReversed().flatMap((exception) => exception.frames);
   const candidates = frames.filter((frame) => isOwnFrame(frame, mainClass));
+  return candidates.find((frame) => isInGroupOf(frame, mainClass)) ?? candidates[0];
+}
+
+/** A group is the first two words of a package, such as `org.example`. */
+function isInGroupOf(frame: string, mainClass: string): boolean {
   const getGroup = (name: string) => /^([a-z]\w*\.){0,2}/.exec(name)?.[0];
-  return candidates.find((frame) => getGroup(frame) === getGroup(mainClass)) ?? candidates[0];
+  return getGroup(frame) === getGroup(mainClass);
 }
 
 /** A program may have a package below Storm's own. */
@@ -149,7 +155,7 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   const isInMain = frames[0]?.startsWith(`${run.mainClass}.main(`) === true;
   if (type === "ArrayIndexOutOfBoundsException" && isInMain && message.endsWith(`for length ${run.args.length}`))
     return adviseArguments(run, frames[0] ?? "");
-  return undefined;
+  return adviseLibraryConflict({ type, message, frames }, (frame) => isInGroupOf(frame, run.mainClass));
 }
 
 /** The exception may have another cause than the need, so its place is named, too. */

@@ -84,6 +84,17 @@ describe("the error of a program that has failed", () => {
       "java.lang.NoSuchMethodError: 'void org.apache.storm.LocalCluster.activate(java.lang.String)'",
       /can only submit and kill.*\nwrite local for submit/,
     ],
+    [
+      "a library that lacks a method which another one calls",
+      "java.lang.NoSuchMethodError: 'void b.clients.Send.<init>(java.lang.String)'\n\tat c.core.Request.<init>(Request.scala:41)",
+      /two libraries do not fit each other: c\.core\.Request needs another version of b\.clients\.Send\n.*pom\.xml/,
+    ],
+    [
+      "a library that needs an older SnakeYAML than Storm's",
+      "java.lang.NoSuchMethodError: org.yaml.snakeyaml.constructor.Constructor: method 'void <init>()' not found" +
+        "\n\tat c.env.Loader$Own.<init>(Loader.java:9)",
+      /c\.env\.Loader\$Own needs another version of SnakeYAML than the one that Apache Storm brings/,
+    ],
     ["a missing library", "java.lang.NoClassDefFoundError: com/google/gson/Gson", /gson\/Gson\n.*\n.*--jars/],
     [
       "a missing argument",
