@@ -71,10 +71,9 @@ describe("a jar in local mode", { skip: posixOnly("sh to find Java") }, () => {
   });
 
   it("leaves no process and no file when it is stopped before it has a topology", async () => {
-    const { world, runtime, program, started } = await setUp(() => new Promise(() => {}));
+    const { world, program, started, listNewTemporaryFiles: listFolders } = await setUp(() => new Promise(() => {}));
     const run = program.run();
     await world.run({ forMs: 3000 });
-    const listFolders = () => world.finish(runtime.fs.list(runtime.fs.temporaryDirectory), { what: "the list" });
     assert.deepEqual([started.length, world.processes.length, (await listFolders()).length], [1, 2, 1]);
     assert.equal(await world.finish(program.stop(), { what: "the stop" }), null);
     assert.deepEqual([world.processes.length, await listFolders()], [1, []]);

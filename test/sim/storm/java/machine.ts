@@ -31,6 +31,8 @@ export interface Machine {
   readonly runtime: Runtime;
   /** The arguments of each `java` that was started, except the compiler. */
   readonly started: readonly (readonly string[])[];
+  /** The machine has Java's sources at the path of the checkout, so its temporary directory is not empty if that lies there. */
+  listNewTemporaryFiles(): Promise<string[]>;
 }
 
 /** `compiledFor` is the Java version of the jar's class. */
@@ -53,6 +55,7 @@ export async function createMachine(java: Java, compiledFor = 17, javac = copyin
   const mainClass = Buffer.concat([Buffer.from("cafebabe000000", "hex"), Buffer.of(44 + compiledFor)]);
   const jar = await zipFiles(new Map([["a/Main.class", mainClass]]));
   const install = async () => {
+    await runtime.fs.makeDirectory(runtime.fs.temporaryDirectory);
     await runtime.fs.makeDirectory("/storm/lib");
     await runtime.fs.writeFile("/storm/lib/storm-client-2.8.3.jar", new Uint8Array());
     await runtime.fs.writeFile(jarOptions.jar, jar);
@@ -65,7 +68,10 @@ export async function createMachine(java: Java, compiledFor = 17, javac = copyin
     }
   };
   await world.finish(install(), { what: "the files" });
-  return { world, runtime, started };
+  const list = () => world.finish(runtime.fs.list(runtime.fs.temporaryDirectory), { what: "the temporary files" });
+  const installed = await list();
+  const listNewTemporaryFiles = async () => (await list()).filter((name) => !installed.includes(name));
+  return { world, runtime, started, listNewTemporaryFiles };
 }
 
 /** Returns the value of a system property among the arguments of `java`. */
