@@ -108,10 +108,12 @@ export class AckBatcher {
   }
 
   flush(): void {
-    if (this.#dirty.length === 0) return;
-    const roots = this.#dirty;
-    this.#dirty = [];
-    for (let i = 0; i < roots.length; i++) this.#send(roots[i] as Root);
+    // The complete tree of a window's results acks a tuple in other trees.
+    while (this.#dirty.length > 0) {
+      const roots = this.#dirty;
+      this.#dirty = [];
+      for (let i = 0; i < roots.length; i++) this.#send(roots[i] as Root);
+    }
   }
 
   #mark(root: Root, taskId: number): void {

@@ -60,7 +60,7 @@ export class BoltCollector implements OutputCollector {
     out.check(values);
     const target = outputs.getDirectTarget(out, taskId);
     if (second === undefined) outputs.emitDirectUntracked(out, values, target);
-    else outputs.emitDirect(out, values, toAnchorList(first as Anchors), target);
+    else outputs.emitDirect(out, values, this.#listAnchors(first as Anchors), target);
   }
 
   #send(streamId: string | null, anchors: Anchors, values: unknown): readonly number[] {
@@ -68,14 +68,16 @@ export class BoltCollector implements OutputCollector {
     const out = outputs.stream(streamId);
     out.check(values as readonly unknown[]);
     if (anchors instanceof TaskTuple) return outputs.emitAnchored(out, values as readonly unknown[], anchors);
-    const list = anchors as readonly TaskTuple[];
+    const list = this.#listAnchors(anchors);
     if (list.length === 0) return outputs.emitUntracked(out, values as readonly unknown[]);
     return outputs.emitMultiAnchored(out, values as readonly unknown[], list);
   }
-}
 
-function toAnchorList(anchors: Anchors): readonly TaskTuple[] {
-  return anchors instanceof TaskTuple ? [anchors] : (anchors as readonly TaskTuple[]);
+  #listAnchors(anchors: Anchors): readonly TaskTuple[] {
+    if (anchors instanceof TaskTuple) return [anchors];
+    const list = anchors as readonly TaskTuple[];
+    return this.#task.sharedAnchors?.resolve(list) ?? list;
+  }
 }
 
 /** The collector of a basic bolt. It anchors every tuple to `input`. */

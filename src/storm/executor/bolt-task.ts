@@ -5,6 +5,7 @@ import { BasicCollector, BoltCollector } from "./bolt-collectors.ts";
 import { elapsedUsSince, isPromise, nowUs, type TaskEnvironment } from "./environment.ts";
 import type { TaskOutputs } from "./outputs.ts";
 import type { StreamInfo } from "./plan.ts";
+import type { SharedAnchors } from "./shared-anchors.ts";
 import { InputStats, Sampler } from "./stats.ts";
 import type { TaskContext } from "./task-context.ts";
 import type { TaskTuple } from "./tuple.ts";
@@ -16,6 +17,8 @@ export class BoltTask {
   emitsAfterAck = 0;
   readonly context: TaskContext;
   readonly outputs: TaskOutputs;
+  /** Null means that the bolt has no window. */
+  readonly sharedAnchors: SharedAnchors | null;
   /** Counters by the number of the input stream. An entry is made when the stream's first tuple comes. */
   readonly inputs: InputStats[] = [];
   /** The number of executions that have returned a promise which has not settled. */
@@ -38,7 +41,16 @@ export class BoltTask {
   /** Called with true when the task has as many executions under way as it may have, and with false when one of them has settled. */
   fullChanged: (full: boolean) => void = () => {};
 
-  constructor(component: BoltComponent, context: TaskContext, outputs: TaskOutputs, environment: TaskEnvironment) {
+  constructor(
+    component: BoltComponent,
+    context: TaskContext,
+    outputs: TaskOutputs,
+    environment: TaskEnvironment,
+    sharedAnchors: SharedAnchors | null = null,
+  ) {
+    this.sharedAnchors = sharedAnchors;
+    if (sharedAnchors !== null)
+      context.shareAnchors = (anchors) => sharedAnchors.share(anchors as readonly TaskTuple[] | null);
     this.#component = component;
     this.context = context;
     this.outputs = outputs;
@@ -80,6 +92,10 @@ export class BoltTask {
   }
 
   execute(tuple: TaskTuple): void {
+    if (this.sharedAnchors !== null && tuple.stream.acks) {
+      this.sharedAnchors.receive(tuple);
+      return;
+    }
     const stats = tuple.stream === this.#stream ? this.#stats : this.#getStats(tuple.stream);
     stats.executed++;
     const measured = this.sampler.shouldSample();

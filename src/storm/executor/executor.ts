@@ -89,6 +89,8 @@ export abstract class Executor implements TaskScope {
 
   /** Does some of the waiting work. Returns true if it did anything. */
   abstract step(limit: number): boolean;
+  /** Takes a root of its tasks whose tree was complete before an acker heard of it. */
+  abstract complete(root: Root): void;
   /** True means that nothing is queued or being executed. */
   abstract get quiet(): boolean;
   /** True means that nothing moves, though a component may hold tuples until others come. */
@@ -153,6 +155,10 @@ export class BoltExecutor extends Executor {
       this.environment.fail({ componentId: this.componentId, taskId: task.context.thisTaskId, thrown });
     }
     return done > 0;
+  }
+
+  complete(root: Root): void {
+    this.tasks[root.spoutTask - this.#firstTask]?.sharedAnchors?.complete(root.hi, root.lo);
   }
 }
 

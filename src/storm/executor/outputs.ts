@@ -199,7 +199,7 @@ export class TaskOutputs {
 
   emitMultiAnchored(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[]): readonly number[] {
     out.emitted++;
-    return this.#toEach(out, values, (target) => this.#createMultiChild(out, values, anchors, target));
+    return this.#toEach(out, values, (target) => this.createMultiChild(out.info, values, anchors, target.taskId));
   }
 
   emitDirectUntracked(out: OutStream, values: readonly unknown[], target: Target): void {
@@ -210,7 +210,7 @@ export class TaskOutputs {
 
   emitDirect(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[], target: Target): void {
     out.emitted++;
-    this.#deliver(target, this.#createMultiChild(out, values, anchors, target));
+    this.#deliver(target, this.createMultiChild(out.info, values, anchors, target.taskId));
     this.#notifyEmit(out, values, target.only);
   }
 
@@ -247,7 +247,7 @@ export class TaskOutputs {
   }
 
   #createChild(out: OutStream, values: readonly unknown[], anchor: TaskTuple, target: Target): TaskTuple {
-    if (anchor.settled || hasLateRoot(anchor)) return this.#createMultiChild(out, values, [anchor], target);
+    if (anchor.settled || hasLateRoot(anchor)) return this.createMultiChild(out.info, values, [anchor], target.taskId);
     const ids = this.#ids;
     ids.next();
     this.#addEdge(ids, anchor);
@@ -258,12 +258,12 @@ export class TaskOutputs {
     return tuple;
   }
 
-  /** Makes a tuple with one edge for each anchor. */
-  #createMultiChild(
-    out: OutStream,
+  /** Makes a tuple with one edge for each anchor, and does not send it. */
+  createMultiChild(
+    stream: StreamInfo,
     values: readonly unknown[],
     anchors: readonly TaskTuple[],
-    target: Target,
+    targetTask: number,
   ): TaskTuple {
     const edges = new Edges();
     for (const anchor of anchors) {
@@ -279,8 +279,8 @@ export class TaskOutputs {
       for (const { root } of anchor.more ?? []) edges.add(settled ? toLateRoot(root) : root, ids);
     }
     const [first, ...rest] = edges.all;
-    if (first === undefined) return new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0);
-    const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, first.root, first.edgeHi, first.edgeLo);
+    if (first === undefined) return new TaskTuple(values, stream, this.taskId, targetTask, null, 0, 0);
+    const tuple = new TaskTuple(values, stream, this.taskId, targetTask, first.root, first.edgeHi, first.edgeLo);
     if (rest.length > 0) tuple.more = rest;
     if (this.tracer !== null && edges.all.some(({ root }) => root.isMarked)) this.tracer.traceEmit(tuple, anchors);
     return tuple;

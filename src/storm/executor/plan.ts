@@ -14,6 +14,7 @@ import {
   type InputSpec,
   isComponentKey,
   isSystemId,
+  isWindowed,
   mergeConf,
   partitionFixed,
   type TopologyDescription,
@@ -104,7 +105,7 @@ export function planTopology(
   const executors: ExecutorPlan[] = [];
   const componentOfTask: string[] = [];
   const drafts: Draft[] = [...description.components];
-  if (ackers > 0) drafts.push(createAckerDraft(ackers, description));
+  if (ackers > 0) drafts.push(createAckerDraft(ackers, description, conf));
   if (eventLoggers > 0) drafts.push(createEventLoggerDraft(eventLoggers, description));
   for (const draft of drafts.sort((a, b) => (a.id < b.id ? -1 : 1))) {
     const count = computeParallelism(draft.parallelismHint, mergeConf(conf, draft.conf), isSystemKind(draft.kind));
@@ -117,7 +118,7 @@ export function planTopology(
       inputs: draft.inputs,
       tasks,
       streams: streams.add(draft.id, draft.streams, [
-        ...(ackers > 0 ? ackStreams[draft.kind] : []),
+        ...(ackers > 0 ? listAckStreams(draft, conf) : []),
         ...(eventLoggers > 0 && !isSystemKind(draft.kind) ? [eventStream] : []),
       ]),
     });
@@ -190,16 +191,21 @@ function computeParallelism(hint: number, conf: Conf, ofSystem: boolean): { task
 
 type Draft = Omit<ComponentSpec, "kind"> & { readonly kind: PlannedComponent["kind"] };
 
-function createAckerDraft(parallelismHint: number, description: TopologyDescription): Draft {
-  const inputs: InputSpec[] = description.components.flatMap((component) => {
-    const streams = component.kind === "spout" ? [ackInit] : [ackAck, ackFail, ackResetTimeout];
-    return streams.map((streamId) => ({
+function createAckerDraft(parallelismHint: number, description: TopologyDescription, conf: Conf): Draft {
+  const inputs: InputSpec[] = description.components.flatMap((component) =>
+    listAckStreams(component, conf).map(([streamId]) => ({
       componentId: component.id,
       streamId,
       grouping: { type: "fields" as const, fields: ["root_hi", "root_lo"] },
-    }));
-  });
+    })),
+  );
   return { id: ackerId, kind: "acker" as const, parallelismHint, inputs, conf: {}, streams: {} };
+}
+
+/** A windowed bolt starts tuple trees as a spout does: see `SharedAnchors`. */
+function listAckStreams(draft: Draft, conf: Conf): readonly SystemStream[] {
+  const sharesAnchors = draft.kind === "rich-bolt" && isWindowed({ ...conf, ...draft.conf });
+  return sharesAnchors ? [...boltStreams, ...ackStreams.spout] : ackStreams[draft.kind];
 }
 
 /** Source: StormCommon.addEventLogger of Storm 2.8. */

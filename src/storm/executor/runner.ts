@@ -1,7 +1,7 @@
 /** Makes, opens, measures and closes all tasks of one thread of a worker, and runs their turns. Tuples for other tasks go to `remote`. */
 import { must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import type { IRichSpout, StormTopology, TaskHook } from "../topology/index.ts";
+import { type IRichSpout, isWindowed, type StormTopology, type TaskHook } from "../topology/index.ts";
 import { AckBatcher, findAckStreams } from "./ack-batcher.ts";
 import { Acker, type PendingRoot } from "./acker.ts";
 import { BoltTask } from "./bolt-task.ts";
@@ -26,6 +26,7 @@ import {
   type TopologyPlan,
 } from "./plan.ts";
 import type { PublishedPart } from "./published-values.ts";
+import { SharedAnchors } from "./shared-anchors.ts";
 import { SpoutTask } from "./spout-task.ts";
 import { TaskCalls } from "./task-calls.ts";
 import { TaskContext, type WorkerIdentity } from "./task-context.ts";
@@ -94,9 +95,7 @@ export class TaskRunner {
     const findExecutor = (taskId: number) => this.#executorOfTask.get(taskId);
     const wiring = new Wiring({ plan, topology, ids: this.#ids, near: new Set(options.worker.tasks), findExecutor });
     this.#wiring = wiring;
-    const acks = new AckBatcher(remote, this.loop, (root) => {
-      (this.#executorOfTask.get(root.spoutTask) as SpoutExecutor).complete(root);
-    });
+    const acks = new AckBatcher(remote, this.loop, (root) => findExecutor(root.spoutTask)?.complete(root));
     const spouts = this.#spouts;
     const bolts = this.#bolts;
     const systemBolts = this.#systemBolts;
@@ -358,7 +357,11 @@ export class TaskRunner {
     const made = isSystemKind(component.kind)
       ? this.#makeSystemBolt(component.kind)
       : this.#calls.runSync(context, () => topology.makeComponent(component.id));
-    if (made.componentKind !== "spout") return new BoltTask(made, context, outputs, this.#environment);
+    if (made.componentKind !== "spout") {
+      const sharesAnchors = component.kind === "rich-bolt" && isWindowed(component.conf);
+      const shared = sharesAnchors ? new SharedAnchors(context, outputs, this.#ids, this.#environment) : null;
+      return new BoltTask(made, context, outputs, this.#environment, shared);
+    }
     return new SpoutTask(
       made as IRichSpout,
       context,

@@ -78,6 +78,8 @@ export class TaskContext implements SystemContext {
   readonly defersTaskIds: boolean = false;
   unfinished = 0;
   holder: TupleHolder | null = null;
+  /** It does nothing in a process of its own, since the worker makes the trees there. */
+  shareAnchors: SystemContext["shareAnchors"] = () => {};
   readonly resourcesDirectory: string;
   readonly pidDirectory: string | null;
   readonly transactional: TransactionalState;

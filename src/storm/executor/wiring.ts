@@ -17,7 +17,7 @@ import {
 } from "./groupings.ts";
 import { LoadAwareShuffleRoute } from "./load-aware-shuffle.ts";
 import { OutStream } from "./outputs.ts";
-import { ackerId, type PlannedComponent, type StreamInfo, type TopologyPlan } from "./plan.ts";
+import { ackerId, ackInit, type PlannedComponent, type StreamInfo, type TopologyPlan } from "./plan.ts";
 import type { TaskContext } from "./task-context.ts";
 
 export interface WiringOptions {
@@ -73,7 +73,7 @@ export class Wiring {
       else routes.push(this.#getSharedRoute(`${info.index} ${inputIndex} ${consumer.id}`, make));
     }
     if (this.#options.plan.components.get(info.componentId)?.kind === "acker")
-      for (const target of this.#listSpoutTargets()) directTargets.set(target.taskId, target);
+      for (const target of this.#listRootOwners()) directTargets.set(target.taskId, target);
     return new OutStream(info, routes, directTargets);
   }
 
@@ -136,9 +136,11 @@ export class Wiring {
     return found;
   }
 
-  #listSpoutTargets(): Target[] {
-    const spouts = [...this.#options.plan.components.values()].filter((component) => component.kind === "spout");
-    return spouts.flatMap((spout) => spout.tasks.map((taskId) => this.getTarget(taskId)));
+  /** Returns the tasks that start tuple trees. */
+  #listRootOwners(): Target[] {
+    const components = [...this.#options.plan.components.values()];
+    const owners = components.filter(({ streams }) => streams.some(({ streamId }) => streamId === ackInit));
+    return owners.flatMap(({ tasks }) => tasks.map((taskId) => this.getTarget(taskId)));
   }
 
   #route(

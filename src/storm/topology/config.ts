@@ -261,6 +261,11 @@ export function isComponentKey(key: string): boolean {
   return !Object.hasOwn(topologyRules, key) || key.startsWith("storm-lab.") || countingForComponents.has(key);
 }
 
+/** Returns true if a bolt's conf gives it a window. */
+export function isWindowed(conf: Conf): boolean {
+  return Object.entries(conf).some(([key, value]) => key.startsWith("topology.bolts.window.length.") && value != null);
+}
+
 /**
  * Throws SL-CONF-VALUE if a key has a value that is not permitted. Keys that Storm does not know are the user's own, and are not checked.
  */

@@ -24,6 +24,7 @@ export {
   type ConfLike,
   type ConfRule,
   isComponentKey,
+  isWindowed,
   mergeConf,
   toConf,
   topologyDefaults,

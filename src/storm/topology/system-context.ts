@@ -6,6 +6,7 @@ import type { TaskSavepoints } from "./savepoint-parts.ts";
 import type { PublishedEntries, RegisteredState } from "./state-reports.ts";
 import type { ComponentSpec } from "./topology.ts";
 import type { TransactionalState } from "./transactional-state.ts";
+import type { Tuple } from "./tuple.ts";
 
 export interface SystemContext extends TopologyContext {
   readonly runtime: Runtime;
@@ -38,6 +39,11 @@ export interface SystemContext extends TopologyContext {
   readonly savepoints: TaskSavepoints;
   /** Set by a component that holds tuples while it waits for more. */
   holder: TupleHolder | null;
+  /**
+   * For a windowed bolt: until the next call, all emits whose anchors are this very list share one node in the tuple trees. The guarantee
+   * stays the same. Null ends the sharing, and no tree of the list is complete before that.
+   */
+  shareAnchors(anchors: readonly Tuple[] | null): void;
   /** The topology's `resources` directory. A component that is a process works there. */
   readonly resourcesDirectory: string;
   /**

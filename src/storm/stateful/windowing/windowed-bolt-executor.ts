@@ -62,7 +62,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     // Apache Storm leaves out some keys of a component's own conf.
     this.settings = { ...this.getComponentConfiguration(), ...conf };
     this.context = toSystemContext(context);
-    this.collector = new WindowedCollector(collector);
+    this.collector = new WindowedCollector(collector, this.context);
     const { clock } = this.context.runtime;
     this.epochMs = Math.round(clock.nowMs() - clock.monotonicMs());
     this.timestampExtractor = this.bolt.getTimestampExtractor();
@@ -165,11 +165,12 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
           return;
         }
         this.collector.hold(window);
-        const executed = this.bolt.execute(toTupleWindow(window, this.readClockChangeMs()));
+        const executed = this.bolt.execute(toTupleWindow(window, this.collector, this.readClockChangeMs()));
         if (executed !== undefined) {
           this.await(executed);
           return;
         }
+        this.collector.finish();
       }
       this.scheduleWake(this.nowMs() + blockedRetryMs);
     } catch (thrown) {
@@ -190,6 +191,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
       () => {
         this.context.unfinished--;
         this.working = null;
+        this.collector.finish();
         this.processWindows();
         return this.working ?? undefined;
       },
@@ -234,10 +236,14 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   }
 }
 
-function toTupleWindow(window: WindowContents<Tuple>, clockChangeMs: number): TupleWindow {
+function toTupleWindow(
+  window: WindowContents<Tuple>,
+  collector: WindowedCollector,
+  clockChangeMs: number,
+): TupleWindow {
   const { fresh, expired, startMs, endMs } = window;
   return {
-    get: () => window.items,
+    get: () => collector.getTuples(window),
     getNew: () => fresh,
     getExpired: () => expired,
     getStartTimestamp: () => (startMs === null ? null : startMs + clockChangeMs),

@@ -1,5 +1,5 @@
 /** The collector of a windowed bolt anchors emits to all tuples of the current window. */
-import type { Anchors, OutputCollector, Tuple, Values } from "../../topology/index.ts";
+import type { Anchors, OutputCollector, SystemContext, Tuple, Values } from "../../topology/index.ts";
 import type { Emit, EmitDirect } from "../anchoring-collector.ts";
 import type { WindowContents } from "./windows.ts";
 
@@ -8,8 +8,11 @@ export class WindowedCollector implements OutputCollector {
   private readonly forward: Emit;
   private readonly forwardDirect: EmitDirect;
   private window: Pick<WindowContents<Tuple>, "items"> = { items: [] };
+  private readonly context: Pick<SystemContext, "shareAnchors">;
+  private isExecuting = false;
 
-  constructor(collector: OutputCollector) {
+  constructor(collector: OutputCollector, context: Pick<SystemContext, "shareAnchors">) {
+    this.context = context;
     this.collector = collector;
     this.forward = collector.emit.bind(collector) as Emit;
     this.forwardDirect = collector.emitDirect.bind(collector) as EmitDirect;
@@ -18,10 +21,23 @@ export class WindowedCollector implements OutputCollector {
   /** Sets the current window. Only an emit without anchors reads its tuples. */
   hold(window: WindowContents<Tuple>): void {
     this.window = window;
+    this.isExecuting = true;
+  }
+
+  /** Called when the bolt has processed the current window. A later emit is anchored to each of its tuples. */
+  finish(): void {
+    this.isExecuting = false;
+    this.context.shareAnchors(null);
+  }
+
+  /** Returns the tuples of a window. The emits that name those of the current one as their anchors share them. */
+  getTuples(window: Pick<WindowContents<Tuple>, "items">): readonly Tuple[] {
+    if (this.isExecuting && window === this.window) this.context.shareAnchors(window.items);
+    return window.items;
   }
 
   private get anchors(): Anchors {
-    const { items } = this.window;
+    const items = this.getTuples(this.window);
     // A single anchor is passed without a list, which is faster.
     return items.length === 1 ? (items[0] as Tuple) : items;
   }

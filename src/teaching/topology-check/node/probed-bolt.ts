@@ -11,6 +11,7 @@ import {
   type Conf,
   type IBasicBolt,
   isFailedException,
+  isWindowed,
   type OutputCollector,
   type TopologyContext,
   type Tuple,
@@ -19,7 +20,6 @@ import { isInternalId } from "../graph.ts";
 import { type BatchRef, referenceSeed, type Scenario } from "../runner.ts";
 import { ChangedValues } from "./changed-values.ts";
 import { readNumberMaps } from "./number-maps.ts";
-import { isWindowed } from "./scenario-plan.ts";
 import type { TaskProbe } from "./task-probe.ts";
 
 /** Storm's stream of checkpoint markers, with the fields `txid` and `action`. */

@@ -1,6 +1,6 @@
 /** Turns a loaded topology into the graph that a check sees, and into the tasks and workers of one scenario. This code is pure. */
 import { ackerId, planTopology, type TopologyPlan } from "../../../storm/executor/index.ts";
-import { type Conf, type Declaration, mergeConf } from "../../../storm/topology/index.ts";
+import { type Conf, type Declaration, isWindowed, mergeConf } from "../../../storm/topology/index.ts";
 import type { LoadedTopology } from "../../../storm/user-code/index.ts";
 import type { TasksByWorker } from "../../../storm/worker/index.ts";
 import { isInternalId } from "../graph.ts";
@@ -46,11 +46,6 @@ export function describeTopology(
     inputs.some(({ streamId }) => /^\$(batch|coord)-/.test(streamId)),
   );
   return { name, components, isTransactional, outside };
-}
-
-/** `conf`: that of a component. */
-export function isWindowed(conf: Conf): boolean {
-  return Object.entries(conf).some(([key, value]) => key.startsWith("topology.bolts.window.length.") && value != null);
 }
 
 /** Each task gets an executor of its own. `overrides` changes the topology's conf. */
