@@ -39,7 +39,41 @@ export default () => {
 };
 `;
 
+/** Emits the time 60,000. Once that has closed the first window, it emits two earlier times. */
+const lateTopology = `import { BaseRichSpout, BaseWindowedBolt, Duration, TopologyBuilder } from "storm-lab";
+let isClosed = false;
+class Times extends BaseRichSpout {
+  left = [[1, 60000], [2, 3]];
+  open(_conf, _context, out) { this.out = out; }
+  nextTuple() {
+    if (this.left.length === 0) this.out.exhausted();
+    else if (this.left.length === 2 || isClosed) for (const time of this.left.shift()) this.out.emit([time]);
+  }
+  declareOutputFields(declarer) { return declarer.declare(["time"]); }
+}
+class Close extends BaseWindowedBolt {
+  execute() { isClosed = true; }
+}
+export default () => {
+  const builder = new TopologyBuilder();
+  const close = new Close().withTumblingWindow(Duration.seconds(1)).withTimestampField("time").withWatermarkInterval(Duration.of(10));
+  builder.setBolt("close", close).shuffleGrouping(builder.setSpout("times", new Times()));
+  return { name: "late", topology: builder.createTopology() };
+};
+`;
+
 describe("a local run with windows", () => {
+  it("ends with a warning that counts the late tuples, also beside JSON", async () => {
+    await using directory = await createTemporaryDirectory();
+    const path = directory.join("topology.ts");
+    await writeFile(path, lateTopology);
+    const { stderr } = await runLocalJson([path]);
+    assert.match(
+      stderr,
+      /"close" has dropped 2 late tuples, so its results are incomplete\..* explain SL-WINDOW-LATE$/m,
+    );
+  });
+
   for (const workers of ["1", "2"]) {
     it(`ends after the windows have flushed their last tuples, with ${workers} worker(s)`, async () => {
       await using directory = await createTemporaryDirectory();

@@ -421,6 +421,7 @@ export type ErrorCode =
   | "SL-UP-INTERRUPTED"
   | "SL-USAGE"
   | "SL-WINDOW"
+  | "SL-WINDOW-LATE"
   | "SL-WINDOW-LIMIT"
   | "SL-WINDOW-TIMESTAMP"
   | "SL-WORKER-ALONE"

@@ -60,6 +60,7 @@ export type {
 export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
 export { createKafkaSourceConf, type KafkaSource, kafkaSourcesKey, listKafkaSources } from "./kafka-sources.ts";
 export { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "./keys.ts";
+export { describeLateTuples, LateTuples, lateTuplesCounter } from "./late-tuples.ts";
 export { NamedValues } from "./named-values.ts";
 export type {
   RestoredContent,

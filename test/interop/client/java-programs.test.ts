@@ -35,6 +35,13 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     assert.match(output, /storm-lab(\.mjs)? submit app\.jar Student own-cluster$/m);
   });
 
+  it("ends a local run with the number of tuples that its window has dropped as late", async () => {
+    await copyFile(join(import.meta.dirname, "late-times.java"), lab.directory.join("LateTimes.java"));
+    await using local = lab.start(["local", "LateTimes.java"]);
+    await local.assertExit(0, timeouts.largeCluster);
+    assert.match(local.stderr, /a window has dropped 2 late tuples/);
+  });
+
   it("opens its resources as files in a local run", async () => {
     assert.match(await lab.run(["local", "app.jar", "Student", "resource"]), /^oak oak$/m);
   });

@@ -9,6 +9,7 @@ import {
   runToCompletion,
   type Until,
 } from "../../../storm/local/index.ts";
+import { lateTuplesCounter } from "../../../storm/topology/index.ts";
 import { createZeromqLinks } from "../../../storm/transport/index.ts";
 import { waitForLocalRun } from "../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -18,6 +19,7 @@ import { listOwnTopics } from "../kafka-sources.ts";
 import type { ServiceRequest } from "../service-options.ts";
 import type { CommandTranslator } from "../texts.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
+import { warnOfLateTuples } from "./late-tuples.ts";
 import { renderProgress } from "./report-text.ts";
 import { endRun, Screen } from "./screen.ts";
 import { UserCodeGuard } from "./user-code-guard.ts";
@@ -163,6 +165,8 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
     else {
       const last = renderSummary(localArgs, seconds, interrupted.aborted, screen.t);
       endRun(context, { live: screen.live, flow: run.flow }, report, seconds, last);
+      for (const [id, { counters }] of Object.entries(report.components))
+        warnOfLateTuples(context, id, counters[lateTuplesCounter] ?? 0);
     }
     if (closeError === null) return;
     // After an interruption, errors of the command are not shown. This one is the user's, so it is shown here.

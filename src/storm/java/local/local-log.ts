@@ -94,8 +94,12 @@ const eventLine = new RegExp(`^${mark}event (\\w+) (\\S+) (.*)$`, "s");
 const problemLine = /^\d\d:\d\d:\d\d (\S+ \[(?:WARN|ERROR)\] .*)/;
 /** Storm logs this before it ends Java. The shutdown hooks then remove the topology, seconds before there is an exit code. */
 const haltLine = /^\d\d:\d\d:\d\d Utils \[ERROR\] Halting process: /;
+/** Storm tells of a dropped tuple only by this line, at the level info. Source: WindowedBoltExecutor of Storm 2.8. */
+const lateLine = /^\S+ WindowedBoltExecutor \[INFO\] Received a late tuple /;
 
 export class LocalLog {
+  /** The number of tuples that windowed bolts have dropped as late. */
+  lateTuples = 0;
   /** The first warning, error or exception that was shown, without its time. */
   firstWarning: string | null = null;
   /** The first exception that was shown before the components were told to close, as `Type: message`. */
@@ -129,6 +133,10 @@ export class LocalLog {
   #filterEvent(line: string): string[] {
     const [, level, logger, text = ""] = eventLine.exec(line) ?? [];
     if (logger === undefined) return [];
+    if (lateLine.test(text)) {
+      this.lateTuples++;
+      return [];
+    }
     const lines = text.split(lineBreak).slice(0, -1);
     const isCluster = clusterParts.some((part) => `${logger}.`.startsWith(`org.apache.storm.${part}.`));
     if (!isCluster) this.#read(lines);

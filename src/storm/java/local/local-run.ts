@@ -115,6 +115,11 @@ export class JavaProgram {
     return this.#exitCode !== undefined;
   }
 
+  /** The number of tuples that the program's windowed bolts have dropped as late. */
+  get lateTuples(): number {
+    return this.#log.lateTuples;
+  }
+
   /** Names the first server or file that the program has missed, or else its first exception. Null means that its output shows none. */
   async describeFirstProblem(): Promise<Text | null> {
     const need = await this.#findUnmetNeed();

@@ -7,8 +7,8 @@ import type { Timer } from "../../../runtime/index.ts";
 import { WrappingBolt } from "../../coordination/index.ts";
 import {
   type Conf,
-  type Counter,
   isTick,
+  LateTuples,
   type OutputCollector,
   type OutputFieldsDeclarer,
   type SystemContext,
@@ -49,7 +49,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   /** True means that nothing more will come. */
   private isLast = false;
   private isStopped = false;
-  private late: Counter | null = null;
+  private late!: LateTuples;
 
   override declareOutputFields(declarer: OutputFieldsDeclarer): unknown {
     const { lateStream } = this;
@@ -63,6 +63,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     this.settings = { ...this.getComponentConfiguration(), ...conf };
     this.context = toSystemContext(context);
     this.collector = new WindowedCollector(collector, this.context);
+    this.late = new LateTuples(this.context);
     const { clock } = this.context.runtime;
     this.epochMs = Math.round(clock.nowMs() - clock.monotonicMs());
     this.timestampExtractor = this.bolt.getTimestampExtractor();
@@ -70,9 +71,10 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     this.begin();
     if (this.eventTime !== null) {
       const { watermarkMs } = readEventTimeConf(this.settings);
-      this.watermarks = this.context.runtime.timers.every(watermarkMs, () =>
-        this.take(this.eventTime?.advance() ?? []),
-      );
+      this.watermarks = this.context.runtime.timers.every(watermarkMs, () => {
+        this.late.report();
+        this.take(this.eventTime?.advance() ?? []);
+      });
     }
     const countHeld = () => this.windows.size + (this.eventTime?.size ?? 0);
     this.context.holder = {
@@ -92,7 +94,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
       const atMs: unknown = timestampExtractor(tuple);
       if (!Number.isFinite(atMs)) throw invalidTimestampError(tuple.getSourceComponent(), atMs);
       if (!eventTime.add(tuple, tuple.getSourceComponent(), tuple.getSourceStreamId(), atMs as number))
-        this.handleLateTuple(tuple, atMs as number);
+        this.handleLateTuple(tuple);
     } else {
       this.windows.add(tuple, this.nowMs());
       this.processWindows();
@@ -214,14 +216,10 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     this.take(this.eventTime?.finish() ?? []);
   }
 
-  private handleLateTuple(tuple: Tuple, atMs: number): void {
+  private handleLateTuple(tuple: Tuple): void {
     const { lateStream } = this;
-    if (lateStream === null) {
-      const { log } = this.context.runtime;
-      log.info(`a tuple of ${tuple.getSourceComponent()} came too late for its window and is ignored: ${atMs}`);
-      this.late ??= this.context.registerCounter("late-tuples");
-      this.late.increment();
-    } else {
+    if (lateStream === null) this.late.add(1);
+    else {
       const names = tuple.getFields().names;
       const late = Object.fromEntries(names.map((name, index) => [name, tuple.getValue(index)]));
       this.collector.emit(lateStream, tuple, [late]);

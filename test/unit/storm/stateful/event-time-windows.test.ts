@@ -32,6 +32,17 @@ describe("event-time windows", () => {
     await cluster.finish(running.kill(), "the end");
   });
 
+  it("count the late tuples that they drop", async () => {
+    const cluster = new VirtualCluster();
+    const builder = new TopologyBuilder();
+    builder.setSpout("readings", createSlowSpout(cluster, createReadings(20, 21, 22, 3, 4, 23), fields));
+    builder.setBolt("join", createTumbling()).shuffleGrouping("readings");
+    const running = await cluster.submit(builder.createTopology());
+    await cluster.world.run({ forMs: 8000 });
+    assert.deepEqual(running.report().components.join?.counters, { "late-tuples": 2 });
+    await cluster.finish(running.kill(), "the end");
+  });
+
   it("all fire at the end of a run, as if the watermark had passed them", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
