@@ -22,6 +22,7 @@ import { assert, defineError, exitCodes } from "../../platform/base/index.ts";
 import {
   BaseRichSpout,
   type Conf,
+  isLocalRun,
   listStreamPositionPaths,
   type OutputFieldsDeclarer,
   resolveStatePath,
@@ -31,7 +32,7 @@ import {
   toSystemContext,
 } from "../../storm/topology/index.ts";
 import { groupStreams } from "./group-streams.ts";
-import { type EmptyBatch, OpenWindows } from "./open-windows.ts";
+import { type EmptyBatch, OpenWindows, type PassedWindows } from "./open-windows.ts";
 import { FileBatches, type FileRange } from "./spout/file-batches.ts";
 import type { BatchCoordinator, ITridentSpout, TransactionAttempt } from "./spout/spout.ts";
 import { retryDuringOutage } from "./zookeeper-outage.ts";
@@ -69,7 +70,7 @@ interface Source {
 export class MasterBatchCoordinator extends BaseRichSpout {
   private readonly group: string;
   private readonly given: readonly CoordinatedSource[];
-  private readonly windowLengthsMs: readonly number[];
+  private readonly passed: PassedWindows;
   private windows!: OpenWindows;
   private sources: readonly Source[] = [];
   private context!: SystemContext;
@@ -88,12 +89,12 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   /** A transaction that was committed, while ZooKeeper does not know it yet. */
   private committed: TransactionAttempt | null = null;
 
-  /** `group`: the name of the batches whose streams meet. `windowLengthsMs`: the length of each window by time that they pass. */
-  constructor(group: string, sources: readonly CoordinatedSource[], windowLengthsMs: readonly number[]) {
+  /** `group`: the name of the batches whose streams meet. `passed`: the windows that they pass. */
+  constructor(group: string, sources: readonly CoordinatedSource[], passed: PassedWindows) {
     super();
     this.group = group;
     this.given = sources;
-    this.windowLengthsMs = windowLengthsMs;
+    this.passed = passed;
   }
 
   override declareOutputFields(declarer: OutputFieldsDeclarer): unknown {
@@ -106,7 +107,9 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     this.context = toSystemContext(context);
     this.collector = collector;
-    this.windows = new OpenWindows(this.context.runtime.clock, this.windowLengthsMs);
+    // A stream on a cluster has no end: its files may grow.
+    const isOpenUntilEnd = this.passed.isOpenUntilEnd && isLocalRun(this.context);
+    this.windows = new OpenWindows(this.context.runtime.clock, { ...this.passed, isOpenUntilEnd });
     this.context.holder = this.windows;
     this.pendingMax = (conf["topology.max.spout.pending"] as number | null) ?? 1;
     this.everyMs = conf["topology.trident.batch.emit.interval.millis"] as number;

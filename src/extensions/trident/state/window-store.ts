@@ -2,9 +2,10 @@
  * Keeps the windows of one task in a map state: a numbered part for each batch with tuples, and a small head. A batch writes its own part
  * and the head. Parts that expire with a batch are removed by the next one, since a replay must complete the same windows again.
  */
-import { javaHashCode, ReportedFailedException, type Values } from "../../../storm/topology/index.ts";
+import { ReportedFailedException, type Values } from "../../../storm/topology/index.ts";
 import { markImmutable } from "../copy-value.ts";
 import type { MapState } from "./state.ts";
+import { toTaskKey } from "./state-key.ts";
 import {
   completeWindows,
   computeNext,
@@ -93,14 +94,6 @@ export class WindowStore {
     const indexes = keys.map((_, index) => index);
     return this.state.multiUpdate(keys, indexes, (_stored, index) => parts[index]);
   }
-}
-
-/**
- * Tasks may share a database, so each has its own keys. A state expects that a fields grouping would send them to the task. So a second
- * value makes the key's hash the task's index. It has no sign, since a negative number has another hash than its 32 bits.
- */
-function toTaskKey(taskIndex: number, name: string | number): Values {
-  return [name, (taskIndex - javaHashCode([name, 0])) >>> 0];
 }
 
 function advanceHead(

@@ -35,9 +35,12 @@ export type StorageResponse = { readonly value: unknown } | { readonly error: st
 /** Returns the statements that make the tables of the user's SQLite file. */
 export type SchemaReader = (path: string) => Promise<readonly string[]>;
 
-/** The keys in which checkpoints and Trident keep their progress, and those of changelogs. Trident publishes what its changelogs hold. */
+/**
+ * The keys in which checkpoints and Trident keep their progress, and those of changelogs and of the journals of open windows. Trident
+ * publishes what its changelogs hold.
+ */
 const bookkeepingKey =
-  /\/(prepared|step|epoch|partitions|(transaction|epoch)\/\d+|changelog\/(layout|[\d/]*(head|\d)))$|__generation$|^[^/:]+\/_*identity\b/;
+  /\/(prepared|step|epoch|partitions|(transaction|epoch)\/\d+|changelog\/(layout|[\d/]*(head|\d)))$|__generation$|^[^/:]+\/_*identity\b|:\["\$journal\//;
 /** The head of a stateful bolt's changelog. */
 const changelogHeadKey = /^(.*#\d+)\/changelog\/head$/s;
 

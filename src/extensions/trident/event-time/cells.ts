@@ -1,0 +1,91 @@
+/**
+ * A cell is the partial result of one key in one slice of time, or one tuple of a join. Cells travel and are stored by columns, and are
+ * divided into key groups. This code is pure.
+ */
+import { javaHashCode, type MapKey, type Values } from "../../../storm/topology/index.ts";
+
+/**
+ * A key always has the same group, and a task has whole groups. So the state survives another number of tasks. 1, 2, 3, 4, 6, 8 and 12
+ * tasks get equal shares. Stored states depend on this number. Source of the idea: Flink's key groups.
+ */
+export const keyGroups = 24;
+
+export interface Cells {
+  /** The side of a join; otherwise 0. */
+  readonly input: number;
+  /** The times count from here, so they are short as text. */
+  readonly baseMs: number;
+  readonly keys: MapKey[];
+  /** The time of each cell's first tuple. */
+  readonly times: number[];
+  readonly values: unknown[];
+  /** Only in sessions: the time from each cell's first tuple to its last. */
+  readonly spans: number[];
+}
+
+/** Cells on their way to the task of their key group. */
+export interface SentCells extends Cells {
+  /** The number of tuples in each cell. It is empty if each has one. */
+  readonly counts: number[];
+  /** The tuples of each cell. It is empty if nobody reads the late ones. */
+  readonly tuples: (readonly Values[])[];
+}
+
+/** Keeps the open windows, sessions or tuples of one key group. Its state follows from the cells and the last `closedMs` that it got. */
+export interface Operator {
+  /** The number of cells that `snapshot` would have. */
+  readonly size: number;
+  /** Takes cells that are not late. It does not change them. */
+  add(cells: Cells, emit: Emit | null): void;
+  /** Emits and drops what is complete, now that all tuples before `closedMs` are there. */
+  advance(closedMs: number, emit: Emit | null): void;
+  /** Lists cells that give the same state again. */
+  snapshot(writer: SnapshotWriter): void;
+}
+
+/** An operator gets null instead while it is restored. */
+export type Emit = (values: Values) => void;
+
+/** A snapshot is cut into parts of so many cells. */
+const partCellsMax = 4096;
+
+export class SnapshotWriter {
+  readonly parts: Cells[] = [];
+
+  /** Nobody may change `value` afterwards. */
+  add(input: number, key: MapKey, atMs: number, value: unknown, spanMs?: number): void {
+    let cells = this.parts.at(-1);
+    if (cells === undefined || cells.input !== input || cells.keys.length === partCellsMax) {
+      cells = createCells(input, atMs);
+      this.parts.push(cells);
+    }
+    cells.keys.push(key);
+    cells.times.push(atMs - cells.baseMs);
+    cells.values.push(value);
+    if (spanMs !== undefined) cells.spans.push(spanMs);
+  }
+}
+
+export function chooseKeyGroup(key: MapKey): number {
+  // Without the multiplication, ids that are multiples of 8 would reach only three groups.
+  return (Math.imul(javaHashCode(key), 0x9e3779b1) >>> 8) % keyGroups;
+}
+
+export function createCells(input: number, baseMs: number): Cells {
+  return { input, baseMs, keys: [], times: [], values: [], spans: [] };
+}
+
+/** Returns the cells from this time on, with only the columns that are stored. */
+export function keepCellsFrom({ input, baseMs, keys, times, values, spans }: Cells, fromMs: number): Cells {
+  const lowest = fromMs - baseMs;
+  if (times.every((time) => time >= lowest)) return { input, baseMs, keys, times, values, spans };
+  const kept = createCells(input, baseMs);
+  for (let i = 0; i < times.length; i++) {
+    if ((times[i] as number) < lowest) continue;
+    kept.keys.push(keys[i] as MapKey);
+    kept.times.push(times[i] as number);
+    kept.values.push(values[i]);
+    if (spans.length > 0) kept.spans.push(spans[i] as number);
+  }
+  return kept;
+}

@@ -1,0 +1,196 @@
+/**
+ * The second half of an operation in event time. At the commit it sets late tuples aside, moves the watermark, writes the other cells into
+ * the journals of its key groups, and emits what is complete. A new worker and a replayed commit take the same path: they build the
+ * operators again from the journals.
+ */
+import { pushAll } from "../../../platform/base/index.ts";
+import type { Counter, Values } from "../../../storm/topology/index.ts";
+import { KeyedMapState } from "../state/map-state.ts";
+import type { MapState } from "../state/state.ts";
+import { type Batch, type StateNode, Step, type StepContext } from "../steps/step.ts";
+import { type Cells, keepCellsFrom, keyGroups, type Operator, type SentCells } from "./cells.ts";
+import { missingEntryError, otherShapeError } from "./errors.ts";
+import { Journal, type JournalChanges, type JournalHead, type JournalValue, toHeadKey } from "./journal.ts";
+import { findClosedMs, findExpiredMs, findFinalWatermarkMs, type TimeRule, type WatermarkRule } from "./options.ts";
+import { allGroups } from "./send-steps.ts";
+import { advanceWatermark, noWatermark, type PartitionTime, raiseWatermark, type Watermark } from "./watermark.ts";
+
+export interface CommitOptions {
+  readonly state: StateNode;
+  readonly rule: TimeRule;
+  readonly watermarkRule: WatermarkRule;
+  /** Describes all that the stored cells depend on. */
+  readonly shape: string;
+  readonly createOperator: () => Operator;
+  /** There is one for each input. */
+  readonly late: readonly LateTuples[];
+}
+
+/** Hands the late tuples of one input to the step of their stream, which runs in the same task. */
+export class LateTuples {
+  isRead = false;
+  readonly byBatch = new WeakMap<Batch, Values[]>();
+}
+
+interface KeyGroup {
+  readonly journal: Journal;
+  readonly operator: Operator;
+}
+
+interface Received {
+  readonly times: PartitionTime[];
+  readonly cellsByGroup: Map<number, SentCells[]>;
+}
+
+const createReceived = (): Received => ({ times: [], cellsByGroup: new Map() });
+/** A task reads so many entries at a time while it restores a group. */
+const readEntriesMax = 64;
+
+export class CommitStep extends Step {
+  private readonly options: CommitOptions;
+  private state!: MapState<JournalValue | undefined>;
+  private groupNumbers: readonly number[] = [];
+  private readonly groups = new Map<number, KeyGroup>();
+  private watermark = noWatermark;
+  /** The operators have all batches before this one, and no other. Null means that they must be restored. */
+  private nextTxid: number | null = null;
+  private countedTxid = 0;
+  private dropped: Counter | null = null;
+
+  constructor(options: CommitOptions) {
+    super();
+    this.options = options;
+  }
+
+  /** Throws SL-TRIDENT-JOURNAL. */
+  override async open(step: StepContext): Promise<void> {
+    await super.open(step);
+    const { thisTaskIndex, thisComponentId } = step.context;
+    const tasks = step.context.getComponentTasks(thisComponentId).length;
+    const all = Array.from({ length: keyGroups }, (_, group) => group);
+    this.groupNumbers = all.filter((group) => group % tasks === thisTaskIndex);
+    this.state = (await step.getState(this.options.state)) as MapState<JournalValue | undefined>;
+    const { shape } = this.options;
+    for (const head of (await this.state.multiGet(this.groupNumbers.map(toHeadKey))) as (JournalHead | undefined)[])
+      if (head !== undefined && head.shape !== shape) throw otherShapeError(head.shape, shape);
+  }
+
+  execute(batch: Batch, [group, content]: Values): void {
+    const { times, cellsByGroup } = this.getBatchState(batch, createReceived);
+    if (group === allGroups) pushAll(times, content as PartitionTime[]);
+    else cellsByGroup.set(group as number, [...(cellsByGroup.get(group as number) ?? []), content as SentCells]);
+  }
+
+  override async finish(batch: Batch): Promise<void> {
+    const { rule } = this.options;
+    const { times, cellsByGroup } = this.getBatchState(batch, createReceived);
+    const isCurrent = batch.txid === this.nextTxid;
+    this.nextTxid = null;
+    await this.state.beginCommit(batch.txid);
+    if (!isCurrent) await this.restore();
+    // The watermark of the batch before decides, so the order within a batch does not matter.
+    const lateBeforeMs = findClosedMs(rule, this.watermark.atMs);
+    const inTime = new Map<number, readonly Cells[]>();
+    for (const [number, all] of cellsByGroup)
+      inTime.set(
+        number,
+        all.map((cells) => keepCellsFrom(cells, lateBeforeMs)),
+      );
+    this.watermark = this.computeWatermark(times, batch.isLast);
+    const closedMs = findClosedMs(rule, this.watermark.atMs);
+    await this.write(inTime, findExpiredMs(rule, closedMs));
+    await this.state.commit(batch.txid);
+    const emit = (values: Values) => this.step.next(batch, values);
+    for (const [number, { operator }] of this.groups) {
+      for (const cells of inTime.get(number) ?? []) operator.add(cells, emit);
+      operator.advance(closedMs, emit);
+    }
+    this.handleLateTuples(batch, [...cellsByGroup.values()].flat(), lateBeforeMs);
+    this.nextTxid = batch.txid + 1;
+  }
+
+  private computeWatermark(times: readonly PartitionTime[], isLast: boolean): Watermark {
+    const { rule, watermarkRule, late } = this.options;
+    const watermark = advanceWatermark(this.watermark, times, watermarkRule, late.length);
+    const { latestMs } = watermark;
+    return isLast && latestMs !== null ? raiseWatermark(watermark, findFinalWatermarkMs(rule, latestMs)) : watermark;
+  }
+
+  /** Cells that expire with their own batch are not written. */
+  private async write(inTime: ReadonlyMap<number, readonly Cells[]>, expiredMs: number): Promise<void> {
+    const { state, watermark } = this;
+    const changes: JournalChanges = { keys: [], values: [], removedKeys: [], snapshotCells: 0 };
+    for (const [number, { journal, operator }] of this.groups) {
+      const lasting = (inTime.get(number) ?? []).map((cells) => keepCellsFrom(cells, expiredMs));
+      const entry = lasting.filter(({ keys }) => keys.length > 0);
+      journal.append(changes, entry, { operator, watermark, expiredMs });
+    }
+    const { keys, values, removedKeys } = changes;
+    if (keys.length > 0) await state.multiUpdate(keys, values, (_stored, value) => value);
+    if (state instanceof KeyedMapState) state.discard(removedKeys);
+    else if (removedKeys.length > 0) await state.multiUpdate(removedKeys, removedKeys, () => undefined);
+  }
+
+  private handleLateTuples(batch: Batch, received: readonly SentCells[], lateBeforeMs: number): void {
+    let dropped = 0;
+    for (const { input, baseMs, times, counts, tuples } of received) {
+      const { isRead, byBatch } = this.options.late[input] as LateTuples;
+      const late = byBatch.get(batch) ?? [];
+      byBatch.set(batch, late);
+      for (let i = 0; i < times.length; i++) {
+        if (baseMs + (times[i] as number) >= lateBeforeMs) continue;
+        if (isRead) pushAll(late, tuples[i] as Values[]);
+        else dropped += counts[i] ?? 1;
+      }
+    }
+    if (dropped === 0 || batch.txid <= this.countedTxid) return;
+    this.countedTxid = batch.txid;
+    this.dropped ??= this.step.context.registerCounter("late-tuples");
+    this.dropped.increment(dropped);
+  }
+
+  /** Only an update sees the heads from before an earlier attempt at this commit. Throws SL-TRIDENT-JOURNAL. */
+  private async restore(): Promise<void> {
+    const { rule, shape, createOperator } = this.options;
+    const headKeys = this.groupNumbers.map(toHeadKey);
+    const empty: JournalHead = { shape, watermark: noWatermark, oldest: 0, first: 0, end: 0 };
+    const heads = (await this.state.multiUpdate(headKeys, headKeys, (stored) => stored ?? empty)) as JournalHead[];
+    this.watermark = heads[0]?.watermark ?? noWatermark;
+    this.groups.clear();
+    for (const [index, number] of this.groupNumbers.entries()) {
+      const group = { journal: new Journal(number, heads[index] as JournalHead), operator: createOperator() };
+      await this.loadEntries(group);
+      group.operator.advance(findClosedMs(rule, this.watermark.atMs), null);
+      this.groups.set(number, group);
+    }
+  }
+
+  private async loadEntries({ journal, operator }: KeyGroup): Promise<void> {
+    const keys = journal.listEntryKeys();
+    for (let from = 0; from < keys.length; from += readEntriesMax) {
+      const entries = await this.state.multiGet(keys.slice(from, from + readEntriesMax));
+      for (const entry of entries as (readonly Cells[] | undefined)[]) {
+        if (entry === undefined) throw missingEntryError();
+        journal.noteEntry(entry);
+        for (const cells of entry) operator.add(cells, null);
+      }
+    }
+  }
+}
+
+/** Begins the stream of late tuples. It follows a `CommitStep`, and ignores that step's results. */
+export class LateStep extends Step {
+  private readonly late: LateTuples;
+
+  constructor(late: LateTuples) {
+    super();
+    this.late = late;
+  }
+
+  execute(): void {}
+
+  override finish(batch: Batch): void {
+    for (const values of this.late.byBatch.get(batch) ?? []) this.step.next(batch, values);
+    this.late.byBatch.delete(batch);
+  }
+}

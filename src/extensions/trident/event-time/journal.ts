@@ -1,0 +1,112 @@
+/**
+ * Keeps one key group in an opaque map state, as a journal: numbered entries with the cells of each batch, and a head. An entry never
+ * changes, and is read only to restore the group. Old entries expire with their windows, or a snapshot replaces them. They are removed one
+ * batch later, since a replay needs them. This code is pure.
+ */
+import { findMax } from "../../../platform/base/index.ts";
+import type { Values } from "../../../storm/topology/index.ts";
+import { markImmutable } from "../copy-value.ts";
+import { toTaskKey } from "../state/state-key.ts";
+import { type Cells, type Operator, SnapshotWriter } from "./cells.ts";
+import type { Watermark } from "./watermark.ts";
+
+export interface JournalHead {
+  /** The operation that has written the journal. */
+  readonly shape: string;
+  /** It is the same in all groups, so a task finds it in whichever it gets. */
+  readonly watermark: Watermark;
+  /** The entries from here to before `first` wait for their removal. */
+  readonly oldest: number;
+  /** The entries from here to before `end` give the state of the group. */
+  readonly first: number;
+  readonly end: number;
+}
+
+/** A value in the state of `windowAggregate` or `persistentJoin`. */
+export type JournalValue = JournalHead | readonly Cells[];
+
+/** What a batch does to the state. */
+export interface JournalChanges {
+  readonly keys: Values[];
+  readonly values: JournalValue[];
+  readonly removedKeys: Values[];
+  /** The number of cells in the snapshots among them. */
+  snapshotCells: number;
+}
+
+/** An entry counts as so many further cells, so that many small ones are replaced, too. */
+const entryCells = 16;
+/** A smaller journal is not worth a snapshot. */
+const journalCellsMin = 256;
+/** A batch begins no further snapshot after so many cells. The other groups follow with the next batches. */
+const snapshotCellsMax = 65_536;
+
+export class Journal {
+  readonly headKey: Values;
+  readonly #group: number;
+  #head: JournalHead;
+  /** Describes the entries from `first` on. */
+  #entries: { readonly cells: number; readonly latestMs: number }[] = [];
+  #cells = 0;
+
+  /** Call `noteEntry` for each of `listEntryKeys` before the first `append`. */
+  constructor(group: number, head: JournalHead) {
+    this.#group = group;
+    this.#head = head;
+    this.headKey = toHeadKey(group);
+  }
+
+  listEntryKeys(from = this.#head.first, to = this.#head.end): Values[] {
+    return Array.from({ length: to - from }, (_, index) => this.#toEntryKey(from + index));
+  }
+
+  noteEntry(entry: readonly Cells[]): void {
+    const cells = entry.reduce((sum, { keys }) => sum + keys.length, entryCells);
+    this.#entries.push({ cells, latestMs: findMax(entry.map(({ baseMs, times }) => baseMs + findMax(times))) });
+    this.#cells += cells;
+  }
+
+  /** Adds a batch to `changes`. `operator` has the batches before it. No tuple before `expiredMs` matters after it. */
+  append(
+    changes: JournalChanges,
+    entry: readonly Cells[],
+    { operator, watermark, expiredMs }: { operator: Operator; watermark: Watermark; expiredMs: number },
+  ): void {
+    const before = this.#head;
+    if (watermark === before.watermark && entry.length === 0 && before.oldest === before.first) return;
+    for (const key of this.listEntryKeys(before.oldest, before.first)) changes.removedKeys.push(key);
+    const kept = this.#entries.findIndex(({ latestMs }) => latestMs >= expiredMs);
+    this.#dropEntries(kept < 0 ? this.#entries.length : kept);
+    const added: (readonly Cells[])[] = [];
+    if (this.#cells > 2 * operator.size + journalCellsMin && changes.snapshotCells < snapshotCellsMax) {
+      const writer = new SnapshotWriter();
+      operator.snapshot(writer);
+      for (const part of writer.parts) added.push([part]);
+      changes.snapshotCells += operator.size;
+      this.#dropEntries(this.#entries.length);
+    }
+    if (entry.length > 0) added.push(entry);
+    for (const [index, each] of added.entries()) {
+      this.noteEntry(each);
+      changes.keys.push(this.#toEntryKey(before.end + index));
+      changes.values.push(markImmutable(each));
+    }
+    const end = before.end + added.length;
+    this.#head = { shape: before.shape, watermark, oldest: before.first, first: end - this.#entries.length, end };
+    changes.keys.push(this.headKey);
+    changes.values.push(markImmutable(this.#head));
+  }
+
+  #dropEntries(count: number): void {
+    for (const { cells } of this.#entries.splice(0, count)) this.#cells -= cells;
+  }
+
+  #toEntryKey(number: number): Values {
+    return toTaskKey(this.#group, `$journal/${this.#group}/${number}`);
+  }
+}
+
+/** The hash of each key of a journal is its group. So every state, and a savepoint, gives it to the task `group % tasks`. */
+export function toHeadKey(group: number): Values {
+  return toTaskKey(group, `$journal/head/${group}`);
+}

@@ -1,0 +1,166 @@
+/** The options of windows and joins in event time, and the rules of time that follow from them. This code is pure. */
+import type { Duration } from "../../../storm/stateful/index.ts";
+import type { FieldList } from "../../../storm/topology/index.ts";
+import { badOptionError, mixedOptionsError } from "./errors.ts";
+
+/**
+ * Says where a tuple has its own time, and how the watermark follows it. After each batch, the watermark is the latest time of the slowest
+ * partition, minus `allowedLateness`. It never goes back, and no clock takes part. Source of the idea: Spark's Structured Streaming.
+ */
+export interface EventTime<F extends string = string> {
+  /** The field with the tuple's own time: a number of milliseconds, as `Date.now()` returns it. A fraction is rounded down. */
+  readonly timeField: F;
+  /**
+   * How far the watermark stays behind the latest time. A window waits that long, and is then emitted once; no update follows. Storm's
+   * windowed bolts call it the lag. Default: 0.
+   */
+  readonly allowedLateness?: Duration;
+  /**
+   * The fields that name a tuple's partition in its source. Each partition has its own time, from its first tuple on. `[]` gives the
+   * whole stream one time. Default: `topic` and `partition` behind a `KafkaTridentSpoutOpaque`, and `[]` behind a spout without partitions.
+   */
+  readonly partitionFields?: FieldList<F>;
+  /**
+   * How long a partition without tuples holds the watermark back; then it is an idle source. This is event time, too: the latest time of
+   * the whole input must have advanced by more than this. Default: 1 minute.
+   */
+  readonly idleTimeout?: Duration;
+}
+
+/** Tumbling or sliding windows. They begin at multiples of the slide since 1970. A window includes its start, and not its end. */
+export interface TimeWindows<F extends string = string> extends EventTime<F> {
+  /** The length of a window. */
+  readonly length: Duration;
+  /** The time from the start of one window to that of the next, at most `length`. Default: `length`, so the windows tumble. */
+  readonly slide?: Duration;
+}
+
+/** Session windows. A session begins with its first tuple, and ends one session gap after its last. */
+export interface SessionWindows<F extends string = string> extends EventTime<F> {
+  /** Two tuples of a key that are at most this far apart belong to one session. */
+  readonly sessionGap: Duration;
+}
+
+/** Joins the tuples that lie in the same tumbling window. */
+export interface WindowJoin extends EventTime {
+  /** The length of a window. Windows begin at its multiples since 1970. */
+  readonly length: Duration;
+}
+
+/** Joins the tuples whose times are close to each other. Flink calls it an interval join. */
+export interface IntervalJoin extends EventTime {
+  /** Two tuples are joined if their times are at most this far apart. */
+  readonly timeToLive: Duration;
+}
+
+/** What decides which tuples belong together. A state fits only the rule that has written it. */
+export type TimeRule =
+  | WindowRule
+  | SessionRule
+  | { readonly kind: "interval"; readonly timeToLiveMs: number }
+  | { readonly kind: "unbounded" };
+
+export interface WindowRule {
+  readonly kind: "windows";
+  readonly lengthMs: number;
+  readonly slideMs: number;
+}
+
+export interface SessionRule {
+  readonly kind: "sessions";
+  readonly gapMs: number;
+}
+
+export interface WatermarkRule {
+  readonly latenessMs: number;
+  readonly idleMs: number;
+}
+
+const idleMsDefault = 60_000;
+/** A session is emitted at most this much later than the watermark would allow. See `getSliceMs`. */
+const sessionSliceMsMax = 1000;
+const sharedOptions = ["timeField", "allowedLateness", "partitionFields", "idleTimeout"];
+
+/** Throws SL-TRIDENT-WINDOW. */
+export function readWindowRule(options: TimeWindows | SessionWindows): WindowRule | SessionRule {
+  requireOneForm("windowAggregate", options, [["length", "slide"], ["sessionGap"]]);
+  if ("sessionGap" in options) return { kind: "sessions", gapMs: readMs("sessionGap", options.sessionGap, 1) };
+  const lengthMs = readMs("length", options.length, 1);
+  return { kind: "windows", lengthMs, slideMs: readMs("slide", options.slide ?? options.length, 1, lengthMs) };
+}
+
+/** Throws SL-TRIDENT-WINDOW. */
+export function readJoinRule(options: WindowJoin | IntervalJoin | null): TimeRule {
+  if (options === null) return { kind: "unbounded" };
+  requireOneForm("persistentJoin", options, [["length"], ["timeToLive"]]);
+  if ("timeToLive" in options) return { kind: "interval", timeToLiveMs: readMs("timeToLive", options.timeToLive, 1) };
+  const lengthMs = readMs("length", options.length, 1);
+  return { kind: "windows", lengthMs, slideMs: lengthMs };
+}
+
+/** Throws SL-TRIDENT-WINDOW. */
+export function readWatermarkRule(options: EventTime | null): WatermarkRule {
+  const { allowedLateness, idleTimeout } = options ?? {};
+  return {
+    latenessMs: allowedLateness === undefined ? 0 : readMs("allowedLateness", allowedLateness, 0),
+    idleMs: idleTimeout === undefined ? idleMsDefault : readMs("idleTimeout", idleTimeout, 0),
+  };
+}
+
+/**
+ * Returns the length of a slice of time. The tuples of a key in one slice share their windows or their session, and are all late or all
+ * in time. So a task can combine them before it knows the watermark.
+ */
+export function getSliceMs(rule: TimeRule): number {
+  if (rule.kind === "sessions") return Math.min(rule.gapMs, sessionSliceMsMax);
+  return rule.kind === "windows" ? findCommonDivisor(rule.lengthMs, rule.slideMs) : 1;
+}
+
+/** Returns the time before which a tuple is late at this watermark. For windows, that is the end of the last closed one. */
+export function findClosedMs(rule: TimeRule, watermarkMs: number | null): number {
+  if (watermarkMs === null || rule.kind === "unbounded") return Number.NEGATIVE_INFINITY;
+  if (rule.kind === "windows") return findFirstEndMs(rule, watermarkMs) - rule.slideMs;
+  return floorTo(watermarkMs, getSliceMs(rule));
+}
+
+/** Returns the time before which no tuple matters any more. A session may have begun at any time. */
+export function findExpiredMs(rule: TimeRule, closedMs: number): number {
+  if (rule.kind === "windows") return closedMs - rule.lengthMs + rule.slideMs;
+  return rule.kind === "interval" ? closedMs - rule.timeToLiveMs : Number.NEGATIVE_INFINITY;
+}
+
+/** Returns a watermark that closes all windows and sessions of the tuples up to `latestMs`. */
+export function findFinalWatermarkMs(rule: TimeRule, latestMs: number): number {
+  if (rule.kind === "sessions") return latestMs + rule.gapMs + getSliceMs(rule);
+  return rule.kind === "windows" ? latestMs + rule.lengthMs : latestMs;
+}
+
+/** Returns the earliest end of a window after this time. */
+export function findFirstEndMs({ lengthMs, slideMs }: WindowRule, atMs: number): number {
+  return floorTo(atMs - lengthMs, slideMs) + slideMs + lengthMs;
+}
+
+export function floorTo(atMs: number, stepMs: number): number {
+  return Math.floor(atMs / stepMs) * stepMs;
+}
+
+/** A misspelt option would be ignored, and the windows would be others than the user has meant. The first name of a form is required. */
+function requireOneForm(
+  operation: string,
+  options: EventTime,
+  forms: readonly (readonly [string, ...string[]])[],
+): void {
+  const given = Object.keys(options ?? {});
+  const fits = (form: readonly [string, ...string[]]) =>
+    given.includes(form[0]) && given.every((name) => form.includes(name) || sharedOptions.includes(name));
+  if (!forms.some(fits) || typeof options.timeField !== "string") throw mixedOptionsError(operation, given, forms);
+}
+
+function readMs(option: string, duration: Duration, lowestMs: number, highestMs = Number.POSITIVE_INFINITY): number {
+  if (duration?.unit === "ms" && duration.value >= lowestMs && duration.value <= highestMs) return duration.value;
+  throw badOptionError(option, duration?.unit === "ms" ? `${duration.value} ms` : String(duration));
+}
+
+function findCommonDivisor(first: number, second: number): number {
+  return second === 0 ? first : findCommonDivisor(second, first % second);
+}
