@@ -124,6 +124,19 @@ Split().run()`;
     assert.deepEqual(printed.filter((line) => /^\w+ \d+$/.test(line)).sort(), ["cow 1", "end 1", "the 2"]);
   });
 
+  it("of windows in event time prints what the page shows", async () => {
+    await using lab = await createHome({ "clicks.mjs": getExample("Windows in event time") });
+    const rows = (await runLocal(lab, "clicks.mjs")).printed.filter((line) => /^(window|late) /.test(line));
+    assert.deepEqual(rows, getExample("Windows in event time 2").trimEnd().split("\n"));
+  });
+
+  it("of a join across batches prints the one order that was paid in time", async () => {
+    const example = getExample("Joins across batches");
+    await using lab = await createHome({ "topology.ts": `${imports}export default () => {${example}};` });
+    const rows = (await runLocal(lab, "topology.ts")).printed.filter((line) => line.startsWith("paid"));
+    assert.deepEqual(rows, example.match(/(?<=\/\/ )paid.*/g));
+  });
+
   it("of a blob reads the file of that name", async () => {
     await using lab = await createHome({ "topology.ts": blobs(), "stop.txt": "a\nthe" });
     assert.ok((await runLocal(lab, "topology.ts")).printed.includes("stop a the"));

@@ -5,6 +5,25 @@ export const tridentDifferences: DifferenceGroup = {
   title: { en: "Trident", zh: "Trident" },
   rows: [
     {
+      id: "trident-event-time",
+      when: {
+        en: "A Trident stream needs windows or sessions in event time, or a join across batches.",
+        zh: "Trident stream 需要按事件时间划分的窗口或会话，或者跨批次的 join。",
+      },
+      storm: {
+        en: "It has no such operations. Its Trident windows go by count or by the clock, and `join` sees one batch.",
+        zh: "没有这样的操作。它的 Trident 窗口按个数或时钟划分，`join` 只能看到一个批次。",
+      },
+      stormLab: {
+        en: "It adds `windowAggregate` and `persistentJoin`. They are storm-lab's own, and Java has neither.",
+        zh: "增加了 `windowAggregate` 和 `persistentJoin`。它们是 storm-lab 自己的操作，Java 里没有。",
+      },
+      reason: {
+        en: "With Storm's windows, a replay can change the result.",
+        zh: "使用 Storm 的窗口时，重发可能改变结果。",
+      },
+    },
+    {
       id: "trident-exhausted",
       when: {
         en: "A source has nothing more.",

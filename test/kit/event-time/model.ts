@@ -1,0 +1,116 @@
+/** Says by brute force what windows, sessions and joins in event time must emit with each batch. It shares no code with them. */
+
+/** `side` is 0 unless there is a join. `id` is unique. */
+export type Event = readonly [key: unknown, time: number, partition: number, side: number, id: number];
+
+export type Query = { readonly latenessMs: number; readonly idleMs: number } & (
+  | { readonly kind: "windows"; readonly lengthMs: number; readonly slideMs: number }
+  | { readonly kind: "sessions"; readonly gapMs: number }
+  | { readonly kind: "window-join"; readonly lengthMs: number }
+  | { readonly kind: "interval-join"; readonly timeToLiveMs: number }
+  | { readonly kind: "endless-join" }
+);
+
+/** A row is `[key, start, end, ids]`, `[key, left id, right id]` or `["late", id]`, as JSON. */
+export type Rows = readonly string[];
+
+export function isJoin({ kind }: Query): boolean {
+  return kind.endsWith("join");
+}
+
+/** Returns the sorted rows of each batch. One more list has those that only the end of the input closes. */
+export function computeRows(query: Query, batches: readonly (readonly Event[])[]): Rows[] {
+  const accepted: Event[] = [];
+  const emitted = new Set<string>();
+  let watermarkMs = Number.NEGATIVE_INFINITY;
+  return [...batches, null].map((batch, index) => {
+    const late = (batch ?? []).filter(([, time]) => isLate(query, time, watermarkMs));
+    for (const event of batch ?? []) if (!late.includes(event)) accepted.push(event);
+    const reachedMs = batch === null ? Number.POSITIVE_INFINITY : findWatermarkMs(query, batches.slice(0, index + 1));
+    watermarkMs = Math.max(watermarkMs, reachedMs);
+    const rows = listCompleteRows(query, accepted, watermarkMs).filter((row) => !emitted.has(row));
+    for (const row of rows) emitted.add(row);
+    return [...rows, ...late.map(([, , , , id]) => JSON.stringify(["late", id]))].sort();
+  });
+}
+
+/** Returns the rows of events that are all in time. */
+export function listCompleteRows(query: Query, events: readonly Event[], watermarkMs: number): string[] {
+  return [...Map.groupBy(events, ([key]) => JSON.stringify(key)).values()].flatMap((own) =>
+    listRowsOfKey(query, own, watermarkMs).map((row) => JSON.stringify([own[0]?.[0], ...row])),
+  );
+}
+
+function listRowsOfKey(query: Query, events: readonly Event[], watermarkMs: number): unknown[][] {
+  const toRow = (startMs: number, endMs: number) => {
+    const inside = events.filter(([, time]) => time >= startMs && time < endMs);
+    return [startMs, endMs, inside.map(([, , , , id]) => id).sort((a, b) => a - b)];
+  };
+  const times = [...new Set(events.map(([, time]) => time))].sort((a, b) => a - b);
+  if (query.kind === "windows") {
+    const starts = new Set(times.flatMap((time) => listWindowStarts(time, query.lengthMs, query.slideMs)));
+    const closed = [...starts].filter((startMs) => startMs + query.lengthMs <= watermarkMs);
+    return closed.map((startMs) => toRow(startMs, startMs + query.lengthMs));
+  }
+  if (query.kind === "sessions") {
+    const firsts = times.filter((time, index) => index === 0 || time - (times[index - 1] as number) > query.gapMs);
+    const lasts = times.filter((time, index) => (times[index + 1] ?? Number.POSITIVE_INFINITY) - time > query.gapMs);
+    const sessions = firsts.map((time, index) => [time, (lasts[index] as number) + query.gapMs] as const);
+    const closed = sessions.filter(([, endMs]) => endMs < roundToStep(watermarkMs, query.gapMs));
+    return closed.map(([startMs, endMs]) => toRow(startMs, endMs));
+  }
+  const [lefts = [], rights = []] = [0, 1].map((wanted) => events.filter(([, , , side]) => side === wanted));
+  return lefts.flatMap((left) =>
+    rights.filter((right) => areJoined(query, left[1], right[1])).map((right) => [left[4], right[4]]),
+  );
+}
+
+function areJoined(query: Query, leftMs: number, rightMs: number): boolean {
+  if (query.kind === "interval-join") return Math.abs(leftMs - rightMs) <= query.timeToLiveMs;
+  return query.kind !== "window-join" || Math.floor(leftMs / query.lengthMs) === Math.floor(rightMs / query.lengthMs);
+}
+
+function isLate(query: Query, time: number, watermarkMs: number): boolean {
+  if (query.kind === "endless-join") return false;
+  if (query.kind === "interval-join") return time < watermarkMs;
+  if (query.kind === "sessions") return time < roundToStep(watermarkMs, query.gapMs);
+  const starts = listWindowStarts(time, query.lengthMs, query.kind === "windows" ? query.slideMs : query.lengthMs);
+  return starts.some((startMs) => startMs + query.lengthMs <= watermarkMs);
+}
+
+function listWindowStarts(time: number, lengthMs: number, slideMs: number): number[] {
+  const starts: number[] = [];
+  for (let startMs = Math.floor(time / slideMs) * slideMs; startMs + lengthMs > time; startMs -= slideMs)
+    starts.push(startMs);
+  return starts;
+}
+
+function roundToStep(watermarkMs: number, gapMs: number): number {
+  const stepMs = Math.min(gapMs, 1000);
+  return Math.floor(watermarkMs / stepMs) * stepMs;
+}
+
+/** Looks at the whole history of each partition. One that has been idle begins anew. */
+function findWatermarkMs(query: Query, all: readonly (readonly Event[])[]): number {
+  const batches = all.filter((batch) => batch.length > 0);
+  const latest = batches.map((_, index) => Math.max(...batches.slice(0, index + 1).flatMap(listTimes)));
+  const isIdle = (heard: number, now: number) => (latest[now] as number) - (latest[heard] as number) > query.idleMs;
+  const held: number[] = [];
+  for (const own of Map.groupBy(batches.flat(), ([, , partition, side]) => `${side} ${partition}`).values()) {
+    let times: number[] = [];
+    let heard = 0;
+    for (const [index, batch] of batches.entries()) {
+      const brought = listTimes(batch.filter((event) => own.includes(event)));
+      if (brought.length > 0) heard = index;
+      times = isIdle(heard, index) ? [] : [...times, ...brought];
+    }
+    if (times.length > 0) held.push(Math.max(...times));
+  }
+  const lacksSide = isJoin(query) && new Set(batches.flat().map(([, , , side]) => side)).size < 2;
+  if (batches.length === 0 || (lacksSide && !isIdle(0, batches.length - 1))) return Number.NEGATIVE_INFINITY;
+  return Math.min(...held) - query.latenessMs;
+}
+
+function listTimes(events: readonly Event[]): number[] {
+  return events.map(([, time]) => time);
+}

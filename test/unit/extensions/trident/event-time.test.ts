@@ -1,0 +1,166 @@
+/** Runs whole topologies with windows and joins in event time: their end, their sources, and their errors. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import {
+  Count,
+  DatabaseMapStateFactory,
+  Duration,
+  FixedBatchSpout,
+  KafkaTridentSpoutOpaque,
+  MemoryMapStateFactory,
+  type Stream,
+  Sum,
+  TridentTopology,
+} from "../../../../src/extensions/trident/index.ts";
+import { FailedException } from "../../../../src/index.ts";
+import { SeededRandom } from "../../../../src/runtime/index.ts";
+import type { Values } from "../../../../src/storm/topology/index.ts";
+import { drawBatches, drawQuery, queryKinds } from "../../../kit/event-time/input.ts";
+import { computeRows } from "../../../kit/event-time/model.ts";
+import { addQuery, eventFields, toRowStream } from "../../../kit/event-time/queries.ts";
+import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
+import { Topic } from "../connectors/fake-topic.ts";
+import { collectOutput, quick } from "./harness.ts";
+
+const tens = { timeField: "time", length: Duration.of(10) };
+const createState = (name = "open") => new MemoryMapStateFactory(name);
+const addTimes = (topology: TridentTopology, ...times: readonly unknown[]) =>
+  topology.newStream("times", new FixedBatchSpout(["time"], 1, ...times.map((time) => [time])));
+const count = (stream: Stream, windows: object = tens) =>
+  stream.groupBy([]).windowAggregate(windows as typeof tens, createState(), [], new Count(), ["count"]);
+
+describe("a local run in event time", () => {
+  for (const kind of queryKinds) {
+    it(`gives the model's rows for ${kind}, also if each commit is replayed`, async () => {
+      const random = new SeededRandom(7, kind);
+      const query = drawQuery(random, kind);
+      const events = drawBatches(random, query, 40).flat();
+      const batches = [...Map.groupBy(events, (_, index) => Math.floor(index / 5)).values()];
+      const rowsByTxid = new Map<number, string[]>();
+      const topology = new TridentTopology();
+      const source = topology.newStream("events", new FixedBatchSpout(eventFields, 5, ...events));
+      const results = addQuery(topology, source, query, createState()).parallelismHint(3);
+      const failOnce = {
+        init: (txid: number) => ({ txid, rows: [] as string[] }),
+        aggregate: ({ rows }: { rows: string[] }, tuple: { values: Values }) => void rows.push(String(tuple.values[0])),
+        complete: ({ txid, rows }: { txid: number; rows: string[] }) => {
+          const isFirst = !rowsByTxid.has(txid);
+          rowsByTxid.set(txid, rows.sort());
+          if (isFirst) throw new FailedException("once");
+        },
+      };
+      toRowStream(topology, results, query).global().partitionAggregate(["row"], failOnce, []);
+      await new VirtualCluster().complete(topology.build(), { ...quick, "topology.max.spout.pending": 3 });
+      const expected = computeRows(query, batches);
+      assert.ok(expected.flat().length > 5);
+      assert.deepEqual(
+        expected.map((_, index) => rowsByTxid.get(index + 1) ?? []),
+        expected,
+      );
+    });
+  }
+
+  it("closes windows of windows at its end", async () => {
+    const hundreds = { timeField: "start", length: Duration.of(100) };
+    const rows = await collectOutput((topology) =>
+      count(addTimes(topology, 1, 2.9, 15, 99, 100, 250))
+        .groupBy([])
+        .windowAggregate(hundreds, createState("sums"), ["count"], new Sum(), ["sum"]),
+    );
+    assert.deepEqual(rows, [
+      [0, 100, 4],
+      [100, 200, 1],
+      [200, 300, 1],
+    ]);
+  });
+
+  it("reports the number of late tuples that nobody reads, and shows no open windows as a result", async () => {
+    const topology = new TridentTopology();
+    count(addTimes(topology, 1, 25, 2, 19, 20));
+    const report = await new VirtualCluster().complete(topology.build(), quick);
+    assert.match(JSON.stringify(report), /"late-tuples":2\b/);
+    assert.deepEqual(report.results, {});
+  });
+
+  for (const time of [null, "12", Number.NaN, 1.7e18, new Date(0)]) {
+    it(`ends with a clear error for the time ${String(time)}`, () =>
+      assert.rejects(
+        collectOutput((topology) => count(addTimes(topology, 1, time))),
+        { code: "SL-TRIDENT-TIME", message: /the field "time"/ },
+      ));
+  }
+});
+
+describe("windows behind Kafka", () => {
+  const addRecords = (topology: TridentTopology) =>
+    topology
+      .newStream("records", new KafkaTridentSpoutOpaque({ bootstrapServers: "none", topics: ["t"], maxPollRecords: 1 }))
+      .each(["value"], (tuple, collector) => collector.emit([Number(tuple.getString(0))]), ["time"]);
+
+  it("wait for the slowest partition, until it is idle", async () => {
+    const toRecords = (...times: number[]) => times.map((time, offset): [number, string] => [offset, String(time)]);
+    const topic = new Topic(toRecords(5, 105, 125, 145), toRecords(1, 2, 3));
+    const cluster = new VirtualCluster();
+    topic.serve(cluster.runtime);
+    const topology = new TridentTopology();
+    const seen: Values[] = [];
+    const counts = count(addRecords(topology), { ...tens, idleTimeout: Duration.of(50) });
+    counts.peek(({ values }) => seen.push(values));
+    counts.lateStream().peek((tuple) => seen.push(["late", tuple.getValueByField("time")]));
+    // A spout that never ends keeps the run from closing the windows.
+    const endless = new FixedBatchSpout(["none"], 1, [0]).setCycle(true);
+    topology.newStream("endless", endless);
+    await cluster.submit(topology.build());
+    await cluster.world.run({ forMs: 8000 });
+    assert.deepEqual(seen.splice(0), []);
+    topic.partitions[0]?.push([4, "176"]);
+    await cluster.world.run({ forMs: 8000 });
+    assert.deepEqual(seen.splice(0).map(String), ["0,10,4", "100,110,1", "120,130,1", "140,150,1"]);
+    topic.partitions[1]?.push([3, "4"]);
+    await cluster.world.run({ forMs: 8000 });
+    assert.deepEqual(seen, [["late", 4]]);
+  });
+
+  it("are refused without the fields of the partition, unless the user wants one time", () => {
+    const times = addRecords(new TridentTopology()).project(["time"]);
+    assert.throws(() => count(times), { code: "SL-TRIDENT-WINDOW", message: /"records" has partitions/ });
+    count(count(times, { ...tens, partitionFields: [] }), { ...tens, timeField: "start" });
+  });
+});
+
+describe("an operation in event time refuses", () => {
+  const topology = new TridentTopology();
+  const times = addTimes(topology, 1);
+  const side = { stream: times, keyFields: [] };
+  const wrongWindows = {
+    "a misspelt option": { ...tens, lag: Duration.of(1) },
+    "a length together with a gap": { ...tens, sessionGap: Duration.of(1) },
+    "options without a time field": { length: tens.length },
+    "a number in place of a duration": { ...tens, allowedLateness: 5 },
+    "a slide above the length": { ...tens, slide: Duration.of(11) },
+    "a gap of 0": { timeField: "time", sessionGap: Duration.of(0) },
+  };
+  for (const [name, windows] of Object.entries(wrongWindows))
+    it(name, () => assert.throws(() => count(times, windows), { code: "SL-TRIDENT-WINDOW" }));
+
+  it("an unknown field, a reducer, an outer join and an input that it lacks", () => {
+    assert.throws(() => count(times, { ...tens, timeField: "tiem" }), { code: "SL-FIELD-UNKNOWN" });
+    const reducer = { init: () => 0, reduce: () => 0 } as unknown as Count;
+    const outer = { ...side, type: "outer" };
+    for (const build of [
+      () => times.groupBy([]).windowAggregate(tens, createState(), [], reducer, ["count"]),
+      () => topology.persistentJoin([side, outer], null, createState(), ["left", "right"]),
+      () => count(times).lateStream(1),
+    ])
+      assert.throws(build, { code: "SL-TRIDENT-WINDOW" });
+  });
+
+  it("a state that cannot undo a batch", () => {
+    for (const guarantee of ["transactional", "none"] as const) {
+      const state = new DatabaseMapStateFactory("sqlite:/open.db", "open", guarantee);
+      assert.throws(() => topology.persistentJoin([side, side], tens, state, ["left", "right"]), {
+        code: "SL-TRIDENT-JOURNAL",
+      });
+    }
+  });
+});
