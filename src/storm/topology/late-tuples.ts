@@ -55,8 +55,8 @@ const lateTuplesError = defineError({
     zh: "事件时间窗口丢弃了一些 tuple，因为它们到达时，watermark 已经越过了它们的时间。和 Storm 一样，窗口 bolt 为每个输入 stream 只记一个时间。所以 spout 有多个 task 时，快的 task 会让慢的 task 的 tuple 迟到。",
   },
   hint: {
-    en: "Give the window a longer lag, or read the stream of late tuples. Before a windowed bolt, one spout task also helps.",
-    zh: "给窗口设置更长的 lag，或者读取迟到 tuple 的 stream。对窗口 bolt 来说，只用一个 spout task 也有帮助。",
+    en: "Give the window a longer lag (in Trident: allowedLateness), or read the stream of late tuples. Before a windowed bolt, one spout task also helps.",
+    zh: "给窗口设置更长的 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream。对窗口 bolt 来说，只用一个 spout task 也有帮助。",
   },
   describe: (componentId: string, count: number) => ({
     what: describeLateTuples(componentId, count),

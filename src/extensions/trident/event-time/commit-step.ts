@@ -4,7 +4,7 @@
  * operators again from the journals.
  */
 import { pushAll } from "../../../platform/base/index.ts";
-import type { Counter, Values } from "../../../storm/topology/index.ts";
+import { LateTuples, toSystemContext, type Values } from "../../../storm/topology/index.ts";
 import { KeyedMapState } from "../state/map-state.ts";
 import type { MapState } from "../state/state.ts";
 import { type Batch, type StateNode, Step, type StepContext } from "../steps/step.ts";
@@ -23,11 +23,11 @@ export interface CommitOptions {
   readonly shape: string;
   readonly createOperator: () => Operator;
   /** There is one for each input. */
-  readonly late: readonly LateTuples[];
+  readonly late: readonly LateOutput[];
 }
 
 /** Hands the late tuples of one input to the step of their stream, which runs in the same task. */
-export class LateTuples {
+export class LateOutput {
   isRead = false;
   readonly byBatch = new WeakMap<Batch, Values[]>();
 }
@@ -55,7 +55,7 @@ export class CommitStep extends Step {
   /** The operators have all batches before this one, and no other. Null means that they must be restored. */
   private nextTxid: number | null = null;
   private countedTxid = 0;
-  private dropped: Counter | null = null;
+  private dropped!: LateTuples;
 
   constructor(options: CommitOptions) {
     super();
@@ -65,6 +65,7 @@ export class CommitStep extends Step {
   /** Throws SL-TRIDENT-JOURNAL. */
   override async open(step: StepContext): Promise<void> {
     await super.open(step);
+    this.dropped = new LateTuples(toSystemContext(step.context));
     const { thisTaskIndex, thisComponentId } = step.context;
     const tasks = step.context.getComponentTasks(thisComponentId).length;
     const all = Array.from({ length: keyGroups }, (_, group) => group);
@@ -134,7 +135,7 @@ export class CommitStep extends Step {
   private handleLateTuples(batch: Batch, received: readonly SentCells[], lateBeforeMs: number): void {
     let dropped = 0;
     for (const { input, baseMs, times, counts, tuples } of received) {
-      const { isRead, byBatch } = this.options.late[input] as LateTuples;
+      const { isRead, byBatch } = this.options.late[input] as LateOutput;
       const late = byBatch.get(batch) ?? [];
       byBatch.set(batch, late);
       for (let i = 0; i < times.length; i++) {
@@ -143,10 +144,9 @@ export class CommitStep extends Step {
         else dropped += counts[i] ?? 1;
       }
     }
-    if (dropped === 0 || batch.txid <= this.countedTxid) return;
+    if (dropped > 0 && batch.txid > this.countedTxid) this.dropped.add(dropped);
     this.countedTxid = batch.txid;
-    this.dropped ??= this.step.context.registerCounter("late-tuples");
-    this.dropped.increment(dropped);
+    this.dropped.report();
   }
 
   /** Only an update sees the heads from before an earlier attempt at this commit. Throws SL-TRIDENT-JOURNAL. */
@@ -180,9 +180,9 @@ export class CommitStep extends Step {
 
 /** Begins the stream of late tuples. It follows a `CommitStep`, and ignores that step's results. */
 export class LateStep extends Step {
-  private readonly late: LateTuples;
+  private readonly late: LateOutput;
 
-  constructor(late: LateTuples) {
+  constructor(late: LateOutput) {
     super();
     this.late = late;
   }

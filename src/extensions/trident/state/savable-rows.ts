@@ -28,6 +28,14 @@ export function toNotesPrefix(name: string): string {
   return `${name}/transaction/`;
 }
 
+/** Replaces all notes of a state in one write. `texts` has the note of each partition. */
+export async function replaceNotes(store: StateStore, name: string, texts: readonly string[]): Promise<void> {
+  const notes = new Map<string, string | undefined>();
+  for (const key of (await store.scan(toNotesPrefix(name))).keys()) notes.set(key, undefined);
+  for (const [partition, text] of texts.entries()) notes.set(`${toNotesPrefix(name)}${partition}`, text);
+  await store.write(notes);
+}
+
 export class SavableRows implements SavableState {
   /** Set it when the state is open. */
   readTxid = (): number => 0;
@@ -65,19 +73,11 @@ export class SavableRows implements SavableState {
   /** Each task writes the notes of all: no batch is committed before the last task has opened. */
   async #replaceNotes(txid: number): Promise<void> {
     const { store, name, partitions } = this.#options;
-    const notes = new Map<string, string | undefined>();
-    for (const key of (await store.scan(toNotesPrefix(name))).keys()) notes.set(key, undefined);
-    for (let index = 0; index < partitions; index++) {
-      const note: CommitRecord<never> = {
-        txid,
-        partition: index,
-        partitions,
-        checksum: 0,
-        before: [],
-      };
-      notes.set(`${toNotesPrefix(name)}${index}`, JSON.stringify(note));
-    }
-    await store.write(notes);
+    const texts = Array.from({ length: partitions }, (_, partition) => {
+      const note: CommitRecord<never> = { txid, partition, partitions, checksum: 0, before: [] };
+      return JSON.stringify(note);
+    });
+    await replaceNotes(store, name, texts);
   }
 
   async *#listRows(): SavedEntries {

@@ -9,7 +9,6 @@ import {
 import type { Node } from "../../../../src/extensions/trident/plan/node.ts";
 import { makeState } from "../../../../src/extensions/trident/state/state-use.ts";
 import type { Batch, Next, Step } from "../../../../src/extensions/trident/steps/step.ts";
-import { SeededRandom } from "../../../../src/runtime/index.ts";
 import { MemoryStore } from "../../../../src/storm/stateful/index.ts";
 import type { TopologyContext } from "../../../../src/storm/topology/index.ts";
 import { type Event, isJoin, type Query } from "../../../kit/event-time/model.ts";
@@ -86,7 +85,7 @@ export class EventTimeTasks {
 
   #createContext(thisTaskIndex: number, tasks: number): TopologyContext {
     const context = {
-      runtime: { databases: { open: async () => this.database }, random: new SeededRandom(1) },
+      runtime: { databases: { open: async () => this.database }, clock: { monotonicMs: () => 0 } },
       host: "node1",
       thisTaskIndex,
       savepoints: { add: ignore, findRestored: () => null },
@@ -94,7 +93,7 @@ export class EventTimeTasks {
       conf: {},
       addFailureCleanup: ignore,
       registerCounter: () => ({ increment: (count: number) => (this.dropped += count) }),
-      reportError: assert.ifError,
+      reportError: (error: { code: string }) => assert.equal(error.code, "SL-WINDOW-LATE"),
     };
     return context as unknown as TopologyContext;
   }

@@ -79,7 +79,7 @@ describe("a local run in event time", () => {
     count(addTimes(topology, 1, 25, 2, 19, 20));
     const report = await new VirtualCluster().complete(topology.build(), quick);
     assert.match(JSON.stringify(report), /"late-tuples":2\b/);
-    assert.deepEqual(report.results, {});
+    assert.deepEqual(Object.keys(report.results), []);
   });
 
   for (const time of [null, "12", Number.NaN, 1.7e18, new Date(0)]) {
