@@ -7,9 +7,9 @@ import { badOptionError, mixedOptionsError } from "./errors.ts";
  * Says where a tuple has its own time, and how the watermark follows it. After each batch, the watermark is the latest time of the slowest
  * partition, minus `allowedLateness`. It never goes back, and no clock takes part. Source of the idea: Spark's Structured Streaming.
  */
-export interface EventTime<F extends string = string> {
+export interface EventTime {
   /** The field with the tuple's own time: a number of milliseconds, as `Date.now()` returns it. A fraction is rounded down. */
-  readonly timeField: F;
+  readonly timeField: string;
   /**
    * How far the watermark stays behind the latest time. A window waits that long, and is then emitted once; no update follows. Storm's
    * windowed bolts call it the lag. Default: 0.
@@ -19,7 +19,7 @@ export interface EventTime<F extends string = string> {
    * The fields that name a tuple's partition in its source. Each partition has its own time, from its first tuple on. `[]` gives the
    * whole stream one time. Default: `topic` and `partition` behind a `KafkaTridentSpoutOpaque`, and `[]` behind a spout without partitions.
    */
-  readonly partitionFields?: FieldList<F>;
+  readonly partitionFields?: FieldList;
   /**
    * How long a partition without tuples holds the watermark back; then it is an idle source. This is event time, too: the latest time of
    * the whole input must have advanced by more than this. Default: 1 minute.
@@ -28,7 +28,7 @@ export interface EventTime<F extends string = string> {
 }
 
 /** Tumbling or sliding windows. They begin at multiples of the slide since 1970. A window includes its start, and not its end. */
-export interface TimeWindows<F extends string = string> extends EventTime<F> {
+export interface TimeWindows extends EventTime {
   /** The length of a window. */
   readonly length: Duration;
   /** The time from the start of one window to that of the next, at most `length`. Default: `length`, so the windows tumble. */
@@ -36,7 +36,7 @@ export interface TimeWindows<F extends string = string> extends EventTime<F> {
 }
 
 /** Session windows. A session begins with its first tuple, and ends one session gap after its last. */
-export interface SessionWindows<F extends string = string> extends EventTime<F> {
+export interface SessionWindows extends EventTime {
   /** Two tuples of a key that are at most this far apart belong to one session. */
   readonly sessionGap: Duration;
 }

@@ -35,12 +35,11 @@ export type StorageResponse = { readonly value: unknown } | { readonly error: st
 /** Returns the statements that make the tables of the user's SQLite file. */
 export type SchemaReader = (path: string) => Promise<readonly string[]>;
 
-/**
- * The keys in which checkpoints and Trident keep their progress, and those of changelogs and of the journals of open windows. Trident
- * publishes what its changelogs hold.
- */
+/** The keys in which checkpoints and Trident keep their progress, and those of changelogs. Trident publishes what its changelogs hold. */
 const bookkeepingKey =
-  /\/(prepared|step|epoch|partitions|(transaction|epoch)\/\d+|changelog\/(layout|[\d/]*(head|\d)))$|__generation$|^[^/:]+\/_*identity\b|:\["\$journal\//;
+  /\/(prepared|step|epoch|partitions|(transaction|epoch)\/\d+|changelog\/(layout|[\d/]*(head|\d)))$|__generation$|^[^/:]+\/_*identity\b/;
+/** The key of a journal, which has open windows or the waiting tuples of a join. */
+const journalKey = /:\["\$journal\//;
 /** The head of a stateful bolt's changelog. */
 const changelogHeadKey = /^(.*#\d+)\/changelog\/head$/s;
 
@@ -93,7 +92,7 @@ export class Storage {
     for (const [address, entries] of this.#entries) {
       const states = new Map<string, ResultObject>();
       for (const [key, { text, component }] of [...entries, ...(await listChangelogRows(entries))]) {
-        if (bookkeepingKey.test(key)) continue;
+        if (bookkeepingKey.test(key) || journalKey.test(key)) continue;
         const [, task = "", name = key] = /^(.*#\d+)\/value\/(.*)$/s.exec(key) ?? [];
         const state = states.get(`${component} ${task}`) ?? copyObject({});
         if (!states.has(`${component} ${task}`)) add(nameWrite(address, "write", component), state);
