@@ -42,8 +42,9 @@ export class LateTuples {
 /** Says that the results lack tuples. Null for `componentId` means that it is unknown. */
 export function describeLateTuples(componentId: string | null, count: number): Text {
   const number = count.toLocaleString("en-US");
+  const tuples = count === 1 ? "tuple" : "tuples";
   return {
-    en: `${componentId === null ? "a window" : `"${componentId}"`} has dropped ${number} late ${count === 1 ? "tuple" : "tuples"}, so its results are incomplete`,
+    en: `${componentId === null ? "a window" : `"${componentId}"`} has dropped ${number} late ${tuples}, so its results are incomplete`,
     zh: `${componentId === null ? "有窗口" : `“${componentId}”`}丢弃了 ${number} 个迟到的 tuple，所以它的结果不完整`,
   };
 }
@@ -51,11 +52,17 @@ export function describeLateTuples(componentId: string | null, count: number): T
 const lateTuplesError = defineError({
   code: "SL-WINDOW-LATE",
   meaning: {
-    en: "A window in event time has dropped tuples, because they came after the watermark had passed their time. A windowed bolt keeps one time for each input stream, as in Storm. So with several spout tasks, the faster task makes the tuples of the slower one late.",
-    zh: "事件时间窗口丢弃了一些 tuple，因为它们到达时，watermark 已经越过了它们的时间。和 Storm 一样，窗口 bolt 为每个输入 stream 只记一个时间。所以 spout 有多个 task 时，快的 task 会让慢的 task 的 tuple 迟到。",
+    en:
+      "A window in event time has dropped tuples, because they came after the watermark had passed their time. A windowed bolt keeps one " +
+      "time for each input stream, as in Storm. So with several spout tasks, the faster task makes the tuples of the slower one late.",
+    zh:
+      "事件时间窗口丢弃了一些 tuple，因为它们到达时，watermark 已经越过了它们的时间。" +
+      "和 Storm 一样，窗口 bolt 为每个输入 stream 只记一个时间。所以 spout 有多个 task 时，快的 task 会让慢的 task 的 tuple 迟到。",
   },
   hint: {
-    en: "Give the window a longer lag (in Trident: allowedLateness), or read the stream of late tuples. Before a windowed bolt, one spout task also helps.",
+    en:
+      "Give the window a longer lag (in Trident: allowedLateness), or read the stream of late tuples. " +
+      "Before a windowed bolt, one spout task also helps.",
     zh: "给窗口设置更长的 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream。对窗口 bolt 来说，只用一个 spout task 也有帮助。",
   },
   describe: (componentId: string, count: number) => ({
