@@ -17,6 +17,7 @@ import { simulated } from "./10-simulated/lab.ts";
 import { threeHosts } from "./11-three-hosts/lab.ts";
 import { boltInPython } from "./12-python/lab.ts";
 import { realThing } from "./13-real-thing/lab.ts";
+import { exactlyOnceInJava } from "./14-exactly-once/in-java.ts";
 import { exactlyOnce } from "./14-exactly-once/lab.ts";
 import { ownAcker } from "./15-acker/lab.ts";
 import { ownElection } from "./16-election/lab.ts";
@@ -38,7 +39,7 @@ export const labTable: readonly Lab[] = [
   threeHosts,
   boltInPython,
   realThing,
-  exactlyOnce,
+  withJava(exactlyOnce, exactlyOnceInJava),
   ownAcker,
   ownElection,
   ownScheduler,

@@ -1,5 +1,6 @@
 /** Lab 14: the same text is counted at most once, at least once and exactly once, while the worker dies at the same places. */
-import type { Action, CheckContext, ClusterLab, Evidence } from "storm-lab/lab";
+import type { Action, CheckContext, ClusterLab, Evidence, Text } from "storm-lab/lab";
+import { makeOpaque, writeSplit, writeStream } from "./edits.ts";
 import { mistakes } from "./mistakes.ts";
 
 /** Source: starter/text.ts. */
@@ -9,17 +10,22 @@ const words = 4 * lines;
 const guarantees = ["most", "least", "once"] as const;
 type Guarantee = (typeof guarantees)[number];
 
-const killAction = (guarantee: Guarantee): Action => ["kill", guarantee, "-w", "0"];
+const expectedCounts: Readonly<Record<Guarantee, Text>> = {
+  most: { en: "the whole text is sent, but words are missing", zh: "文本已经发完，但漏数了一些词" },
+  least: { en: "the whole text is sent, but words are counted twice", zh: "文本已经发完，但有些词数了两次" },
+  once: { en: `the whole text is sent, and ${words} words are counted`, zh: `文本已经发完，正好数了 ${words} 个词` },
+};
+const allCounted = { en: "the whole text is sent, and no word is missing", zh: "文本已经发完，没有漏数的词" };
+
 const submit = (guarantee: Guarantee, run: string): Action => ["submit", `${guarantee}.ts`, run];
 
 export const exactlyOnce: ClusterLab = {
   id: "exactly-once",
   number: 14,
-  minutes: 20,
-  in: "typescript",
+  minutes: 35,
   needs: { cluster: true, supervisors: 1, freeSlots: 3 },
   topologies: guarantees,
-  edits: [{ edit: "once.ts", from: '"words", "none"', to: '"words", "opaque"' }],
+  edits: [writeSplit, writeStream, makeOpaque],
   mistakes,
   steps: [
     { id: "guess-most", kind: "predict", choices: ["1", "2", "3"] },
@@ -39,23 +45,18 @@ export const exactlyOnce: ClusterLab = {
       proof: { fails: /^no topology least runs/, solution: [submit("least", "1")] },
     },
     {
+      id: "trident",
+      kind: "do",
+      check: (context) => isCounted(context, "once", (counted) => counted >= words, allCounted),
+      proof: { fails: /^no topology once runs/, solution: [writeSplit, writeStream, submit("once", "1")] },
+    },
+    {
       id: "once",
       kind: "do",
       check: (context) => isCounted(context, "once", (counted) => counted === words),
       proof: {
-        starter: [submit("once", "1")],
         fails: /^once: all 2000 lines are sent; 8800 words counted, the text has 8000$/,
-        solution: [killAction("once"), "solution", submit("once", "2")],
-      },
-    },
-    {
-      id: "together",
-      kind: "observe",
-      check: checkAllCounts,
-      proof: {
-        starter: [killAction("most")],
-        fails: /^no topology most runs/,
-        solution: [killAction("least"), killAction("once"), ...guarantees.map((guarantee) => submit(guarantee, "3"))],
+        solution: [makeOpaque, ["submit", "once.ts", "2", "--replace"]],
       },
     },
   ],
@@ -64,30 +65,30 @@ export const exactlyOnce: ClusterLab = {
 interface Count {
   readonly sent: number;
   readonly counted: number;
-  /** The number that the student has given to the run. */
-  readonly run: number;
 }
 
 /** Returns null when the topology does not run. */
 async function readCount({ cluster }: CheckContext, guarantee: Guarantee): Promise<Count | null> {
   const running = await cluster.findTopology(guarantee);
   if (running === null) return null;
+  if (await cluster.isJava(running.id)) {
+    // Java components publish nothing. They print lines such as `lines sent: 300`.
+    const log = await cluster.readTopologyLog(running);
+    const getLast = (name: string) => Number([...log.matchAll(new RegExp(`${name}: (\\d+)$`, "gm"))].at(-1)?.[1] ?? 0);
+    return { sent: getLast("lines sent"), counted: getLast("words counted") };
+  }
   const published = await cluster.readPublished(running.id);
   const getHighest = (name: string) =>
     Math.max(0, ...published.flatMap(({ results }) => results[name] ?? []).map(Number));
-  return { sent: getHighest("sent"), counted: getHighest("counted"), run: getHighest("run") };
+  return { sent: getHighest("sent"), counted: getHighest("counted") };
 }
 
 async function isCounted(
   context: CheckContext,
   guarantee: Guarantee,
   holds: (counted: number) => boolean,
+  expected = expectedCounts[guarantee],
 ): Promise<Evidence> {
-  const expected = {
-    most: { en: "the whole text is sent, but words are missing", zh: "文本已经发完，但漏数了一些词" },
-    least: { en: "the whole text is sent, but words are counted twice", zh: "文本已经发完，但有些词数了两次" },
-    once: { en: `the whole text is sent, and ${words} words are counted`, zh: `文本已经发完，正好数了 ${words} 个词` },
-  }[guarantee];
   const where = `storm-lab logs ${guarantee} --grep dies`;
   const count = await readCount(context, guarantee);
   if (count === null) return { met: false, expected, seen: describeNotRunning(guarantee), where };
@@ -100,30 +101,6 @@ async function isCounted(
 function chooseReality(counted: number, words: number): string {
   if (counted < words) return "1";
   return counted === words ? "2" : "3";
-}
-
-async function checkAllCounts(context: CheckContext): Promise<Evidence> {
-  const expected = { en: "the three counts of one run", zh: "同一次运行的三个结果，放在一起" };
-  const where = "storm-lab list   storm-lab lab check";
-  const counts = await Promise.all(guarantees.map((guarantee) => readCount(context, guarantee)));
-  const absent = guarantees.find((_, index) => counts[index] === null);
-  if (absent !== undefined) return { met: false, expected, seen: describeNotRunning(absent), where };
-  const [most, least, once] = counts as [Count, Count, Count];
-  const isOver = [most, least, once].every(({ sent }) => sent === lines);
-  if (isOver && (most.run !== least.run || least.run !== once.run)) {
-    const runs = `most ${most.run}, least ${least.run}, once ${once.run}`;
-    const seen = {
-      en: `these are different runs: ${runs}. Submit all three with the same new number`,
-      zh: `这不是同一次运行：${runs}。请用同一个新编号提交这三个 topology`,
-    };
-    return { met: false, expected, seen, where };
-  }
-  const met = isOver && most.counted < words && least.counted > words && once.counted === words;
-  const seen = {
-    en: `the text has ${words} words; at most once ${most.counted}, at least once ${least.counted}, exactly once ${once.counted}`,
-    zh: `文本有 ${words} 个词；至多一次 ${most.counted}，至少一次 ${least.counted}，恰好一次 ${once.counted}`,
-  };
-  return { met, expected, seen, where };
 }
 
 function describeCount(guarantee: Guarantee, { sent, counted }: Count): Evidence["seen"] {

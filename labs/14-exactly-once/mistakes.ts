@@ -1,5 +1,6 @@
 /** The half-right answers that students give in lab 14. `lab verify` proves that each one fails. */
 import type { Action, Mistakes } from "storm-lab/lab";
+import { editWordCount, makeOpaque, writeSplit, writeStream } from "./edits.ts";
 
 const kill = (name: string): Action => ["kill", name, "-w", "0"];
 
@@ -14,19 +15,19 @@ export const mistakes: Mistakes = {
   ],
   least: [
     {
-      name: "submits the other file",
-      actions: [["submit", "once.ts", "9"]],
+      name: "submits the first file again",
+      actions: [["submit", "most.ts", "9", "--replace"]],
       fails: /^no topology least/,
-      undo: [kill("once")],
-    },
-  ],
-  once: [{ name: "does not submit again", actions: ["solution"], fails: /8800 words counted/ }],
-  together: [
-    {
-      name: "compares different runs",
-      actions: [["submit", "most.ts", "1"]],
-      fails: /^these are different runs: most 1, least 1, once 2/,
       undo: [kill("most")],
     },
   ],
+  trident: [
+    {
+      name: "emits only the first word",
+      actions: [writeSplit, editWordCount('.split(" ")', '.split(" ", 1)'), writeStream, ["submit", "once.ts", "9"]],
+      fails: /^once: all 2000 lines are sent; 2\d00 words counted/,
+      undo: [kill("once")],
+    },
+  ],
+  once: [{ name: "does not submit again", actions: [makeOpaque], fails: /8800 words counted/ }],
 };

@@ -20,7 +20,6 @@ export class CountBolt extends BaseRichBolt {
     this.collector = collector;
     this.notebook = new Notebook(this.file);
     this.badLuck = new BadLuck(this.notebook, this.run);
-    context.publish("run", () => this.run);
     context.publish("counted", () => this.notebook.read("counted"));
   }
 

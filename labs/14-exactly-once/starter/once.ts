@@ -1,8 +1,6 @@
 /** Exactly once: lines come in batches with a number, and a state knows which batch it has. 恰好一次：一批一批，每批有编号。 */
 import type { Conf, TopologyContext, TopologyDefinition } from "storm-lab";
 import {
-  Count,
-  DatabaseMapStateFactory,
   type IPartitionedTridentSpout,
   type TransactionAttempt,
   type TridentCollector,
@@ -13,24 +11,13 @@ import {
 import { BadLuck } from "./bad-luck.ts";
 import { Notebook, notebookFile } from "./notebook.ts";
 import { lineAt, lines, linesAtOnce, pauseMs, wordsPerLine } from "./text.ts";
+import { countWords, createState } from "./word-count.ts";
 
 export default function once([run = "1"]: readonly string[]): TopologyDefinition {
   const file = notebookFile("once", Number(run));
-  const state = new DatabaseMapStateFactory<number>(`sqlite:${file}`, "words", "none");
   const topology = new TridentTopology();
-  topology
-    .newStream<"line">(`lines-${new Notebook(file).read("begun")}`, new BatchSpout())
-    .flatMap(
-      (tuple) =>
-        tuple
-          .getString(0)
-          .split(" ")
-          .map((word) => [word]),
-      ["word"],
-    )
-    .persistentAggregate(state, ["word"], new Count(), ["counted"])
-    .newValuesStream()
-    .each(["counted"], new Tell(file, Number(run)), []);
+  const text = topology.newStream<"line">(`lines-${new Notebook(file).read("begun")}`, new BatchSpout());
+  countWords(text, createState(file)).each(["word", "count"], new Tell(file, Number(run)), []);
   const conf = { "topology.trident.batch.emit.interval.millis": pauseMs, "topology.message.timeout.secs": 5 };
   return { name: "once", conf, topology: topology.build() };
 }
@@ -74,7 +61,7 @@ class Tell implements TridentFunction {
   private readonly file: string;
   private readonly run: number;
   private badLuck!: BadLuck;
-  private counted = 0;
+  private readonly counts = new Map<string, number>();
 
   constructor(file: string, run: number) {
     this.file = file;
@@ -83,12 +70,15 @@ class Tell implements TridentFunction {
 
   prepare(_conf: Conf, context: TopologyContext): void {
     this.badLuck = new BadLuck(new Notebook(this.file), this.run);
-    context.publish("run", () => this.run);
-    context.publish("counted", () => this.counted);
+    context.publish("counted", () => this.sum());
   }
 
   execute(tuple: TridentTuple): void {
-    this.counted = tuple.getNumber(0);
-    this.badLuck.strikes(this.counted / wordsPerLine);
+    this.counts.set(tuple.getString(0), tuple.getNumber(1));
+    this.badLuck.strikes(this.sum() / wordsPerLine);
+  }
+
+  private sum(): number {
+    return [...this.counts.values()].reduce((sum, count) => sum + count, 0);
   }
 }

@@ -1,0 +1,37 @@
+/** What differs when lab 14 is done in Java. */
+import { addJavaLines, type JavaParts, javaEdit } from "storm-lab/lab";
+
+const writeCount = [
+  addJavaLines(
+    "WordCount",
+    "发出这一行里的每个单词。",
+    '            for (String word : tuple.getString(0).split(" ")) {',
+    "                collector.emit(new Values(word));",
+    "            }",
+  ),
+  javaEdit(
+    "WordCount",
+    'throw new UnsupportedOperationException("countWords is not written yet");',
+    `return lines
+            .each(new Fields("line"), new Split(), new Fields("word"))
+            .groupBy(new Fields("word"))
+            .persistentAggregate(state, new Count(), new Fields("count"))
+            .newValuesStream();`,
+  ),
+];
+const makeOpaque = javaEdit(
+  "WordCount",
+  "NonTransactionalMap.build(NotebookMap.ofCounts(file))",
+  "OpaqueMap.build(NotebookMap.ofOpaqueValues(file))",
+);
+
+export const exactlyOnceInJava: JavaParts = {
+  edits: [...writeCount, makeOpaque],
+  mistakes: { once: [{ name: "does not submit again", actions: [makeOpaque], fails: /8800 words counted/ }] },
+  solutions: {
+    most: [["submit", ".", "Most", "1"]],
+    least: [["submit", ".", "Least", "1"]],
+    trident: [...writeCount, ["submit", ".", "Once", "1"]],
+    once: [makeOpaque, ["submit", ".", "Once", "2", "--replace"]],
+  },
+};

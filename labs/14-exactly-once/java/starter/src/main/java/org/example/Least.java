@@ -1,0 +1,78 @@
+package org.example;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.apache.storm.Config;
+import org.apache.storm.StormSubmitter;
+import org.apache.storm.spout.SpoutOutputCollector;
+import org.apache.storm.task.TopologyContext;
+import org.apache.storm.topology.OutputFieldsDeclarer;
+import org.apache.storm.topology.TopologyBuilder;
+import org.apache.storm.topology.base.BaseRichSpout;
+import org.apache.storm.tuple.Fields;
+import org.apache.storm.tuple.Values;
+
+/** At least once: a line is crossed off when it is acked; until then it comes again. 至少一次：ack 之后才划掉，否则会重发。 */
+public class Least extends BaseRichSpout {
+    private final String file;
+    /** Sent, and not acked. 已发送，还没有 ack。 */
+    private final Set<Long> waiting = new HashSet<>();
+    private transient SpoutOutputCollector collector;
+    private long dueMs;
+
+    public static void main(String[] args) throws Exception {
+        int run = args.length > 0 ? Integer.parseInt(args[0]) : 1;
+        String file = Notebook.getFile("least", run);
+        TopologyBuilder builder = new TopologyBuilder();
+        builder.setSpout("lines", new Least(file));
+        builder.setBolt("count", new CountBolt(file, run)).shuffleGrouping("lines");
+        StormSubmitter.submitTopology("least", new Config(), builder.createTopology());
+    }
+
+    public Least(String file) {
+        this.file = file;
+    }
+
+    @Override
+    public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector collector) {
+        this.collector = collector;
+    }
+
+    @Override
+    public void nextTuple() {
+        long sent = Notebook.open(file).read("sent");
+        if (sent == Text.LINES || !waiting.isEmpty() || System.currentTimeMillis() < dueMs) {
+            return;
+        }
+        dueMs = System.currentTimeMillis() + Text.PAUSE_MS;
+        for (long line = sent + 1; line <= sent + Text.LINES_AT_ONCE; line++) {
+            send(line);
+        }
+    }
+
+    @Override
+    public void ack(Object line) {
+        waiting.remove(line);
+        if (waiting.isEmpty()) {
+            long sent = Notebook.open(file).read("sent") + Text.LINES_AT_ONCE;
+            Notebook.open(file).write("sent", sent);
+            System.out.println("lines sent: " + sent);
+        }
+    }
+
+    @Override
+    public void fail(Object line) {
+        send((Long) line);
+    }
+
+    private void send(long line) {
+        waiting.add(line);
+        collector.emit(new Values(line, Text.lineAt(line)), line);
+    }
+
+    @Override
+    public void declareOutputFields(OutputFieldsDeclarer declarer) {
+        declarer.declare(new Fields("number", "line"));
+    }
+}

@@ -1,0 +1,56 @@
+package org.example;
+
+import java.util.Map;
+import org.apache.storm.Config;
+import org.apache.storm.StormSubmitter;
+import org.apache.storm.spout.SpoutOutputCollector;
+import org.apache.storm.task.TopologyContext;
+import org.apache.storm.topology.OutputFieldsDeclarer;
+import org.apache.storm.topology.TopologyBuilder;
+import org.apache.storm.topology.base.BaseRichSpout;
+import org.apache.storm.tuple.Fields;
+import org.apache.storm.tuple.Values;
+
+/** At most once: a line is crossed off, then it is sent, and nobody asks what became of it. 至多一次：先划掉，再发送，不问结果。 */
+public class Most extends BaseRichSpout {
+    private final String file;
+    private transient SpoutOutputCollector collector;
+    private long dueMs;
+
+    public static void main(String[] args) throws Exception {
+        int run = args.length > 0 ? Integer.parseInt(args[0]) : 1;
+        String file = Notebook.getFile("most", run);
+        TopologyBuilder builder = new TopologyBuilder();
+        builder.setSpout("lines", new Most(file));
+        builder.setBolt("count", new CountBolt(file, run)).shuffleGrouping("lines");
+        StormSubmitter.submitTopology("most", new Config(), builder.createTopology());
+    }
+
+    public Most(String file) {
+        this.file = file;
+    }
+
+    @Override
+    public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector collector) {
+        this.collector = collector;
+    }
+
+    @Override
+    public void nextTuple() {
+        long sent = Notebook.open(file).read("sent");
+        if (sent == Text.LINES || System.currentTimeMillis() < dueMs) {
+            return;
+        }
+        dueMs = System.currentTimeMillis() + Text.PAUSE_MS;
+        Notebook.open(file).write("sent", sent + Text.LINES_AT_ONCE);
+        System.out.println("lines sent: " + (sent + Text.LINES_AT_ONCE));
+        for (long line = sent + 1; line <= sent + Text.LINES_AT_ONCE; line++) {
+            collector.emit(new Values(line, Text.lineAt(line)));
+        }
+    }
+
+    @Override
+    public void declareOutputFields(OutputFieldsDeclarer declarer) {
+        declarer.declare(new Fields("number", "line"));
+    }
+}

@@ -1,0 +1,73 @@
+package org.example;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.nio.file.StandardCopyOption;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+
+/** A file that outlives the worker: how far a run is, and what it has counted. worker 崩溃后仍在的文件：读到哪里，数了多少。 */
+public class Notebook {
+    /** All tasks of the one worker share a notebook. 只有一个 worker，它的所有 task 共用一个 notebook。 */
+    private static final Map<String, Notebook> OPEN = new HashMap<>();
+
+    private final Path file;
+    private final Properties notes = new Properties();
+
+    /** In the folder from which the topology is submitted. 在提交 topology 的文件夹里。 */
+    public static String getFile(String way, int run) {
+        return new File(way + "-" + run + ".properties").getAbsolutePath();
+    }
+
+    public static synchronized Notebook open(String file) {
+        return OPEN.computeIfAbsent(file, Notebook::new);
+    }
+
+    private Notebook(String path) {
+        file = Paths.get(path);
+        if (!Files.exists(file)) {
+            // Tells a new notebook from an earlier one of the same name. 区分同名的新旧 notebook。
+            write("begun", System.currentTimeMillis());
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            notes.load(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public long read(String name) {
+        return Long.parseLong(notes.getProperty(name, "0"));
+    }
+
+    /** Returns null if there is no such note. 没有这条记录时返回 null。 */
+    public String readText(String name) {
+        return notes.getProperty(name);
+    }
+
+    public void write(String name, long number) {
+        writeAll(Collections.singletonMap(name, String.valueOf(number)));
+    }
+
+    /** Writes all or nothing, as a transaction does. 要么全部写入，要么都不写，就像一个事务。 */
+    public synchronized void writeAll(Map<String, String> changes) {
+        notes.putAll(changes);
+        Path draft = Paths.get(file + ".new");
+        try {
+            try (OutputStream out = Files.newOutputStream(draft)) {
+                notes.store(out, null);
+            }
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

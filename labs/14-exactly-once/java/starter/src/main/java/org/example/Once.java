@@ -1,0 +1,88 @@
+package org.example;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.storm.Config;
+import org.apache.storm.StormSubmitter;
+import org.apache.storm.task.TopologyContext;
+import org.apache.storm.trident.Stream;
+import org.apache.storm.trident.TridentTopology;
+import org.apache.storm.trident.operation.BaseFunction;
+import org.apache.storm.trident.operation.TridentCollector;
+import org.apache.storm.trident.spout.IBatchSpout;
+import org.apache.storm.trident.tuple.TridentTuple;
+import org.apache.storm.tuple.Fields;
+import org.apache.storm.tuple.Values;
+
+/** Exactly once: lines come in batches with a number, and a state knows which batch it has. 恰好一次：一批一批，每批有编号。 */
+public class Once {
+
+    public static void main(String[] args) throws Exception {
+        int run = args.length > 0 ? Integer.parseInt(args[0]) : 1;
+        String file = Notebook.getFile("once", run);
+        TridentTopology topology = new TridentTopology();
+        Stream lines = topology.newStream("lines-" + Notebook.open(file).read("begun"), new BatchSpout());
+        WordCount.countWords(lines, WordCount.createState(file)).each(new Fields("word", "count"), new Tell(file, run), new Fields());
+
+        Config conf = new Config();
+        conf.put(Config.TOPOLOGY_TRIDENT_BATCH_EMIT_INTERVAL_MILLIS, Text.PAUSE_MS);
+        StormSubmitter.submitTopology("once", conf, topology.build());
+    }
+
+    /** A batch is a hundred lines, the same however often it comes. 每批一百行，重发时内容相同。 */
+    static class BatchSpout implements IBatchSpout {
+        @Override
+        public void emitBatch(long batchId, TridentCollector collector) {
+            long last = batchId * Text.LINES_AT_ONCE;
+            if (last > Text.LINES) {
+                return;
+            }
+            for (long line = last - Text.LINES_AT_ONCE + 1; line <= last; line++) {
+                collector.emit(new Values(Text.lineAt(line)));
+            }
+        }
+
+        @Override
+        public void ack(long batchId) {
+            if (batchId * Text.LINES_AT_ONCE <= Text.LINES) {
+                System.out.println("lines sent: " + batchId * Text.LINES_AT_ONCE);
+            }
+        }
+
+        @Override
+        public Fields getOutputFields() {
+            return new Fields("line");
+        }
+
+        @Override
+        public void open(Map<String, Object> conf, TopologyContext context) {}
+
+        @Override
+        public void close() {}
+
+        @Override
+        public Map<String, Object> getComponentConfiguration() {
+            return null;
+        }
+    }
+
+    /** The state has changed. 状态已经改变。 */
+    static class Tell extends BaseFunction {
+        private final Map<String, Long> counts = new HashMap<>();
+        private final String file;
+        private final int run;
+
+        Tell(String file, int run) {
+            this.file = file;
+            this.run = run;
+        }
+
+        @Override
+        public void execute(TridentTuple tuple, TridentCollector collector) {
+            counts.put(tuple.getString(0), tuple.getLong(1));
+            long counted = counts.values().stream().mapToLong(Long::longValue).sum();
+            System.out.println("words counted: " + counted);
+            BadLuck.strike(Notebook.open(file), run, counted / Text.WORDS_PER_LINE);
+        }
+    }
+}
