@@ -10,6 +10,7 @@ import { atLeastOnceInJava } from "./05-acking/in-java.ts";
 import { atLeastOnce } from "./05-acking/lab.ts";
 import { functionCallsInJava } from "./06-drpc/in-java.ts";
 import { functionCalls } from "./06-drpc/lab.ts";
+import { zooKeeperLabInJava } from "./07-zookeeper/in-java.ts";
 import { zooKeeperLab } from "./07-zookeeper/lab.ts";
 import { daemonsLab } from "./08-daemons/lab.ts";
 import { zeromqPatterns } from "./09-zeromq/lab.ts";
@@ -32,7 +33,7 @@ export const labTable: readonly Lab[] = [
   workersExecutorsTasks,
   withJava(atLeastOnce, atLeastOnceInJava),
   withJava(functionCalls, functionCallsInJava),
-  zooKeeperLab,
+  withJava(zooKeeperLab, zooKeeperLabInJava),
   daemonsLab,
   zeromqPatterns,
   simulated,

@@ -23,7 +23,6 @@ export const zooKeeperLab: FolderLab = {
   id: "zookeeper",
   number: 7,
   minutes: 40,
-  in: "typescript",
   needs: null,
   ports: [2181, 2182, 2183, 8001, 8002, 8003, 9001, 9002, 9003],
   edits: [
