@@ -16,6 +16,7 @@ import { daemonsLab } from "./08-daemons/lab.ts";
 import { zeromqPatterns } from "./09-zeromq/lab.ts";
 import { simulated } from "./10-simulated/lab.ts";
 import { threeHosts } from "./11-three-hosts/lab.ts";
+import { boltInPythonInJava } from "./12-python/in-java.ts";
 import { boltInPython } from "./12-python/lab.ts";
 import { realThing } from "./13-real-thing/lab.ts";
 import { exactlyOnceInJava } from "./14-exactly-once/in-java.ts";
@@ -38,7 +39,7 @@ export const labTable: readonly Lab[] = [
   zeromqPatterns,
   simulated,
   threeHosts,
-  boltInPython,
+  withJava(boltInPython, boltInPythonInJava),
   realThing,
   withJava(exactlyOnce, exactlyOnceInJava),
   ownAcker,

@@ -24,7 +24,6 @@ export const boltInPython: ClusterLab = {
   id: "python",
   number: 12,
   minutes: 15,
-  in: "typescript",
   needs: { cluster: true, supervisors: 1, freeSlots: 1 },
   programs: [pythonProgram],
   starterEdits: [{ edit: "topology.ts", from: '"python3"', to: `"${pythonProgram}"` }],
@@ -83,6 +82,13 @@ async function findSplitter(cluster: LabCluster): Promise<Splitter | null> {
 async function readCounts(cluster: LabCluster): Promise<Readonly<Record<string, number>> | null> {
   const running = await cluster.findTopology(topology);
   if (running === null) return null;
+  if (await cluster.isJava(running.id)) {
+    // A Java bolt publishes nothing, but prints its counts. Those before the newest splitter are of an earlier worker.
+    const printed = (await cluster.readTopologyLog(running)).split(new RegExp(ofSplitter)).at(-1) ?? "";
+    return Object.fromEntries(
+      [...printed.matchAll(/"(.*)" (\d+) times$/gm)].map(([, word, count]) => [word, Number(count)]),
+    );
+  }
   const published = await cluster.readPublished(running.id);
   const [counts = {}] = published.flatMap(({ results }) => (results.counts ?? []) as Record<string, number>[]);
   return counts;

@@ -1,0 +1,19 @@
+/** What differs when lab 12 is done in Java. The program in Python is the same. */
+import { type JavaParts, javaEdit, pythonProgram } from "storm-lab/lab";
+
+const splitWords = {
+  edit: "resources/split.py",
+  from: "storm.emit([sentence])",
+  to: 'for word in sentence.split(" "):\n            storm.emit([word])',
+};
+
+export const boltInPythonInJava: JavaParts = {
+  files: ["12-python/starter/resources"],
+  solution: "12-python/solution",
+  starterEdits: [javaEdit("PythonTopology", '"python3"', `"${pythonProgram}"`)],
+  mistakes: { split: [{ name: "does not submit again", actions: [splitWords], fails: /^counted as one word/ }] },
+  solutions: {
+    run: [["submit", "."]],
+    split: [["kill", "python", "-w", "0"], splitWords, ["submit", "."]],
+  },
+};
