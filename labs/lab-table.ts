@@ -4,6 +4,7 @@ import { type Lab, withJava } from "storm-lab/lab";
 import { fiveMinutes } from "./01-five-minutes/lab.ts";
 import { wordCountInJava } from "./02-word-count/in-java.ts";
 import { wordCountTraps } from "./02-word-count/lab.ts";
+import { groupingsLabInJava } from "./03-groupings/in-java.ts";
 import { groupingsLab } from "./03-groupings/lab.ts";
 import { workersExecutorsTasks } from "./04-parallelism/lab.ts";
 import { atLeastOnceInJava } from "./05-acking/in-java.ts";
@@ -30,7 +31,7 @@ import { ownSink } from "./19-sink/lab.ts";
 export const labTable: readonly Lab[] = [
   fiveMinutes,
   withJava(wordCountTraps, wordCountInJava),
-  groupingsLab,
+  withJava(groupingsLab, groupingsLabInJava),
   workersExecutorsTasks,
   withJava(atLeastOnce, atLeastOnceInJava),
   withJava(functionCalls, functionCallsInJava),

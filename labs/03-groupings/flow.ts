@@ -1,6 +1,7 @@
 /** Finds out how many tuples each task has got, from the cluster's graph and the tasks' own counters. */
 
 import type { Evidence, LabCluster } from "storm-lab/lab";
+import type { UiTopology } from "../../src/storm/client/index.ts";
 import { isSystemId } from "../../src/storm/client/ui-snapshot.ts";
 
 export interface Flow {
@@ -35,17 +36,9 @@ interface ReaderTask {
 export async function readFlow(cluster: LabCluster, name: string): Promise<Flow | null> {
   const running = await cluster.findTopology(name);
   if (running === null) return null;
-  const [graph, published] = await Promise.all([cluster.ui.getGraph(running.id), cluster.readPublished(running.id)]);
-  if (published.length < running.workersTotal) return { topologyId: running.id, emitted: {}, readers: [] };
-  const kept = Object.assign({}, ...published.flatMap(({ results }) => results.baskets ?? []));
-  const tasks = published.flatMap((report, worker) => report.tasks.map((task) => ({ ...task, worker })));
-  const getTasks = (bolt: string) =>
-    tasks
-      .filter(({ componentId }) => componentId === bolt)
-      .map(({ taskId, worker, executed }) => {
-        return { taskId, worker, got: executed, basket: kept[`${bolt}, task ${taskId}`] ?? {} };
-      })
-      .sort((a, b) => a.taskId - b.taskId);
+  const readCounts = (await cluster.isJava(running.id)) ? readJavaCounts : readPublishedCounts;
+  const [graph, counts] = await Promise.all([cluster.ui.getGraph(running.id), readCounts(cluster, running)]);
+  if (counts === null) return { topologyId: running.id, emitted: {}, readers: [] };
   const readers = Object.entries(graph).flatMap(([bolt, { ":inputs": inputs }]) =>
     inputs
       .filter((input) => !isSystemId(bolt) && !isSystemId(input[":component"]))
@@ -53,14 +46,49 @@ export async function readFlow(cluster: LabCluster, name: string): Promise<Flow 
         bolt,
         stream: input[":stream"],
         grouping: input[":grouping"],
-        tasks: getTasks(bolt),
+        tasks: counts.tasks.filter((task) => task.bolt === bolt).sort((a, b) => a.taskId - b.taskId),
       })),
   );
+  return { topologyId: running.id, emitted: counts.emitted, readers };
+}
+
+interface Counts extends Pick<Flow, "emitted"> {
+  readonly tasks: readonly (ReaderTask & { readonly bolt: string })[];
+}
+
+async function readPublishedCounts(cluster: LabCluster, running: UiTopology): Promise<Counts | null> {
+  const published = await cluster.readPublished(running.id);
+  if (published.length < running.workersTotal) return null;
+  const kept = Object.assign({}, ...published.flatMap(({ results }) => results.baskets ?? []));
+  const tasks = published.flatMap((report, worker) => report.tasks.map((task) => ({ ...task, worker })));
   return {
-    topologyId: running.id,
     emitted: tasks.find(({ kind }) => kind === "spout")?.emittedByStream ?? {},
-    readers,
+    tasks: tasks.map(({ componentId: bolt, taskId, worker, executed }) => {
+      return { bolt, taskId, worker, got: executed, basket: kept[`${bolt}, task ${taskId}`] ?? {} };
+    }),
   };
+}
+
+/** A Java bolt publishes nothing. It prints a line for each fruit, such as `near, task 4: banana 13`. */
+async function readJavaCounts(cluster: LabCluster, running: UiTopology): Promise<Counts | null> {
+  const { id, spouts, bolts, workers } = running;
+  const pages = await Promise.all(spouts.map(({ spoutId }) => cluster.ui.getComponent(id, spoutId)));
+  const streams = pages.flatMap(({ outputStats }) => outputStats).filter(({ stream }) => !isSystemId(stream));
+  const printed = [...(await cluster.readTopologyLog(running)).matchAll(/, task (\d+): (\S+) \S+$/gm)];
+  const readTasks = async ({ boltId: bolt }: UiTopology["bolts"][number]) =>
+    (await cluster.ui.getComponent(id, bolt)).executorStats.map(({ id: range, host, port }) => {
+      // In this lab each executor has one task.
+      const taskId = Number(/\d+/.exec(range)?.[0]);
+      const kinds = printed.flatMap(([, task, kind = ""]) => (Number(task) === taskId ? [kind] : []));
+      const basket = Object.fromEntries(
+        [...Map.groupBy(kinds, (kind) => kind)].map(([kind, all]) => [kind, all.length]),
+      );
+      const worker = workers.findIndex((each) => each.host === host && each.port === port);
+      return { bolt, taskId, worker, got: kinds.length, basket };
+    });
+  const tasks = (await Promise.all(bolts.map(readTasks))).flat();
+  if (tasks.length < bolts.reduce((sum, { executors }) => sum + executors, 0)) return null;
+  return { emitted: Object.fromEntries(streams.map(({ stream, emitted }) => [stream, emitted])), tasks };
 }
 
 export function countTuples({ tasks }: Reader): number {

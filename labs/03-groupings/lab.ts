@@ -50,7 +50,6 @@ export const groupingsLab: Lab = {
   id: "groupings",
   number: 3,
   minutes: 20,
-  in: "typescript",
   needs: { cluster: true, supervisors: 1, freeSlots: 2 },
   topologies: [topology],
   edits: [
