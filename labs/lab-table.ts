@@ -6,6 +6,7 @@ import { wordCountInJava } from "./02-word-count/in-java.ts";
 import { wordCountTraps } from "./02-word-count/lab.ts";
 import { groupingsLabInJava } from "./03-groupings/in-java.ts";
 import { groupingsLab } from "./03-groupings/lab.ts";
+import { workersExecutorsTasksInJava } from "./04-parallelism/in-java.ts";
 import { workersExecutorsTasks } from "./04-parallelism/lab.ts";
 import { atLeastOnceInJava } from "./05-acking/in-java.ts";
 import { atLeastOnce } from "./05-acking/lab.ts";
@@ -32,7 +33,7 @@ export const labTable: readonly Lab[] = [
   fiveMinutes,
   withJava(wordCountTraps, wordCountInJava),
   withJava(groupingsLab, groupingsLabInJava),
-  workersExecutorsTasks,
+  withJava(workersExecutorsTasks, workersExecutorsTasksInJava),
   withJava(atLeastOnce, atLeastOnceInJava),
   withJava(functionCalls, functionCallsInJava),
   withJava(zooKeeperLab, zooKeeperLabInJava),

@@ -20,7 +20,6 @@ export const workersExecutorsTasks: Lab = {
   id: "parallelism",
   number: 4,
   minutes: 25,
-  in: "typescript",
   needs: { cluster: true, supervisors: 1, freeSlots: 4 },
   topologies: [topology, second, primes],
   edits: [
@@ -173,10 +172,15 @@ interface WorkSnapshot {
 
 async function takeSnapshot({ cluster }: CheckContext): Promise<WorkSnapshot> {
   const running = await cluster.findTopology(topology);
-  const published = running === null ? [] : await cluster.readPublished(running.id);
-  const done = published.flatMap(({ results }) => (results.done ?? []) as readonly number[]);
+  const done = running === null ? 0 : await countDone(cluster, running);
   const pids = (await cluster.listWorkers(topology)).flatMap(({ pid }) => pid ?? []);
-  return { pids, done: done.reduce((sum, count) => sum + count, 0) };
+  return { pids, done };
+}
+
+/** A Java bolt publishes nothing. Storm's own count begins at 0 with each worker, too. */
+async function countDone(cluster: LabCluster, { id, bolts }: RunningTopology): Promise<number> {
+  if (!(await cluster.isJava(id))) return cluster.sumPublished("done", id);
+  return bolts.find(({ boltId }) => boltId === "work")?.executed ?? 0;
 }
 
 async function checkNoSlot({ cluster }: CheckContext): Promise<Evidence> {

@@ -1,0 +1,17 @@
+/** What differs when lab 4 is done in Java. */
+import { type Action, type JavaParts, javaEdit } from "storm-lab/lab";
+
+const submit = ["submit", ".", "WorkTopology"];
+const rebalance = (name: string, ...args: readonly string[]): Action => ["rebalance", name, ...args, "-w", "0"];
+const eightTasks = javaEdit("WorkTopology", "setNumTasks(4)", "setNumTasks(8)");
+
+export const workersExecutorsTasksInJava: JavaParts = {
+  edits: [eightTasks],
+  mistakes: {},
+  solutions: {
+    count: [submit],
+    tasks: [["kill", "parallelism", "-w", "0"], eightTasks, submit, rebalance("parallelism", "-e", "work=8")],
+    full: [rebalance("parallelism", "-n", "20"), [...submit, "second"]],
+    cores: [["submit", ".", "PrimesTopology"], rebalance("primes", "-e", "work=4")],
+  },
+};
