@@ -32,6 +32,6 @@ export const exactlyOnceInJava: JavaParts = {
     most: [["submit", ".", "Most", "1"]],
     least: [["submit", ".", "Least", "1"]],
     trident: [...writeCount, ["submit", ".", "Once", "1"]],
-    once: [makeOpaque, ["submit", ".", "Once", "2", "--replace"]],
+    once: [makeOpaque, ["submit", ".", "Once", "20", "--replace"]],
   },
 };

@@ -56,7 +56,7 @@ export const exactlyOnce: ClusterLab = {
       check: (context) => isCounted(context, "once", (counted) => counted === words),
       proof: {
         fails: /^once: all 2000 lines are sent; 8800 words counted, the text has 8000$/,
-        solution: [makeOpaque, ["submit", "once.ts", "2", "--replace"]],
+        solution: [makeOpaque, ["submit", "once.ts", "20", "--replace"]],
       },
     },
   ],

@@ -23,7 +23,10 @@ public class Most extends BaseRichSpout {
         TopologyBuilder builder = new TopologyBuilder();
         builder.setSpout("lines", new Most(file));
         builder.setBolt("count", new CountBolt(file, run)).shuffleGrouping("lines");
-        StormSubmitter.submitTopology("most", new Config(), builder.createTopology());
+        Config conf = new Config();
+        // With a short queue the spout cannot run far ahead of a slow bolt. 队列很短，所以 bolt 慢的时候，spout 也不会超前太多。
+        conf.put(Config.TOPOLOGY_EXECUTOR_RECEIVE_BUFFER_SIZE, 128);
+        StormSubmitter.submitTopology("most", conf, builder.createTopology());
     }
 
     public Most(String file) {
