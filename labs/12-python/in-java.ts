@@ -6,11 +6,13 @@ const splitWords = {
   from: "storm.emit([sentence])",
   to: 'for word in sentence.split(" "):\n            storm.emit([word])',
 };
+const namePython = javaEdit("PythonTopology", '"python3"', `"${pythonProgram}"`);
 
 export const boltInPythonInJava: JavaParts = {
   files: ["12-python/starter/resources"],
   solution: "12-python/solution",
-  starterEdits: [javaEdit("PythonTopology", '"python3"', `"${pythonProgram}"`)],
+  starterEdits: [namePython],
+  edits: [namePython],
   mistakes: { split: [{ name: "does not submit again", actions: [splitWords], fails: /^counted as one word/ }] },
   solutions: {
     run: [["submit", "."]],
