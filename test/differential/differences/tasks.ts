@@ -28,6 +28,16 @@ export const taskDifferences: DifferenceGroup = {
       reason: { en: "A short run would have almost none.", zh: "否则短的运行几乎得不到延迟。" },
     },
     {
+      id: "worker-tasks",
+      when: { en: "A task asks for the tasks of its worker.", zh: "task 查询所在 worker 里有哪些 task。" },
+      storm: {
+        en: "`getThisWorkerTasks()` also has -1, the id of Storm's own `__system` task.",
+        zh: "`getThisWorkerTasks()` 里还有 -1，这是 Storm 自己的 `__system` task 的 id。",
+      },
+      stormLab: { en: "`thisWorkerTasks` has no -1.", zh: "`thisWorkerTasks` 里没有 -1。" },
+      reason: { en: "Its workers have no such task.", zh: "它的 worker 里没有这个 task。" },
+    },
+    {
       id: "cleanup-order",
       when: { en: "A topology is killed.", zh: "topology 被终止。" },
       storm: {
