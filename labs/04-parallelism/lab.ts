@@ -177,10 +177,19 @@ async function takeSnapshot({ cluster }: CheckContext): Promise<WorkSnapshot> {
   return { pids, done };
 }
 
-/** A Java bolt publishes nothing. Storm's own count begins at 0 with each worker, too. */
-async function countDone(cluster: LabCluster, { id, bolts }: RunningTopology): Promise<number> {
+/** A Java bolt prints its count. Storm's own numbers do not serve: after a rebalance they stay those of the old workers for a while. */
+async function countDone(cluster: LabCluster, { id, workers }: RunningTopology): Promise<number> {
   if (!(await cluster.isJava(id))) return cluster.sumPublished("done", id);
-  return bolts.find(({ boltId }) => boltId === "work")?.executed ?? 0;
+  const logs = await Promise.all(workers.map(({ host, port }) => cluster.readWorkerLog(id, host, port)));
+  const byWorker = logs.map((log) => {
+    const sinceStart = log.split("Launching worker for").at(-1) ?? "";
+    const printed = [...sinceStart.matchAll(/task (\d+) (?:of work begins|has done (\d+))$/gm)];
+    return new Map(printed.map(([, task, done = "0"]) => [task, Number(done)]));
+  });
+  // Until all workers have started, one names no task, or an old one names a task that has moved.
+  const counts = byWorker.flatMap((tasks) => [...tasks]);
+  if (byWorker.some(({ size }) => size === 0) || new Map(counts).size < counts.length) return 0;
+  return counts.reduce((sum, [, done]) => sum + done, 0);
 }
 
 async function checkNoSlot({ cluster }: CheckContext): Promise<Evidence> {

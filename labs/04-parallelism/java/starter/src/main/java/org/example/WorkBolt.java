@@ -15,6 +15,7 @@ public class WorkBolt extends BaseBasicBolt {
     @Override
     public void prepare(Map<String, Object> conf, TopologyContext context) {
         task = context.getThisTaskId();
+        // Keep both printed lines: the lab's checks read them. 请保留两处打印：实验的检查要读它们。
         System.out.println("task " + task + " of " + context.getThisComponentId() + " begins");
     }
 
