@@ -1,6 +1,7 @@
 /**
  * `node scripts/run.mjs scripts/pin-jars.ts` asks Maven which jars the default Apache Storm and Kafka need, and writes their sizes and
- * checksums into src/tools/apache/jar-checksums.ts. Run it after a change of `apacheStormVersion`, `kafkaVersion` or `pinnedLibraries`.
+ * checksums into src/tools/apache/jar-checksums.ts. Run it after a change of `apacheStormVersion`, `kafkaVersion`, `pinnedLibraries` or
+ * `librarySets`.
  */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -10,6 +11,7 @@ import {
   apacheStormVersion,
   getArtifacts,
   kafkaVersion,
+  librarySets,
   listArtifacts,
   pinnedLibraries,
   storm1Version,
@@ -48,5 +50,9 @@ export const storm1Checksums = ${formatJars(await getArtifacts(runtime, [storm1]
 export const kafkaChecksums = ${formatJars(await getArtifacts(runtime, listArtifacts("apache-kafka", kafkaVersion), []))};
 
 export const libraryChecksums = ${formatJars(await getLibraries())};
+
+export const curatorChecksums = ${formatJars(await getArtifacts(runtime, librarySets.curator.declared, []))};
+
+export const kafkaAndRedisChecksums = ${formatJars(await getArtifacts(runtime, librarySets.kafkaAndRedis.declared, []))};
 `,
 );

@@ -2,7 +2,7 @@
 import { dirname, join } from "../../src/platform/base/paths.ts";
 import type { TarFile } from "../../src/platform/base/tar.ts";
 import { copyFolder, createTemporaryFolder, listFiles } from "../../src/runtime/index.ts";
-import { describeMavenFailure, runTool } from "../../src/tools/index.ts";
+import { describeMavenFailure, getLibrarySet, librarySets, runTool } from "../../src/tools/index.ts";
 import type { ProvisionContext } from "../index.ts";
 import { notBuiltError } from "./errors.ts";
 import type { Installation } from "./installation.ts";
@@ -13,6 +13,14 @@ export const mavenInBundle = "maven/";
 const forOlderMaven = `<dependencies><dependency>
 <groupId>org.codehaus.plexus</groupId><artifactId>plexus-utils</artifactId><version>1.1</version>
 </dependency></dependencies>`;
+
+/** An editor looks for the libraries of the labs' poms in Maven's repository. */
+const ofLabs = Object.values(librarySets)
+  .flatMap(({ declared }) => [...declared])
+  .map(
+    ({ group, artifact, version }) => `<dependency><groupId>${group}</groupId><artifactId>${artifact}</artifactId>
+<version>${version}</version><scope>provided</scope></dependency>`,
+  );
 
 /**
  * Builds the project with a repository of its own, which stays for the next export. Returns the source file for each path in the
@@ -30,7 +38,11 @@ export async function listMavenFiles(
   const pom = Buffer.from(await fs.readFile(`${project}/pom.xml`)).toString("utf8");
   await fs.writeFile(
     `${project}/pom.xml`,
-    Buffer.from(pom.replace("maven-surefire-plugin</artifactId>", `$&${forOlderMaven}`)),
+    Buffer.from(
+      pom
+        .replace("</dependencies>", `${ofLabs.join("")}$&`)
+        .replace("maven-surefire-plugin</artifactId>", `$&${forOlderMaven}`),
+    ),
   );
   // Maven fetches what runs tests even when no test has this tag.
   const options = ["-B", "-q", "-U", "-f", project, `-Dmaven.repo.local=${repository}`, "-Dgroups=nothing"];
@@ -38,7 +50,11 @@ export async function listMavenFiles(
   if (run?.code !== 0) throw notBuiltError(describeMavenFailure(run));
   // The other files say where each one came from. A Maven with another mirror would then download it again.
   const paths = (await listFiles(fs, repository)).filter((path) => /\.(jar|pom)$/.test(path));
-  return paths.sort().map((path) => [`${mavenInBundle}${path}`, join(repository, path)]);
+  const files = new Map(paths.sort().map((path) => [path, join(repository, path)]));
+  // storm-lab takes its pinned jars from that repository, too. Beside Storm, Maven has chosen other versions of some.
+  for (const set of Object.values(librarySets))
+    for (const [path, file] of await getLibrarySet(runtime, home, set, () => {})) files.set(path, file);
+  return [...files].map(([path, file]) => [`${mavenInBundle}${path}`, file]);
 }
 
 /** Adds the files that this user's Maven lacks to its repository, and returns that folder. Null means that the bundle has no such files. */

@@ -26,6 +26,7 @@ export {
   listUtf8Options,
   workerLibrary,
 } from "./apache/java-process.ts";
+export { findLibrarySet, librarySets } from "./apache/library-sets.ts";
 export {
   clusterLogging,
   submitterLogging,
@@ -43,7 +44,7 @@ export {
 } from "./apache/maven.ts";
 export { type BrokenSettings, findBrokenMavenSettings } from "./apache/maven-settings.ts";
 export { packSoftware, unpackError, unpackScript, unpackSoftware } from "./apache/pack.ts";
-export { getPinnedLibraries, type PinnedLibrary, pinnedLibraries } from "./apache/pinned-jars.ts";
+export { getLibrarySet, getPinnedLibraries, type PinnedLibrary, pinnedLibraries } from "./apache/pinned-jars.ts";
 export {
   type ApacheSoftware,
   apacheStormVersion,

@@ -1,9 +1,10 @@
-/** Gets single jars by their checksums: old Storms for the compiler, and the libraries that their programs take for granted. */
+/** Gets single jars by their checksums: old Storms for the compiler, the libraries that their programs take for granted, and the labs'. */
 import { must } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { downloadPinnedJars, parseChecksums } from "./get-software.ts";
 import { libraryChecksums } from "./jar-checksums.ts";
+import type { LibrarySet } from "./library-sets.ts";
 
 /** scripts/pin-jars.ts writes their checksums. */
 export const pinnedLibraries = {
@@ -29,19 +30,44 @@ export type PinnedLibrary = keyof typeof pinnedLibraries;
  * Returns the paths of the jars, in their order. `onMissing` gets the coordinates of those that are downloaded first. `labHome`:
  * STORM_LAB_HOME. Throws SL-APACHE-MAVEN.
  */
-export async function getPinnedLibraries(
+export function getPinnedLibraries(
   runtime: Runtime,
   labHome: string,
   names: readonly PinnedLibrary[],
   onMissing: (coordinates: readonly string[]) => void,
 ): Promise<string[]> {
-  const { fs, processes } = runtime;
-  const folder = `${labHome}/apache/libraries`;
   const known = parseChecksums(libraryChecksums);
   const jars = names.map((name) => {
     const jar = known.find(({ coordinates }) => coordinates === pinnedLibraries[name]);
     return must(jar, `the checksum of ${pinnedLibraries[name]}`);
   });
+  return getJars(runtime, labHome, jars, onMissing);
+}
+
+/**
+ * Returns the file of each jar of the set, by its path in a Maven repository. `onMissing` gets the coordinates of the declared artifacts
+ * before a download. Throws SL-APACHE-MAVEN.
+ */
+export async function getLibrarySet(
+  runtime: Runtime,
+  labHome: string,
+  { declared, checksums }: LibrarySet,
+  onMissing: (coordinates: readonly string[]) => void,
+): Promise<Map<string, string>> {
+  const jars = parseChecksums(checksums);
+  const names = declared.map(({ group, artifact, version }) => `${group}:${artifact}:${version}`);
+  const files = await getJars(runtime, labHome, jars, () => onMissing(names));
+  return new Map(jars.map(({ path }, index) => [path, must(files[index], `the file of ${path}`)]));
+}
+
+async function getJars(
+  runtime: Runtime,
+  labHome: string,
+  jars: ReturnType<typeof parseChecksums>,
+  onMissing: (coordinates: readonly string[]) => void,
+): Promise<string[]> {
+  const { fs, processes } = runtime;
+  const folder = `${labHome}/apache/libraries`;
   const getPath = (jar: { readonly path: string }, from = folder) => `${from}/${basename(jar.path)}`;
   const stats = await Promise.all(jars.map((jar) => fs.stat(getPath(jar))));
   const missing = jars.filter((_, index) => stats[index] === null);

@@ -5,7 +5,9 @@ import { basename, dirname } from "../../../platform/base/paths.ts";
 import { type FileSystem, readTextIfExists, replaceFile } from "../../../runtime/index.ts";
 import {
   type ArtifactRequest,
+  findLibrarySet,
   getAvailableArtifacts,
+  getLibrarySet,
   getPinnedLibraries,
   type PinnedLibrary,
 } from "../../../tools/index.ts";
@@ -125,7 +127,7 @@ export function installLibraries(context: JavaContext<BuildEvent>, names: readon
 /**
  * Gets the artifacts and all that they need, as far as Maven can. `packages`: those that the code takes from libraries. A list that lacks
  * an artifact is kept only for code with the same ones, since other code may need what is missing. It is not kept if Maven or
- * the network was missing, since the program may need a driver when it runs.
+ * the network was missing, since the program may need a driver when it runs. The artifacts of a `LibrarySet` need no Maven.
  */
 export async function resolveArtifacts(
   { runtime, labHome, onEvent }: JavaContext<BuildEvent>,
@@ -135,6 +137,11 @@ export async function resolveArtifacts(
   const { fs, random } = runtime;
   const known = { failure: null, remember: async () => {} };
   if (request.artifacts.length === 0) return { ...known, jars: [] };
+  const set = findLibrarySet(request.artifacts);
+  if (set !== null) {
+    const onMissing = (coordinates: readonly string[]) => onEvent({ type: "librariesDownloadStarted", coordinates });
+    return { ...known, jars: [...(await getLibrarySet(runtime, labHome, set, onMissing)).values()] };
+  }
   const getPath = (key: unknown) =>
     `${labHome}/java/libraries/${createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 16)}.txt`;
   const complete = getPath(request);

@@ -1,0 +1,46 @@
+/** Knows which jars Maven would get for the poms of the labs. So a project with the same dependencies needs no Maven. */
+import { curatorChecksums, kafkaAndRedisChecksums } from "./jar-checksums.ts";
+import type { Artifact } from "./maven.ts";
+import { apacheStormVersion, kafkaVersion } from "./software.ts";
+
+export interface LibrarySet {
+  /** What a build file declares besides Storm. */
+  readonly declared: readonly Artifact[];
+  /** These artifacts and all that they need, as a list of jar-checksums.ts. */
+  readonly checksums: string;
+}
+
+/** ZooKeeper's client works without Netty's native code, which has a jar for each system. */
+const nativeNetty = ["netty-transport-native-epoll", "netty-tcnative-boringssl-static"].map((artifact) => ({
+  group: "io.netty",
+  artifact,
+}));
+
+/** scripts/pin-jars.ts writes their checksums. */
+export const librarySets = {
+  curator: {
+    declared: [{ group: "org.apache.curator", artifact: "curator-recipes", version: "5.9.0", without: nativeNetty }],
+    checksums: curatorChecksums,
+  },
+  kafkaAndRedis: {
+    declared: [
+      { group: "org.apache.storm", artifact: "storm-kafka-client", version: apacheStormVersion },
+      { group: "org.apache.kafka", artifact: "kafka-clients", version: kafkaVersion },
+      { group: "org.apache.storm", artifact: "storm-redis", version: apacheStormVersion },
+    ],
+    checksums: kafkaAndRedisChecksums,
+  },
+} as const satisfies Readonly<Record<string, LibrarySet>>;
+
+/** Returns the set with exactly these artifacts and versions, in any order. Null means that only Maven can resolve them. */
+export function findLibrarySet(artifacts: readonly Artifact[]): LibrarySet | null {
+  const wanted = formatArtifacts(artifacts);
+  return Object.values(librarySets).find(({ declared }) => formatArtifacts(declared) === wanted) ?? null;
+}
+
+function formatArtifacts(artifacts: readonly Artifact[]): string {
+  return artifacts
+    .map(({ group, artifact, version, classifier = "" }) => `${group}:${artifact}:${version}:${classifier}`)
+    .sort()
+    .join(" ");
+}
