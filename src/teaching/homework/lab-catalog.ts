@@ -66,7 +66,7 @@ export class LabCatalog {
 
   /** storm-lab's own labs. */
   get builtIn(): readonly Lab[] {
-    return this.#labs.filter(({ number }) => number < firstNumber);
+    return this.labs.filter(({ number }) => number < firstNumber);
   }
 
   /** `key` is a number or an id. Throws SL-LAB-UNKNOWN and SL-LAB-DEFINITION. */

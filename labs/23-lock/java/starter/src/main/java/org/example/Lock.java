@@ -1,0 +1,9 @@
+package org.example;
+
+/** A lock that holds across processes. Each seller has an instance of its own. 跨进程的锁。每个售票员有自己的实例。 */
+public interface Lock {
+    /** Returns when the caller holds the lock. 获得锁之后才返回。 */
+    void lock() throws Exception;
+
+    void unlock() throws Exception;
+}
