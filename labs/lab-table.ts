@@ -28,6 +28,10 @@ import { ownElection } from "./16-election/lab.ts";
 import { ownScheduler } from "./17-scheduler/lab.ts";
 import { ownGrouping } from "./18-skew/lab.ts";
 import { ownSink } from "./19-sink/lab.ts";
+import { lockLabInJava } from "./23-lock/in-java.ts";
+import { lockLab } from "./23-lock/lab.ts";
+import { pipelineLabInJava } from "./24-pipeline/in-java.ts";
+import { pipelineLab } from "./24-pipeline/lab.ts";
 
 export const labTable: readonly Lab[] = [
   fiveMinutes,
@@ -49,6 +53,8 @@ export const labTable: readonly Lab[] = [
   ownScheduler,
   ownGrouping,
   ownSink,
+  withJava(lockLab, lockLabInJava),
+  withJava(pipelineLab, pipelineLabInJava),
 ];
 
 /** The labs that need no code. They are loaded from these folders, just like a teacher's own. */
@@ -84,4 +90,6 @@ export const labReadings: Readonly<Record<string, LabReading>> = {
   "20-project": { chapter: "04-exactly-once", source: "src/storm/stateful/stateful-bolt-executor.ts" },
   "21-trending": { chapter: "04-exactly-once", source: "src/storm/stateful/windowing/event-time.ts" },
   "22-join": { chapter: "04-exactly-once", source: "src/storm/stateful/joins/join-bolt.ts" },
+  "23-lock": { chapter: "08-zookeeper", source: "src/storm/cluster-state/leader-latch.ts" },
+  "24-pipeline": { chapter: "04-exactly-once", source: "src/extensions/trident/spout/kafka-trident-spout.ts" },
 };

@@ -4,5 +4,6 @@ export { readRecords, sendLines, summarizeTopics, type TopicRecord } from "./kaf
 export { createTopics, isTopicName, listTopics, requireTopic } from "./kafka-topics.ts";
 export { createDatabases, hasDatabase, loadSql, readSqlFiles } from "./mysql-client.ts";
 export { startPrivateRedis } from "./private-redis.ts";
+export { isServing } from "./probe.ts";
 export { type ServiceEvent, startServices } from "./run-services.ts";
 export { chooseDatabase, type SqlFile } from "./sql-text.ts";

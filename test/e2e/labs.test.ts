@@ -11,9 +11,9 @@ import { assertEveryStageHolds } from "./verified-lab.ts";
 const labsAtOnce = 3;
 
 describe("storm-lab lab verify", { concurrency: labsAtOnce }, () => {
-  // test/hosts has the lab that needs machines of the student's own, and test/interop has the one that needs Apache Storm.
+  // test/hosts has the lab that needs machines of the student's own, and test/interop has those that need Apache Storm or Kafka.
   for (const { id, needs, programs = [] } of labTable.filter(
-    ({ id, machines }) => machines === undefined && id !== "real-thing",
+    ({ id, machines }) => machines === undefined && !["real-thing", "pipeline"].includes(id),
   )) {
     const absent = programs.find((program) => spawnSync(program, ["--version"]).status !== 0);
     const skip = absent === undefined ? false : `${absent} is not installed`;

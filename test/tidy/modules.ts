@@ -376,7 +376,7 @@ export const modules: readonly Module[] = [
   {
     path: "labs",
     job: "labs for students: texts, checks, and topologies that import the published package and nothing else of ours",
-    mayImport: ["index.ts", "trident", "conf", "client", "scheduler", "simulation", "zookeeper", "lab.ts", "checker"],
+    mayImport: ["index.ts", "trident", "conf", "client", "scheduler", "simulation", "zookeeper", "services", "lab.ts", "checker"],
     entryPoints: ["lab-table.ts", "part-table.ts"],
   },
   {

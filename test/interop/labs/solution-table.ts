@@ -13,6 +13,7 @@ export interface Comparison {
 type Counts = Readonly<Record<string, number>>;
 
 const sameAsLab1 = "it is the topology of lab 1";
+const needsServices = "it needs Kafka and Redis at their usual ports; services/pipeline-lab.test.ts proves the lab";
 const inContract =
   "it publishes nothing; function-case.ts of the engine contract expects the same answers of both engines";
 
@@ -28,6 +29,8 @@ export const uncompared: Readonly<Record<string, string>> = {
   "13-real-thing/exclamation.ts": inContract,
   "17-scheduler/topology.ts":
     "it is the starter of lab 3; the solution is a scheduler, which only storm-lab's nimbus loads",
+  "24-pipeline/sales.ts": needsServices,
+  "24-pipeline/exact.ts": needsServices,
 };
 
 const wordsOfTwoSentences = "a an apple away cow day doctor jumped keeps moon over the".split(" ");

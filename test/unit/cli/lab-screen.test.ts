@@ -84,7 +84,7 @@ it("the end of a lab suggests no lab that is finished", () => {
   };
   assert.equal(describeAfter(15, [15]), "16");
   assert.equal(describeAfter(15, [15, 16, 17]), "18");
-  assert.equal(describeAfter(18, [18, 19]), undefined);
+  assert.equal(describeAfter(23, [23, 24]), undefined);
 });
 
 it("the end of a lab names its chapter and the real implementation, unless it is a teacher's own lab", () => {

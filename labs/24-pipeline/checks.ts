@@ -1,0 +1,175 @@
+/** The checks of lab 24. The right totals are always those of the records that Kafka has now. */
+import { type Check, type CheckContext, describeResubmit, type Evidence, type Text } from "storm-lab/lab";
+import type { UiTopology } from "../../src/storm/client/index.ts";
+import { listSilentServices, readOrders, readStored, topic } from "./services.ts";
+import { countForgotten, describeDifference, parseBars, type Stored, sumOrders, type Totals } from "./totals.ts";
+
+type Verdict = Pick<Evidence, "met" | "seen" | "reality">;
+
+interface Pipeline extends Stored {
+  readonly running: UiTopology;
+  readonly lines: readonly string[];
+  readonly right: Totals;
+  /** How Redis differs from the right totals. Null means that it does not. */
+  readonly difference: Text | null;
+}
+
+interface Baseline {
+  readonly topologyId: string | undefined;
+  readonly beganMs: number;
+}
+
+const fail = (seen: Text): Verdict => ({ met: false, seen });
+const noOrders = { en: `the topic ${topic} has no orders`, zh: `topic ${topic} 里没有订单` };
+
+export async function checkServices({ runtime }: CheckContext): Promise<Evidence> {
+  const expected = { en: "Kafka and Redis answer", zh: "Kafka 和 Redis 都有响应" };
+  const silent = await listSilentServices(runtime);
+  const missing = { en: `no answer from ${silent.join(" and ")}`, zh: `${silent.join(" 和 ")} 没有响应` };
+  return { met: silent.length === 0, expected, seen: silent.length === 0 ? expected : missing, where: "storm-lab ps" };
+}
+
+export async function checkSent({ runtime }: CheckContext): Promise<Evidence> {
+  const totals = sumOrders(await readOrders(runtime));
+  const cups = sum(totals);
+  return {
+    met: cups > 0,
+    expected: { en: `orders in the topic ${topic}`, zh: `topic ${topic} 里有订单` },
+    seen: cups > 0 ? { en: `orders for ${cups} cups`, zh: `订单共 ${cups} 杯` } : noOrders,
+    where: "storm-lab kafka topics",
+  };
+}
+
+export const checkCounted = createCheck(
+  "sales",
+  { en: "Redis has the right total of each city", zh: "Redis 里每个城市的总数都正确" },
+  async (_context, pipeline) => judgeTotals(pipeline),
+);
+
+export const checkForgotten = createCheck(
+  "sales",
+  {
+    en: "a new worker has counted further orders, and the totals are wrong",
+    zh: "新的 worker 统计了新的订单，总数出错了",
+  },
+  async (context, pipeline) => {
+    const early = await describeNoNewWorker(context, "kill", pipeline);
+    if (early !== null) return fail(early);
+    const { totals, right, lines, difference } = pipeline;
+    if (difference === null)
+      return fail({
+        en: "the totals are right, because no offset was committed yet. Wait a minute, kill the worker, and send the file again",
+        zh: "总数是对的，因为 offset 还没有提交。请等一分钟，再杀掉 worker，重新发送文件",
+      });
+    if (countForgotten(totals, lines) === null) return fail(difference);
+    const seen = {
+      en: `Kafka has orders for ${sum(right)} cups, and Redis has only ${sum(totals)}`,
+      zh: `Kafka 里的订单共 ${sum(right)} 杯，Redis 里却只有 ${sum(totals)} 杯`,
+    };
+    return { met: true, seen, reality: "3" };
+  },
+);
+
+export const checkExact = createCheck(
+  "exact",
+  {
+    en: "an opaque state in Redis has the right total of each city",
+    zh: "Redis 里的 opaque 状态中，每个城市的总数都正确",
+  },
+  async (_context, pipeline) => judgeState(pipeline),
+);
+
+export const checkStillExact = createCheck(
+  "exact",
+  {
+    en: "a new worker has counted further orders, and the totals are right",
+    zh: "新的 worker 统计了新的订单，总数仍然正确",
+  },
+  async (context, pipeline) => {
+    const early = await describeNoNewWorker(context, "kill-again", pipeline);
+    return early === null ? judgeState(pipeline) : fail(early);
+  },
+);
+
+export const checkChart = createCheck(
+  "exact",
+  { en: "the chart shows the right total of each city", zh: "图上每个城市的总数都正确" },
+  async (context, pipeline) => {
+    const shown = await readChart(context, pipeline.running);
+    const difference = describeDifference(shown, pipeline.right, { en: "the chart", zh: "图上" });
+    return difference === null ? judgeState(pipeline) : fail(difference);
+  },
+);
+
+export function createBaseline(name: string): (context: CheckContext) => Promise<Baseline> {
+  return async ({ cluster, runtime }) => ({
+    topologyId: (await cluster.findTopology(name))?.id,
+    beganMs: runtime.clock.nowMs(),
+  });
+}
+
+function createCheck(
+  name: string,
+  expected: Text,
+  judge: (context: CheckContext, pipeline: Pipeline) => Promise<Verdict>,
+): Check {
+  return async (context) => {
+    const { cluster, runtime } = context;
+    const running = await cluster.findTopology(name);
+    if (running === null) {
+      const seen = { en: `no topology ${name} runs`, zh: `没有名为 ${name} 的 topology 在运行` };
+      return { met: false, expected, seen, where: "storm-lab list" };
+    }
+    const key = String(running.configuration["lab.redis.key"]);
+    const stored = await readStored(runtime, key);
+    // Kafka is read last, so that Redis cannot have an order that is missing here.
+    const lines = await readOrders(runtime);
+    const right = sumOrders(lines);
+    const inRedis = { en: `${key} in Redis`, zh: `Redis 的 ${key} 里` };
+    const difference = right.size === 0 ? noOrders : describeDifference(stored.totals, right, inRedis);
+    const verdict = await judge(context, { ...stored, running, lines, right, difference });
+    return { ...verdict, expected, where: `storm-lab results ${name}` };
+  };
+}
+
+function judgeTotals({ difference, right }: Pipeline): Verdict {
+  if (difference !== null) return fail(difference);
+  const cups = sum(right);
+  return { met: true, seen: { en: `all totals are right: ${cups} cups`, zh: `所有总数都正确，共 ${cups} 杯` } };
+}
+
+/** Another state is wrong only if its worker dies just after a write. No student can time that, so the state's form is judged. */
+function judgeState(pipeline: Pipeline): Verdict {
+  if (pipeline.totals.size === 0 || pipeline.isOpaque) return judgeTotals(pipeline);
+  return fail({
+    en: "the state is not opaque, so a replayed batch can be counted wrongly. Change it, and submit with a new number",
+    zh: "状态不是 opaque 的，重发的批次可能被算错。请修改它，再换一个编号提交",
+  });
+}
+
+/** Each worker prints when it gets its first order. The one that ran at the beginning of the step had done so before. */
+async function describeNoNewWorker(
+  { cluster, baselines }: CheckContext,
+  step: string,
+  { running }: Pipeline,
+): Promise<Text | null> {
+  const { topologyId, beganMs } = baselines.get(step) as Baseline;
+  const resubmit = describeResubmit(running.name, topologyId, running.id);
+  if (resubmit !== null) return resubmit;
+  const firsts = [...(await cluster.readTopologyLog(running)).matchAll(/first order of this worker at (\d+)/g)];
+  if (firsts.some(([, atMs]) => Number(atMs) > beganMs)) return null;
+  return {
+    en: "no new worker has got an order yet. Orders must come after the kill",
+    zh: "还没有新的 worker 收到订单。杀掉 worker 之后必须还有订单发来",
+  };
+}
+
+async function readChart({ cluster }: CheckContext, running: UiTopology): Promise<Totals> {
+  if (await cluster.isJava(running.id)) return parseBars(await cluster.readTopologyLog(running));
+  const published = (await cluster.readPublished(running.id)).flatMap(({ results }) => results.cups ?? []);
+  return new Map(published.flatMap((cups) => Object.entries(cups as Record<string, number>)));
+}
+
+function sum(totals: Totals): number {
+  return [...totals.values()].reduce((all, cups) => all + cups, 0);
+}

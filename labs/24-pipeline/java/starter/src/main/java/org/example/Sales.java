@@ -1,0 +1,30 @@
+package org.example;
+
+import org.apache.storm.Config;
+import org.apache.storm.StormSubmitter;
+import org.apache.storm.kafka.spout.KafkaSpout;
+import org.apache.storm.kafka.spout.KafkaSpoutConfig;
+import org.apache.storm.redis.bolt.RedisStoreBolt;
+import org.apache.storm.redis.common.config.JedisPoolConfig;
+import org.apache.storm.topology.TopologyBuilder;
+import org.apache.storm.tuple.Fields;
+
+/** You write this file: from Kafka through a count to Redis. 这个文件由你来写：从 Kafka 读取，计数，再写入 Redis。 */
+public class Sales {
+
+    public static void main(String[] args) throws Exception {
+        // A new number begins anew: with another consumer group, and another key in Redis. 换一个编号就从头开始：新的消费者组，新的 Redis key。
+        String key = "sales-" + (args.length > 0 ? args[0] : "1");
+        JedisPoolConfig redis = new JedisPoolConfig.Builder().setHost("127.0.0.1").setPort(6379).build();
+        TopologyBuilder builder = new TopologyBuilder();
+
+        // 1. The spout "orders". 名为 orders 的 spout。
+        builder.setBolt("parse", new ParseBolt()).shuffleGrouping("orders");
+        // 2. The bolts "count" and "store". 名为 count 和 store 的两个 bolt。
+
+        Config conf = new Config();
+        // The lab's check finds the totals by this line. 实验的检查靠这一行找到结果。
+        conf.put("lab.redis.key", key);
+        StormSubmitter.submitTopology("sales", conf, builder.createTopology());
+    }
+}

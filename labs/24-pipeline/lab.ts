@@ -1,0 +1,69 @@
+/** Lab 24: orders go from Kafka through a count to Redis. A killed worker spoils the totals, and Trident makes them exact. */
+import type { ClusterLab } from "storm-lab/lab";
+import { addChart, killSales, killWorker, sendMonday, sendTuesday, submit, writeExact, writeSales } from "./actions.ts";
+import {
+  checkChart,
+  checkCounted,
+  checkExact,
+  checkForgotten,
+  checkSent,
+  checkServices,
+  checkStillExact,
+  createBaseline,
+} from "./checks.ts";
+import { mistakes } from "./mistakes.ts";
+
+export const pipelineLab: ClusterLab = {
+  id: "pipeline",
+  number: 24,
+  minutes: 60,
+  needs: { cluster: true, supervisors: 1, freeSlots: 1 },
+  topologies: ["sales", "exact"],
+  fetches: "Apache Kafka",
+  files: ["24-pipeline/monday.txt", "24-pipeline/tuesday.txt"],
+  edits: [...writeSales, writeExact, addChart],
+  mistakes,
+  steps: [
+    {
+      id: "services",
+      kind: "do",
+      check: checkServices,
+      proof: { fails: /^no answer from kafka and redis/, solution: [["up", "--with", "kafka,redis"]] },
+    },
+    { id: "send", kind: "do", check: checkSent, proof: { fails: /has no orders/, solution: [sendMonday] } },
+    {
+      id: "count",
+      kind: "do",
+      check: checkCounted,
+      proof: { fails: /^no topology sales/, solution: [...writeSales, submit("sales.ts", "1")] },
+    },
+    { id: "guess", kind: "predict", choices: ["1", "2", "3"] },
+    {
+      id: "kill",
+      kind: "break",
+      baseline: createBaseline("sales"),
+      check: checkForgotten,
+      reveals: "guess",
+      proof: { fails: /^no new worker/, solution: [killWorker, sendTuesday] },
+    },
+    {
+      id: "exact",
+      kind: "do",
+      check: checkExact,
+      proof: { starter: [killSales], fails: /^no topology exact/, solution: [writeExact, submit("exact.ts", "1")] },
+    },
+    {
+      id: "kill-again",
+      kind: "break",
+      baseline: createBaseline("exact"),
+      check: checkStillExact,
+      proof: { fails: /^no new worker/, solution: [sendMonday, killWorker, sendTuesday] },
+    },
+    {
+      id: "chart",
+      kind: "do",
+      check: checkChart,
+      proof: { fails: /the chart has none/, solution: [addChart, submit("exact.ts", "2")] },
+    },
+  ],
+};

@@ -1,0 +1,38 @@
+/** Tests how lab 24 compares the totals in Redis with the orders in Kafka. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { countForgotten, parseBars, parseHash, parseState, sumOrders } from "../../../labs/24-pipeline/totals.ts";
+
+const toTotals = (cups: Readonly<Record<string, number>>) => new Map(Object.entries(cups));
+
+describe("the totals of the pipeline", () => {
+  const lines = ["Wuhan,3", "Harbin,1", "hello", "Wuhan,4", "Wuhan,2"];
+
+  it("leave out lines that are no orders", () => {
+    assert.deepEqual(sumOrders(lines), toTotals({ Wuhan: 9, Harbin: 1 }));
+  });
+
+  it("have forgotten the first orders only if they have all later ones", () => {
+    assert.equal(countForgotten(toTotals({ Wuhan: 6, Harbin: 1 }), lines), 3);
+    assert.equal(countForgotten(toTotals({ Wuhan: 4, Harbin: 1 }), lines), null);
+    assert.equal(countForgotten(toTotals({ Wuhan: 9, Harbin: 1 }), lines), null);
+  });
+
+  it("are read from each kind of value of storm-redis, of which only one is opaque", () => {
+    const totals = toTotals({ Wuhan: 9 });
+    assert.deepEqual(parseHash({ Wuhan: "9" }), { totals, isOpaque: false });
+    assert.deepEqual(parseHash({ Wuhan: "[5,9]" }), { totals, isOpaque: false });
+    assert.deepEqual(parseHash({ Wuhan: "[5,9,null]" }), { totals, isOpaque: true });
+  });
+
+  it("are not mixed with those of a run whose number begins alike", () => {
+    const texts = { 'exact-1:["Wuhan"]': "9", 'exact-11:["Harbin"]': "1", "exact-11/transaction/0": "{}" };
+    const stored = parseState("exact-1", new Map(Object.entries(texts)));
+    assert.deepEqual(stored, { totals: toTotals({ Wuhan: 9 }), isOpaque: false });
+  });
+
+  it("are the last bars that a Java worker has printed", () => {
+    const log = "[INFO] Wuhan      3 |####\n[INFO] Wuhan    900 |####\n[INFO] Harbin     1 |\n";
+    assert.deepEqual(parseBars(log), toTotals({ Wuhan: 900, Harbin: 1 }));
+  });
+});
