@@ -51,7 +51,10 @@ export const workerLogging = `<?xml version="1.0" encoding="UTF-8"?>
 </configuration>
 `;
 
-/** A program that submits shows its own lines and Storm's warnings. Storm's other lines would show passwords. */
+/**
+ * A program that submits shows its own lines and Storm's warnings. Storm's other lines would show passwords. ZooKeeper's client and Curator
+ * would print dozens of lines for each session.
+ */
 export const submitterLogging = `<configuration>
   <appenders>
     <Console name="OUT"><PatternLayout pattern="%d{HH:mm:ss} %c{1} [%p] %msg%n"/></Console>
@@ -59,6 +62,8 @@ export const submitterLogging = `<configuration>
   <loggers>
     <logger name="org.apache.storm" level="warn"/>
     <logger name="org.apache.storm.starter" level="info"/>
+    <logger name="org.apache.zookeeper" level="warn"/>
+    <logger name="org.apache.curator" level="warn"/>
     <root level="info"><appender-ref ref="OUT"/></root>
   </loggers>
 </configuration>
