@@ -79,6 +79,7 @@ describe("printed lines", () => {
         "@o.e.WordCountBolt Thread-18-count-executor[8, 8] [INFO] {the=1}",
         "a second line",
         "@o.a.s.d.w.Worker main [INFO] Worker has topology config",
+        "@o.a.k.c.c.i.ClassicKafkaConsumer Thread-19-orders-executor[6, 6] [INFO] Seeking to offset 120",
         "a second line of Storm",
         "@o.a.s.s.b.PrinterBolt Thread-19-print-executor[9, 10] [INFO] of storm-starter",
         "@o.a.s.t.ShellBolt Thread-20 [INFO] ShellLog pid:7, name:split splitting",
