@@ -32,13 +32,14 @@ export function describeDifference(found: Totals, right: Totals, place: Text): T
 
 /**
  * Returns how many lines at the beginning are missing in the totals, if these have all later ones. Null means that they are something else,
- * such as a count on its way. A city without a later order keeps its old total, so it is not compared.
+ * such as a count on its way. The later lines must name every city, since a count on its way may match a few by chance.
  */
 export function countForgotten(found: Totals, lines: readonly string[]): number | null {
   const later = new Map<string, number>();
   for (let first = lines.length - 1; first > 0; first--) {
     for (const [city, cups] of sumOrders(lines.slice(first, first + 1))) later.set(city, (later.get(city) ?? 0) + cups);
-    if (later.size > 0 && [...later].every(([city, cups]) => found.get(city) === cups)) return first;
+    if (later.size > 0 && later.size === found.size && [...later].every(([city, cups]) => found.get(city) === cups))
+      return first;
   }
   return null;
 }

@@ -13,8 +13,8 @@ describe("the totals of the pipeline", () => {
   });
 
   it("have forgotten the first orders only if they have all later ones", () => {
-    assert.equal(countForgotten(toTotals({ Wuhan: 6, Harbin: 1 }), lines), 3);
-    assert.equal(countForgotten(toTotals({ Wuhan: 4, Harbin: 1 }), lines), null);
+    assert.equal(countForgotten(toTotals({ Wuhan: 6, Harbin: 1 }), lines), 1);
+    assert.equal(countForgotten(toTotals({ Wuhan: 2, Harbin: 1 }), lines), null);
     assert.equal(countForgotten(toTotals({ Wuhan: 9, Harbin: 1 }), lines), null);
   });
 

@@ -24,6 +24,8 @@ const posixPrograms =
   /(^|[|;] |\$\()(bash|cat|chmod|cmp|cp|curl|diff|echo|fc|grep|head|kill|ls|mkdir|mv|nano|pgrep|python3|rm|sh|sudo|tail|touch|wc)( |$)/;
 /** Words in the texts that look like commands, but that nobody types. */
 const terms = ["kill", "kill -9"];
+/** These are typed in the shell of `storm-lab zk`, which is the same on every system. */
+const ofZooKeeper = ["ls /lock", "ls -w /lock"];
 
 /** Returns each line of a block, and each text in backticks. */
 function listCode(family: ShellFamily): string[] {
@@ -31,7 +33,7 @@ function listCode(family: ShellFamily): string[] {
     .flatMap((text) => [selectLabText(text, family, "typescript"), selectLabText(text, family, "java")])
     .flatMap((text) => [...text.matchAll(/^ {4,}(.+)$|`([^`]+)`/gm)])
     .map(([, line, inline = ""]) => line ?? inline.replaceAll("\n", " "))
-    .filter((code) => !terms.includes(code));
+    .filter((code) => !terms.includes(code) && !ofZooKeeper.includes(code));
 }
 
 describe("the texts of the labs", () => {
