@@ -91,5 +91,5 @@ export const labReadings: Readonly<Record<string, LabReading>> = {
   "21-trending": { chapter: "04-exactly-once", source: "src/storm/stateful/windowing/event-time.ts" },
   "22-join": { chapter: "04-exactly-once", source: "src/storm/stateful/joins/join-bolt.ts" },
   "23-lock": { chapter: "08-zookeeper", source: "src/storm/cluster-state/leader-latch.ts" },
-  "24-pipeline": { chapter: "04-exactly-once", source: "src/extensions/trident/spout/kafka-trident-spout.ts" },
+  "24-pipeline": { chapter: "04-exactly-once", source: "src/extensions/trident/state/map-state.ts" },
 };

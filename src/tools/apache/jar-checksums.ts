@@ -134,7 +134,6 @@ com.google.code.findbugs:jsr305:3.0.2 19936 766ad2a0783f2687962c8ad74ceecc38a28b
 com.google.errorprone:error_prone_annotations:2.18.0 16017 9e6814cb71816988a4fd1b07a993a8f21bb7058d522c162b1de849e19bea54ae
 com.google.guava:failureaccess:1.0.1 4617 a171ee4c734dd2da837e4b16be9df4661afab72a41adaf31eb84dfdaf936ca26
 com.google.guava:guava:32.0.0-jre 3034489 39f3550b0343d8d19dd4e83bd165b58ea3389d2ddb9f2148e63903f79ecdb114
-com.google.guava:listenablefuture:9999.0-empty-to-avoid-conflict-with-guava 2199 b372a037d4230aa57fbeffdef30fd6123f9c0c2db85d0aced00c91b974f33f99
 com.google.j2objc:j2objc-annotations:2.8 9301 f02a95fa1a5e95edb3ed859fd0fb7df709d121a35290eff8b74dce2ab7f4d6ed
 commons-io:commons-io:2.17.0 515978 4aa4ca48f3dfd30b78220b7881d8cb93eac4093ec94361b6befa9487998a550b
 io.netty:netty-buffer:4.1.113.Final 336774 a85c198180a8de997e8f64a62e054946a39af0708466c1bd67747d393d2feee1
@@ -164,7 +163,6 @@ com.google.code.gson:gson:2.13.2 289901 dd0ce1b55a3ed2080cb70f9c655850cda86c2068
 com.google.errorprone:error_prone_annotations:2.41.0 20389 a56e782b5b50811ac204073a355a21d915a2107fce13ec711331ad036f660fcc
 com.google.guava:failureaccess:1.0.3 10763 cbfc3906b19b8f55dd7cfd6dfe0aa4532e834250d7f080bd8d211a3e246b59cb
 com.google.guava:guava:33.5.0-jre 3017283 1e301f0c52ac248b0b14fdc3d12283c77252d4d6f48521d572e7d8c4c2cc4ac7
-com.google.guava:listenablefuture:9999.0-empty-to-avoid-conflict-with-guava 2199 b372a037d4230aa57fbeffdef30fd6123f9c0c2db85d0aced00c91b974f33f99
 com.google.j2objc:j2objc-annotations:3.1 16762 84d3a150518485f8140ea99b8a985656749629f6433c92b80c75b36aba3b099b
 commons-codec:commons-codec:1.19.0 374716 5c3881e4f556855e9c532927ee0c9dfde94cc66760d5805c031a59887070af5f
 commons-lang:commons-lang:2.6 284220 50f11b09f877c294d56f24463f47d28f929cf5044f648661c0f0cfbae9a2f49c

@@ -15,18 +15,27 @@ const nativeNetty = ["netty-transport-native-epoll", "netty-tcnative-boringssl-s
   group: "io.netty",
   artifact,
 }));
+/** This jar of Guava has no classes. */
+const emptyJar = { group: "com.google.guava", artifact: "listenablefuture" };
 
 /** scripts/pin-jars.ts writes their checksums. */
 export const librarySets = {
   curator: {
-    declared: [{ group: "org.apache.curator", artifact: "curator-recipes", version: "5.9.0", without: nativeNetty }],
+    declared: [
+      {
+        group: "org.apache.curator",
+        artifact: "curator-recipes",
+        version: "5.9.0",
+        without: [...nativeNetty, emptyJar],
+      },
+    ],
     checksums: curatorChecksums,
   },
   kafkaAndRedis: {
     declared: [
-      { group: "org.apache.storm", artifact: "storm-kafka-client", version: apacheStormVersion },
+      { group: "org.apache.storm", artifact: "storm-kafka-client", version: apacheStormVersion, without: [emptyJar] },
       { group: "org.apache.kafka", artifact: "kafka-clients", version: kafkaVersion },
-      { group: "org.apache.storm", artifact: "storm-redis", version: apacheStormVersion },
+      { group: "org.apache.storm", artifact: "storm-redis", version: apacheStormVersion, without: [emptyJar] },
     ],
     checksums: kafkaAndRedisChecksums,
   },

@@ -60,7 +60,8 @@ describe("a classroom that uses Java", { skip: interopSkipped }, () => {
     const { labs } = JSON.parse(await runCommand("lab list -o json")) as {
       labs: { id: string; languages: string[] }[];
     };
-    for (const { id } of labs.filter(({ languages }) => languages.includes("java")))
+    // The pipeline needs fixed ports, so services/pipeline-lab.test.ts proves it in a namespace.
+    for (const { id } of labs.filter(({ id, languages }) => languages.includes("java") && id !== "pipeline"))
       assertEveryStageHolds(await runCommand(`lab verify ${id} --in java`));
   });
 });

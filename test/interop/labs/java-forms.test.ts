@@ -1,9 +1,10 @@
-/** Compiles the starter and the solution of each lab in Java, as Java 8 and with nothing but Storm's jars. */
+/** Compiles the starter and the solution of each lab in Java, as Java 8 and with nothing but Storm's jars and the pinned libraries. */
 import { describe, it } from "node:test";
 import { labFolders, labTable } from "../../../labs/lab-table.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { LabCatalog } from "../../../src/teaching/homework/index.ts";
 import { installFiles, readLabFiles } from "../../../src/teaching/lab-engine/index.ts";
+import { getLibrarySet, librarySets } from "../../../src/tools/index.ts";
 import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { linkStorm } from "../shared-storm.ts";
@@ -26,7 +27,9 @@ describe("the labs in Java", { skip: interopSkipped }, () => {
           sources.set(`${own}/${name}`, Buffer.from(Buffer.from(bytes).toString().replace("org.example", own)));
         }
     await installFiles(runtime, sources, directory.path);
-    const jars = `${await linkStorm(directory.join("home"))}/lib/*`;
+    const home = directory.join("home");
+    for (const set of Object.values(librarySets)) await getLibrarySet(runtime, home, set, () => {});
+    const jars = `${await linkStorm(home)}/lib/*:${home}/apache/libraries/*`;
     const args = ["--release", "8", "-encoding", "UTF-8", "-proc:none", "-nowarn", "-cp", jars, ...sources.keys()];
     await waitForOutput(startProcess("javac", args, { cwd: directory.path }), timeouts.job);
   });

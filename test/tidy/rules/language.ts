@@ -7,6 +7,7 @@ import { getLineNumber, type Rule, walk } from "../rule.ts";
 const mayExportDefault = [
   /^(labs|bench)\/.*topology[^/]*\.ts$/,
   /^labs\/14-exactly-once\/(starter|solution)\/(most|least|once)\.ts$/,
+  /^labs\/24-pipeline\/starter\/(sales|exact)\.ts$/,
   /^test\/.*topolog[^/]*\.(ts|mjs)$/,
   /^test\/corpus\//,
   /^scripts\/event-reporter\.ts$/,

@@ -37,6 +37,8 @@ const exemptPaths = [
   "labs/14-exactly-once/starter/",
   "labs/19-sink/starter/",
   "labs/09-zeromq/starter/",
+  "labs/23-lock/starter/",
+  "labs/24-pipeline/starter/",
 ];
 
 /** A call or a value, and what to use instead. */

@@ -20,7 +20,7 @@ describe("the labs in Java", () => {
   it("are those that docs/labs.md names", () => {
     assert.deepEqual(
       javaLabs.map(({ number }) => number),
-      [2, 3, 4, 5, 6, 7, 12, 14, 20, 21, 22],
+      [2, 3, 4, 5, 6, 7, 12, 14, 20, 21, 22, 23, 24],
     );
   });
 

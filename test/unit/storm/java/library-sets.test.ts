@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { parsePom } from "../../../src/storm/java/sources/pom.ts";
-import { findLibrarySet, isXmlProblem, librarySets, parseXml } from "../../../src/tools/index.ts";
-import { assertEvery, repositoryRoot } from "../../kit/index.ts";
+import { parsePom } from "../../../../src/storm/java/sources/pom.ts";
+import { findLibrarySet, isXmlProblem, librarySets, parseXml } from "../../../../src/tools/index.ts";
+import { assertEvery, repositoryRoot } from "../../../kit/index.ts";
 
 async function readDependencies(lab: string) {
   const bytes = readFileSync(`${repositoryRoot}/labs/${lab}/java/starter/pom.xml`);
