@@ -18,9 +18,19 @@ function isJson(value: unknown): boolean {
   if (typeof value === "number") return Number.isFinite(value) && !Object.is(value, -0);
   if (typeof value !== "object") return typeof value === "string" || typeof value === "boolean";
   if (value === null) return true;
-  if (Array.isArray(value)) return value.every(isJson);
+  if (Array.isArray(value)) return isJsonList(value);
   if (Object.getPrototypeOf(value) !== Object.prototype) return false;
   for (const key in value) if (key === "$" || !isJson((value as Record<string, unknown>)[key])) return false;
+  return true;
+}
+
+/** A long list mostly has texts and numbers, which need no call. */
+function isJsonList(list: readonly unknown[]): boolean {
+  for (let i = 0; i < list.length; i++) {
+    const item = list[i];
+    if (typeof item === "string" || (typeof item === "number" && item > 0 && item < Number.POSITIVE_INFINITY)) continue;
+    if (!isJson(item)) return false;
+  }
   return true;
 }
 

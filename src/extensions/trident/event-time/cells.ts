@@ -15,6 +15,9 @@ export interface Cells {
   readonly input: number;
   /** The times count from here, so they are short as text. */
   readonly baseMs: number;
+  /** The lowest and the highest of the cells' times, counted from 1970. */
+  earliestMs: number;
+  latestMs: number;
   readonly keys: MapKey[];
   /** The time of each cell's first tuple. */
   readonly times: number[];
@@ -59,9 +62,7 @@ export class SnapshotWriter {
       cells = createCells(input, atMs);
       this.parts.push(cells);
     }
-    cells.keys.push(key);
-    cells.times.push(atMs - cells.baseMs);
-    cells.values.push(value);
+    pushCell(cells, key, atMs, value);
     if (spanMs !== undefined) cells.spans.push(spanMs);
   }
 }
@@ -71,21 +72,32 @@ export function chooseKeyGroup(key: MapKey): number {
   return (Math.imul(javaHashCode(key), 0x9e3779b1) >>> 8) % keyGroups;
 }
 
+/** `baseMs` must be the time of one of the cells that will follow. */
 export function createCells(input: number, baseMs: number): Cells {
-  return { input, baseMs, keys: [], times: [], values: [], spans: [] };
+  return { input, baseMs, earliestMs: baseMs, latestMs: baseMs, keys: [], times: [], values: [], spans: [] };
 }
 
-/** Returns the cells from this time on, with only the columns that are stored. */
-export function keepCellsFrom({ input, baseMs, keys, times, values, spans }: Cells, fromMs: number): Cells {
-  const lowest = fromMs - baseMs;
-  if (times.every((time) => time >= lowest)) return { input, baseMs, keys, times, values, spans };
-  const kept = createCells(input, baseMs);
-  for (let i = 0; i < times.length; i++) {
-    if ((times[i] as number) < lowest) continue;
-    kept.keys.push(keys[i] as MapKey);
-    kept.times.push(times[i] as number);
-    kept.values.push(values[i]);
-    if (spans.length > 0) kept.spans.push(spans[i] as number);
-  }
-  return kept;
+export function pushCell(cells: Cells, key: MapKey, atMs: number, value: unknown): void {
+  if (atMs < cells.earliestMs) cells.earliestMs = atMs;
+  if (atMs > cells.latestMs) cells.latestMs = atMs;
+  cells.keys.push(key);
+  cells.times.push(atMs - cells.baseMs);
+  cells.values.push(value);
+}
+
+/** Returns the cells from this time on, with only the columns that are stored. Cells that are all older leave nothing in the list. */
+export function keepCellsFrom(all: readonly Cells[], fromMs: number): Cells[] {
+  return all
+    .filter(({ latestMs }) => latestMs >= fromMs)
+    .map(({ input, baseMs, earliestMs, latestMs, keys, times, values, spans }) => {
+      if (earliestMs >= fromMs) return { input, baseMs, earliestMs, latestMs, keys, times, values, spans };
+      const kept = createCells(input, latestMs);
+      for (let i = 0; i < times.length; i++) {
+        const atMs = baseMs + (times[i] as number);
+        if (atMs < fromMs) continue;
+        pushCell(kept, keys[i] as MapKey, atMs, values[i]);
+        if (spans.length > 0) kept.spans.push(spans[i] as number);
+      }
+      return kept;
+    });
 }

@@ -92,11 +92,7 @@ export class CommitStep extends Step {
     // The watermark of the batch before decides, so the order within a batch does not matter.
     const lateBeforeMs = findClosedMs(rule, this.watermark.atMs);
     const inTime = new Map<number, readonly Cells[]>();
-    for (const [number, all] of cellsByGroup)
-      inTime.set(
-        number,
-        all.map((cells) => keepCellsFrom(cells, lateBeforeMs)),
-      );
+    for (const [number, all] of cellsByGroup) inTime.set(number, keepCellsFrom(all, lateBeforeMs));
     this.watermark = this.computeWatermark(times, batch.isLast);
     const closedMs = findClosedMs(rule, this.watermark.atMs);
     await this.write(inTime, findExpiredMs(rule, closedMs));
@@ -120,21 +116,25 @@ export class CommitStep extends Step {
   /** Cells that expire with their own batch are not written. */
   private async write(inTime: ReadonlyMap<number, readonly Cells[]>, expiredMs: number): Promise<void> {
     const { state, watermark } = this;
-    const changes: JournalChanges = { keys: [], values: [], removedKeys: [], snapshotCells: 0 };
+    const changes: JournalChanges = { writes: [], snapshotCells: 0 };
     for (const [number, { journal, operator }] of this.groups) {
-      const lasting = (inTime.get(number) ?? []).map((cells) => keepCellsFrom(cells, expiredMs));
-      const entry = lasting.filter(({ keys }) => keys.length > 0);
+      const entry = keepCellsFrom(inTime.get(number) ?? [], expiredMs);
       journal.append(changes, entry, { operator, watermark, expiredMs });
     }
-    const { keys, values, removedKeys } = changes;
-    if (keys.length > 0) await state.multiUpdate(keys, values, (_stored, value) => value);
-    if (state instanceof KeyedMapState) state.discard(removedKeys);
-    else if (removedKeys.length > 0) await state.multiUpdate(removedKeys, removedKeys, () => undefined);
+    const { writes } = changes;
+    if (state instanceof KeyedMapState) for (const { key, value, before } of writes) state.put(key, value, before);
+    else if (writes.length > 0)
+      await state.multiUpdate(
+        writes.map(({ key }) => key),
+        writes,
+        (_stored, { value }) => value,
+      );
   }
 
   private handleLateTuples(batch: Batch, received: readonly SentCells[], lateBeforeMs: number): void {
     let dropped = 0;
-    for (const { input, baseMs, times, counts, tuples } of received) {
+    for (const { input, earliestMs, baseMs, times, counts, tuples } of received) {
+      if (earliestMs >= lateBeforeMs) continue;
       const { isRead, byBatch } = this.options.late[input] as LateOutput;
       const late = byBatch.get(batch) ?? [];
       byBatch.set(batch, late);

@@ -78,6 +78,17 @@ export function notInnerJoinError(): StormLabError {
   });
 }
 
+export function otherKeysError(left: readonly string[], right: readonly string[]): StormLabError {
+  return tridentWindowError({
+    what: {
+      en: `persistentJoin got the keys (${left.join(", ")}) and (${right.join(", ")})`,
+      zh: `persistentJoin 得到的 key 分别是（${left.join(", ")}）和（${right.join(", ")}）`,
+    },
+    why: { en: "keys with different numbers of fields are never equal", zh: "字段数不同的 key 永远不会相等" },
+    hint: { en: "give both sides the same number of keyFields", zh: "请让两个输入的 keyFields 数量相同" },
+  });
+}
+
 export function noSuchInputError(input: unknown): StormLabError {
   return tridentWindowError({
     what: { en: `lateStream has no input ${String(input)}`, zh: `lateStream 没有输入 ${String(input)}` },

@@ -25,11 +25,17 @@ export interface JournalHead {
 /** A value in the state of `windowAggregate` or `persistentJoin`. */
 export type JournalValue = JournalHead | readonly Cells[];
 
+export interface JournalWrite {
+  readonly key: Values;
+  /** Undefined removes the key. */
+  readonly value: JournalValue | undefined;
+  /** What a replay of the batch must find. It needs no entry that the batch has added or removed. */
+  readonly before?: JournalHead;
+}
+
 /** What a batch does to the state. */
 export interface JournalChanges {
-  readonly keys: Values[];
-  readonly values: JournalValue[];
-  readonly removedKeys: Values[];
+  readonly writes: JournalWrite[];
   /** The number of cells in the snapshots among them. */
   snapshotCells: number;
 }
@@ -42,7 +48,7 @@ const journalCellsMin = 256;
 const snapshotCellsMax = 65_536;
 
 export class Journal {
-  readonly headKey: Values;
+  readonly #headKey: Values;
   readonly #group: number;
   #head: JournalHead;
   /** Describes the entries from `first` on. */
@@ -53,7 +59,7 @@ export class Journal {
   constructor(group: number, head: JournalHead) {
     this.#group = group;
     this.#head = head;
-    this.headKey = toHeadKey(group);
+    this.#headKey = toHeadKey(group);
   }
 
   listEntryKeys(from = this.#head.first, to = this.#head.end): Values[] {
@@ -62,7 +68,7 @@ export class Journal {
 
   noteEntry(entry: readonly Cells[]): void {
     const cells = entry.reduce((sum, { keys }) => sum + keys.length, entryCells);
-    this.#entries.push({ cells, latestMs: findMax(entry.map(({ baseMs, times }) => baseMs + findMax(times))) });
+    this.#entries.push({ cells, latestMs: findMax(entry.map(({ latestMs }) => latestMs)) });
     this.#cells += cells;
   }
 
@@ -74,7 +80,7 @@ export class Journal {
   ): void {
     const before = this.#head;
     if (watermark === before.watermark && entry.length === 0 && before.oldest === before.first) return;
-    for (const key of this.listEntryKeys(before.oldest, before.first)) changes.removedKeys.push(key);
+    for (const key of this.listEntryKeys(before.oldest, before.first)) changes.writes.push({ key, value: undefined });
     const kept = this.#entries.findIndex(({ latestMs }) => latestMs >= expiredMs);
     this.#dropEntries(kept < 0 ? this.#entries.length : kept);
     const added: (readonly Cells[])[] = [];
@@ -88,13 +94,11 @@ export class Journal {
     if (entry.length > 0) added.push(entry);
     for (const [index, each] of added.entries()) {
       this.noteEntry(each);
-      changes.keys.push(this.#toEntryKey(before.end + index));
-      changes.values.push(markImmutable(each));
+      changes.writes.push({ key: this.#toEntryKey(before.end + index), value: markImmutable(each) });
     }
     const end = before.end + added.length;
     this.#head = { shape: before.shape, watermark, oldest: before.first, first: end - this.#entries.length, end };
-    changes.keys.push(this.headKey);
-    changes.values.push(markImmutable(this.#head));
+    changes.writes.push({ key: this.#headKey, value: markImmutable(this.#head), before });
   }
 
   #dropEntries(count: number): void {

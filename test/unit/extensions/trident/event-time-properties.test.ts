@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
+import { createCells } from "../../../../src/extensions/trident/event-time/cells.ts";
 import { WindowOperator } from "../../../../src/extensions/trident/event-time/window-operator.ts";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
 import { drawBatches, drawQuery, queryKinds } from "../../../kit/event-time/input.ts";
@@ -114,7 +115,7 @@ it("a result of a sliding window costs a few calls of combine, however many slic
   );
   const counts: unknown[] = [];
   for (let atMs = 0; atMs < 2000; atMs++) {
-    operator.add({ input: 0, baseMs: atMs, keys: ["a"], times: [0], values: [1], spans: [] });
+    operator.add({ ...createCells(0, atMs), keys: ["a"], times: [0], values: [1] });
     operator.advance(atMs + 1, (row) => counts.push(row[3]));
   }
   assert.deepEqual(

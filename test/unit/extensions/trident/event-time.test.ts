@@ -143,13 +143,14 @@ describe("an operation in event time refuses", () => {
   for (const [name, windows] of Object.entries(wrongWindows))
     it(name, () => assert.throws(() => count(times, windows), { code: "SL-TRIDENT-WINDOW" }));
 
-  it("an unknown field, a reducer, an outer join and an input that it lacks", () => {
+  it("an unknown field, a reducer, an outer join, unlike keys and an input that it lacks", () => {
     assert.throws(() => count(times, { ...tens, timeField: "tiem" }), { code: "SL-FIELD-UNKNOWN" });
     const reducer = { init: () => 0, reduce: () => 0 } as unknown as Count;
     const outer = { ...side, type: "outer" };
     for (const build of [
       () => times.groupBy([]).windowAggregate(tens, createState(), [], reducer, ["count"]),
       () => topology.persistentJoin([side, outer], null, createState(), ["left", "right"]),
+      () => topology.persistentJoin([side, { ...side, keyFields: ["time"] }], null, createState(), ["left"]),
       () => count(times).lateStream(1),
     ])
       assert.throws(build, { code: "SL-TRIDENT-WINDOW" });

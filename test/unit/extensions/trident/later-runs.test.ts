@@ -6,6 +6,8 @@ import {
   DatabaseMapStateFactory,
   type MapState,
 } from "../../../../src/extensions/trident/index.ts";
+import { choosePartition } from "../../../../src/extensions/trident/state/state-key.ts";
+import { makeState } from "../../../../src/extensions/trident/state/state-use.ts";
 import { type WindowContents, WindowStore } from "../../../../src/extensions/trident/state/window-store.ts";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
 import { MemoryStore } from "../../../../src/storm/stateful/index.ts";
@@ -81,6 +83,28 @@ for (const Factory of [ChangelogMapStateFactory, DatabaseMapStateFactory]) {
     assert.deepEqual(found, [[], [], [], [], [], [], [4], [3, 5]]);
   });
 }
+
+it("counts a replay once in rows, if the tasks start again during their first commit after their number has changed", async () => {
+  const database = new MemoryStore();
+  const node = { factory: new DatabaseMapStateFactory<number>(address, "counts"), use: "results" } as const;
+  const keys = [..."abcdefghijkl"].map((word) => [word]);
+  for (const { tasks, committing } of [
+    { tasks: 2, committing: 2 },
+    { tasks: 3, committing: 1 },
+    { tasks: 3, committing: 3 },
+  ]) {
+    const states: MapState<number>[] = [];
+    for (let task = 0; task < tasks; task++)
+      states.push((await makeState(node, {}, createContext(database, "node1", task, tasks))) as MapState<number>);
+    for (const [task, state] of states.slice(0, committing).entries()) {
+      const own = keys.filter((key) => choosePartition(key, tasks) === task);
+      await state.beginCommit(1);
+      await state.multiUpdate(own, own, (count = 0) => count + 1);
+      await state.commit(1);
+    }
+  }
+  assert.deepEqual([...(await database.scan("counts:")).values()], Array(keys.length).fill("1"));
+});
 
 describe("windows in a changelog", () => {
   it("go on in their own tasks after the number of tasks has changed", async () => {
