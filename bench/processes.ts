@@ -7,6 +7,18 @@ export async function readMemoryMb(pid: number): Promise<{ pss: number; rss: num
   return { pss: parseKilobytes(text, "Pss") / 1024, rss: parseKilobytes(text, "Rss") / 1024 };
 }
 
+/** Returns the highest resident memory of a process so far, and 0 if it has ended. */
+export async function readPeakMemoryMb(pid: number): Promise<number> {
+  return parseKilobytes(await readFile(`/proc/${pid}/status`, "utf8").catch(() => ""), "VmHWM") / 1024 || 0;
+}
+
+/** Returns the process and its descendants. */
+export async function listProcessTree(pid: number): Promise<number[]> {
+  const text = await readFile(`/proc/${pid}/task/${pid}/children`, "utf8").catch(() => "");
+  const trees = await Promise.all((text.match(/\d+/g) ?? []).map((child) => listProcessTree(Number(child))));
+  return [pid, ...trees.flat()];
+}
+
 /** Returns the processor time that the process has used on all cores since its start. */
 export function readCpuSeconds(pid: number): Promise<number> {
   return readTimes(pid, 11);

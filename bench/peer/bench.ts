@@ -1,7 +1,7 @@
 /**
- * `npm run bench -- --peer apache-storm|flink [--rounds N] [--only PATTERN] [--quick] [--resume FILE]` compares storm-lab and a peer on
- * this machine, case by case in turns. A complete run writes its output into bench/RESULTS.md. `--only` selects cases by name. Each
- * measurement is a line of a file, and `--resume` continues with such a file.
+ * `npm run bench -- --peer apache-storm|flink [--suite NAME] [--rounds N] [--only PATTERN] [--quick] [--resume FILE]` compares storm-lab
+ * and a peer on this machine, case by case in turns. A complete run of a suite writes its output into bench/RESULTS.md. `--only` selects
+ * cases by name. Each measurement is a line of a file, and `--resume` continues with such a file.
  */
 import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -14,7 +14,7 @@ import { describeMachine, print } from "../kit.ts";
 import type { OtherCase, TopologyCase } from "./cases.ts";
 import type { ComparedCluster } from "./compared-cluster.ts";
 import { type Contestant, measureInterleaved } from "./interleaved.ts";
-import { type Peer, peers } from "./peers.ts";
+import { type Peer, peers, type Suite } from "./peers.ts";
 import { type Column, type Entry, formatCosts, formatGuarantees, formatTable, withOutput } from "./report.ts";
 import { StormLab } from "./storm-lab.ts";
 import { repeatIfWorkerEnds } from "./worker-processes.ts";
@@ -23,6 +23,7 @@ const resultsFile = fileURLToPath(new URL("../RESULTS.md", import.meta.url));
 const { values } = parseArgs({
   options: {
     peer: { type: "string", default: "apache-storm" },
+    suite: { type: "string" },
     rounds: { type: "string", default: "3" },
     only: { type: "string", default: "" },
     quick: { type: "boolean", default: false },
@@ -32,11 +33,13 @@ const { values } = parseArgs({
 const peer = findPeer(values.peer);
 const { columns } = peer;
 const [, peerColumn, tunedColumn] = columns;
-const command = `npm run bench -- --peer ${values.peer}`;
+const suites = peer.suites.filter(({ name }) => name === (values.suite ?? name));
+if (suites.length === 0)
+  throw new Error(`no suite is called ${values.suite}: ${peer.suites.map(({ name }) => name).join(", ")}`);
 const rounds = Number(values.rounds);
 const isSelected = ({ name }: { readonly name: string }) => new RegExp(values.only).test(name);
-const topologies = peer.topologyCases.filter(isSelected);
-const others = peer.otherCases.filter(isSelected);
+const topologies = suites.flatMap((suite) => suite.topologyCases).filter(isSelected);
+const others = suites.flatMap((suite) => suite.otherCases).filter(isSelected);
 const scale = values.quick ? 0.3 : 1;
 const measureMs = peer.measureMs * scale;
 /** Seen on two quiet cores: V8 has compiled the hot code after a few seconds. */
@@ -64,18 +67,13 @@ const ended = new Promise<string>((resolve) => {
 const givenUp: string[] = [];
 try {
   const reason = await Promise.race([compare().catch((error: unknown) => inspect(error)), ended]);
-  const text = `${title}\n\n${formatResults()}\n`;
-  print(`\n${text}`);
+  for (const suite of suites) print(`\n${formatResults(suite)}`);
   if (reason !== undefined) print(`ended before all was measured, by ${reason}`);
   for (const name of givenUp) print(`not measured, because a worker ended in each attempt: ${name}`);
   if (reason !== undefined || givenUp.length > 0) {
     print(`to go on: npm run bench -- ${resumeArgs().join(" ")}`);
     process.exitCode = 1;
-  } else if (values.only === "" && !values.quick && rounds > 2)
-    await writeFile(
-      resultsFile,
-      withOutput(await readFile(resultsFile, "utf8"), `Beside ${peerColumn}`, command, text),
-    );
+  } else if (values.only === "" && !values.quick && rounds > 2) for (const suite of suites) await writeResults(suite);
 } finally {
   await Promise.allSettled(sides.map((side) => side.stop()));
   await rm(work, { recursive: true, force: true, maxRetries: 5 });
@@ -112,11 +110,30 @@ function findPeer(name: string): Peer {
 function resumeArgs(): string[] {
   const only = values.only === "" ? [] : ["--only", quoteShellArg(values.only)];
   const quick = values.quick ? ["--quick"] : [];
-  return ["--peer", values.peer, "--rounds", values.rounds, ...only, ...quick, "--resume", quoteShellArg(file)];
+  const suite = values.suite === undefined ? [] : ["--suite", values.suite];
+  return [
+    "--peer",
+    values.peer,
+    ...suite,
+    "--rounds",
+    values.rounds,
+    ...only,
+    ...quick,
+    "--resume",
+    quoteShellArg(file),
+  ];
 }
 
-function formatResults(): string {
-  const cases = [...topologies, ...others].filter(({ name }) => entries.some((entry) => entry.name === name));
+async function writeResults(suite: Suite): Promise<void> {
+  const command = `npm run bench -- --peer ${values.peer}${peer.suites.length > 1 ? ` --suite ${suite.name}` : ""}`;
+  await writeFile(
+    resultsFile,
+    withOutput(await readFile(resultsFile, "utf8"), suite.title, command, formatResults(suite)),
+  );
+}
+
+function formatResults({ topologyCases, otherCases, notes }: Suite): string {
+  const cases = [...topologyCases, ...otherCases].filter(({ name }) => entries.some((entry) => entry.name === name));
   const lines = cases.flatMap(({ name, lines }) => lines.map((line) => ({ name, ...line })));
   const names = cases.map(({ name }) => name);
   const tables = [
@@ -124,7 +141,7 @@ function formatResults(): string {
     formatCosts(names, entries, columns),
     formatGuarantees(cases, columns),
   ];
-  return [...tables.filter((table) => table !== ""), ...peer.notes].join("\n\n");
+  return `${[title, ...tables.filter((table) => table !== ""), ...notes].join("\n\n")}\n`;
 }
 
 /** The cluster ends with all others. */
@@ -200,6 +217,7 @@ async function measureOther(
     conf: {},
     warmUpMs: 8000 * scale,
     measureMs,
+    scale,
   });
   await keep({ round, name, column, ...measured });
 }

@@ -14,8 +14,13 @@ import type { TopologyOptions } from "./options.ts";
 
 export const flinkVersion = "2.3.0";
 
+/** The newest connector, whose name has the Flink that it was built for. */
+const kafkaConnector = { group: "org.apache.flink", artifact: "flink-connector-kafka", version: "5.0.0-2.2" };
+
 /** The parallel collector is the JVM's choice for throughput. Without a limit, the heap would grow with the machine's memory. */
 export const flinkJvmOptions = ["-XX:+UseParallelGC", "-Xmx1g"];
+/** The time of a compiler thread that has ended could not be told from that of the job. */
+const keepsCompilers = "-XX:-UseDynamicNumberOfCompilerThreads";
 
 const host = "127.0.0.1";
 const errorCharactersMax = 8000;
@@ -38,7 +43,12 @@ export class Flink implements ComparedCluster {
       artifact,
       version: flinkVersion,
     }));
-    const jars = join(await fetchMavenJars(`apache-flink-${flinkVersion}`, artifacts), "*");
+    const connectors = [kafkaConnector, { ...kafkaConnector, artifact: "flink-connector-base", version: flinkVersion }];
+    const folders = [
+      await fetchMavenJars(`apache-flink-${flinkVersion}`, artifacts),
+      await fetchMavenJars(`apache-flink-kafka-${kafkaConnector.version}`, connectors),
+    ];
+    const jars = folders.map((folder) => join(folder, "*")).join(delimiter);
     const resolveHere = (path: string) => fileURLToPath(new URL(path, import.meta.url));
     const own = (await readdir(resolveHere("flink"))).map((name) => `flink/${name}`);
     const files = [...own, "java/meter.java", "java/sentences.java"].map(resolveHere);
@@ -82,7 +92,7 @@ export class Flink implements ComparedCluster {
   getLocalCommand(options: TopologyOptions): readonly string[] {
     const files = ["-XX:-UsePerfData", `-Djava.io.tmpdir=${options.folder}`];
     const settings = Object.entries(createSettings(options)).flatMap(([key, value]) => [key, String(value)]);
-    return ["java", ...flinkJvmOptions, ...files, "-cp", this.#classPath, "PeerJob", ...settings];
+    return ["java", ...flinkJvmOptions, keepsCompilers, ...files, "-cp", this.#classPath, "PeerJob", ...settings];
   }
 
   async stop(): Promise<void> {

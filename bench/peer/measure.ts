@@ -25,6 +25,8 @@ export interface Arena {
   readonly conf: TopologyOptions["conf"];
   readonly warmUpMs: number;
   readonly measureMs: number;
+  /** The share of its usual work that a case does: 1, or less with `--quick`. */
+  readonly scale: number;
 }
 
 export type Topology = Omit<TopologyOptions, "name" | "folder" | "conf">;

@@ -7,15 +7,24 @@ import type { ComparedCluster } from "./compared-cluster.ts";
 import { Flink, flinkVersion } from "./flink.ts";
 import { flinkNotes, flinkOtherCases, flinkTopologyCases } from "./flink-cases.ts";
 import { type Columns, flinkColumns, stormColumns } from "./report.ts";
+import { windowCases, windowNotes } from "./windows/cases.ts";
 import { yardsticks } from "./yardsticks.ts";
 
-export interface Peer {
-  readonly columns: Columns;
-  readonly version: string;
+/** Cases that have one section of bench/RESULTS.md. */
+export interface Suite {
+  /** The value of `--suite`. */
+  readonly name: string;
+  readonly title: string;
   readonly topologyCases: readonly TopologyCase[];
   readonly otherCases: readonly OtherCase[];
   /** Paragraphs below the tables, which say how the sides differ. */
   readonly notes: readonly string[];
+}
+
+export interface Peer {
+  readonly columns: Columns;
+  readonly version: string;
+  readonly suites: readonly Suite[];
   /** How long its JVM works before it is measured. */
   readonly warmUpMs: number;
   /** The length of a measured turn. */
@@ -30,10 +39,16 @@ export const peers: Readonly<Record<string, Peer>> = {
   "apache-storm": {
     columns: stormColumns,
     version: `${apacheStormVersion} on ZooKeeper ${apacheZooKeeperVersion}`,
-    topologyCases,
-    otherCases: [...yardsticks, ...otherCases],
-    notes: [
-      'In "our Trident on Apache Storm" both columns run in Apache\'s worker. Our costs there leave out the processes of the components.',
+    suites: [
+      {
+        name: "all",
+        title: "Beside Apache Storm",
+        topologyCases,
+        otherCases: [...yardsticks, ...otherCases],
+        notes: [
+          'In "our Trident on Apache Storm" both columns run in Apache\'s worker. Our costs there leave out the processes of the components.',
+        ],
+      },
     ],
     // Seen on two quiet cores: the JVM has compiled Storm's hot code after half a minute.
     warmUpMs: 30_000,
@@ -44,10 +59,23 @@ export const peers: Readonly<Record<string, Peer>> = {
   flink: {
     columns: flinkColumns,
     version: flinkVersion,
-    topologyCases: flinkTopologyCases,
-    otherCases: flinkOtherCases,
-    notes: flinkNotes,
-    // These keep a whole run at about ten minutes. A turn still spans three checkpoints.
+    suites: [
+      {
+        name: "words",
+        title: "Beside Flink",
+        topologyCases: flinkTopologyCases,
+        otherCases: flinkOtherCases,
+        notes: flinkNotes,
+      },
+      {
+        name: "windows",
+        title: "Windows and joins beside Flink",
+        topologyCases: [],
+        otherCases: windowCases,
+        notes: windowNotes,
+      },
+    ],
+    // These keep the word counts at about ten minutes. A turn still spans three checkpoints.
     warmUpMs: 20_000,
     measureMs: 3000,
     caseSeconds: { topology: 40, other: 12 },

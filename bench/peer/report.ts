@@ -51,7 +51,7 @@ export function formatTable(
   return [header, ...rows].join("\n");
 }
 
-/** Returns the cost of each kind of process, added up. */
+/** Returns the cost of each kind of process, added up. If no case has measured processes, the text is empty. */
 export function formatCosts(
   names: readonly string[],
   entries: readonly Entry[],
@@ -78,7 +78,7 @@ export function formatCosts(
       return `${name.padEnd(42)}${role.padEnd(14)}${cells.join("")}`;
     });
   });
-  return [header, ...rows].join("\n");
+  return rows.length === 0 ? "" : [header, ...rows].join("\n");
 }
 
 /** Returns a table of the cases that name their guarantees. Without such a case the text is empty. */

@@ -1,6 +1,6 @@
 /* The word count for Flink, with its JobManager and TaskManager in this process. The arguments are pairs of a key and its value: Flink's
  * own settings, and those of the benchmark, which begin with "peer.". ../flink.ts gives them. With "peer.role", the process is only
- * one of the two. */
+ * one of the two, or it runs a query with windows to its end. */
 import java.util.Map;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.functions.OpenContext;
@@ -22,6 +22,8 @@ class PeerJob {
         var parentExit = ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> Runtime.getRuntime().halt(1));
         try {
             switch (conf.getString("peer.role", "both")) {
+                case "windows" -> WindowJob.run(conf);
+                case "producer" -> WindowSources.produce(Query.read(conf));
                 case "taskmanager" -> runTaskManager(conf);
                 case "jobmanager" -> run(conf, startJobManager(conf));
                 default -> run(conf, StreamExecutionEnvironment.createLocalEnvironment(conf));
@@ -30,6 +32,7 @@ class PeerJob {
             e.printStackTrace();
             Runtime.getRuntime().halt(1);
         }
+        if (conf.containsKey("peer.query.name")) Runtime.getRuntime().halt(0);
         // The benchmark takes the end of this process for a crash, so it stays after the job has finished.
         parentExit.join();
     }

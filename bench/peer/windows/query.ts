@@ -1,0 +1,48 @@
+/** The options and the result of a query, on both sides. */
+import { adRate, baseMs, disorderMs, lagMs } from "./events.ts";
+
+/**
+ * - `yahoo`: the views of each campaign in tumbling windows.
+ * - `q3`: a join over all time, of the auctions of one category with their sellers in three states.
+ * - `q5`: the auction with the most bids in each sliding window.
+ * - `q7`: the highest bid of each tumbling window.
+ * - `q8`: a join within tumbling windows, of new persons with their auctions.
+ * - `q11`: the bids in each session of a bidder. The length is the session gap.
+ */
+export type QueryName = "yahoo" | "q3" | "q5" | "q7" | "q8" | "q11";
+
+export interface Query {
+  readonly name: QueryName;
+  /** A multiple of 200,000. */
+  readonly events: number;
+  readonly lengthMs: number;
+  readonly slideMs: number;
+  /** Only for storm-lab: the events that each of the two spout tasks emits in one batch. */
+  readonly batchSize: number;
+  /** Only for `yahoo`: the events come at their own pace, from this time of the wall clock on. Default: as fast as they are taken. */
+  readonly startMs?: number;
+  /** Only for `yahoo`: the events are JSON in the topic `ads` of this broker. Default: each side makes them itself. */
+  readonly broker?: string;
+}
+
+export interface QueryResult {
+  readonly rows: number;
+  readonly checksum: number;
+  /** Only with `startMs`: the rows whose wait was measured, and the sum of their waits. */
+  readonly timedRows: number;
+  readonly waitMs: number;
+}
+
+/** storm-lab writes this file into the folder of the run when half of the events are done. */
+export const halfFile = "half";
+
+/** An engine needs the first seconds to start, and the end of the input closes the last window. */
+const untimedMs = { first: 3000, last: 1000 };
+
+/** Returns the time since the event was due that lets the watermark pass `endMs`. Null means that this window is not timed. */
+export function measureWaitMs({ startMs, events }: Query, endMs: number, nowMs: number): number | null {
+  const dueMs = endMs + lagMs - disorderMs - baseMs;
+  if (startMs === undefined || dueMs < untimedMs.first || dueMs > (events * 1000) / adRate - untimedMs.last)
+    return null;
+  return nowMs - startMs - dueMs;
+}

@@ -1,0 +1,86 @@
+/** Runs one query on one side, and checks its result. */
+import assert from "node:assert/strict";
+import { mkdtemp, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { checkout } from "../../kit.ts";
+import { type Arena, plainWords } from "../measure.ts";
+import { type MeasuredRun, measureRun } from "./measure-run.ts";
+import type { Query, QueryResult } from "./query.ts";
+import { computeResult } from "./reference.ts";
+
+export interface QueryRun extends QueryResult {
+  /** Millions of events for each processor second, in the second half of the run. */
+  readonly rate: number;
+  readonly peakMb: number;
+}
+
+/** The plain loops take seconds, and each round has the same queries. */
+const rightResults = new Map<string, ReturnType<typeof computeResult>>();
+
+/** Rejects if the rows differ from those of the plain loops. */
+export async function runQuery(arena: Arena, query: Query, workers = 2): Promise<QueryRun> {
+  const isOurs = arena.column === "storm-lab";
+  const { output, secondHalfCpuSeconds, peakMb } = await (isOurs
+    ? runLocally(arena, "topology.ts", (folder) => [
+        "--workers",
+        `${workers}`,
+        "--until",
+        "idle",
+        JSON.stringify(query),
+        folder,
+      ])
+    : runFlink(arena, query, "windows"));
+  const result = (isOurs ? Object.values(output.result as object)[0] : output) as QueryResult;
+  const key = JSON.stringify([query.name, query.events, query.lengthMs, query.slideMs]);
+  if (!rightResults.has(key)) rightResults.set(key, computeResult(query));
+  assert.deepEqual(
+    { rows: result.rows, checksum: result.checksum },
+    rightResults.get(key),
+    `${key} on ${arena.column}`,
+  );
+  const cpuSeconds = isOurs ? secondHalfCpuSeconds : (output.secondHalfCpuSeconds as number);
+  return { ...result, rate: query.events / 2 / cpuSeconds / 1e6, peakMb };
+}
+
+/** Runs a topology file of this folder with `storm-lab local`. */
+export function runLocally(
+  arena: Arena,
+  file: string,
+  listArgs: (folder: string) => readonly string[],
+): Promise<MeasuredRun> {
+  const program = [process.execPath, join(checkout, "bin", "storm-lab.mjs"), "--output", "json", "local"];
+  return runInFolder(arena, (folder) => [
+    ...program,
+    fileURLToPath(new URL(file, import.meta.url)),
+    ...listArgs(folder),
+  ]);
+}
+
+/** `role`: `windows` runs the query, and `producer` writes its events to its broker. */
+export function runFlink(
+  arena: Pick<Arena, "side" | "work" | "column">,
+  query: Query,
+  role: "windows" | "producer",
+): Promise<MeasuredRun> {
+  const conf = {
+    ...Object.fromEntries(Object.entries(query).map(([key, value]) => [`peer.query.${key}`, value])),
+    "peer.role": role,
+    "peer.tuned": arena.column === "Flink, tuned",
+    "execution.checkpointing.interval": "1 s",
+    "pipeline.generic-types": false,
+  };
+  return runInFolder(arena, (folder) => arena.side.getLocalCommand({ ...plainWords, name: query.name, folder, conf }));
+}
+
+async function runInFolder(
+  { work }: Pick<Arena, "work">,
+  getCommand: (folder: string) => readonly string[],
+): Promise<MeasuredRun> {
+  const folder = await mkdtemp(join(work, "query-"));
+  try {
+    return await measureRun(getCommand(folder), folder);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
