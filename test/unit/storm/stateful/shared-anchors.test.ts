@@ -78,14 +78,15 @@ for (const workers of [1, 3]) {
       const cluster = new VirtualCluster();
       const record = new ListRecord();
       let ackedEarly = -1;
-      const reader = ackAllBut(async (tuple, collector) => {
+      const holdLong = async (tuple: Tuple, collector: OutputCollector) => {
         for (let round = 0; round < 12; round++) {
           await pause(cluster.runtime.timers, 5000);
           collector.resetTimeout(tuple);
         }
         ackedEarly = record.acks.length;
         collector.ack(tuple);
-      });
+      };
+      const reader = ackAllBut((tuple, collector) => void holdLong(tuple, collector));
       await cluster.complete(build(record, reader), conf);
       assert.deepEqual([ackedEarly, record.acks.length, record.fails], [0, length, []]);
     });
