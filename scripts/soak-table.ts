@@ -136,6 +136,13 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: "600 seconds",
     env: { STORM_LAB_TRIDENT_KILL_SECONDS: "600" },
   },
+  "event-time-kills": {
+    what: "windows, sessions and joins in event time, through kills of all parts of a cluster, rebalances and savepoints",
+    kind: "e2e",
+    tests: "e2e/event-time-kills",
+    measure: "300 seconds",
+    env: { STORM_LAB_EVENT_TIME_SECONDS: "300" },
+  },
   pipeline: {
     what: "Kafka, Trident and Redis, while workers, the broker and Redis are killed",
     kind: "interop",

@@ -32,6 +32,8 @@ const longFiles: readonly string[] = [
     "bundle",
     "ensemble-command",
     "trident-kills",
+    "event-time-kills",
+    "check-event-time",
     "many-keys",
     "savepoints",
     "savepoints-memory",
@@ -48,6 +50,7 @@ const longFiles: readonly string[] = [
   ...toTestPaths("sim", [
     "storm/drpc/topology-seeds",
     "extensions/trident/exactly-once",
+    "extensions/trident/event-time",
     "storm/stateful/checkpoints",
     "storm/stateful/changelog",
   ]),

@@ -8,7 +8,7 @@ import { Engine } from "./engine.ts";
 import { checkDrpcCalls } from "./function-case.ts";
 import { checkFurtherGroupings, checkLabGroupings } from "./grouping-cases.ts";
 import { checkPythonSplit } from "./python-case.ts";
-import { checkKeysAndOffsets, checkTrident } from "./state-cases.ts";
+import { checkEventTime, checkKeysAndOffsets, checkTrident } from "./state-cases.ts";
 import { checkEndsAfterWait, checkSurvivesKills, isRebalanced } from "./tracked-cases.ts";
 import { checkWordCount } from "./word-count-case.ts";
 
@@ -20,6 +20,7 @@ const cases: Readonly<Record<string, (engine: Engine) => Promise<void>>> = {
   "functions answer calls": checkDrpcCalls,
   "keys reach the same tasks unchanged, and a FileSpout goes on where it was": checkKeysAndOffsets,
   "Trident counts exactly once, also through a killed worker": checkTrident,
+  "Trident's windows, sessions and joins in event time are exact, also through a killed worker": checkEventTime,
   "every tracked sentence is acked, whatever gets kill -9": checkSurvivesKills,
   "a rebalance gives it other workers and executors": isRebalanced,
   "a kill with a wait lets it finish what is under way": checkEndsAfterWait,

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { appendFile, mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { chooseFieldsTask } from "../../../src/storm/topology/index.ts";
+import { EventFile } from "../../e2e/event-file.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import { type Engine, killHard } from "./engine.ts";
 import { keys } from "./keys-topology.ts";
@@ -57,6 +58,20 @@ export async function checkTrident(engine: Engine): Promise<void> {
   // The state in memory may have ended with the worker.
   assert.deepEqual((await waitForCounts(engine, 3)).slice(0, 3), [6000, 6000, 15_000]);
   await engine.killTopologies("trident");
+}
+
+export async function checkEventTime(engine: Engine): Promise<void> {
+  const folder = engine.getPath("event-time");
+  await mkdir(folder);
+  const events = new EventFile(join(folder, "events.txt"), `sqlite:${folder}/events.db`, 1);
+  await events.add(500);
+  await engine.run(["submit", "--no-wait", ...events.listArguments(2)]);
+  await events.waitUntilRead();
+  await events.add(500);
+  killHard((await engine.listWorkerPids())[0]);
+  await events.add(500);
+  await events.assertRows();
+  await engine.killTopologies("event-time");
 }
 
 /** Returns the counts of "a" and of all words, when they have reached those of so many `rounds`. A call fails while a worker is away. */

@@ -1,0 +1,22 @@
+/** Tries every fault of `storm-lab check --exhaustive` on a sliding window, a session and a join in event time. */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { it } from "node:test";
+import { repositoryRoot } from "../kit/index.ts";
+import { createCheckFolder } from "./check-runs.ts";
+
+const topology = join(repositoryRoot, "test", "kit", "checked-event-time", "topology.ts");
+
+for (const kind of ["windows", "sessions", "interval-join"]) {
+  it(`check --exhaustive finds exactly once for ${kind}`, async (context) => {
+    await using folder = await createCheckFolder();
+    const { stdout } = await folder.run(0, "--exhaustive", "--expect", "exactly-once", topology, kind);
+    context.diagnostic(stdout);
+  });
+}
+
+it("check finds that open windows in memory are lost with their worker", async () => {
+  await using folder = await createCheckFolder();
+  const { stdout } = await folder.run(8, "--expect", "exactly-once", topology, "windows", "memory");
+  assert.match(stdout, /memory/);
+});

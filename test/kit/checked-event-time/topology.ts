@@ -1,0 +1,35 @@
+/** A small query in event time for `storm-lab check`. The arguments are its kind, and `memory` for a state that a worker loses. */
+import type { TopologyDefinition } from "storm-lab";
+import {
+  ChangelogMapStateFactory,
+  Count,
+  FixedBatchSpout,
+  MemoryMapStateFactory,
+  TridentTopology,
+} from "storm-lab/trident";
+import type { Event, Query } from "../event-time/model.ts";
+import { addQuery, eventFields, toRowStream } from "../event-time/queries.ts";
+
+const watermark = { latenessMs: 1, idleMs: 100 };
+const queries: readonly Query[] = [
+  { ...watermark, kind: "windows", lengthMs: 10, slideMs: 5 },
+  { ...watermark, kind: "sessions", gapMs: 5 },
+  { ...watermark, kind: "interval-join", timeToLiveMs: 8 },
+];
+
+/** Windows, sessions and pairs span the batches of three. The last batch has a late event. */
+const keysAndTimes = "a1 b2 a4 a7 b8 b9 a16 a17 b19 b20 a0 a22".split(" ");
+const events = keysAndTimes.map((text, id): Event => [text[0], Number(text.slice(1)), 0, id % 2, id]);
+
+export default function checkedQuery([kind, storage]: readonly string[]): TopologyDefinition {
+  const query = queries.find((each) => each.kind === kind) as Query;
+  const database = "sqlite:/data/events.db";
+  const state =
+    storage === "memory" ? new MemoryMapStateFactory("open") : new ChangelogMapStateFactory(database, "open");
+  const topology = new TridentTopology();
+  const source = topology.newStream("events", new FixedBatchSpout(eventFields, 3, ...events));
+  toRowStream(topology, addQuery(topology, source, query, state).parallelismHint(2), query)
+    .groupBy(["row"])
+    .persistentAggregate(new ChangelogMapStateFactory<number>(database, "rows"), [], new Count(), ["times"]);
+  return { name: "checked", topology: topology.build() };
+}
