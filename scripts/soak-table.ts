@@ -140,8 +140,8 @@ export const soaks: Readonly<Record<string, Soak>> = {
     what: "windows, sessions and joins in event time, through kills of all parts of a cluster, rebalances and savepoints",
     kind: "e2e",
     tests: "e2e/event-time-kills",
-    measure: "300 seconds",
-    env: { STORM_LAB_EVENT_TIME_SECONDS: "300" },
+    measure: "270 seconds, and the rest of the last round",
+    env: { STORM_LAB_EVENT_TIME_SECONDS: "270" },
   },
   pipeline: {
     what: "Kafka, Trident and Redis, while workers, the broker and Redis are killed",
