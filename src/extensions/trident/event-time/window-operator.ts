@@ -17,7 +17,7 @@ type Slice = Map<MapKey, unknown>;
 interface Item {
   readonly startMs: number;
   readonly value: unknown;
-  /** The result of this item and all below it. */
+  /** The result of this item and all below it, combined in the order of their times. */
   total: unknown;
   below: Item | null;
 }
@@ -102,10 +102,14 @@ export class WindowOperator implements Operator {
 
   #enqueue(startMs: number): void {
     for (const [key, value] of this.#takeSlice(startMs)) {
-      const item = { startMs, value, total: value, below: null };
+      const item: Item = { startMs, value, total: value, below: null };
       const queue = this.#queues.get(key);
       if (queue === undefined) this.#queues.set(key, { front: item, back: null });
-      else queue.back = this.#push(item, queue.back);
+      else {
+        if (queue.back !== null) item.total = this.#combine(queue.back.total, value);
+        item.below = queue.back;
+        queue.back = item;
+      }
     }
   }
 
@@ -130,14 +134,10 @@ export class WindowOperator implements Operator {
     while (queue.back !== null) {
       const item = queue.back;
       queue.back = item.below;
-      queue.front = this.#push(item, queue.front);
+      item.total = queue.front === null ? item.value : this.#combine(item.value, queue.front.total);
+      item.below = queue.front;
+      queue.front = item;
     }
-  }
-
-  #push(item: Item, below: Item | null): Item {
-    item.below = below;
-    item.total = below === null ? item.value : this.#combine(item.value, below.total);
-    return item;
   }
 
   /** Later windows need both values as they are. */
