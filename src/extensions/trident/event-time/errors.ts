@@ -132,7 +132,7 @@ export const badTimeError = defineError({
   },
   exitCode: exitCodes.refused,
   describe: (field: string, time: unknown) => {
-    const shown = typeof time === "string" ? writeJson(time) : String(time);
+    const shown = typeof time === "string" ? writeJson(time) : `${String(time)}${typeof time === "bigint" ? "n" : ""}`;
     return {
       what: {
         en: `the field "${field}" of a tuple is ${shown}, which is no time`,

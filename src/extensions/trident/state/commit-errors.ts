@@ -2,9 +2,12 @@
 import { defineError, exitCodes, getErrorMessage, isStormLabError, pluralize } from "../../../platform/base/index.ts";
 import { ReportedFailedException } from "../../../storm/topology/index.ts";
 
-/** A write that failed fails its batch, whose replay replaces it. A fenced task can never write again, so its worker must end. */
+/**
+ * A write that failed fails its batch, whose replay replaces it. A fenced task can never write again, and a value that cannot be saved
+ * would come again, so then the worker must end.
+ */
 export function toWriteFailure(name: string, error: unknown): Error {
-  if (isStormLabError(error, "SL-STATEFUL-FENCED")) return error;
+  if (isStormLabError(error, "SL-STATEFUL-FENCED") || isStormLabError(error, "SL-STATEFUL-VALUE")) return error;
   return new ReportedFailedException(`the state "${name}" was not written: ${getErrorMessage(error)}`);
 }
 

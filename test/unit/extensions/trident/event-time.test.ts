@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {
+  type CombinerAggregator,
   Count,
   DatabaseMapStateFactory,
   Duration,
@@ -14,6 +15,7 @@ import {
 } from "../../../../src/extensions/trident/index.ts";
 import { FailedException } from "../../../../src/index.ts";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
+import { MemoryStore } from "../../../../src/storm/stateful/index.ts";
 import type { Values } from "../../../../src/storm/topology/index.ts";
 import { drawBatches, drawQuery, queryKinds } from "../../../kit/event-time/input.ts";
 import { computeRows } from "../../../kit/event-time/model.ts";
@@ -72,6 +74,49 @@ describe("a local run in event time", () => {
       [100, 200, 1],
       [200, 300, 1],
     ]);
+  });
+
+  it("combines the slices of a sliding window in the order of their times", async () => {
+    const listTimes = {
+      init: ({ values }: { values: Values }) => `${values[0]}`,
+      combine: (first: string, second: string) => first + second,
+      zero: () => "",
+    };
+    const windows = { timeField: "time", length: Duration.of(4), slide: Duration.of(1) };
+    const rows = await collectOutput((topology) =>
+      addTimes(topology, 1, 2, 3, 4, 5, 6)
+        .groupBy([])
+        .windowAggregate(windows, createState(), ["time"], listTimes, ["times"])
+        .project(["times"]),
+    );
+    assert.deepEqual(rows.flat(), ["1", "12", "123", "1234", "2345", "3456", "456", "56", "6"]);
+  });
+
+  describe("with its state in a database", () => {
+    const run = (cluster: VirtualCluster, aggregator: CombinerAggregator<unknown>, field: string) => {
+      const topology = new TridentTopology();
+      const state = new DatabaseMapStateFactory("redis://db/0", "open");
+      addTimes(topology, 1).groupBy([]).windowAggregate(tens, state, ["time"], aggregator, [field]);
+      return cluster.complete(topology.build(), quick);
+    };
+    const createCluster = () => {
+      const cluster = new VirtualCluster();
+      const store = new MemoryStore();
+      Object.assign(cluster.runtime.databases, { open: async () => store });
+      return cluster;
+    };
+
+    it("refuses an instance of a class, which a replay would find as a plain object", () => {
+      class Mean {}
+      const mean = { init: () => new Mean(), combine: () => new Mean(), zero: () => null };
+      return assert.rejects(run(createCluster(), mean, "mean"), { code: "SL-STATEFUL-VALUE", message: /is a Mean/ });
+    });
+
+    it("refuses the state of an aggregate with another name", async () => {
+      const cluster = createCluster();
+      await run(cluster, new Count(), "count");
+      await assert.rejects(run(cluster, new Sum(), "sum"), { code: "SL-TRIDENT-JOURNAL" });
+    });
   });
 
   it("reports the number of late tuples that nobody reads, and shows no open windows as a result", async () => {
