@@ -3,6 +3,7 @@
  * divided into key groups. This code is pure.
  */
 import { javaHashCode, type MapKey, type Values } from "../../../storm/topology/index.ts";
+import { fromTableKey } from "../state/state-key.ts";
 
 /**
  * A key always has the same group, and a task has whole groups. So the state survives another number of tasks. 1, 2, 3, 4, 6, 8 and 12
@@ -21,6 +22,7 @@ export interface Cells {
   readonly keys: MapKey[];
   /** The time of each cell's first tuple. */
   readonly times: number[];
+  /** The partial result of each cell. In a join, each cell has the values of its tuple here, one after the other. */
   readonly values: unknown[];
   /** Only in sessions: the time from each cell's first tuple to its last. */
   readonly spans: number[];
@@ -40,6 +42,8 @@ export interface Operator {
   readonly size: number;
   /** Takes cells that are not late. It does not change them. */
   add(cells: Cells, emit: Emit | null): void;
+  /** Returns fewer cells with the same effect. Default: they stay as they are. */
+  merge?(all: readonly Cells[]): readonly Cells[];
   /** Emits and drops what is complete, now that all tuples before `closedMs` are there. */
   advance(closedMs: number, emit: Emit | null): void;
   /** Lists cells that give the same state again. */
@@ -55,15 +59,15 @@ const partCellsMax = 4096;
 export class SnapshotWriter {
   readonly parts: Cells[] = [];
 
-  /** Nobody may change `value` afterwards. */
-  add(input: number, key: MapKey, atMs: number, value: unknown, spanMs?: number): void {
+  /** Begins a cell, and returns its part, for the further columns. Nobody may change a value there afterwards. */
+  add(input: number, key: MapKey, atMs: number): Cells {
     let cells = this.parts.at(-1);
     if (cells === undefined || cells.input !== input || cells.keys.length === partCellsMax) {
       cells = createCells(input, atMs);
       this.parts.push(cells);
     }
-    pushCell(cells, key, atMs, value);
-    if (spanMs !== undefined) cells.spans.push(spanMs);
+    pushCell(cells, key, atMs);
+    return cells;
   }
 }
 
@@ -77,12 +81,12 @@ export function createCells(input: number, baseMs: number): Cells {
   return { input, baseMs, earliestMs: baseMs, latestMs: baseMs, keys: [], times: [], values: [], spans: [] };
 }
 
-export function pushCell(cells: Cells, key: MapKey, atMs: number, value: unknown): void {
+/** The caller adds the further columns. */
+export function pushCell(cells: Cells, key: MapKey, atMs: number): void {
   if (atMs < cells.earliestMs) cells.earliestMs = atMs;
   if (atMs > cells.latestMs) cells.latestMs = atMs;
   cells.keys.push(key);
   cells.times.push(atMs - cells.baseMs);
-  cells.values.push(value);
 }
 
 /** Returns the cells from this time on, with only the columns that are stored. Cells that are all older leave nothing in the list. */
@@ -92,12 +96,18 @@ export function keepCellsFrom(all: readonly Cells[], fromMs: number): Cells[] {
     .map(({ input, baseMs, earliestMs, latestMs, keys, times, values, spans }) => {
       if (earliestMs >= fromMs) return { input, baseMs, earliestMs, latestMs, keys, times, values, spans };
       const kept = createCells(input, latestMs);
+      const width = values.length / keys.length;
       for (let i = 0; i < times.length; i++) {
         const atMs = baseMs + (times[i] as number);
         if (atMs < fromMs) continue;
-        pushCell(kept, keys[i] as MapKey, atMs, values[i]);
+        pushCell(kept, keys[i] as MapKey, atMs);
+        for (let at = i * width; at < (i + 1) * width; at++) kept.values.push(values[at]);
         if (spans.length > 0) kept.spans.push(spans[i] as number);
       }
       return kept;
     });
+}
+
+export function toWindowRow(key: MapKey, startMs: number, endMs: number, value: unknown): Values {
+  return typeof key === "number" ? [key, startMs, endMs, value] : [...fromTableKey(key), startMs, endMs, value];
 }

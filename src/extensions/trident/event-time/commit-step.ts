@@ -92,7 +92,10 @@ export class CommitStep extends Step {
     // The watermark of the batch before decides, so the order within a batch does not matter.
     const lateBeforeMs = findClosedMs(rule, this.watermark.atMs);
     const inTime = new Map<number, readonly Cells[]>();
-    for (const [number, all] of cellsByGroup) inTime.set(number, keepCellsFrom(all, lateBeforeMs));
+    for (const [number, { operator }] of this.groups) {
+      const kept = keepCellsFrom(cellsByGroup.get(number) ?? [], lateBeforeMs);
+      inTime.set(number, operator.merge?.(kept) ?? kept);
+    }
     this.watermark = this.computeWatermark(times, batch.isLast);
     const closedMs = findClosedMs(rule, this.watermark.atMs);
     await this.write(inTime, findExpiredMs(rule, closedMs));

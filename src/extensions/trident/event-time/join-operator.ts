@@ -1,36 +1,44 @@
 /**
  * A symmetric hash join: each tuple looks for its partners on the other side, and is then kept for later ones. Tuples are kept in buckets
- * of time, and a bucket is dropped as a whole. This code is pure.
+ * of time, by columns, so there is no object for a tuple. A bucket is dropped as a whole. This code is pure.
  */
-import type { MapKey, Values } from "../../../storm/topology/index.ts";
+import type { MapKey } from "../../../storm/topology/index.ts";
+import { fromTableKey } from "../state/state-key.ts";
 import type { Cells, Emit, Operator, SnapshotWriter } from "./cells.ts";
 import { findExpiredMs, type TimeRule } from "./options.ts";
-import { toJoinedRow } from "./rows.ts";
 
-/** A tuple without its key, and the one that came before it with the same key. */
-interface Row {
-  readonly values: Values;
-  /** It counts from the start of the bucket. */
-  readonly offsetMs: number;
-  readonly earlier: Row | undefined;
+/** Describes the values of one side, without those of the key. */
+export interface SideLayout {
+  readonly width: number;
+  /** The index of the time among them, or -1. Null stands there for the time of the cell, which is shorter as text. */
+  readonly timeIndex: number;
 }
 
-interface Bucket {
-  readonly startMs: number;
-  size: number;
-  readonly sides: readonly [Map<MapKey, Row>, Map<MapKey, Row>];
+/** The tuples of one side in a bucket, numbered as they came. */
+interface Side extends SideLayout {
+  /** The number of each key's last tuple. */
+  readonly last: Map<MapKey, number>;
+  /** For each tuple, the number of the one before it with the same key, or -1. */
+  readonly earlier: number[];
+  readonly times: number[];
+  /** `width` values for each tuple. */
+  readonly values: unknown[];
 }
+
+type Bucket = readonly Side[];
 
 export class JoinOperator implements Operator {
   size = 0;
   readonly #rule: TimeRule;
+  readonly #layouts: readonly SideLayout[];
   /** The length of a window, or the time to live. In a join without a limit, all tuples have the time 0. */
   readonly #bucketMs: number;
   /** The buckets by their starts, divided by `#bucketMs`. */
   readonly #buckets = new Map<number, Bucket>();
 
-  constructor(rule: TimeRule) {
+  constructor(rule: TimeRule, layouts: readonly SideLayout[]) {
     this.#rule = rule;
+    this.#layouts = layouts;
     this.#bucketMs = 1;
     if (rule.kind === "windows") this.#bucketMs = rule.lengthMs;
     if (rule.kind === "interval") this.#bucketMs = rule.timeToLiveMs;
@@ -41,19 +49,20 @@ export class JoinOperator implements Operator {
     const reach = this.#rule.kind === "interval" ? 1 : 0;
     for (let i = 0; i < keys.length; i++) {
       const key = keys[i] as MapKey;
-      const own = values[i] as Values;
       const atMs = baseMs + (times[i] as number);
       const number = Math.floor(atMs / this.#bucketMs);
       const bucket = this.#buckets.get(number) ?? this.#addBucket(number);
-      const rows = bucket.sides[input] as Map<MapKey, Row>;
-      rows.set(key, { values: own, offsetMs: atMs - bucket.startMs, earlier: rows.get(key) });
-      bucket.size++;
+      const own = bucket[input] as Side;
+      const row = own.times.push(atMs) - 1;
+      own.earlier.push(own.last.get(key) ?? -1);
+      own.last.set(key, row);
+      for (let at = i * own.width; at < (i + 1) * own.width; at++) own.values.push(values[at]);
       for (let near = number - reach; emit !== null && near <= number + reach; near++) {
-        const other = near === number ? bucket : this.#buckets.get(near);
+        const other = (near === number ? bucket : this.#buckets.get(near))?.[1 - input];
         if (other === undefined) continue;
-        for (let row = other.sides[1 - input]?.get(key); row !== undefined; row = row.earlier) {
-          if (Math.abs(other.startMs + row.offsetMs - atMs) > this.#bucketMs) continue;
-          emit(input === 0 ? toJoinedRow(key, own, row.values) : toJoinedRow(key, row.values, own));
+        for (let partner = other.last.get(key) ?? -1; partner >= 0; partner = other.earlier[partner] as number) {
+          if (Math.abs((other.times[partner] as number) - atMs) > this.#bucketMs) continue;
+          emit(input === 0 ? joinRows(key, own, row, other, partner) : joinRows(key, other, partner, own, row));
         }
       }
     }
@@ -62,24 +71,47 @@ export class JoinOperator implements Operator {
 
   advance(closedMs: number): void {
     const expiredMs = findExpiredMs(this.#rule, closedMs);
-    for (const [number, { startMs, size }] of this.#buckets) {
-      if (startMs + this.#bucketMs > expiredMs) continue;
+    for (const [number, bucket] of this.#buckets) {
+      if ((number + 1) * this.#bucketMs > expiredMs) continue;
       this.#buckets.delete(number);
-      this.size -= size;
+      for (const { times } of bucket) this.size -= times.length;
     }
   }
 
   snapshot(writer: SnapshotWriter): void {
-    for (const input of [0, 1] as const)
-      for (const { startMs, sides } of this.#buckets.values())
-        for (const [key, last] of sides[input])
-          for (let row: Row | undefined = last; row !== undefined; row = row.earlier)
-            writer.add(input, key, startMs + row.offsetMs, row.values);
+    for (const input of this.#layouts.keys()) {
+      for (const bucket of this.#buckets.values()) {
+        const { last, earlier, times, values, width } = bucket[input] as Side;
+        for (const [key, newest] of last) {
+          for (let row = newest; row >= 0; row = earlier[row] as number) {
+            const cells = writer.add(input, key, times[row] as number);
+            for (let at = row * width; at < (row + 1) * width; at++) cells.values.push(values[at]);
+          }
+        }
+      }
+    }
   }
 
   #addBucket(number: number): Bucket {
-    const bucket: Bucket = { startMs: number * this.#bucketMs, size: 0, sides: [new Map(), new Map()] };
+    const bucket = this.#layouts.map(({ width, timeIndex }): Side => {
+      return { width, timeIndex, last: new Map(), earlier: [], times: [], values: [] };
+    });
     this.#buckets.set(number, bucket);
     return bucket;
   }
+}
+
+function joinRows(key: MapKey, left: Side, leftRow: number, right: Side, rightRow: number): unknown[] {
+  const keyValues = typeof key === "number" ? null : fromTableKey(key);
+  const keyLength = keyValues?.length ?? 1;
+  const joined = new Array<unknown>(keyLength + left.width + right.width);
+  for (let i = 0; i < keyLength; i++) joined[i] = keyValues === null ? key : keyValues[i];
+  copyRow(left, leftRow, joined, keyLength);
+  copyRow(right, rightRow, joined, keyLength + left.width);
+  return joined;
+}
+
+function copyRow({ width, timeIndex, times, values }: Side, row: number, joined: unknown[], from: number): void {
+  for (let i = 0; i < width; i++) joined[from + i] = values[row * width + i];
+  if (timeIndex >= 0) joined[from + timeIndex] ??= times[row];
 }

@@ -2,9 +2,8 @@
 import type { MapKey } from "../../../storm/topology/index.ts";
 import { copyValue } from "../copy-value.ts";
 import type { CombinerAggregator } from "../operations.ts";
-import type { Cells, Emit, Operator, SnapshotWriter } from "./cells.ts";
+import { type Cells, type Emit, type Operator, SnapshotWriter, toWindowRow } from "./cells.ts";
 import { floorTo, getSliceMs, type SessionRule } from "./options.ts";
-import { toWindowRow } from "./rows.ts";
 
 interface Session {
   readonly key: MapKey;
@@ -40,6 +39,15 @@ export class SessionOperator implements Operator {
     }
   }
 
+  /** A long batch has many slices of one session. */
+  merge(all: readonly Cells[]): readonly Cells[] {
+    const sessions = new SessionOperator({ kind: "sessions", gapMs: this.#gapMs }, this.#combiner);
+    const writer = new SnapshotWriter();
+    for (const cells of all) sessions.add(cells);
+    sessions.snapshot(writer);
+    return writer.parts;
+  }
+
   advance(closedMs: number, emit: Emit | null): void {
     if (closedMs <= this.#closedMs) return;
     this.#closedMs = closedMs;
@@ -58,9 +66,13 @@ export class SessionOperator implements Operator {
   }
 
   snapshot(writer: SnapshotWriter): void {
-    for (const sessions of this.#open.values())
-      for (const { key, startMs, endMs, value } of sessions)
-        writer.add(0, key, startMs, copyValue(value), endMs - this.#gapMs - startMs);
+    for (const sessions of this.#open.values()) {
+      for (const { key, startMs, endMs, value } of sessions) {
+        const cells = writer.add(0, key, startMs);
+        cells.values.push(copyValue(value));
+        cells.spans.push(endMs - this.#gapMs - startMs);
+      }
+    }
   }
 
   #addCell(key: MapKey, startMs: number, endMs: number, value: unknown): void {

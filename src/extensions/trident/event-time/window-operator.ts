@@ -7,9 +7,8 @@
 import type { MapKey } from "../../../storm/topology/index.ts";
 import { copyValue } from "../copy-value.ts";
 import type { CombinerAggregator } from "../operations.ts";
-import type { Cells, Emit, Operator, SnapshotWriter } from "./cells.ts";
+import { type Cells, type Emit, type Operator, type SnapshotWriter, toWindowRow } from "./cells.ts";
 import { findExpiredMs, findFirstEndMs, floorTo, getSliceMs, type WindowRule } from "./options.ts";
-import { toWindowRow } from "./rows.ts";
 
 type Slice = Map<MapKey, unknown>;
 
@@ -76,9 +75,10 @@ export class WindowOperator implements Operator {
   snapshot(writer: SnapshotWriter): void {
     for (const [key, { front, back }] of this.#queues)
       for (const top of [front, back])
-        for (let item = top; item !== null; item = item.below) writer.add(0, key, item.startMs, copyValue(item.value));
+        for (let item = top; item !== null; item = item.below)
+          writer.add(0, key, item.startMs).values.push(copyValue(item.value));
     for (const [startMs, slice] of this.#slices)
-      for (const [key, value] of slice) writer.add(0, key, startMs, copyValue(value));
+      for (const [key, value] of slice) writer.add(0, key, startMs).values.push(copyValue(value));
   }
 
   #closeWindows(starts: number[], closedMs: number, emit: Emit): void {

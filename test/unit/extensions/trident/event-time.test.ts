@@ -119,6 +119,22 @@ describe("a local run in event time", () => {
     });
   });
 
+  it("gives a join all values as they came, also a time with a fraction", async () => {
+    const rows = await collectOutput((topology) => {
+      const addSide = (name: string, ...tuples: Values[]) => ({
+        stream: topology.newStream(name, new FixedBatchSpout(["note", "a", "time", "b"], 1, ...tuples)),
+        keyFields: ["a", "b"],
+      });
+      const left = addSide("left", [null, "x", 1.5, 1], ["second", "x", 2, 2]);
+      const right = addSide("right", [[7], "x", 3, 2], ["", "x", 4, 1]);
+      return topology.persistentJoin([left, right], tens, createState(), ["a", "b", "n1", "t1", "n2", "t2"]);
+    });
+    assert.deepEqual(rows, [
+      ["x", 1, null, 1.5, "", 4],
+      ["x", 2, "second", 2, [7], 3],
+    ]);
+  });
+
   it("reports the number of late tuples that nobody reads, and shows no open windows as a result", async () => {
     const topology = new TridentTopology();
     count(addTimes(topology, 1, 25, 2, 19, 20));
