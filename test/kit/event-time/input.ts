@@ -5,7 +5,7 @@ import { type Event, isJoin, type Query } from "./model.ts";
 export const queryKinds = ["windows", "sessions", "window-join", "interval-join", "endless-join"] as const;
 
 const keys = [1, "1", "größe", 2 ** 40, -7, 0.5, null, true, [1, "a"], "\0", { id: 3 }, 8, 16, 24];
-/** All times are multiples of it, so they often lie on the edge of a window. The steps of sessions are longer. */
+/** All times are multiples of it, so they often lie on the edge of a window. The steps of a long session are longer. */
 const unitMs = 250;
 
 export function drawQuery(random: Random, kind: Query["kind"]): Query {

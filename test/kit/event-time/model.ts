@@ -86,7 +86,7 @@ function listWindowStarts(time: number, lengthMs: number, slideMs: number): numb
 }
 
 function roundToStep(watermarkMs: number, gapMs: number): number {
-  const stepMs = Math.min(gapMs, 1000);
+  const stepMs = Math.min(Math.ceil(gapMs / 4), 5000);
   return Math.floor(watermarkMs / stepMs) * stepMs;
 }
 

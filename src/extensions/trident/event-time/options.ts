@@ -77,8 +77,9 @@ export interface WatermarkRule {
 }
 
 const idleMsDefault = 60_000;
-/** A session is emitted at most this much later than the watermark would allow. See `getSliceMs`. */
-const sessionSliceMsMax = 1000;
+/** A session is emitted up to one slice later than the watermark would allow. Shorter slices make more cells. See `getSliceMs`. */
+const slicesPerGap = 4;
+const sessionSliceMsMax = 5000;
 const sharedOptions = ["timeField", "allowedLateness", "partitionFields", "idleTimeout"];
 
 /** Throws SL-TRIDENT-WINDOW. */
@@ -112,7 +113,7 @@ export function readWatermarkRule(options: EventTime | null): WatermarkRule {
  * in time. So a task can combine them before it knows the watermark.
  */
 export function getSliceMs(rule: TimeRule): number {
-  if (rule.kind === "sessions") return Math.min(rule.gapMs, sessionSliceMsMax);
+  if (rule.kind === "sessions") return Math.min(Math.ceil(rule.gapMs / slicesPerGap), sessionSliceMsMax);
   return rule.kind === "windows" ? findCommonDivisor(rule.lengthMs, rule.slideMs) : 1;
 }
 
