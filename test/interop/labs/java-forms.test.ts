@@ -1,36 +1,55 @@
-/** Compiles the starter and the solution of each lab in Java, as Java 8 and with nothing but Storm's jars and the pinned libraries. */
+/** Compiles each lab in Java: with Storm's jars and the pinned libraries, as storm-lab does, and from its pom.xml, as an editor does. */
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { labFolders, labTable } from "../../../labs/lab-table.ts";
-import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { LabCatalog } from "../../../src/teaching/homework/index.ts";
-import { installFiles, readLabFiles } from "../../../src/teaching/lab-engine/index.ts";
-import { getLibrarySet, librarySets } from "../../../src/tools/index.ts";
-import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { assertEvery, createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { linkStorm } from "../shared-storm.ts";
-
-const root = `${repositoryRoot}/labs`;
-const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+import { installLibraries, javaLabs, readSolution, readStarter, writeFiles } from "./java-labs.ts";
 
 describe("the labs in Java", { skip: interopSkipped }, () => {
   it("compile as Java 8", async () => {
     await using directory = await createTemporaryDirectory();
-    const shipped = new Map(labFolders.map((name) => [Number.parseInt(name, 10), `${root}/${name}`]));
-    const { builtIn } = await LabCatalog.open(runtime, { compiled: labTable, shipped, home: directory.path });
     const sources = new Map<string, Uint8Array>();
-    for (const lab of builtIn.flatMap(({ java }) => java ?? []))
-      for (const which of ["starter", "solution"] as const)
-        for (const [name, bytes] of await readLabFiles(runtime, root, lab, which)) {
+    for (const { number } of javaLabs)
+      for (const read of [readStarter, readSolution])
+        for (const [name, bytes] of await read(number)) {
           if (!name.endsWith(".java")) continue;
           // Each project gets a package of its own, so that one compiler takes them all.
-          const own = `${which}${lab.number}`;
+          const own = `${read.name}${number}`;
           sources.set(`${own}/${name}`, Buffer.from(Buffer.from(bytes).toString().replace("org.example", own)));
         }
-    await installFiles(runtime, sources, directory.path);
+    await writeFiles(sources, directory.path);
     const home = directory.join("home");
-    for (const set of Object.values(librarySets)) await getLibrarySet(runtime, home, set, () => {});
+    await installLibraries(home);
     const jars = `${await linkStorm(home)}/lib/*:${home}/apache/libraries/*`;
     const args = ["--release", "8", "-encoding", "UTF-8", "-proc:none", "-nowarn", "-cp", jars, ...sources.keys()];
     await waitForOutput(startProcess("javac", args, { cwd: directory.path }), timeouts.job);
+  });
+
+  // IntelliJ IDEA takes the sources, their encoding and the libraries from the pom.xml, with Maven.
+  it("compile from the pom.xml of their starters", async () => {
+    await using directory = await createTemporaryDirectory();
+    const classes: string[] = [];
+    for (const { id, number } of javaLabs) {
+      const files = await readStarter(number);
+      await writeFiles(files, directory.join(id));
+      for (const name of files.keys())
+        if (name.endsWith(".java"))
+          classes.push(`${id}/${name.replace("src/main/java", "target/classes").replace(/java$/, "class")}`);
+      // One Maven builds them all, so each needs a name of its own.
+      const pom = directory.join(`${id}/pom.xml`);
+      await writeFile(pom, (await readFile(pom, "utf8")).replace(/(?<=<artifactId>)[^<]+/, id));
+    }
+    const modules = javaLabs.map(({ id }) => `<module>${id}</module>`).join("");
+    await writeFile(
+      directory.join("pom.xml"),
+      `<project><modelVersion>4.0.0</modelVersion><groupId>test</groupId><artifactId>labs</artifactId><version>1</version>
+<packaging>pom</packaging><modules>${modules}</modules></project>`,
+    );
+    const printed = await waitForOutput(startProcess("mvn", ["-B", "compile"], { cwd: directory.path }), timeouts.job);
+    assert.doesNotMatch(printed, /unmappable|platform encoding/);
+    assertEvery(classes, (name) => existsSync(directory.join(name)));
   });
 });
