@@ -33,7 +33,7 @@ export const uncompared: Readonly<Record<string, string>> = {
   "24-pipeline/exact.ts": needsServices,
 };
 
-const wordsOfTwoSentences = "a an apple away cow day doctor jumped keeps moon over the".split(" ");
+export const wordsOfTwoSentences = "a an apple away cow day doctor jumped keeps moon over the".split(" ");
 const furtherWords = "ago and dwarfs four score seven snow white years".split(" ");
 /** The text of lab 14 has so many lines and words. */
 const lines = 2000;

@@ -1,0 +1,131 @@
+/** Says how each topology of the Java labs is submitted, and what its solution must print or answer on any cluster. */
+import { comparisons, wordsOfTwoSentences } from "./solution-table.ts";
+
+export interface JavaSolution {
+  readonly lab: number;
+  readonly topology: string;
+  /** What follows `storm-lab submit .` in the lab's text. */
+  readonly args: readonly string[];
+  /** Makes the result of the workers' logs. Or it names a function and its argument, whose answer is the result. */
+  readonly read: ((log: string) => unknown) | readonly [string, string];
+  readonly expected: unknown;
+}
+
+/** The labs in Java that have a test of their own instead of a row below, and why. */
+export const testedAlone: Readonly<Record<number, string>> = {
+  7: "its program is a client of ZooKeeper",
+  23: "its programs are clients of ZooKeeper",
+  24: "it needs Kafka and Redis at their usual ports",
+};
+
+const repeat = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
+
+/** FirstTopology of lab 2 is for `storm-lab local`, and PrimesTopology of lab 4 only keeps a core busy. */
+export const javaSolutions: readonly JavaSolution[] = [
+  {
+    lab: 2,
+    topology: "wordcount2",
+    args: ["WordCountTopology", "sample.txt"],
+    read: sumWordCounts,
+    expected: { different: 47, all: 59 },
+  },
+  {
+    lab: 3,
+    topology: "groupings",
+    args: [],
+    read: (log) => countEach(listMatches(log, /(\S+), task \d+: \w+ \d+$/gm)),
+    expected: { shuffled: 90, near: 90, "by-kind": 90, everybody: 360, "one-place": 90, bin: 10 },
+  },
+  {
+    lab: 4,
+    topology: "parallelism",
+    args: ["WorkTopology"],
+    read: (log) => ({
+      tasks: new Set(listMatches(log, /task (\d+) of work begins$/gm)).size,
+      works: / has done 100$/m.test(log),
+    }),
+    expected: { tasks: 8, works: true },
+  },
+  {
+    lab: 5,
+    topology: "acking",
+    args: [],
+    read: (log) => ["booked", "acked", "failed"].map((event) => listOrders(log, event)),
+    expected: [repeat(20), repeat(20), [7]],
+  },
+  {
+    lab: 6,
+    topology: "exclamation-drpc",
+    args: ["Exclamation", "exclamation-drpc"],
+    read: ["exclamation", "hello"],
+    expected: "hello!",
+  },
+  { lab: 6, topology: "reach-drpc", args: ["ReachTopology"], read: ["reach", "http://baidu.com"], expected: "8340" },
+  {
+    lab: 12,
+    topology: "python",
+    args: [],
+    read: (log) => [...new Set(listMatches(log, /"(.*)" \d+ times$/gm))].sort(),
+    expected: wordsOfTwoSentences,
+  },
+  { lab: 14, topology: "most", args: ["Most", "1"], read: compareWithText, expected: describeCount(-1) },
+  { lab: 14, topology: "least", args: ["Least", "1"], read: compareWithText, expected: describeCount(1) },
+  { lab: 14, topology: "once", args: ["Once", "1"], read: compareWithText, expected: describeCount(0) },
+  { lab: 20, topology: "ledger", args: [], read: mergeMaps, expected: { bakery: 2450, florist: 1100, books: 2200 } },
+  {
+    lab: 21,
+    topology: "trending",
+    args: [],
+    read: (log) => ({ trending: toNumbers(log.matchAll(/ (\d+ #\w+): (\d+)$/gm)) }),
+    expected: comparisons["21-trending/topology.ts"]?.expected,
+  },
+  {
+    lab: 22,
+    topology: "taxis",
+    args: [],
+    read: mergeMaps,
+    expected: { ada: 2400, bo: 9600, chen: 2300, dara: 10_000, emil: 0 },
+  },
+];
+
+/** Returns the first group of each match. */
+function listMatches(log: string, pattern: RegExp): string[] {
+  return [...log.matchAll(pattern)].map(([, found = ""]) => found);
+}
+
+/** The groups of a match are a name and its number. The last number of each name counts. */
+function toNumbers(matches: Iterable<RegExpExecArray>): Record<string, number> {
+  return Object.fromEntries([...matches].map(([, name, number]) => [name, Number(number)]));
+}
+
+function countEach(names: readonly string[]): Record<string, number> {
+  return Object.fromEntries([...Map.groupBy(names, (name) => name)].map(([name, all]) => [name, all.length]));
+}
+
+/** Each task prints its whole map after each change. Fields grouping gives each key to one task. */
+function mergeMaps(log: string): Record<string, number> {
+  const maps = listMatches(log, / o\.e\.\w+ .*\] (?:task \d+: )?\{(.*)\}$/gm);
+  return toNumbers(maps.join(" ").matchAll(/(\S+)=(-?\d+)/g));
+}
+
+function sumWordCounts(log: string): unknown {
+  const counts = Object.values(mergeMaps(log));
+  return { different: counts.length, all: counts.reduce((sum, count) => sum + count, 0) };
+}
+
+function listOrders(log: string, event: string): number[] {
+  return listMatches(log, new RegExp(`order (\\d+): ${event}`, "g"))
+    .map(Number)
+    .sort((a, b) => a - b);
+}
+
+/** `sign` says whether fewer or more words are counted than the text has. */
+function describeCount(sign: number): unknown {
+  return { sent: 2000, deaths: 2, sign };
+}
+
+function compareWithText(log: string): unknown {
+  const last = toNumbers(log.matchAll(/(sent|counted): (\d+)$/gm));
+  const deaths = listMatches(log, /the worker dies after (\d+)/g).length;
+  return { sent: last.sent, deaths, sign: Math.sign(Number(last.counted) - 8000) };
+}
