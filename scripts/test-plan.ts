@@ -173,8 +173,9 @@ export function findModuleFolder(file: string): string | undefined {
 
 /** A Java cluster's timeouts run out when three clusters start their workers on two cores. */
 export function startsJavaClusters(file: string): boolean {
-  return /^test\/(interop\/(differential|engines|kafka|labs|multilang|nimbus|services)\/|windows\/(word-count|npm-test|kafka))/.test(
-    file,
+  return (
+    /^test\/interop\/(differential|engines|kafka|labs|multilang|nimbus|services)\//.test(file) ||
+    /^test\/windows\/(word-count|npm-test|kafka|java-labs)/.test(file)
   );
 }
 

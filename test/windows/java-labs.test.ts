@@ -1,0 +1,55 @@
+/**
+ * Takes the labs in Java through Windows. Java is slow under Wine, so this has only the labs that use files, other programs or libraries.
+ * Lab 24 is left out, since Wine has no Redis.
+ */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { assertEveryStageHolds } from "../e2e/verified-lab.ts";
+import { installLibraries, readSolution, writeFiles } from "../interop/labs/java-labs.ts";
+import { javaSolutions } from "../interop/labs/java-solution-table.ts";
+import { assertJavaSolution } from "../interop/labs/run-java-solution.ts";
+import { startWindows, stormLabCommand, type Windows, windowsSkipped } from "./windows.ts";
+
+describe("the labs in Java on Windows", { skip: windowsSkipped }, () => {
+  let windows: Windows;
+  before(async () => {
+    windows = await startWindows({ hasJava: true, hasPython: true });
+    // Wine has no curl to download them.
+    await installLibraries(join(windows.home, ".storm-lab"));
+    await windows.stormLab("up", "--yes", "--ports", "free");
+  });
+  after(() => windows?.[Symbol.asyncDispose]());
+
+  const run = (cwd: string, args: readonly string[]) => windows.run([...stormLabCommand, ...args], { cwd });
+
+  it("starts lab 20, and runs its solution without a cluster", async () => {
+    await windows.stormLab("lab", "start", "20", "--in", "java");
+    const cwd = join(windows.home, "lab-20-project-java");
+    assert.match(readFileSync(join(cwd, "pom.xml"), "utf8"), /storm-client/);
+    await writeFiles(await readSolution(20), cwd);
+    assert.match(await run(cwd, ["local", ".", "inputs/market.txt"]), /bakery=2450/);
+  });
+
+  for (const lab of ["7", "23"])
+    it(`proves lab ${lab}, whose programs are clients of ZooKeeper`, async () => {
+      assertEveryStageHolds(await windows.stormLab("lab", "verify", lab, "--in", "java"));
+    });
+
+  it("proves lab 12, whose checks read the log of a Java worker", async () => {
+    assertEveryStageHolds(await windows.stormLab("lab", "verify", "12", "--in", "java", "--cluster", "classroom"));
+  });
+
+  // Lab 2 reads a Chinese text by its path. Lab 14 replaces a file again and again, while its worker dies twice.
+  for (const solution of javaSolutions.filter(({ topology }) => ["wordcount2", "once"].includes(topology)))
+    it(`runs the solution of lab ${solution.lab}: ${solution.topology}`, async () => {
+      const student = { folder: windows.home, home: join(windows.home, ".storm-lab"), run };
+      await assertJavaSolution(student, solution, await readSolution(solution.lab));
+    });
+
+  it("leaves no process and no file after down", async () => {
+    await windows.stormLab("down", "--yes");
+    assert.deepEqual(await windows.listLeftovers(), []);
+  });
+});
