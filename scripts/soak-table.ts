@@ -191,7 +191,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
     env: { STORM_LAB_SEEDS: "500" },
   },
   "java-labs": {
-    what: "all labs in Java, from a bundle, with a Maven that reaches no repository",
+    what: "the labs in Java but lab 24, from a bundle, with a Maven that reaches no repository",
     kind: "interop",
     tests: "interop/labs/java-classroom",
     measure: "every step",
