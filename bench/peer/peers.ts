@@ -46,7 +46,7 @@ export const peers: Readonly<Record<string, Peer>> = {
         topologyCases,
         otherCases: [...yardsticks, ...otherCases],
         notes: [
-          'In "our Trident on Apache Storm" both columns run in Apache\'s worker. Our costs there leave out the processes of the components.',
+          "In \"our Trident on Apache Storm\" both columns run in Apache's worker. Our costs there leave out the components' processes.",
         ],
       },
     ],

@@ -41,16 +41,17 @@ export const windowCases: readonly OtherCase[] = [
 ];
 
 export const windowNotes: readonly string[] = [
-  `"million/cpu s" is events for each processor second, in the second half of a run. Flink's figure leaves out the threads of Java's compilers.
-Ours includes V8's, and the end of the run. "peak" adds up the highest resident memory of each process. Every result was compared with plain loops.`,
-  `Both sides count exactly once, on disk. storm-lab is a local run on 2 workers, with batches of 50,000 events a task and a changelog in SQLite.
+  `"million/cpu s" is events for each processor second, in the second half of a run. Flink's figure leaves out Java's compiler threads.
+Ours includes V8's, and the end of the run. "peak" adds up the highest resident memory of each process.
+Every result was compared with that of plain loops.`,
+  `Both sides count exactly once, on disk. storm-lab is a local run on 2 workers, with batches of 50,000 events a task, and SQLite.
 Flink is one JVM with parallelism 2, object reuse, chaining and its state on the heap, and begins a checkpoint each second.
 "Flink, tuned" adds a hand-written combiner before each shuffle, as Trident has one. Windows are 10 s long; those of q5 slide by 2 s.`,
-  `Both sides make their events themselves, up to 200 ms out of order, except in "from Kafka". There they parse JSON from two partitions of a real broker,
-whose processor time is left out.`,
+  `Both sides make their events themselves, up to 200 ms out of order. In "from Kafka" they parse JSON from two partitions of a real
+broker instead, whose processor time is left out.`,
   `"wait" is the mean time from the event that lets a window close until its result reaches the next operation, at 100,000 events a second.
 Ours waits until its batch is full, and for the disk. Flink emits a result before its checkpoint.`,
-  `The last two cases are storm-lab alone, on one worker. "bolt" is one of Storm's windowed bolts with acks, and 100,000 tuples in a window.`,
+  `The last two cases are storm-lab alone, on one worker. "bolt" is a windowed bolt of Storm's, with acks and windows of 100,000 tuples.`,
 ];
 
 function createQueryCase(title: string, name: QueryName, events: number, goal: number): OtherCase {
@@ -95,18 +96,20 @@ async function measureKafka(arena: Arena): Promise<Measurement> {
 
 async function measureLongWindow(arena: Arena): Promise<Measurement> {
   const run = (lengthMs: number) => runQuery(arena, { ...defaults, name: "q7", events: 6e6, lengthMs }, 1);
-  const [short, long] = [await run(10_000), await run(300_000)];
+  const short = await run(10_000);
+  const long = await run(300_000);
   return toMeasurement({ [peak]: long.peakMb, "times the memory": long.peakMb / short.peakMb });
 }
 
 async function measureResults(arena: Arena): Promise<Measurement> {
   const events = 600_000;
   const run = async (keys: number) => {
-    const measured = await runLocally(arena, "windowed-bolt.ts", () => [`${events}`, `${keys}`]);
+    const measured = await runLocally(arena, "bolt-topology.ts", () => [`${events}`, `${keys}`]);
     assert.equal(measured.output.views, events);
     return measured;
   };
-  const [one, hundred] = [await run(1), await run(100)];
+  const one = await run(1);
+  const hundred = await run(100);
   return toMeasurement({
     "times the time": hundred.cpuSeconds / one.cpuSeconds,
     "times the memory": hundred.peakMb / one.peakMb,

@@ -62,8 +62,11 @@ const lateTuplesError = defineError({
   hint: {
     en:
       "Give the window a longer lag (in Trident: allowedLateness), or read the stream of late tuples. " +
-      "Before a windowed bolt, one spout task also helps. Filter out times that lie far in the future: one of them makes all later tuples late.",
-    zh: "给窗口设置更长的 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream。对窗口 bolt 来说，只用一个 spout task 也有帮助。请过滤掉远在未来的时间：只要有一个，之后的 tuple 就全部迟到。",
+      "Before a windowed bolt, one spout task also helps. " +
+      "Filter out times that lie far in the future: one of them makes all later tuples late.",
+    zh:
+      "给窗口设置更长的 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream。" +
+      "对窗口 bolt 来说，只用一个 spout task 也有帮助。请过滤掉远在未来的时间：只要有一个，之后的 tuple 就全部迟到。",
   },
   describe: (componentId: string, count: number) => ({
     what: describeLateTuples(componentId, count),
