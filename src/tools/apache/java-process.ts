@@ -110,12 +110,18 @@ export function buildJarProcess({ home, library, jar, jars, artifacts, ...rest }
 export const workerLibrary = systemFeatures.hasLinks ? "lib-worker" : "lib";
 
 /**
- * Returns the options that make Java use UTF-8 on Windows, as it does on the cluster's hosts. Storm reads storm.yaml in Java's default
- * charset, and storm-lab reads Java's output as UTF-8. `isTerminal`: standard output is the user's terminal, whose charset Java knows.
+ * Returns the options that make Java use UTF-8. Otherwise it takes the code page on Windows, and ASCII on a Linux that lacks the user's
+ * locale. Storm reads storm.yaml in Java's default charset, and storm-lab reads Java's output as UTF-8. `isTerminal`: standard output is
+ * the user's terminal, whose code page Java knows.
  */
 export function listUtf8Options(isTerminal = false): string[] {
-  const names = ["file", "stderr", "sun.stderr", ...(isTerminal ? [] : ["stdout", "sun.stdout"])];
-  return systemFeatures.hasCodePages ? names.map((name) => `-D${name}.encoding=UTF-8`) : [];
+  const names = [
+    "file",
+    "stderr",
+    "sun.stderr",
+    ...(isTerminal && systemFeatures.hasCodePages ? [] : ["stdout", "sun.stdout"]),
+  ];
+  return names.map((name) => `-D${name}.encoding=UTF-8`);
 }
 
 /** Returns the value of `log4j.configurationFile`. Log4j would take the drive of `C:/…` for the scheme of a URL. */
