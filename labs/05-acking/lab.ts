@@ -9,7 +9,7 @@ const orders = 20;
 const shortTimeoutSecs = 5;
 const submit: Action = ["submit", "topology.ts"];
 const again: Action = ["submit", "topology.ts", "--replace"];
-const whereToLook = 'storm-lab logs acking   storm-lab logs acking --grep "order 7:"';
+const whereToLook = "storm-lab logs acking   storm-lab logs acking --grep order";
 const ackIt = "    this.collector.ack(tuple);\n";
 const forgetIt = "    if (order !== 13) this.collector.ack(tuple);\n";
 const sendAgain: EditAction = { edit: "order-spout.ts", from: " s`);\n", to: " s`);\n    this.send(order);\n" };

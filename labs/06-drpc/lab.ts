@@ -234,7 +234,11 @@ export async function checkOutlivesWorkers(
   const failed = now[bad] - (before?.[bad] ?? 0);
   // Java answers its first calls late even without a fault.
   const met = ended.length > 0 && (bad === "lost" ? failed : late + failed) > 0;
-  const advice = met ? { en: "", zh: "" } : { en: ". Were calls running?", zh: "。当时有调用在进行吗？" };
+  const unmetAdvice = {
+    en: ". A call that hangs counts only after its timeout. If none was running, repeat the step",
+    zh: "。卡住的调用要等到超时才会被计入。如果当时没有调用在进行，请重做这一步",
+  };
+  const advice = met ? { en: "", zh: "" } : unmetAdvice;
   return {
     met,
     expected: { en: "workers end while reach is called", zh: "reach 正在被调用时，worker 结束了" },

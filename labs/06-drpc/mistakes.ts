@@ -46,7 +46,7 @@ export const mistakes: Mistakes = {
     {
       name: "kills while nobody calls",
       actions: [["fault", "kill", "worker"]],
-      fails: /Were calls running/,
+      fails: /If none was running/,
       // The answer shows that the workers are back. They get as long as `lab verify` gives any other stage.
       undo: [["drpc", "call", "reach", "http://baidu.com", "--timeout", "120"]],
       resetsStep: true,

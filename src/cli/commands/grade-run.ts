@@ -29,7 +29,7 @@ const jobMb = 4096;
 const messages = {
   start: { en: "{all|submission}, {inputs} hidden {noun}.", zh: "共 {all} 份作业，{inputs} 份隐藏输入。" },
   known: { en: " {known} have their grade from an earlier run.", zh: "其中 {known} 份沿用上次的成绩。" },
-  solution: { en: "running your solution on {input}", zh: "正在用 {input} 运行你的答案" },
+  solution: { en: "running the reference solution on {input}", zh: "正在用 {input} 运行参考答案" },
   kept: {
     en: "You had changed grades.csv. Your version is now {file}",
     zh: "你改过 grades.csv，你的版本现在是 {file}",

@@ -380,7 +380,7 @@ const texts = {
     en: "The program has submitted nothing further for a while, so storm-lab has ended it. The rest of its main has not run.",
     zh: "程序有一段时间没有再提交，所以 storm-lab 结束了它。main 中余下的代码没有运行。",
   },
-  toBeLoaded: { en: "{file} to be loaded", zh: "{file} 加载完" },
+  toBeLoaded: { en: "{file} to be loaded", zh: "程序（{file}）启动" },
   toOpen: { en: "{components} to open", zh: "{components} 打开" },
   stillWaiting: {
     en: "still waiting, after {seconds} s, for {what}; Ctrl-C stops it",

@@ -56,7 +56,7 @@ const lateTuplesError = defineError({
       "A window in event time has dropped tuples, because they came after the watermark had passed their time. A windowed bolt keeps one " +
       "time for each input stream, as in Storm. So with several spout tasks, the faster task makes the tuples of the slower one late.",
     zh:
-      "事件时间窗口丢弃了一些 tuple，因为它们到达时，watermark 已经越过了它们的时间。" +
+      "事件时间窗口丢弃了一些 tuple，因为它们到达时，水位线已经越过了它们的时间。" +
       "和 Storm 一样，窗口 bolt 为每个输入 stream 只记一个时间。所以 spout 有多个 task 时，快的 task 会让慢的 task 的 tuple 迟到。",
   },
   hint: {
@@ -70,6 +70,6 @@ const lateTuplesError = defineError({
   },
   describe: (componentId: string, count: number) => ({
     what: describeLateTuples(componentId, count),
-    why: { en: "the watermark had passed their time when they came", zh: "它们到达时，watermark 已经越过了它们的时间" },
+    why: { en: "the watermark had passed their time when they came", zh: "它们到达时，水位线已经越过了它们的时间" },
   }),
 });

@@ -55,7 +55,7 @@ export const doctorMessages = {
   notReached: { en: "not reached", zh: "连不上" },
   talked: {
     en: "It is a {role}. Tuples emitted: {count}{tuples}",
-    zh: "它是 {role}，emit 的 tuple：{count} 个{tuples}",
+    zh: "它是一个 {role}，发出了 {count} 个 tuple{tuples}",
   },
   wrote: { en: "wrote {file}", zh: "已写入 {file}" },
 } as const satisfies Catalogue;

@@ -18,10 +18,13 @@ public class WordCountTopology {
         Config conf = new Config();
         conf.setNumWorkers(2);
         // Shuffle uses all tasks in turn, as in Storm 1. Storm 2 stays in the worker as long as its tasks keep up.
+        // 让 shuffle 像 Storm 1 那样轮流使用所有 task。Storm 2 默认优先使用本 worker 里的 task。
         conf.put(Config.TOPOLOGY_DISABLE_LOADAWARE_MESSAGING, true);
         // Storm counts one tuple in twenty by default. The lab's checks need exact numbers.
+        // Storm 默认每二十个 tuple 只统计一个，而实验的检查需要精确的数字。
         conf.setStatsSampleRate(1);
         // Java 17 prints Chinese words as question marks on some machines.
+        // 在有些机器上，Java 17 会把中文打印成问号。
         conf.put(Config.TOPOLOGY_WORKER_CHILDOPTS, "-Dfile.encoding=UTF-8");
         StormSubmitter.submitTopology("wordcount2", conf, builder.createTopology());
     }

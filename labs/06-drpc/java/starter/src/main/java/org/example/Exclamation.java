@@ -20,6 +20,7 @@ public class Exclamation {
             return;
         }
         // `storm-lab local` has started a LocalCluster, and StormSubmitter submits to it.
+        // `storm-lab local` 已经启动了 LocalCluster，StormSubmitter 会提交给它。
         LocalDRPC drpc = new LocalDRPC();
         StormSubmitter.submitTopology("drpc-demo", new Config(), builder.createLocalTopology(drpc));
         System.out.println("Results for 'hello': " + drpc.execute("exclamation", "hello"));

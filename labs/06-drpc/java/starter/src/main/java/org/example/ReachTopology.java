@@ -19,6 +19,7 @@ public class ReachTopology {
         Config conf = new Config();
         conf.setNumWorkers(2);
         // Storm counts one tuple in twenty by default. The lab's checks need exact numbers.
+        // Storm 默认每二十个 tuple 只统计一个，而实验的检查需要精确的数字。
         conf.setStatsSampleRate(1);
         StormSubmitter.submitTopology("reach-drpc", conf, builder.createRemoteTopology());
     }
