@@ -112,7 +112,7 @@ function formatLine(
   ratios: readonly string[],
   goal: string,
 ): string {
-  const middle = cells.map((cell) => cell.padStart(19)).join("");
+  const middle = cells.map((cell) => ` ${cell}`.padStart(19)).join("");
   return `${name.padEnd(34)}${figure.padEnd(21)}${middle}${ratios.map((text) => text.padStart(7)).join("")}  ${goal}`.trimEnd();
 }
 
