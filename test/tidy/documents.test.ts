@@ -226,7 +226,7 @@ describe("bench/RESULTS.md", () => {
     const form =
       /^[^`]*(`[^`]+`[^`]*)*```\nnpm run bench -- .+\n```\n\n```\n\d{4}-\d\d-\d\d, commit [0-9a-f]{8}, Node .+ × /;
     assertEvery(sections, (section) => form.test(section) && section.split("```").length === 5);
-    const names = sections.map((section) => /^npm run bench -- ((?:--peer )?\S+)/m.exec(section)?.[1]);
+    const names = sections.map((section) => /^npm run bench -- ((?:--peer )?\S+(?: --suite \S+)?)/m.exec(section)?.[1]);
     assert.deepEqual(names, [...new Set(names)]);
   });
 });
