@@ -49,8 +49,8 @@ const advice: Readonly<Record<Cause, Text>> = {
     zh: "在保存结果的那个 bolt 里按 id 去重。",
   },
   "late-replay": {
-    en: "Count the stream of late tuples, too, or keep the open halves of a join in a state.",
-    zh: "把迟到 tuple 的 stream 也统计进去，或者把 join 中还没配对的一半放进状态。",
+    en: "Count the stream of late tuples, too. If the window is a join, keep its open halves in a state instead.",
+    zh: "把迟到 tuple 的 stream 也统计进去。如果这个窗口是 join，则改为把还没配对的一半放进状态。",
   },
   "file-overwritten": {
     en: "Open the file for appending, and do not empty it at the start.",
