@@ -3,22 +3,23 @@
 import type { Evidence, FolderCheckContext, Text } from "storm-lab/lab";
 import { openZooKeeper } from "../../src/zookeeper/index.ts";
 import { readValidConfigs } from "./server-configs.ts";
-import { fetchStatuses, isServing } from "./servers.ts";
+import { fetchStatuses, isServing, usualPort } from "./servers.ts";
 
 const folder = "/election";
 const timeoutMs = 2000;
 
 export async function checkTakeover(context: FolderCheckContext): Promise<Evidence> {
   const server = (await fetchStatuses(context.runtime, await readValidConfigs(context))).find(isServing);
-  const expected = {
-    en: "a candidate that leads because another one has left",
-    zh: "原来的 leader 离开，另一个候选者接替",
+  const address = `127.0.0.1:${server?.port ?? usualPort}`;
+  const found =
+    server === undefined
+      ? { met: false, seen: { en: "no server serves clients", zh: "没有服务器在提供服务" } }
+      : await inspectElection(context.runtime, address);
+  return {
+    ...found,
+    expected: { en: "a candidate that leads because another one has left", zh: "原来的 leader 离开，另一个候选者接替" },
+    where: `storm-lab zk ls ${folder} --server ${address}`,
   };
-  if (server === undefined)
-    return { met: false, expected, seen: { en: "no server serves clients", zh: "没有服务器在提供服务" } };
-  const address = `127.0.0.1:${server.port}`;
-  const where = `storm-lab zk ls ${folder} --server ${address}`;
-  return { ...(await inspectElection(context.runtime, address)), expected, where };
 }
 
 async function inspectElection(

@@ -9,6 +9,9 @@ type Runtime = FolderCheckContext["runtime"];
 /** `waits`: the server runs, but serves nobody without a majority. `silent`: nothing answers. */
 export type Mode = "leader" | "follower" | "standalone" | "waits" | "silent";
 
+/** A printed command names this port while no server serves. */
+export const usualPort = 2181;
+
 export interface ServerStatus {
   readonly id: number;
   readonly port: number;

@@ -3,7 +3,7 @@
 import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 import { quoteTypedArg } from "storm-lab/lab";
 import { expectedServers, findMistake, readServerConfigs, readValidConfigs } from "./server-configs.ts";
-import { fetchMode, fetchStatuses, isServing, type Mode, readNode, type ServerStatus } from "./servers.ts";
+import { fetchMode, fetchStatuses, isServing, type Mode, readNode, type ServerStatus, usualPort } from "./servers.ts";
 
 const node = "/lab";
 
@@ -92,7 +92,7 @@ export async function checkNodeCopied(context: FolderCheckContext): Promise<Evid
           en: answers.map(({ id }, index) => `server ${id}: "${texts[index]}"`).join(", "),
           zh: answers.map(({ id }, index) => `服务器 ${id}："${texts[index]}"`).join("，"),
         },
-    where: `storm-lab zk get ${node} --server 127.0.0.1:${answers.at(-1)?.port}`,
+    where: `storm-lab zk get ${node} --server 127.0.0.1:${answers.at(-1)?.port ?? usualPort}`,
   };
 }
 
