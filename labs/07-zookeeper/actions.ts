@@ -1,5 +1,5 @@
 /** What the student of lab 7 types, for its solutions and its mistakes. */
-import type { Action } from "storm-lab/lab";
+import type { Action, LabStep } from "storm-lab/lab";
 
 /** These lines of zoo_sample.cfg matter here. */
 export const sample = "dataDir=./zk-data/data\ndataLogDir=./zk-data/log\nclientPort=2181\n";
@@ -10,6 +10,23 @@ export function startServer(id: number): Action {
   return { start: ["zookeeper", "--config", `800${id}/zoo.cfg`], name: `800${id}`, ready: /looks for its ensemble/ };
 }
 
-export function startCandidate(name: string, ready: RegExp): Action {
-  return { start: ["run", "leader.ts", name], name, ready };
+/** `program`: the word after `storm-lab run`. */
+export function startCandidate(name: string, ready: RegExp, program = "leader.ts"): Action {
+  return { start: ["run", program, name], name, ready };
+}
+
+/** The election is proved in the same way in both languages. */
+export function createElectionProof(program: string): NonNullable<LabStep["proof"]> {
+  return {
+    starter: ["starter", startCandidate("anna", /^anna leads/, program)],
+    fails: /^candidate-0+ stays when its program ends/,
+    solution: [
+      { stop: "anna" },
+      ["zk", "delete", "/election", "-r", "--yes", "--server", all],
+      "solution",
+      startCandidate("ben", /^ben leads/, program),
+      startCandidate("carla", /^carla waits/, program),
+      { stop: "ben" },
+    ],
+  };
 }

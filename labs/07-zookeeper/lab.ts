@@ -1,6 +1,6 @@
 /** Lab 7: ZooKeeper by hand, as in the tutorial: one server, then three, then fewer and fewer, and at last a program of one's own. */
 import type { FolderLab } from "storm-lab/lab";
-import { all, alone, sample, startCandidate, startServer } from "./actions.ts";
+import { all, alone, createElectionProof, sample, startServer } from "./actions.ts";
 import { checkTakeover } from "./election.ts";
 import { mistakes } from "./mistakes.ts";
 import { checkImok, checkNode, checkStandalone, isRefused, readNodeBaseline } from "./one-server.ts";
@@ -148,18 +148,7 @@ export const zooKeeperLab: FolderLab = {
       id: "election",
       kind: "do",
       check: checkTakeover,
-      proof: {
-        starter: ["starter", startCandidate("anna", /^anna leads/)],
-        fails: /^candidate-0+ stays when its program ends/,
-        solution: [
-          { stop: "anna" },
-          ["zk", "delete", "/election", "-r", "--yes", "--server", all],
-          "solution",
-          startCandidate("ben", /^ben leads/),
-          startCandidate("carla", /^carla waits/),
-          { stop: "ben" },
-        ],
-      },
+      proof: createElectionProof("leader.ts"),
     },
   ],
 };
