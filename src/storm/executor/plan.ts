@@ -202,10 +202,14 @@ function createAckerDraft(parallelismHint: number, description: TopologyDescript
   return { id: ackerId, kind: "acker" as const, parallelismHint, inputs, conf: {}, streams: {} };
 }
 
-/** A windowed bolt starts tuple trees as a spout does: see `SharedAnchors`. */
-function listAckStreams(draft: Draft, conf: Conf): readonly SystemStream[] {
-  const sharesAnchors = draft.kind === "rich-bolt" && isWindowed({ ...conf, ...draft.conf });
-  return sharesAnchors ? [...boltStreams, ...ackStreams.spout] : ackStreams[draft.kind];
+/** Returns true for a windowed bolt, which starts tuple trees as a spout does: see `SharedAnchors`. */
+export function sharesAnchors({ kind, conf }: Pick<PlannedComponent, "kind" | "conf">): boolean {
+  return kind === "rich-bolt" && isWindowed(conf);
+}
+
+function listAckStreams({ kind, conf }: Draft, topologyConf: Conf): readonly SystemStream[] {
+  const startsTrees = sharesAnchors({ kind, conf: { ...topologyConf, ...conf } });
+  return startsTrees ? [...boltStreams, ...ackStreams.spout] : ackStreams[kind];
 }
 
 /** Source: StormCommon.addEventLogger of Storm 2.8. */

@@ -7,3 +7,8 @@ export const mark = 0x5702a;
 export function isMarked(hi: number): boolean {
   return (hi & markMask) === mark;
 }
+
+/** Returns a random high half that surely lacks the mark. */
+export function removeMark(hi: number): number {
+  return isMarked(hi) ? hi ^ 1 : hi;
+}

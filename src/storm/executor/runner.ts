@@ -1,7 +1,7 @@
 /** Makes, opens, measures and closes all tasks of one thread of a worker, and runs their turns. Tuples for other tasks go to `remote`. */
 import { must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { type IRichSpout, isWindowed, type StormTopology, type TaskHook } from "../topology/index.ts";
+import type { IRichSpout, StormTopology, TaskHook } from "../topology/index.ts";
 import { AckBatcher, findAckStreams } from "./ack-batcher.ts";
 import { Acker, type PendingRoot } from "./acker.ts";
 import { BoltTask } from "./bolt-task.ts";
@@ -23,6 +23,7 @@ import {
   getComponent,
   isSystemKind,
   type PlannedComponent,
+  sharesAnchors,
   type TopologyPlan,
 } from "./plan.ts";
 import type { PublishedPart } from "./published-values.ts";
@@ -358,8 +359,9 @@ export class TaskRunner {
       ? this.#makeSystemBolt(component.kind)
       : this.#calls.runSync(context, () => topology.makeComponent(component.id));
     if (made.componentKind !== "spout") {
-      const sharesAnchors = component.kind === "rich-bolt" && isWindowed(component.conf);
-      const shared = sharesAnchors ? new SharedAnchors(context, outputs, this.#ids, this.#environment) : null;
+      const shared = sharesAnchors(component)
+        ? new SharedAnchors(context, outputs, this.#ids, this.#environment)
+        : null;
       return new BoltTask(made, context, outputs, this.#environment, shared);
     }
     return new SpoutTask(

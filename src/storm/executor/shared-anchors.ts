@@ -8,7 +8,7 @@ import type { EdgeIds } from "./edge-ids.ts";
 import type { TaskEnvironment } from "./environment.ts";
 import type { TaskOutputs } from "./outputs.ts";
 import { ackAck, ackFail, ackResetTimeout } from "./plan.ts";
-import { isMarked } from "./root-mark.ts";
+import { removeMark } from "./root-mark.ts";
 import type { TaskContext } from "./task-context.ts";
 import { hasLateRoot, Root, TaskTuple } from "./tuple.ts";
 
@@ -93,7 +93,7 @@ export class SharedAnchors {
     const ids = this.#ids;
     const { acks } = this.#environment;
     ids.next();
-    const hi = isMarked(ids.hi) ? ids.hi ^ 1 : ids.hi;
+    const hi = removeMark(ids.hi);
     const root = new Root(hi, acks.chooseLowHalf(hi, ids.lo));
     this.#forgetTimedOut();
     this.#hidden.set(root.hi, root.lo, this.#outputs.createMultiChild(first.stream, [], shared, taskId));

@@ -4,7 +4,7 @@ import type { TupleStep } from "../topology/index.ts";
 import { formatId } from "./edge-ids.ts";
 import { formatValue, formatValues } from "./event-logger.ts";
 import { getComponent, type TopologyPlan } from "./plan.ts";
-import { isMarked, mark, markMask } from "./root-mark.ts";
+import { isMarked, mark, markMask, removeMark } from "./root-mark.ts";
 import type { ExtraAnchor, Root, TaskTuple } from "./tuple.ts";
 
 /** People look at the trees one by one, and each tree takes some kilobytes. */
@@ -68,7 +68,7 @@ export class TupleTracer {
     const isSampled = (hi & markMask) < this.#tracedBelow;
     if ((isSampled && this.#mayTrace(taskId)) || (percent > 0 && this.#isDue(taskId, percent)))
       return (hi & ~markMask) | mark;
-    return isMarked(hi) ? hi ^ 1 : hi;
+    return removeMark(hi);
   }
 
   #isDue(taskId: number, percent: number): boolean {
