@@ -9,10 +9,10 @@ import type { WatermarkRule } from "./options.ts";
 export type PartitionTime = readonly [input: number, partition: string, latestMs: number];
 
 /**
- * `latestMs` is null for an input that has had no tuple yet. `heardMs` is the latest time of the whole input after the last batch with a
- * tuple of the partition.
+ * `latestMs` is null for an input that has had no tuple yet. `lastActiveMs` is the latest time of the whole input after the last batch
+ * with a tuple of the partition.
  */
-type ActivePartition = readonly [input: number, partition: string, latestMs: number | null, heardMs: number];
+type ActivePartition = readonly [input: number, partition: string, latestMs: number | null, lastActiveMs: number];
 
 export interface Watermark {
   /** Null means that there is none yet. */
@@ -39,14 +39,14 @@ export function advanceWatermark(
   );
   const awaited = Array.from({ length: inputs }, (_, input): ActivePartition => [input, "", null, latestMs]);
   const known = (before.latestMs === null ? awaited : before.partitions).filter(
-    ([input, , atMs]) => atMs !== null || times.every(([heard]) => heard !== input),
+    ([input, , atMs]) => atMs !== null || times.every(([other]) => other !== input),
   );
   const byName = new Map(known.map((each) => [`${each[0]} ${each[1]}`, each]));
   for (const [input, partition, atMs] of times) {
     const name = `${input} ${partition}`;
     byName.set(name, [input, partition, Math.max(atMs, byName.get(name)?.[2] ?? atMs), latestMs]);
   }
-  const partitions = [...byName.values()].filter(([, , , heardMs]) => latestMs - heardMs <= idleMs);
+  const partitions = [...byName.values()].filter(([, , , lastActiveMs]) => latestMs - lastActiveMs <= idleMs);
   const slowestMs = findMin(partitions.map(([, , atMs]) => atMs ?? Number.NEGATIVE_INFINITY));
   return raiseWatermark({ atMs: before.atMs, latestMs, partitions }, slowestMs - latenessMs);
 }
