@@ -2,7 +2,7 @@
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Cause, PropertyName } from "../report.ts";
 import { formatValue, type Place } from "./entries.ts";
-import { concernsTuple } from "./guesses.ts";
+import { concernsTuple, keepClosest, splitKey } from "./guesses.ts";
 import type { RunSummary } from "./run-summary.ts";
 import type { Emit, Execution, Trace } from "./trace.ts";
 import type { ComparedView } from "./view.ts";
@@ -47,10 +47,11 @@ export function findWitnesses(trace: Trace, component: string, place: Place): Ex
   const all = trace.executions.filter((execution) => execution.component === component);
   const item = formatValue(place.item ?? null);
   const exact = all.filter(({ event }) => formatValue(event.values) === item);
+  if (exact.length > 0) return takeEnds(exact);
   // The key may be a part of a row, or of the name under which a state stores it.
-  const path = place.path.flatMap((key) => [key, ...(key.match(/[\p{L}\p{N}_-]+/gu) ?? [])]);
-  const related = exact.length > 0 ? exact : all.filter(({ event }) => concernsTuple({ ...place, path }, event.values));
-  return takeEnds(related.length > 0 ? related : all);
+  const path = place.path.flatMap((key) => [key, ...splitKey(key)]);
+  const related = all.filter(({ event }) => concernsTuple({ ...place, path }, event.values));
+  return takeEnds(keepClosest(place, related.length > 0 ? related : all, ({ event }) => event.values));
 }
 
 export function takeEnds<T>(items: readonly T[]): T[] {

@@ -1,4 +1,5 @@
 /** All that a check takes for granted about a user's program, since no experiment shows it. Each guess can be wrong. This code is pure. */
+import { findMax } from "../../../platform/base/index.ts";
 import type { ResultValue } from "../../../storm/results/values.ts";
 import { limits } from "../limits.ts";
 import { compareEntries, type Entries, formatValue, type Place, type Values } from "./entries.ts";
@@ -111,6 +112,20 @@ export function concernsTuple({ path, item }: Place, values: Values): boolean {
   return values.some((value, at) =>
     typeof value === "string" ? parts.includes(value) : at === 0 && parts.includes(formatValue(value)),
   );
+}
+
+/** Returns the words and numbers of a key. It may join several values, such as a window and a tag. */
+export function splitKey(key: string): string[] {
+  return key.match(/[\p{L}\p{N}_-]+/gu) ?? [];
+}
+
+/** Of several tuples that concern a place, it is about those whose values have most words of its keys. */
+export function keepClosest<T>({ path }: Place, items: readonly T[], getValues: (item: T) => Values): T[] {
+  const words = [...new Set(path.flatMap(splitKey))];
+  const countWords = (own: readonly string[]) => words.filter((word) => own.includes(word)).length;
+  const scores = items.map((item) => countWords(splitKey(formatValue(getValues(item)))));
+  const best = findMax(scores);
+  return items.filter((_, at) => scores[at] === best);
 }
 
 /**

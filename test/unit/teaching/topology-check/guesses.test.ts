@@ -14,6 +14,7 @@ import {
   isKeyColumn,
   isMetric,
   isReplayWithNewId,
+  keepClosest,
   maskFileName,
   maskVolatileText,
   mayBePartOf,
@@ -87,6 +88,18 @@ describe("a check guesses", () => {
     assert.equal(concernsTuple({ path: ["counts", "tea"] }, ["tea", 1]), true);
     assert.equal(concernsTuple({ path: ["top"], item: { word: "tea" } }, ["tea", 1]), true);
     assert.equal(concernsTuple({ path: ["counts", "tea.pot"] }, ["tea", 1]), false);
+  });
+
+  it("the tuples of a key that joins several values", () => {
+    const rows = [
+      [10000, "#goal", 2],
+      [10000, "#rain", 1],
+      [20000, "#goal", 1],
+    ];
+    const keep = (key: string) => keepClosest({ path: ["trending", key] }, rows, (row) => row);
+    assert.deepEqual(keep("10000 #goal"), [rows[0]]);
+    assert.deepEqual(keep("#goal"), [rows[0], rows[2]]);
+    assert.deepEqual(keep("total"), rows);
   });
 
   it("a replay with a new id only from rare values", () => {
