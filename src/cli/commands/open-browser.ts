@@ -1,5 +1,6 @@
 /** Starts the user's browser. */
-import { getErrorMessage } from "../../platform/base/index.ts";
+import { getErrorMessage, verbatim } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { platform, type Runtime } from "../../runtime/index.ts";
 
 const browserCommands: Partial<Record<NodeJS.Platform, readonly string[]>> = {
@@ -8,14 +9,14 @@ const browserCommands: Partial<Record<NodeJS.Platform, readonly string[]>> = {
 };
 
 /** Returns what went wrong. Returns null if nothing did. */
-export async function openBrowser(runtime: Runtime, url: string): Promise<string | null> {
+export async function openBrowser(runtime: Runtime, url: string): Promise<Text | null> {
   const { BROWSER: own = "" } = process.env;
   const [program = "", ...args] = own !== "" ? [own] : (browserCommands[platform] ?? ["xdg-open"]);
   try {
     const child = await runtime.processes.spawn({ program, args: [...args, url], detached: true, output: "pipe" });
     const { code } = await child.exited;
-    return code === 0 ? null : `${program} ended with ${code}`;
+    return code === 0 ? null : { en: `${program} ended with ${code}`, zh: `${program} 的退出码是 ${code}` };
   } catch (error) {
-    return getErrorMessage(error);
+    return verbatim(getErrorMessage(error));
   }
 }
