@@ -62,7 +62,7 @@ export const modules: readonly Module[] = [
     job: "other people's programs on this machine: runs a tool, finds Java, fetches from Maven, installs Apache's software " +
       "(`apache/`)",
     mayImport: ["base", "runtime", "i18n"],
-    entryPoints: ["index.ts"],
+    entryPoints: ["index.ts", "apache/log-files.ts"],
   },
   {
     path: "src/zookeeper",
@@ -199,7 +199,10 @@ export const modules: readonly Module[] = [
   {
     path: "src/storm/supervisor",
     job: "keeps a node's slots equal to the assignment: fetches code, starts, watches and ends workers",
-    mayImport: ["base", "runtime", "i18n", "conf", "wire", "cluster-state", "rpc", "client", "results", "metrics", "http", "java"],
+    mayImport: [
+      "base", "runtime", "i18n", "conf", "wire", "cluster-state", "rpc", "client", "results", "metrics", "http", "java",
+      "topology", "tools",
+    ],
     entryPoints: ["index.ts"],
   },
   {

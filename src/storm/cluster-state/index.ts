@@ -10,8 +10,8 @@ export type { AssignmentChange, LeaderWrites } from "./leader-writes.ts";
 export { LocalState } from "./local-state.ts";
 export { formatNimbusInfo, type NimbusInfo, parseNimbusInfo } from "./nimbus-info.ts";
 export {
+  type ErrorReport,
   getArtifactsPath,
-  type HangReport,
   hangFile,
   localStateKeys,
   memoryWarningFile,

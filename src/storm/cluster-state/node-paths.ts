@@ -97,7 +97,7 @@ function trimTrailingSlash(folder: string): string {
   return folder.length > 1 ? folder.replace(/\/+$/, "") : folder;
 }
 
-/** A worker whose event loop is blocked writes this file into its folder. Each line is a `HangReport` as JSON. */
+/** A worker whose event loop is blocked writes this file into its folder. Each line is an `ErrorReport` as JSON. */
 export const hangFile = "hangs.jsonl";
 
 /**
@@ -107,7 +107,7 @@ export const hangFile = "hangs.jsonl";
 export const savingFile = "saving-results";
 
 /** The supervisor reports this as the component's error. */
-export interface HangReport {
+export interface ErrorReport {
   readonly componentId: string;
   readonly error: string;
 }

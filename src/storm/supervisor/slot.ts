@@ -3,7 +3,7 @@
 import { assertNever, getErrorMessage } from "../../platform/base/index.ts";
 import type { LocalAssignment } from "../../platform/wire/thrift/index.ts";
 import { type Clock, type Runtime, type Scope, toShortageError } from "../../runtime/index.ts";
-import type { HangReport } from "../cluster-state/index.ts";
+import type { ErrorReport } from "../cluster-state/index.ts";
 import { javaStartSecs } from "../conf/index.ts";
 import { type CodeStore, downloadFailure } from "./code-store.ts";
 import type { SlotCounts } from "./slot-counts.ts";
@@ -39,7 +39,7 @@ export interface SlotContext {
   /** Called when a worker of this slot has ended. */
   readonly ended: (topologyId: string, port: number) => void;
   /** Gets the errors that a worker cannot report itself: a call that does not return, a start that has failed, and a full heap. */
-  readonly reportError: (topologyId: string, port: number, report: HangReport) => void;
+  readonly reportError: (topologyId: string, port: number, report: ErrorReport) => void;
 }
 
 /** A worker that fails again and again is launched less and less often. */

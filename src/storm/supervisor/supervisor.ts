@@ -23,6 +23,7 @@ import {
 import { NimbusClient } from "../client/index.ts";
 import {
   type ClusterState,
+  type ErrorReport,
   javaVersionKey,
   LocalState,
   openClusterState,
@@ -38,6 +39,7 @@ import type { NodeJava } from "../java/worker/index.ts";
 import type { WorkerResultsReader } from "../results/index.ts";
 import { computeAssignedSlots } from "./assigned-slots.ts";
 import { CodeStore, type Unpack } from "./code-store.ts";
+import { JavaLateTuples } from "./java-late-tuples.ts";
 import { JavaRoutes } from "./java-routes.ts";
 import { NodeHealth } from "./node-health.ts";
 import { readSupervisorSettings, type SupervisorSettings } from "./settings.ts";
@@ -93,6 +95,7 @@ class SupervisorDaemon {
   readonly #code: CodeStore;
   readonly #files: WorkerFiles;
   readonly #health: NodeHealth;
+  readonly #javaLateTuples: JavaLateTuples;
   readonly #slots = new Map<number, Slot>();
   readonly #counts = new SlotCounts();
   readonly #startedMs: number;
@@ -121,6 +124,7 @@ class SupervisorDaemon {
     this.#nimbus = scope.use(new NimbusClient({ runtime, conf, retryTimes: 0 }));
     this.#code = new CodeStore(runtime, localDir, this.#nimbus, options.unpack, options.java);
     this.#files = new WorkerFiles(runtime, localDir);
+    this.#javaLateTuples = new JavaLateTuples(runtime, this.#files);
     this.#beats = scope.use(new WorkerHeartbeats(runtime, conf, this.#files));
     this.#health = new NodeHealth(runtime, this.#settings, () => this.#onHealthChange());
   }
@@ -172,12 +176,7 @@ class SupervisorDaemon {
       onError: (error) => this.#health.recordError(error),
       // A killed worker leaves its last heartbeat behind, which would make it look alive.
       ended: (topologyId, port) => this.#spawnWrite(() => this.#state.removeWorkerBeat(topologyId, this.#id, port)),
-      reportError: (topologyId, port, { componentId, error }) => {
-        const error_time_secs = Math.floor(this.#runtime.clock.nowMs() / 1000);
-        const info = { error, error_time_secs, host: this.#settings.host, port };
-        // The error comes again while its cause lasts.
-        this.#spawnWrite(() => this.#state.reportError(topologyId, componentId, info));
-      },
+      reportError: (topologyId, port, report) => this.#reportError(topologyId, port, report),
     };
     for (const port of slotPorts) this.#slots.set(port, new Slot(port, context));
     const saved = await this.#localState.get(assignmentsKey, LSSupervisorAssignments);
@@ -186,6 +185,13 @@ class SupervisorDaemon {
       if (slot !== undefined && this.#settings.enabled) slot.desired = assignment;
     }
     for (const [workerId, port] of await launcher.open()) await this.#adopt(workerId, port, context);
+  }
+
+  #reportError(topologyId: string, port: number, { componentId, error }: ErrorReport): void {
+    const error_time_secs = Math.floor(this.#runtime.clock.nowMs() / 1000);
+    const info = { error, error_time_secs, host: this.#settings.host, port };
+    // The error comes again while its cause lasts.
+    this.#spawnWrite(() => this.#state.reportError(topologyId, componentId, info));
   }
 
   /** Makes a write to ZooKeeper that the supervisor can do without. */
@@ -323,8 +329,7 @@ class SupervisorDaemon {
   async #monitor(): Promise<void> {
     this.#stepAll();
     if (this.#watcher === null) return;
-    const workers = [...this.#slots.values()].flatMap(({ worker }) => worker ?? []);
-    if (this.#java.length > 0) this.#javaRoutes?.update(workers, this.#assignments);
+    if (this.#java.length > 0) await this.#monitorJavaWorkers();
     const used = new Set<string>();
     for (const { desired, worker } of this.#slots.values()) {
       if (desired !== null) used.add(desired.topology_id);
@@ -333,6 +338,18 @@ class SupervisorDaemon {
     await this.#code
       .keepOnly(used)
       .catch((error: unknown) => this.#runtime.log.warn(`Cleaning up: ${getErrorMessage(error)}`));
+  }
+
+  async #monitorJavaWorkers(): Promise<void> {
+    const workers = [...this.#slots.values()].flatMap(({ worker }) => worker ?? []);
+    this.#javaRoutes?.update(workers, this.#assignments);
+    this.#javaLateTuples.keepOnly(workers.map(({ workerId }) => workerId));
+    for (const { port, worker } of this.#slots.values()) {
+      if (worker === null) continue;
+      // Log4j may roll the file over just now. The next look finds the new one.
+      const report = await this.#javaLateTuples.takeReport(worker.workerId).catch(() => null);
+      if (report !== null) this.#reportError(worker.assignment.topology_id, port, report);
+    }
   }
 
   /** A rebalance may change a topology's conf while its workers stay where they are. */

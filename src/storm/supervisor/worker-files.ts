@@ -5,7 +5,7 @@
 
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
 import { listFolderIfExists, type Runtime, readTextIfExists, stretchTimeout } from "../../runtime/index.ts";
-import { type HangReport, hangFile, LocalState, readSavingMs } from "../cluster-state/index.ts";
+import { type ErrorReport, hangFile, LocalState, readSavingMs } from "../cluster-state/index.ts";
 
 export interface WorkerPid {
   readonly pid: number;
@@ -71,12 +71,12 @@ export class WorkerFiles {
   }
 
   /** Returns the worker's newest report of a call that does not return, once. Returns null if there is none. */
-  async takeHang(workerId: string): Promise<HangReport | null> {
+  async takeHang(workerId: string): Promise<ErrorReport | null> {
     const path = `${this.getHome(workerId)}/${hangFile}`;
     const line = (await readTextIfExists(this.#runtime.fs, path))?.split("\n").at(-2);
     if (line === undefined) return null;
     await this.#runtime.fs.remove(path);
-    return JSON.parse(line) as HangReport;
+    return JSON.parse(line) as ErrorReport;
   }
 
   /** True when the worker has once recorded its process. */

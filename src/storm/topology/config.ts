@@ -285,6 +285,12 @@ export function validateConf(conf: Conf, where: Text): void {
   }
 }
 
+/** Returns Infinity if the topology has turned message timeouts off. `conf` must hold every topology key. */
+export function readMessageTimeoutMs(conf: Conf): number {
+  const hasTimeouts = conf["topology.enable.message.timeouts"] !== false;
+  return hasTimeouts ? Number(conf["topology.message.timeout.secs"]) * 1000 : Number.POSITIVE_INFINITY;
+}
+
 function describe(value: unknown): string {
   return typeof value === "string" ? JSON.stringify(value) : String(value);
 }

@@ -26,6 +26,7 @@ export {
   isComponentKey,
   isWindowed,
   mergeConf,
+  readMessageTimeoutMs,
   toConf,
   topologyDefaults,
   topologyRules,
@@ -60,7 +61,13 @@ export type {
 export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
 export { createKafkaSourceConf, type KafkaSource, kafkaSourcesKey, listKafkaSources } from "./kafka-sources.ts";
 export { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "./keys.ts";
-export { describeLateTuples, LateTuples, lateTuplesCounter } from "./late-tuples.ts";
+export {
+  describeLateTuples,
+  LateTuples,
+  lateTuplesCounter,
+  lateTuplesError,
+  lateTuplesReportMs,
+} from "./late-tuples.ts";
 export { NamedValues } from "./named-values.ts";
 export type {
   RestoredContent,

@@ -8,7 +8,7 @@ import { isLocalRun, type SystemContext } from "./system-context.ts";
 export const lateTuplesCounter = "late-tuples";
 
 /** The least time between two reports of a task on a cluster. */
-const reportMs = 60_000;
+export const lateTuplesReportMs = 60_000;
 
 export class LateTuples {
   readonly #context: SystemContext;
@@ -32,7 +32,7 @@ export class LateTuples {
     const context = this.#context;
     if (this.#dropped === this.#reported || isLocalRun(context)) return;
     const nowMs = context.runtime.clock.monotonicMs();
-    if (nowMs - this.#reportedMs < reportMs) return;
+    if (nowMs - this.#reportedMs < lateTuplesReportMs) return;
     this.#reported = this.#dropped;
     this.#reportedMs = nowMs;
     context.reportError(lateTuplesError(context.thisComponentId, this.#dropped));
@@ -49,7 +49,7 @@ export function describeLateTuples(componentId: string | null, count: number): T
   };
 }
 
-const lateTuplesError = defineError({
+export const lateTuplesError = defineError({
   code: "SL-WINDOW-LATE",
   meaning: {
     en:
@@ -68,7 +68,7 @@ const lateTuplesError = defineError({
       "给窗口设置更长的 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream。" +
       "对窗口 bolt 来说，只用一个 spout task 也有帮助。请过滤掉远在未来的时间：只要有一个，之后的 tuple 就全部迟到。",
   },
-  describe: (componentId: string, count: number) => ({
+  describe: (componentId: string | null, count: number) => ({
     what: describeLateTuples(componentId, count),
     why: { en: "the watermark had passed their time when they came", zh: "它们到达时，水位线已经越过了它们的时间" },
   }),

@@ -24,6 +24,11 @@ export const clusterLogging = `<?xml version="1.0" encoding="UTF-8"?>
 </configuration>
 `;
 
+/** Storm tells of a dropped tuple only by this message, at the level info. Source: WindowedBoltExecutor of Storm 2.8. */
+export const lateTupleMessage = "Received a late tuple ";
+/** A file in a worker's own folder. It has a line for each such message, with its number and its thread. */
+export const lateTuplesLog = "late-tuples.log";
+
 /** Storm's `log4j2/worker.xml`. File names and lines stay as in Storm, so that both log viewers find them. */
 export const workerLogging = `<?xml version="1.0" encoding="UTF-8"?>
 <configuration monitorInterval="60">
@@ -41,11 +46,20 @@ export const workerLogging = `<?xml version="1.0" encoding="UTF-8"?>
       <Policies><SizeBasedTriggeringPolicy size="2 MB"/></Policies>
       <DefaultRolloverStrategy max="9"/>
     </RollingFile>
+    <RollingFile name="LATE" fileName="${lateTuplesLog}" filePattern="${lateTuplesLog}.%i" createOnDemand="true">
+      <RegexFilter regex="(?s)${lateTupleMessage}.*" useRawMsg="true" onMatch="ACCEPT" onMismatch="DENY"/>
+      <PatternLayout pattern="%sequenceNumber %t%n"/>
+      <Policies><SizeBasedTriggeringPolicy size="1 MB"/></Policies>
+      <DefaultRolloverStrategy max="1"/>
+    </RollingFile>
   </appenders>
   <loggers>
     <logger name="org.apache.storm.metric.LoggingMetricsConsumer" additivity="false" level="info">
       <appender-ref ref="METRICS"/>
     </logger>
+    <logger name="org.apache.storm.topology.WindowedBoltExecutor"><appender-ref ref="LATE"/></logger>
+    <!-- A worker measures itself through cgroups, and warns if the machine has none. -->
+    <logger name="org.apache.storm.metrics2.cgroup" level="error"/>
     <root level="info"><appender-ref ref="WORKER"/></root>
   </loggers>
 </configuration>

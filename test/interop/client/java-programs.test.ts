@@ -20,6 +20,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     const classes = await compileJava(lab.directory.join("classes"), [join(import.meta.dirname, "programs.java")]);
     await writeFile(join(classes, "tree.txt"), "oak");
     await buildJar(lab.directory.join("app.jar"), classes, ["."]);
+    await copyFile(join(import.meta.dirname, "late-times.java"), lab.directory.join("LateTimes.java"));
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
@@ -36,7 +37,6 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
   });
 
   it("ends a local run with the number of tuples that its window has dropped as late", async () => {
-    await copyFile(join(import.meta.dirname, "late-times.java"), lab.directory.join("LateTimes.java"));
     await using local = lab.start(["local", "LateTimes.java"]);
     await local.assertExit(0, timeouts.largeCluster);
     assert.match(local.stderr, /a window has dropped 2 late tuples/);
@@ -118,6 +118,15 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
       await submit.assertExit(0, timeouts.command);
       assert.deepEqual(submit.stderr.match(/^warning \S+/gm), ["warning nimbus.host"]);
       await lab.run(["kill", "old-conf", "-w", "0"]);
+    });
+
+    it("has the number of tuples that its window has dropped as late in get-errors", async () => {
+      await lab.run(["submit", "LateTimes.java"]);
+      await lab.runUntilMatch(["get-errors", "late-times"], /close.*a window has dropped [12] late tuple/s);
+      const log = await lab.run(["logs", "late-times", "--grep", "late tuple|CGroup"]);
+      assert.match(log, /Received a late tuple/);
+      assert.doesNotMatch(log, /CGroup/);
+      await lab.run(["kill", "late-times", "-w", "0"]);
     });
 
     it("has the error of a worker that dies before its components start in get-errors, status and doctor", async () => {

@@ -1,4 +1,5 @@
 /** Decides which lines of Java's log a local run shows. This code is pure. */
+import { lateTupleMessage } from "../../../tools/apache/log-files.ts";
 import { NeedReader } from "../failure/unmet-need.ts";
 import { formatJavaException, readJavaException } from "../java-exception.ts";
 
@@ -94,8 +95,7 @@ const eventLine = new RegExp(`^${mark}event (\\w+) (\\S+) (.*)$`, "s");
 const problemLine = /^\d\d:\d\d:\d\d (\S+ \[(?:WARN|ERROR)\] .*)/;
 /** Storm logs this before it ends Java. The shutdown hooks then remove the topology, seconds before there is an exit code. */
 const haltLine = /^\d\d:\d\d:\d\d Utils \[ERROR\] Halting process: /;
-/** Storm tells of a dropped tuple only by this line, at the level info. Source: WindowedBoltExecutor of Storm 2.8. */
-const lateLine = /^\S+ WindowedBoltExecutor \[INFO\] Received a late tuple /;
+const lateLine = new RegExp(String.raw`^\S+ WindowedBoltExecutor \[INFO\] ${lateTupleMessage}`);
 
 export class LocalLog {
   /** The number of tuples that windowed bolts have dropped as late. */

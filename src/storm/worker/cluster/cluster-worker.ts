@@ -8,7 +8,7 @@ import type { Assignment, DebugOptions, LogConfig } from "../../../platform/wire
 import { listenHost, NetError, type Runtime, Scope, type Timer } from "../../../runtime/index.ts";
 import {
   type ClusterState,
-  type HangReport,
+  type ErrorReport,
   hangFile,
   NodePaths,
   openClusterState,
@@ -319,7 +319,7 @@ export class ClusterWorker {
     const error = this.#logHang(hang);
     const path = `${this.#paths.worker(this.#slot.workerId)}/${hangFile}`;
     const file = this.#openFile?.({ path, bytesMax: hangBytesMax, keptMax: 0 });
-    file?.write(JSON.stringify({ componentId, error } satisfies HangReport));
+    file?.write(JSON.stringify({ componentId, error } satisfies ErrorReport));
     file?.close();
     if (!hang.isFatal) return;
     this.#fail(hangError(hang));
