@@ -4,6 +4,7 @@
  * this task as for a spout. The hidden tuple is acked when that tree is complete, and failed when it fails. Decision 136 says more.
  */
 import { RotatingMap } from "../../platform/base/index.ts";
+import { readMessageTimeoutMs } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import type { TaskEnvironment } from "./environment.ts";
 import type { TaskOutputs } from "./outputs.ts";
@@ -39,8 +40,7 @@ export class SharedAnchors {
     this.#outputs = outputs;
     this.#ids = ids;
     this.#environment = environment;
-    const hasTimeouts = conf["topology.enable.message.timeouts"] !== false;
-    this.#timeoutMs = hasTimeouts ? Number(conf["topology.message.timeout.secs"]) * 1000 : Number.POSITIVE_INFINITY;
+    this.#timeoutMs = readMessageTimeoutMs(conf);
     this.#rotatedMs = environment.nowMs();
   }
 

@@ -13,7 +13,7 @@ import {
   type TaskTuple,
   type TopologyPlan,
 } from "../../executor/index.ts";
-import { type BoltComponent, listSubprocessStreams } from "../../topology/index.ts";
+import { type BoltComponent, listSubprocessStreams, readMessageTimeoutMs } from "../../topology/index.ts";
 import { type ChildOutputs, ChildTuple } from "./child-outputs.ts";
 import { type ChildTask, createOutputs, type TaskParts } from "./child-task.ts";
 import { hasAckers } from "./handshake-plan.ts";
@@ -48,8 +48,7 @@ export class ChildBolt implements ChildTask {
     this.#encoded = new Set(encoded.map(({ componentId, streamId }) => this.#streams.getStream(componentId, streamId)));
     this.outputs = createOutputs(parts);
     this.#held = held;
-    const hasTimeouts = plan.conf["topology.enable.message.timeouts"] !== false;
-    this.#messageTimeoutMs = hasTimeouts ? Number(plan.conf["topology.message.timeout.secs"]) * 1000 : Infinity;
+    this.#messageTimeoutMs = readMessageTimeoutMs(plan.conf);
     this.#rotatedMs = environment.nowMs();
     this.#task = new ChildBoltTask(held, component, context, this.outputs, environment);
     this.#executor = new BoltExecutor(context.thisComponentId, [this.#task], queueTuplesMax, environment, loop);
