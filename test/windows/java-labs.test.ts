@@ -1,6 +1,6 @@
 /**
- * Takes the labs in Java through Windows. Java is slow under Wine, so this has only the labs that use files, other programs or libraries.
- * Lab 24 is left out, since Wine has no Redis.
+ * Takes the labs in Java through Windows. Java is slow under Wine, so only three labs are proved step by step, and of the others the
+ * solutions run. Lab 24 is left out, since Wine has no Redis.
  */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -41,8 +41,7 @@ describe("the labs in Java on Windows", { skip: windowsSkipped }, () => {
     assertEveryStageHolds(await windows.stormLab("lab", "verify", "12", "--in", "java", "--cluster", "classroom"));
   });
 
-  // Lab 2 reads a Chinese text by its path. Lab 14 replaces a file again and again, while its worker dies twice.
-  for (const solution of javaSolutions.filter(({ topology }) => ["wordcount2", "once"].includes(topology)))
+  for (const solution of javaSolutions)
     it(`runs the solution of lab ${solution.lab}: ${solution.topology}`, async () => {
       const student = { folder: windows.home, home: join(windows.home, ".storm-lab"), run };
       await assertJavaSolution(student, solution, await readSolution(solution.lab));
