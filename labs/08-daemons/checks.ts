@@ -66,8 +66,8 @@ export async function checkRunsWithoutNimbus(context: CheckContext): Promise<Evi
   const alive = states.includes("paused")
     ? { en: "nimbus is only paused: kill it", zh: "nimbus 只是暂停了：请杀掉它" }
     : { en: "nimbus lives", zh: "nimbus 还活着" };
-  const life = isDead ? { en: "nimbus is dead", zh: "nimbus 已经死了" } : alive;
-  const expected = { en: "nimbus is dead, and words are counted", zh: "nimbus 死了，单词仍在计数" };
+  const life = isDead ? { en: "nimbus is dead", zh: "nimbus 已经崩溃了" } : alive;
+  const expected = { en: "nimbus is dead, and words are counted", zh: "nimbus 崩溃了，单词仍在计数" };
   return { ...(await checkStillCounting(context, "kill-nimbus", rows, isDead, life)), expected };
 }
 
@@ -82,14 +82,17 @@ export async function checkRunsWithoutSupervisor(context: CheckContext): Promise
       ? { en: "every supervisor lives", zh: "所有 supervisor 都活着" }
       : {
           en: `dead: ${dead.join(", ")}; nimbus knows ${supervisors.length} of ${all}`,
-          zh: `已经死了：${dead.join("、")}；nimbus 知道 ${all} 个中的 ${supervisors.length} 个`,
+          zh: `已经崩溃了：${dead.join("、")}；nimbus 知道 ${all} 个中的 ${supervisors.length} 个`,
         };
   const isNoticed = dead.length > 0 && supervisors.length === all - dead.length;
-  const expected = { en: "a dead supervisor, whose worker goes on", zh: "一个 supervisor 死了，它的 worker 继续运行" };
+  const expected = {
+    en: "a dead supervisor, whose worker goes on",
+    zh: "一个 supervisor 崩溃了，它的 worker 继续运行",
+  };
   if (dead.length === all) {
     const seen = {
       en: "all supervisors are dead, but the next step needs one. Type storm-lab start supervisor2",
-      zh: "所有 supervisor 都死了，但下一步还需要一个。请输入 storm-lab start supervisor2",
+      zh: "所有 supervisor 都崩溃了，但下一步还需要一个。请输入 storm-lab start supervisor2",
     };
     return { met: false, expected, seen, where: "storm-lab ps" };
   }

@@ -152,7 +152,7 @@ async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Evi
   const isCounting = Object.keys((await readCounts(cluster)) ?? {}).length > 0;
   const seen = {
     en: `process ${before.pid} of worker ${before.worker} has died; now ${now.pid} splits, in worker ${now.worker}`,
-    zh: `worker ${before.worker} 的进程 ${before.pid} 死了；现在是 worker ${now.worker} 的进程 ${now.pid} 在拆分`,
+    zh: `worker ${before.worker} 的进程 ${before.pid} 崩溃了；现在是 worker ${now.worker} 的进程 ${now.pid} 在拆分`,
   };
   return { met: isCounting, expected, seen, where: log, reality: now.worker === before.worker ? "3" : "2" };
 }

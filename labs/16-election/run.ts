@@ -64,7 +64,7 @@ export class ElectionRun {
       const { id, zxid, isUp } = member;
       const { en, zh } = isolated.includes(id) ? { en: ", behind a cut", zh: "，在断网的另一侧" } : { en: "", zh: "" };
       if (isUp) this.#addNote("start", id, { en: `zxid ${zxid}${en}`, zh: `zxid ${zxid}${zh}` });
-      else this.#addNote("death", id, { en: `zxid ${zxid}, dead`, zh: `zxid ${zxid}，已死` });
+      else this.#addNote("death", id, { en: `zxid ${zxid}, dead`, zh: `zxid ${zxid}，已宕机` });
     }
     for (const member of this.#members) if (member.isUp) this.#begin(member, 1);
     for (const step of steps) if (this.#broken === null) this.#take(step);
@@ -100,7 +100,7 @@ export class ElectionRun {
     } else if (member?.isUp === true && step[0] === "death") {
       member.isUp = false;
       this.#inFlight = this.#inFlight.filter(({ to }) => to !== member.id);
-      this.#addNote("death", member.id, { en: "dies", zh: "死了" });
+      this.#addNote("death", member.id, { en: "dies", zh: "宕机" });
     } else if (member?.isUp === true && step[0] === "timeout") this.#handleTimeout(member, member.me.epoch + 1);
   }
 

@@ -93,10 +93,14 @@ function change(cluster: Cluster, [kind, number]: Change, onEvent: RunListener):
   } else if (kind === "power") {
     down.set(at, kind);
     for (const topology of topologies) topology.slots = topology.slots.filter((slot) => getNode(slot) !== at);
-    onEvent({ kind: "death", at, text: { en: "dies with its workers", zh: "连同 worker 一起死了" } });
+    onEvent({ kind: "death", at, text: { en: "dies with its workers", zh: "连同 worker 一起崩溃了" } });
   } else {
     down.set(at, kind);
-    onEvent({ kind: "note", at, text: { en: "supervisor dies, workers live", zh: "supervisor 死了，worker 还活着" } });
+    onEvent({
+      kind: "note",
+      at,
+      text: { en: "supervisor dies, workers live", zh: "supervisor 崩溃了，worker 还活着" },
+    });
   }
 }
 
@@ -117,7 +121,7 @@ function checkNoMoves({ supervisors, topologies }: SchedulerInput, answer: Sched
     if (slot === undefined) continue;
     const { en, zh } = supervisors.some((supervisor) => supervisor.slots.includes(slot))
       ? { en: "it could stay", zh: "它本来可以留在原处" }
-      : { en: "only its supervisor has died", zh: "死的只是它的 supervisor" };
+      : { en: "only its supervisor has died", zh: "崩溃的只是它的 supervisor" };
     return violation("stays", getNode(slot), {
       en: `You stop the worker of ${id} on ${slot}, but ${en}.`,
       zh: `你停掉了 ${id} 在 ${slot} 的 worker，可是${zh}。`,

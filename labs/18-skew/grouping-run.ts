@@ -52,7 +52,7 @@ export class GroupingRun {
     for (const [sender, word] of first) {
       const at = `split${sender + 1}`;
       if (word === null) {
-        this.#onEvent({ kind: "death", at, text: { en: "its worker dies", zh: "它的 worker 死了" } });
+        this.#onEvent({ kind: "death", at, text: { en: "its worker dies", zh: "它的 worker 崩溃了" } });
         this.#onEvent({ kind: "start", at, text: { en: "calls grouping again", zh: "再次调用 grouping" } });
         this.#start(sender);
       }

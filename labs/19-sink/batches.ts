@@ -161,7 +161,7 @@ function describeReason({ txid, isTwice }: Mismatch, isMore: boolean, story: Bat
   if (story.hasDied && story.hasMark)
     return {
       en: "your mark and this count are two writes, and the worker died between them",
-      zh: "你的标记和这个计数是两次写入，worker 死在了两者之间",
+      zh: "你的标记和这个计数是两次写入，worker 在两者之间崩溃了",
     };
   if (isMore && story.tries > 2)
     return {

@@ -1,4 +1,4 @@
-/** Counts words in the notebook, where they outlive the worker. 把词数记在 notebook 里，worker 死了也还在。 */
+/** Counts words in the notebook, where they outlive the worker. 把词数记在 notebook 里，worker 崩溃了也还在。 */
 import { BaseRichBolt, type Conf, type OutputCollector, type TopologyContext, type Tuple } from "storm-lab";
 import { BadLuck } from "./bad-luck.ts";
 import { Notebook } from "./notebook.ts";

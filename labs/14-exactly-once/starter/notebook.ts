@@ -1,4 +1,4 @@
-/** A file that outlives the worker: how far a run is, and what it has counted. worker 死后仍在的文件：读到哪里，数了多少。 */
+/** A file that outlives the worker: how far a run is, and what it has counted. worker 崩溃后仍在的文件：读到哪里，数了多少。 */
 import { resolve } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 

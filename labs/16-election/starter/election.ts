@@ -31,7 +31,7 @@ export interface Vote {
 export interface Server {
   readonly id: number;
   readonly zxid: number;
-  /** How many servers there are, dead or alive. 服务器的总数，包括已经死掉的。 */
+  /** How many servers there are, dead or alive. 服务器的总数，包括已经宕机的。 */
   readonly servers: number;
   /** At first, the server itself. 一开始投自己。 */
   choice: Candidate;

@@ -14,7 +14,7 @@ export interface Entry {
   before: number;
 }
 
-/** A database that outlives the worker. One `set` happens wholly or not at all. worker 死后仍在的数据库；一次 `set` 要么全做，要么没做。 */
+/** A database that outlives the worker. One `set` happens wholly or not at all. worker 崩溃后仍在的数据库；一次 `set` 要么全做，要么没做。 */
 export interface Store {
   get(key: string): Entry | undefined;
   set(key: string, entry: Entry): void;

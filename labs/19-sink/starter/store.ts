@@ -1,4 +1,4 @@
-/** Keys and values in a SQLite file, which outlives the worker. SQLite 文件里的键和值，worker 死了也还在。 */
+/** Keys and values in a SQLite file, which outlives the worker. SQLite 文件里的键和值，worker 崩溃了也还在。 */
 import { DatabaseSync } from "node:sqlite";
 
 export class FileStore<Value> {

@@ -11,7 +11,7 @@ import { startedManuallyError } from "./started-manually.ts";
 export const checkCommand = defineCommand({
   name: "check",
   examples: [
-    ["check topology.ts orders.csv", { en: "is anything lost when a worker dies?", zh: "worker 死掉时会丢数据吗？" }],
+    ["check topology.ts orders.csv", { en: "is anything lost when a worker dies?", zh: "worker 崩溃时会丢数据吗？" }],
     [
       "check topology.ts --expect exactly-once",
       { en: "fail if anything counts twice, too", zh: "有重复计算时也算不通过" },

@@ -53,7 +53,7 @@ export function tooManyDeliveriesError(deliveries: number): Failure {
     {
       why: {
         en: "The workers of the topology die while they compute this call.",
-        zh: "topology 的 worker 在计算这次调用时死掉了",
+        zh: "topology 的 worker 在计算这次调用时崩溃了",
       },
       hint: { en: "Read their logs.", zh: "查看它们的日志" },
     },

@@ -280,7 +280,7 @@ const framesLostError = defineError({
   code: "SL-FRAMES-LOST",
   meaning: {
     en: "Frames of tuples that another worker sent did not arrive: it died, or the network between the workers failed.",
-    zh: "另一个 worker 发来的一些 tuple 没有到达：它死了，或两个 worker 之间的网络断了。",
+    zh: "另一个 worker 发来的一些 tuple 没有到达：它崩溃了，或两个 worker 之间的网络断了。",
   },
   hint: {
     en: "you need not do anything: tracked tuples time out, and their spout emits them again",

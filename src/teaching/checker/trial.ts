@@ -40,7 +40,7 @@ export function withVariable(verdict: Verdict, variable: string | null): Verdict
   if (variable === null || ["loads", "throws", "hangs"].includes(verdict.broken?.promise ?? "")) return verdict;
   const sentence = {
     en: `The variable ${variable} is outside your function: in a cluster, each process has its own, and loses it when it dies.`,
-    zh: `变量 ${variable} 在你的函数外面：在集群里，每个进程各有一份，进程一死它就没了。`,
+    zh: `变量 ${variable} 在你的函数外面：在集群里，每个进程各有一份，进程一崩溃它就没了。`,
   };
   return { broken: { promise: "apart", at: "", sentence }, run: null, failed: 0 };
 }

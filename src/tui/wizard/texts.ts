@@ -218,7 +218,7 @@ const texts = {
   paceStormNote: { en: "It takes half a minute or more, as in production.", zh: "和生产环境一样：半分钟以上。" },
   paceHelp: {
     en: "Storm waits 30 seconds or more before it takes a silent worker for dead. classroom writes shorter timeouts into each storm.yaml.",
-    zh: "worker 没有心跳时，Storm 要等 30 秒以上才认为它死了。课堂上这太久了；classroom 会在每个 storm.yaml 里写入较短的超时。",
+    zh: "worker 没有心跳时，Storm 要等 30 秒以上才认为它崩溃了。课堂上这太久了；classroom 会在每个 storm.yaml 里写入较短的超时。",
   },
 
   portsAsk: { en: "Which ports?", zh: "使用哪些端口？" },

@@ -71,7 +71,7 @@ export const lifecycleCommands: readonly CommandSpec[] = [
     examples: [
       [
         "pause zookeeper2",
-        { en: "the others think it is dead, but it only waits", zh: "其他进程会以为它死了，其实只是暂停" },
+        { en: "the others think it is dead, but it only waits", zh: "其他进程会以为它崩溃了，其实只是暂停" },
       ],
     ],
     messageKeys: ["paused", "nothingToPause"],

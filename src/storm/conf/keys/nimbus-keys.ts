@@ -69,14 +69,14 @@ export const nimbusKeys: Keys = {
   ),
   "nimbus.task.timeout.secs": supported(30, positive, {
     en: "after this time without a heartbeat, nimbus takes an executor for dead",
-    zh: "这么久没有心跳，nimbus 就认为 executor 已经死掉",
+    zh: "这么久没有心跳，nimbus 就认为 executor 已经崩溃",
   }),
   "nimbus.supervisor.timeout.secs": ignored(
     60,
     positive,
     {
       en: "after this time without a heartbeat, nimbus takes a supervisor for dead",
-      zh: "这么久没有心跳，nimbus 就认为 supervisor 已经死掉",
+      zh: "这么久没有心跳，nimbus 就认为 supervisor 已经崩溃",
     },
     {
       en: "as in Storm 2.8, the supervisor's ZooKeeper session decides",

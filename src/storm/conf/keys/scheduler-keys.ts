@@ -79,7 +79,7 @@ export const schedulerKeys: Keys = {
   }),
   "blacklist.scheduler.assume.supervisor.bad.based.on.bad.slot": supported(true, boolean, {
     en: "a dead worker counts as a failure of its supervisor",
-    zh: "死掉的 worker 算作它的 supervisor 的一次故障",
+    zh: "崩溃的 worker 算作它的 supervisor 的一次故障",
   }),
   "blacklist.scheduler.strategy": unsupported(
     "org.apache.storm.scheduler.blacklist.strategies.DefaultBlacklistStrategy",

@@ -72,7 +72,7 @@ export const serviceKeys: Keys = {
     en:
       "logs of a dead worker are deleted when nothing was written to them for this long; " +
       "nimbus forgets ended topologies after the same time",
-    zh: "死掉的 worker 的日志这么久没有写入就被删除；nimbus 也在同样的时间后忘掉已结束的 topology",
+    zh: "崩溃的 worker 的日志这么久没有写入就被删除；nimbus 也在同样的时间后忘掉已结束的 topology",
   }),
   "logviewer.max.sum.worker.logs.size.mb": supported(4096, positive, {
     en: "most MB for the logs of all workers of a node; the oldest files are deleted first",

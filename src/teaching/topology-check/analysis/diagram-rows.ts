@@ -165,7 +165,7 @@ function describeEvent(event: TaskEvent): RunEvent["text"] {
   const id = "messageId" in event ? shorten(event.messageId?.split("/").at(-1)) : "";
   const text = "text" in event ? shorten(event.text) : "";
   const texts: Partial<Record<TaskEvent["kind"], RunEvent["text"]>> = {
-    death: { en: "its worker dies", zh: "它的 worker 死了" },
+    death: { en: "its worker dies", zh: "它的 worker 崩溃了" },
     start: { en: "starts again", zh: "重新启动" },
     timeout: { en: "its tuples are late", zh: "发给它的 tuple 迟到了" },
     "spout-ack": { en: `hears ack(${id})`, zh: `收到 ack(${id})` },

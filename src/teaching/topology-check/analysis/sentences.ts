@@ -286,7 +286,7 @@ export function describeLoss({ cause, component, isDiverted, file, emit }: Evide
     },
     "state-in-memory": {
       en: `${name} keeps its state only in memory, and it dies with its worker`,
-      zh: `${name} 的状态只在内存里，worker 一死就没了`,
+      zh: `${name} 的状态只在内存里，worker 一崩溃就没了`,
     },
   };
   return join(
@@ -311,7 +311,7 @@ export function describeRepeat(component: string, effect: Text): Text {
   return join(
     {
       en: `"${component}" knows only in memory what it has seen, so it repeats that after its worker's death`,
-      zh: `"${component}" 只在内存里记着它见过什么，所以 worker 死后它会重复`,
+      zh: `"${component}" 只在内存里记着它见过什么，所以 worker 崩溃后它会重复`,
     },
     effect,
   );
