@@ -9,7 +9,7 @@ import org.apache.storm.trident.tuple.TridentTuple;
 
 /** Gets a city and its total, and prints all totals as bars. The lab's check reads them. 收到城市和总数，把所有总数打印成条形图。实验的检查要读它。 */
 public class Chart extends BaseFunction {
-    private static final int WIDTH = 40;
+    private static final int WIDTH = 20;
 
     private final Map<String, Long> totals = new HashMap<>();
 
