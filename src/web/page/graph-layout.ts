@@ -28,6 +28,8 @@ export interface GraphLayout {
 
 export const nodeWidth = 170;
 export const nodeHeight = 76;
+/** An edge has its rate above it, and its grouping below. */
+const edgeLabel = { width: 90, height: 40, labelpos: "c" } as const;
 
 /** With `withSystem`, system streams and components are placed too. With `isVertical`, tuples flow downwards. */
 export function layoutGraph(shape: UiGraph, withSystem: boolean, isVertical = false): GraphLayout {
@@ -43,7 +45,7 @@ export function layoutGraph(shape: UiGraph, withSystem: boolean, isVertical = fa
       .filter((input) => ids.includes(input[":component"]) && isShown(input[":stream"]))
       .map((input) => ({ to, from: input[":component"], stream: input[":stream"], grouping: input[":grouping"] })),
   );
-  for (const { from, to, stream } of inputs) graph.setEdge(from, to, { width: 90, height: 20 }, stream);
+  for (const { from, to, stream } of inputs) graph.setEdge(from, to, { ...edgeLabel }, stream);
   layout(graph);
   const { width = 0, height = 0 } = graph.graph();
   return {

@@ -130,6 +130,17 @@ describe("the graph of the page", () => {
     assertEvery(edges, ({ points }) => points.length >= 2);
     assert.equal(layoutGraph(shape, true).nodes.length, 4);
   });
+
+  it("has room for the texts of an edge that passes other components", () => {
+    const passing = {
+      ...shape,
+      split: { ":type": "bolt", ":inputs": [input("spout")] },
+      count: { ":type": "bolt", ":inputs": [input("spout", "a"), input("spout", "b"), input("split")] },
+    } as unknown as UiGraph;
+    const { edges, height } = layoutGraph(passing, false);
+    const points = edges.flatMap((edge) => edge.points);
+    assertEvery(points, ({ y }) => y >= 24 && y <= height - 24);
+  });
 });
 
 describe("the page's messages", () => {
