@@ -86,8 +86,8 @@ const tridentAdvice: Partial<typeof advice> = {
   },
   "state-in-memory": { en: "Use a state that is kept in a database.", zh: "改用保存在数据库里的状态。" },
   "replay-counted": {
-    en: "Use a transactional or an opaque state. It stores the batch's id with each value.",
-    zh: "改用事务型或 opaque 状态。它把批次的 id 和每个值一起保存。",
+    en: "Keep the result in a transactional or an opaque state. Functions and peek run again for a replayed batch.",
+    zh: "把结果保存在事务型或 opaque 状态里。批次重发时，函数和 peek 会再运行一次。",
   },
 };
 
