@@ -41,7 +41,7 @@ async function findPrograms(): Promise<Program[]> {
     const starter = await readLabFiles(runtime, root, lab, "starter");
     const files = new Map([...starter, ...(await readLabFiles(runtime, root, lab, "solution"))]);
     for (const [name, bytes] of files) {
-      const buildsTopology = /new \w*(TopologyBuilder|TridentTopology)\(/.test(Buffer.from(bytes).toString());
+      const buildsTopology = /new [\w.]*(TopologyBuilder|TridentTopology)\(/.test(Buffer.from(bytes).toString());
       if (name.endsWith(".ts") && buildsTopology) found.push({ id: `${getLabFolderName(lab)}/${name}`, files });
     }
   }
