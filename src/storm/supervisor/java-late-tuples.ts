@@ -29,18 +29,18 @@ export class JavaLateTuples {
   /** Returns the worker's total so far, as an error of the bolt with the newest late tuple. Returns null if no report is due. */
   async takeReport(workerId: string): Promise<ErrorReport | null> {
     const { fs, clock } = this.#runtime;
+    const last = this.#reported.get(workerId);
+    if (last !== undefined && clock.monotonicMs() - last.atMs < lateTuplesReportMs) return null;
     const path = `${this.#files.getHome(workerId)}/${lateTuplesLog}`;
     const size = (await fs.stat(path))?.size ?? 0;
     if (size === 0) return null;
     const lines = splitLines(await readFrom(fs, path, Math.max(0, size - tailBytes)));
     const [, number, componentId] = lateLine.exec(lines.findLast((line) => lateLine.test(line)) ?? "") ?? [];
-    if (componentId === undefined) return null;
-    const now = { count: Number(number), atMs: clock.monotonicMs() };
-    const last = this.#reported.get(workerId);
-    if (last !== undefined && (last.count === now.count || now.atMs - last.atMs < lateTuplesReportMs)) return null;
-    this.#reported.set(workerId, now);
+    const count = Number(number);
+    if (componentId === undefined || count === last?.count) return null;
+    this.#reported.set(workerId, { count, atMs: clock.monotonicMs() });
     // The number counts for all windows of the worker, so the text names none.
-    const { message, why } = lateTuplesError(null, now.count);
+    const { message, why } = lateTuplesError(null, count);
     return { componentId, error: `${message}: ${why}` };
   }
 
