@@ -94,6 +94,17 @@ function listStrings(tree: ts.Node): string[] {
 }
 
 describe("the README", () => {
+  for (const path of ["README.md", "README.zh.md"])
+    it(`has the two commands on the first screen, and then the main path: ${path}`, () => {
+      const lines = read(path).split("\n");
+      assert.ok(lines.length < 100, `${lines.length} lines`);
+      assert.match(lines.slice(0, 20).join("\n"), /^npm start .*\nnpm test /m);
+      assert.match(
+        read(path),
+        /^storm-lab init .*^storm-lab dashboard .*start-all\.sh.*stop-all\.sh.*DRPC.*screenshots\/dashboard/ms,
+      );
+    });
+
   it("names the number of labs", () => {
     const count = readdirSync(join(repositoryRoot, "labs")).filter((name) => /^\d\d-/.test(name)).length;
     assert.deepEqual(read("README.md").match(/\d+ labs/g), [`${count} labs`]);
