@@ -6,6 +6,7 @@ import { formatAllowList, getAllowListPath } from "../../src/runtime/index.ts";
 import { clusterLogging, type DesiredFile, workerLogging } from "../../src/tools/index.ts";
 import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/files.ts";
 import { buildAllowList } from "./allow-list.ts";
+import { startContainersScript, stopContainersScript } from "./container-scripts.ts";
 import { buildFirewallScript, getFirewallScriptPath } from "./firewall-script.ts";
 import { buildFormatFile } from "./folder-format.ts";
 import { startHostsScript, stopHostsScript } from "./hosts-scripts.ts";
@@ -108,17 +109,17 @@ export function buildClientFiles(
   clusterFile: string,
   program: readonly string[],
 ): DesiredFile[] {
-  const files: DesiredFile[] = [
+  const { name } = layout.spec;
+  const [start, stop] = getTraits(layout.spec).usesHostList
+    ? [startHostsScript(layout), stopHostsScript(layout)]
+    : [startContainersScript(name, program), stopContainersScript(name, program)];
+  return [
     { path: `${folder}/cluster.yaml`, text: clusterFile },
     buildFormatFile(folder),
     { path: layout.clientYaml, text: buildClientStormYaml(layout), isPrivate: true },
     ...buildMonitoringFiles(layout, folder),
-  ];
-  if (!getTraits(layout.spec).usesHostList) return files;
-  return [
-    ...files,
-    { path: `${folder}/start-all.sh`, text: startHostsScript(layout), executable: true },
-    { path: `${folder}/stop-all.sh`, text: stopHostsScript(layout), executable: true },
+    { path: `${folder}/start-all.sh`, text: start, executable: true },
+    { path: `${folder}/stop-all.sh`, text: stop, executable: true },
     ...buildBatchFiles(layout, folder, program),
   ];
 }

@@ -8,7 +8,12 @@ import type { ClusterFile } from "../cluster/file-copy.ts";
 import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { formatClusterFile } from "../cluster/template.ts";
-import { listClusterNames, type ProvisionContext, requireCluster } from "../site/provision-context.ts";
+import {
+  getClusterFilePath,
+  listClusterNames,
+  type ProvisionContext,
+  requireCluster,
+} from "../site/provision-context.ts";
 import { findLocalClusterFile, readEditableFile, readRunningFile, resolveClusterFile } from "./cluster-file.ts";
 import { converge, type UpCallbacks, type UpOptions, type UpResult } from "./converge.ts";
 import { findFreePortBlock } from "./free-ports.ts";
@@ -170,7 +175,10 @@ async function resolveRequest(
   if (request.services?.some((service) => !spec.services?.includes(service))) edits.push([["services"], services]);
   const text = edits.reduce((before, [path, value]) => editClusterFile(before, path, value), base.text);
   await parseClusterFile(text, null);
-  return { name, file: edits.length === 0 ? base : { text, source: base.source, isEdited: true } };
+  if (edits.length > 0) return { name, file: { text, source: base.source, isEdited: true } };
+  // The start scripts name the copy, which must go on pointing to the person's file.
+  const isCopy = request.file !== null && resolve(request.file) === getClusterFilePath(context, name);
+  return { name, file: isCopy ? await readRunningFile(context, name) : base };
 }
 
 async function findClusterFile(
