@@ -178,11 +178,11 @@ export class HostSite implements Site {
   async runOnNode(
     node: Node,
     line: string | null,
-    { terminal, onLine, onError, signal }: WorkOptions,
+    { terminal, input, onLine, onError, signal }: WorkOptions,
   ): Promise<number | null> {
     const host = await this.#context.hosts.getHost(this.#layout.spec, this.#layout.nodes.indexOf(node) + 1);
     if (line === null) return host.openShell(terminal);
-    const { code, stderr } = await host.run(buildShellCommand(host.home, line), { onLine, signal });
+    const { code, stderr } = await host.run(buildShellCommand(host.home, line), { input, onLine, signal });
     onError(stderr);
     return code;
   }

@@ -8,13 +8,9 @@ import { computeChecksum, readFrom } from "../../src/tools/index.ts";
 import type { RunOptions, RunResult, UploadOptions } from "../site/host.ts";
 import { diskFullError, writeRefusedError } from "./ssh/errors.ts";
 
-/** The input of a program: a text, or a stream of bytes. */
-export type Input = string | AsyncIterable<Uint8Array>;
-export type RunWithBytes = Omit<RunOptions, "input"> & { readonly input?: Input | undefined };
-
 interface Runner {
   readonly name: string;
-  run(args: readonly string[], options?: RunWithBytes): Promise<RunResult>;
+  run(args: readonly string[], options?: RunOptions): Promise<RunResult>;
 }
 
 /**

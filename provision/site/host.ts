@@ -46,9 +46,12 @@ export interface TerminalSize {
   readonly rows: number;
 }
 
+/** The input of a program: a text, or a stream of bytes. */
+export type Input = string | AsyncIterable<Uint8Array>;
+
 export interface RunOptions {
-  /** The program's standard input, which is closed after this text. Default: empty. */
-  readonly input?: string;
+  /** The program's standard input, which is closed after it. A `Readable` need not ever end. Default: empty. */
+  readonly input?: Input | undefined;
   /** Variables besides those of the host. They never appear on a command line. */
   readonly env?: Readonly<Record<string, string>>;
   /** Gets each line of standard output as it comes, without its end. */

@@ -124,7 +124,8 @@ export interface ProcessRow {
 export interface WorkOptions {
   /** Used for a shell. */
   readonly terminal: UserTerminal;
-  /** Used for a command, which gets no input. On this machine the command writes to this process's own output instead. */
+  /** Used for a command, like the next two. On this machine it gets this process's own input and output instead. */
+  readonly input?: RunOptions["input"];
   readonly onLine: (line: string) => void;
   readonly onError: (text: string) => void;
   readonly signal: AbortSignal;

@@ -85,6 +85,14 @@ export function describeHostContract(open: () => Promise<Host>): void {
       assert.equal((await host.run(["cat"])).stdout, "");
     });
 
+    it("to its end, although its input stays open", async () => {
+      const input = new PassThrough();
+      input.write("first\n");
+      const { stdout } = await withDeadline(host.run(["head", "-n", "1"], { input }), timeouts.process, "its end");
+      assert.equal(stdout, "first\n");
+      input.end();
+    });
+
     it("with an environment that does not show in the process list", async () => {
       const secret = "it's $HOME\nand a second line";
       const env = { STORM_LAB_TEST_SECRET: secret, STORM_LAB_TEST_EMPTY: "" };

@@ -5,6 +5,7 @@
 
 import { spawn, spawnSync } from "node:child_process";
 import { chmod, copyFile, mkdir } from "node:fs/promises";
+import { pipeline, Readable } from "node:stream";
 import type { Host, RunOptions, RunResult } from "../../provision/index.ts";
 import { StormLabError, verbatim } from "../../src/platform/base/index.ts";
 import { dirname, join, relative } from "../../src/platform/base/paths.ts";
@@ -63,7 +64,7 @@ export class LocalHost implements Host {
       for (const line of lines) onLine?.(line);
     });
     child.stderr.setEncoding("utf8").on("data", (text: string) => (stderr += text));
-    child.stdin.on("error", () => {}).end(input);
+    pipeline(Readable.from(input), child.stdin, () => {});
     return new Promise((resolve, reject) => {
       child.on("error", reject);
       child.on("close", (code) => resolve({ code, stdout, stderr }));

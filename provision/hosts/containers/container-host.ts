@@ -1,13 +1,14 @@
 /**
  * A node in a container, with the interface of all hosts. The engine starts programs, so no process of storm-lab waits in the container.
  */
+import { Readable } from "node:stream";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { type Runtime, waitFor, waitForAbort } from "../../../src/runtime/index.ts";
-import type { Host, RunResult, UploadOptions, UserTerminal } from "../../site/host.ts";
+import type { Host, Input, RunOptions, RunResult, UploadOptions, UserTerminal } from "../../site/host.ts";
 import { groupMark, ProgramOutput } from "../program-output.ts";
 import { buildShellCommand } from "../shell.ts";
 import { hostInterruptedError } from "../ssh/errors.ts";
-import { type Input, type RunWithBytes, uploadFile } from "../upload.ts";
+import { uploadFile } from "../upload.ts";
 import type { Engine, Execution, OutputHandlers } from "./engine.ts";
 import { containerLostError } from "./errors.ts";
 
@@ -53,11 +54,12 @@ export class ContainerHost implements Host {
     this.#container = container;
   }
 
-  async run(argv: readonly string[], options: RunWithBytes = {}): Promise<RunResult> {
+  async run(argv: readonly string[], options: RunOptions = {}): Promise<RunResult> {
     this.#throwIfAborted(options.signal);
     const output = new ProgramOutput(options.onLine);
     const env = Object.entries(options.env ?? {}).map(([name, value]) => `${name}=${value}`);
-    const shell = options.input === undefined ? announced : announcedReader;
+    // A stream such as a terminal may never end, so nothing may wait for its rest.
+    const shell = options.input === undefined || options.input instanceof Readable ? announced : announcedReader;
     const execution = await this.#execute([...shell, ...argv], env, output);
     const over = new AbortController();
     const ended = execution.outputEnded.then(() => over.abort());

@@ -6,9 +6,8 @@
 import { pipeline, Readable } from "node:stream";
 import { getErrorMessage, isStormLabError, quoteShellArg } from "../../../src/platform/base/index.ts";
 import { pause, type Runtime } from "../../../src/runtime/index.ts";
-import type { RunResult } from "../../site/host.ts";
+import type { Input, RunOptions, RunResult } from "../../site/host.ts";
 import { groupMark, ProgramOutput } from "../program-output.ts";
-import type { Input, RunWithBytes } from "../upload.ts";
 import { type Connection, openChannel } from "./connection.ts";
 import { hostBusyError, hostInterruptedError } from "./errors.ts";
 import type { Channel } from "./library.ts";
@@ -29,7 +28,7 @@ export async function runCommand(
   runtime: Runtime,
   connection: Connection,
   argv: readonly string[],
-  options: RunWithBytes,
+  options: RunOptions,
 ): Promise<RunResult> {
   const { over, name, sessions } = connection;
   const { signal = over } = options;
@@ -47,7 +46,7 @@ async function runInSession(
   runtime: Runtime,
   connection: Connection,
   argv: readonly string[],
-  options: RunWithBytes,
+  options: RunOptions,
 ): Promise<RunResult> {
   const { env = {}, input = "", onLine, signal } = options;
   const isAborted = (): boolean => signal?.aborted === true;
@@ -86,7 +85,7 @@ interface RemoteProgram {
   readonly ended: Promise<RunResult>;
 }
 
-function attachProgram(channel: Channel, onLine: RunWithBytes["onLine"]): RemoteProgram {
+function attachProgram(channel: Channel, onLine: RunOptions["onLine"]): RemoteProgram {
   const output = new ProgramOutput(onLine);
   const stderrEnded = Promise.withResolvers<void>();
   const closed = Promise.withResolvers<number | null>();

@@ -1,9 +1,9 @@
 /** A host that is reached over SSH, with the interface of all hosts. */
 import { quoteShellArg } from "../../../src/platform/base/index.ts";
 import type { ConnectOptions, Runtime, Socket } from "../../../src/runtime/index.ts";
-import type { Host, RunResult, UploadOptions, UserTerminal } from "../../site/host.ts";
+import type { Host, RunOptions, RunResult, UploadOptions, UserTerminal } from "../../site/host.ts";
 import { buildShellCommand, joinTerminal } from "../shell.ts";
-import { type RunWithBytes, uploadFile } from "../upload.ts";
+import { uploadFile } from "../upload.ts";
 import { runCommand } from "./command.ts";
 import { type ConnectContext, type Connection, connect, openChannel } from "./connection.ts";
 import { fileRefusedError } from "./errors.ts";
@@ -66,7 +66,7 @@ class SshHost implements Host {
     return this.#connection.over.aborted;
   }
 
-  run(argv: readonly string[], options: RunWithBytes = {}): Promise<RunResult> {
+  run(argv: readonly string[], options: RunOptions = {}): Promise<RunResult> {
     return runCommand(this.#runtime, this.#connection, argv, options);
   }
 

@@ -59,6 +59,7 @@ export class SimulatedHost implements Host {
   /** Returns the script's output. Null: it has failed, or is unknown. */
   async #runScript(script: string, [first = "", ...rest]: readonly string[], { input = "", onLine }: RunOptions) {
     const { runtime, home, program } = this;
+    if (typeof input !== "string") throw new Error("a simulated host takes only a text as input");
     if (script.includes("sha256sum")) return program && createHash("sha256").update(program).digest("hex");
     if (script.includes("is-enabled")) return this.unit;
     if (script.includes("SQLite")) return "";

@@ -34,6 +34,7 @@ async function run(context: CommandContext, input: CommandInput<typeof sshComman
   const code = await createSite(provisionContext, layout)
     .runOnNode(node, line, {
       terminal: getLocalTerminal(),
+      input: process.stdin,
       onLine: (text) => stdout.write(`${text}\n`),
       onError: (text) => stderr.write(text),
       signal: interrupted,
