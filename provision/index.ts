@@ -59,7 +59,6 @@ export {
   type ClusterRequest,
   createScale,
   ensureUp,
-  reload,
   type ScaleChange,
   up,
   upgrade,

@@ -69,18 +69,6 @@ export function ensureUp(context: ProvisionContext, name: string, callbacks: UpC
   });
 }
 
-/** Applies the edits in an existing cluster's file. Rejects with SL-CLUSTER-NONE. */
-export function reload(
-  context: ProvisionContext,
-  name: string,
-  options: UpOptions,
-  callbacks: UpCallbacks,
-): Promise<UpResult> {
-  return withExistingCluster(context, name, async () =>
-    converge(context, name, await readEditableFile(context, name), options, callbacks),
-  );
-}
-
 /** Restarts the nodes one by one with this program. Edits in the person's file wait for the next `up`. Rejects with SL-CLUSTER-NONE. */
 export function upgrade(
   context: ProvisionContext,

@@ -1,4 +1,4 @@
-/** Finds the text that describes a cluster, for `up`, `scale`, `reload` and all others that change it. */
+/** Finds the text that describes a cluster, for `up`, `scale` and all others that change it. */
 import { resolve } from "../../src/platform/base/paths.ts";
 import { type ClusterFile, readCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";

@@ -1,4 +1,4 @@
-/** Brings a cluster to the state that its cluster.yaml describes. `up`, `scale`, `reload`, `upgrade` and `migrate` all end here. */
+/** Brings a cluster to the state that its cluster.yaml describes. `up`, `scale`, `upgrade` and `migrate` all end here. */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { platform } from "../../src/runtime/index.ts";

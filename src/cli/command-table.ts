@@ -7,7 +7,7 @@ import { bundleCommand } from "./commands/bundle.ts";
 import { checkCommand, checkWorkerCommand } from "./commands/check.ts";
 import { classCommand } from "./commands/class.ts";
 import { allowCommand } from "./commands/cluster/allow.ts";
-import { reloadCommand, scaleCommand, upgradeCommand } from "./commands/cluster/change.ts";
+import { scaleCommand, upgradeCommand } from "./commands/cluster/change.ts";
 import { dashboardCommand } from "./commands/cluster/dashboard.ts";
 import { downCommand } from "./commands/cluster/down.ts";
 import { faultCommand } from "./commands/cluster/fault.ts";
@@ -108,7 +108,6 @@ export const commandTable: readonly CommandSpec[] = [
     allowCommand,
     sshCommand,
     scaleCommand,
-    reloadCommand,
     upgradeCommand,
     migrateCommand,
     pathCommand,

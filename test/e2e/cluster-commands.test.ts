@@ -123,7 +123,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     await lab.up();
     assert.match(await lab.run(["ssh", "node2", "pwd"]), /\/classroom\/node2\n$/);
     assert.match(await lab.run(["ssh", "node2"], 2), /SL-USAGE a shell needs a terminal/);
-    await lab.run(["pause", "node2"]);
+    await lab.run(["fault", "pause", "node2"]);
     const states = (await lab.listProcesses()).map(({ id, state }) => `${id} ${state}`);
     assert.ok(states.includes("supervisor1 paused") && states.includes("zookeeper2 paused"));
     assert.ok(states.includes("supervisor2 running"));
@@ -135,7 +135,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     const before = await lab.getPid("nimbus1");
     await lab.run(["restart", "nimbus"]);
     assert.notEqual(await lab.getPid("nimbus1"), before);
-    assert.match(await lab.run(["pause", "node9"], 2), /SL-CLUSTER-TARGET .*node9/);
+    assert.match(await lab.run(["fault", "pause", "node9"], 2), /SL-CLUSTER-TARGET .*node9/);
   });
 
   it("scales supervisors up without restarting nimbus, and down after confirmation", async () => {
@@ -153,7 +153,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     assert.match(await lab.run(["scale", "supervisors"], 2), /SL-COMMAND-VALUE/);
   });
 
-  it("has one cluster.yaml, which up, scale and reload read and write", async () => {
+  it("has one cluster.yaml, which up and scale read and write", async () => {
     await using lab = await createClusterHome();
     const file = lab.directory.join("cluster.yaml");
     await lab.run(["init", "--yes", "--zookeeper", "1", "--supervisors", "1", "--ui", "0", "--drpc", "0"]);
@@ -164,12 +164,12 @@ describe("a cluster", { concurrency: 2 }, () => {
     await lab.run(["scale", "nimbus=2"]);
     assert.match(await readFile(file, "utf8"), /^nimbus:\n {2}# One nimbus leads.*\n {2}count: 2$/m);
     assert.match(await lab.run(["up"]), /^the cluster classroom is up: nothing to do\n/);
-    assert.match(await lab.run(["reload", "--dry-run"]), /nothing to do\n$/);
+    assert.match(await lab.run(["up", "--dry-run"]), /nothing to do\n$/);
     const own = await readFile(`${lab.getFolder()}/cluster.yaml`, "utf8");
     assert.match(own, /^# A copy: it says what runs\. The file to change is ".*\/cluster\.yaml"\.\n/);
     // A change in the file must affect each of these commands.
     await writeFile(file, (await readFile(file, "utf8")).replace("slots: 4", "slots: 3"));
-    for (const command of [["reload"], ["up"], ["up", "--cluster", "classroom"]])
+    for (const command of [["up"], ["up", "--cluster", "classroom"]])
       assert.match(await lab.run([...command, "--dry-run"]), /rewrite .*node2\/conf\/storm\.yaml/);
     await assertNimbusFailover(lab);
     // Without the person's file, its copy is used.

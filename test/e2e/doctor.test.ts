@@ -48,7 +48,7 @@ async function breakDaemons(lab: ClusterHome): Promise<void> {
   process.kill(await lab.getPid("zookeeper3"), "SIGKILL");
   await lab.run(["stop", "supervisor1"]);
   await lab.run(["stop", "drpc1"]);
-  await lab.run(["pause", "ui1"]);
+  await lab.run(["fault", "pause", "ui1"]);
   // A pid file of a daemon that the cluster had before.
   await writeFile(`${lab.getFolder()}/run/ui9.pid`, "99999999\n");
   const [drpcPort = 0, , httpPort = 0] = (await lab.listProcesses()).find(({ id }) => id === "drpc1")?.ports ?? [];

@@ -125,10 +125,10 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
       /^✗ SL-CLUSTER-TARGET the cluster has no log of nosuch$/m,
     );
     const second = must(lab.hosts[1], "node2");
+    await run("stop", "nimbus");
     second.unplug();
-    const error = await runFailing(lab, exitCodes.partlyDone, "pause").finally(() => second.plug());
+    const error = await runFailing(lab, exitCodes.partlyDone, "start").finally(() => second.plug());
     assert.match(error, /the command is done for .*nimbus1.*, but has failed on node2/);
-    await run("resume");
     await run("up", "--yes");
   });
 

@@ -107,7 +107,7 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
   });
 
   it("fails up when a ZooKeeper server is running but not serving", async () => {
-    await run("pause", "zookeeper2");
+    await run("fault", "pause", "zookeeper2");
     await using up = startStormLab(lab, "up");
     await up.assertExit(6, timeouts.largeCluster);
     assert.match(up.stderr, /still waits for ZooKeeper server 2 at node2:2181.+storm-lab doctor --cluster three/s);

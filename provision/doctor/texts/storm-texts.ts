@@ -15,8 +15,8 @@ export const stormTexts = {
   "SL-DOCTOR-PAUSED": {
     what: { en: "{process} is paused", zh: "{process} 被暂停了" },
     why: {
-      en: "storm-lab pause, fault pause or Ctrl-Z froze it: it holds its connections and answers nobody",
-      zh: "storm-lab pause、fault pause 或 Ctrl-Z 冻结了它：连接还在，但不应答",
+      en: "storm-lab fault pause or Ctrl-Z froze it: it holds its connections and answers nobody",
+      zh: "storm-lab fault pause 或 Ctrl-Z 冻结了它：连接还在，但不应答",
     },
     hint: { en: "storm-lab resume", zh: "storm-lab resume" },
   },

@@ -99,7 +99,6 @@ const texts = {
   nothingToStart: { en: "nothing to start: none of it is stopped", zh: "没有要启动的：没有已停止的进程" },
   nothingToStop: { en: "nothing to stop: none of it runs", zh: "没有要停止的：都没有在运行" },
   nothingToRestart: { en: "nothing to restart", zh: "没有要重新启动的" },
-  nothingToPause: { en: "nothing to pause: none of it runs", zh: "没有要暂停的：都没有在运行" },
   nothingToResume: { en: "nothing to resume: none of it is paused", zh: "没有要恢复的：都没有暂停" },
 
   // status, ps, clusters

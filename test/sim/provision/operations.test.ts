@@ -14,7 +14,6 @@ import {
   healProcesses,
   readLogs,
   readNetworkFaults,
-  reload,
   requireCreatable,
   requireOnlyCluster,
   saveCluster,
@@ -149,7 +148,7 @@ describe("the daemons of a cluster", () => {
     await finish(site.stop(await choose("nimbus")));
     await finish(context.runtime.net.listen({ port: layout.ports.nimbus }, (socket) => socket.destroy()));
     await assert.rejects(finish(site.start(await list())), { code: "SL-PORT-BUSY" });
-    await assert.rejects(finish(reload(context, "c", {}, callbacks)), { code: "SL-PORT-BUSY" });
+    await assert.rejects(finish(up(context, { name: "c", file: null }, {}, callbacks)), { code: "SL-PORT-BUSY" });
   });
 
   it("belong to the computer that has started them, until it stops them", async () => {
@@ -163,14 +162,14 @@ describe("the daemons of a cluster", () => {
     assert.equal((await finish(other.list())).length, 4);
   });
 
-  it("all restart in an upgrade, which leaves edits of the file to a reload", async () => {
+  it("all restart in an upgrade, which leaves edits of the file to the next up", async () => {
     const { machine, context, callbacks, finish } = await setUp();
     const before = Object.values(await machine.readPids());
     const countNew = async () => Object.values(await machine.readPids()).filter((pid) => !before.includes(pid)).length;
     await machine.write(file, text.replace("count: 2", "count: 3"));
     await finish(upgrade(context, "c", {}, callbacks));
     assert.equal(await countNew(), 4);
-    await finish(reload(context, "c", {}, callbacks));
+    await finish(up(context, { name: "c", file: null }, {}, callbacks));
     assert.equal(await countNew(), 5);
   });
 });

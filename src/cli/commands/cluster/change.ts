@@ -1,4 +1,4 @@
-/** `storm-lab scale`, `storm-lab reload` and `storm-lab upgrade` change a running cluster. */
+/** `storm-lab scale` and `storm-lab upgrade` change a running cluster. */
 
 import type { ProvisionContext, ScaleChange, UpCallbacks, UpOptions, UpResult } from "../../../../provision/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -47,18 +47,6 @@ export const scaleCommand = defineCommand({
       createScale(provisionContext, name, changes, options, callbacks),
     );
   },
-});
-
-export const reloadCommand = defineCommand({
-  name: "reload",
-  examples: [["reload", { en: "after a change of its cluster.yaml", zh: "改过它的 cluster.yaml 之后" }]],
-  summary: {
-    en: "apply the changes in a cluster's cluster.yaml",
-    zh: "让 cluster.yaml 里的修改在集群上生效",
-  },
-  options: [clusterOption, dryRunOption, yesOption, acceptStateLossOption, retainOption],
-  run: async (context, input) =>
-    runChange(context, input, "reload", (await import("../../../../provision/index.ts")).reload),
 });
 
 export const upgradeCommand = defineCommand({

@@ -1,4 +1,4 @@
-/** `storm-lab start|stop|pause|resume|restart [what]` acts on a whole cluster, a node, a role or one process. All files are kept. */
+/** `storm-lab start|stop|resume|restart [what]` acts on a whole cluster, a node, a role or one process. All files are kept. */
 
 import type { ProcessRow, Site } from "../../../../provision/index.ts";
 import type { CommandSpec } from "../../command.ts";
@@ -63,23 +63,8 @@ export const lifecycleCommands: readonly CommandSpec[] = [
     },
   }),
   createLifecycleCommand({
-    name: "pause",
-    summary: {
-      en: "freeze processes: they hold their connections and answer nobody",
-      zh: "冻结进程：连接还在，但不再应答",
-    },
-    examples: [
-      [
-        "pause zookeeper2",
-        { en: "the others think it is dead, but it only waits", zh: "其他进程会以为它崩溃了，其实只是暂停" },
-      ],
-    ],
-    messageKeys: ["paused", "nothingToPause"],
-    action: (site, rows) => site.signal(rows, "SIGSTOP"),
-  }),
-  createLifecycleCommand({
     name: "resume",
-    summary: { en: "let paused processes go on", zh: "让暂停的进程继续运行" },
+    summary: { en: "let processes go on after fault pause", zh: "让被 fault pause 暂停的进程继续运行" },
     examples: [["resume", { en: "all that was paused", zh: "所有被暂停的进程" }]],
     messageKeys: ["resumed", "nothingToResume"],
     action: (site, rows) => site.signal(rows.filter(isPaused), "SIGCONT"),
