@@ -235,7 +235,8 @@ const schema = z.strictObject(
 /** Returns the cluster that the parsed cluster.yaml describes, or its mistakes. */
 export function checkClusterFile(value: unknown): ClusterSpec | readonly SchemaIssue[] {
   const written = isShortZooKeeper(value) ? { ...value, zookeeper: { engine: "apache" } } : value;
-  const result = schema.safeParse(written ?? {});
+  // A command checks one file, so compiling a parser for it would cost more than it saves.
+  const result = schema.safeParse(written ?? {}, { jitless: true });
   if (result.success) {
     const { target, hosts, supervisors } = result.data;
     const count = supervisors.count ?? getDefaultSupervisorCount({ target, hosts: hosts.length });

@@ -33,17 +33,17 @@ export class CodeCache {
     for (const event of ["exit", "storm-lab:v8-flag"]) process.once(event, close);
   }
 
-  /** Returns `module.exports` of a file in ASCII that requires nothing. Another text needs another name. */
+  /** Returns the value of a file of the form `module.exports = EXPRESSION;`. Another text needs another name. */
   require(file: string): unknown {
     const name = basename(file);
     const cachedData = this.#saved.get(name);
-    const source = `(function (module) {${fs.readFileSync(file, "latin1")}\n})`;
+    // Node reads UTF-8 without a buffer, and a slice copies nothing. Copies of the sources would cost a short command
+    // further garbage collections.
+    const source = fs.readFileSync(file, "utf8").slice("module.exports = ".length);
     const script = new vm.Script(source, { filename: file, cachedData });
     if (cachedData === undefined || script.cachedDataRejected === true) this.#isOutdated = true;
     if (!this.#isClosed) this.#scripts.set(name, script);
-    const module = { exports: undefined };
-    script.runInThisContext()(module);
-    return module.exports;
+    return script.runInThisContext();
   }
 
   #close(): void {

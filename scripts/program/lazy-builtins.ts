@@ -22,6 +22,9 @@ const names = [
   "zlib",
 ];
 
+/** Every command loads commander, which imports `child_process` for a feature that we do not use. */
+const lazyImporters = /\.ts$|[\\/]node_modules[\\/]commander[\\/]/;
+
 /** esbuild copies the own properties of a CommonJS module, and keeps its prototype. */
 const formatModule = (name: string) => `module.exports = Object.create(new Proxy({}, {
   get: (_, key) => (key === "__esModule" ? undefined : process.getBuiltinModule("${name}")[key]),
@@ -32,7 +35,9 @@ export const lazyBuiltins: Plugin = {
   name: "lazy builtins",
   setup: ({ onResolve, onLoad }) => {
     onResolve({ filter: new RegExp(`^node:(${names.join("|")})$`) }, ({ path, importer, kind }) =>
-      kind === "import-statement" && importer.endsWith(".ts") ? { path, namespace: "lazy", sideEffects: false } : null,
+      kind === "import-statement" && lazyImporters.test(importer)
+        ? { path, namespace: "lazy", sideEffects: false }
+        : null,
     );
     onLoad({ filter: /./, namespace: "lazy" }, ({ path }) => ({ contents: formatModule(path) }));
   },
