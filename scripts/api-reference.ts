@@ -1,4 +1,4 @@
-/** Writes the API reference with TypeDoc: one Markdown page for each class, type and function. Decision 071 gives the reasons. */
+/** Writes the API reference with TypeDoc: one Markdown page for each entry point. Decision 071 gives the reasons. */
 
 import { Application, Converter, type TypeDocOptions } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";
@@ -12,13 +12,13 @@ const pageNames: Readonly<Record<string, string>> = { index: "storm-lab", "exten
 /** Replaces the contents of `folder`. Throws if TypeDoc reports an error. */
 export async function writeApiReference(folder: string): Promise<void> {
   const options: TypeDocOptions & PluginOptions = {
-    entryPoints: [join(root, "src/index.ts"), join(root, "src/extensions/trident/index.ts")],
+    entryPoints: [join(root, "src/index.ts"), join(root, "src/extensions/trident/index.ts"), join(root, "src/lab.ts")],
     tsconfig: join(root, "scripts/tsconfig.api.json"),
     plugin: ["typedoc-plugin-markdown"],
     out: folder,
     name: "API reference",
     readme: "none",
-    router: "member",
+    router: "module",
     logLevel: "Warn",
     // `npm run lint` checks the types, and test/tidy/examples.test.ts finds missing comments.
     skipErrorChecking: true,
@@ -31,7 +31,6 @@ export async function writeApiReference(folder: string): Promise<void> {
     hideBreadcrumbs: true,
     useCodeBlocks: true,
     indexFormat: "table",
-    pageTitleTemplates: { member: "{name}" },
     parametersFormat: "table",
     interfacePropertiesFormat: "table",
     classPropertiesFormat: "table",

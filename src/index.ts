@@ -1,4 +1,8 @@
-/** The published package `storm-lab`, which users, lab starters and solutions import. */
+/**
+ * The published package `storm-lab`, which users, lab starters and solutions import.
+ *
+ * @packageDocumentation
+ */
 
 export {
   FileSpout,

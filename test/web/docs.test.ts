@@ -13,7 +13,7 @@ const samples = [
   "en/docs/book/03-acking.md",
   "zh/docs/book/04-exactly-once.md",
   "zh/docs/topologies/02-groupings.md",
-  "zh/docs/api/storm-lab/classes/TopologyBuilder.md",
+  "zh/docs/api/lab.md",
   "en/src/storm/executor/acker.ts",
   "zh/search?q=窗口",
   "en/no-such-page",
