@@ -19,6 +19,7 @@ import {
 } from "../../src/platform/wire/thrift/index.ts";
 import { type MemoryReport, parseMemoryError } from "../../src/storm/conf/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
+import { askAgain } from "../machine/ask-again.ts";
 import { callEachNimbus, fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
 import { describeLostCode, findLostCode, suggestCodeRepair } from "../processes/lost-code.ts";
 import { findSilentServices } from "../processes/service-checks.ts";
@@ -86,10 +87,8 @@ const recoveredSecs = 15;
 const restartSecs = 60;
 
 export async function fetchClusterStatus(context: ProvisionContext, layout: ClusterLayout): Promise<ClusterStatus> {
-  const [rows, { otherNimbus, ...answers }] = await Promise.all([
-    createSite(context, layout).list(),
-    askDaemons(context, layout),
-  ]);
+  const listing = createSite(context, layout).list();
+  const [rows, { otherNimbus, ...answers }] = await Promise.all([listing, askDaemons(context, layout, listing)]);
   const { summary } = answers;
   const hasLeader = summary?.nimbuses.some(({ isLeader }) => isLeader) === true;
   if (otherNimbus !== null) {
@@ -116,14 +115,26 @@ export async function fetchClusterStatus(context: ProvisionContext, layout: Clus
   return { name: layout.spec.name, well: parts.every(({ well }) => well), parts, topologies };
 }
 
+/** A silent daemon is asked again, if its process runs. */
 async function askDaemons(
   { runtime, hosts }: ProvisionContext,
   layout: ClusterLayout,
+  listing: Promise<readonly ProcessRow[]>,
 ): Promise<Omit<DaemonFacts, "rows"> & { readonly otherNimbus: string | null }> {
   // The daemons get little time to answer, and a login must not use it up.
   await hosts.enter(layout.spec).catch(() => false);
+  const countRunning = async (...names: readonly string[]) =>
+    (await listing).filter(({ id, role, state }) => state === "running" && (names.includes(id) || names.includes(role)))
+      .length;
+  const askProcess = <T>(name: string, ask: () => Promise<T | null>) =>
+    askAgain(ask, async (answer) => answer === null && (await countRunning(name)) > 0);
+  const findSilent = (role: "drpc" | "ui") =>
+    askAgain(
+      () => findSilentDaemons(runtime, layout, role),
+      async (silent) => layout.spec[role].count - silent.length < (await countRunning(role)),
+    );
   const [summary, leaderless, roles, silentDrpc, silentUi, silentServices, otherNimbus] = await Promise.all([
-    fetchClusterSummary(runtime, layout),
+    askProcess("nimbus", () => fetchClusterSummary(runtime, layout)),
     callEachNimbus(runtime, layout, (calls) =>
       calls.getLeader({}).then(
         () => false,
@@ -131,10 +142,15 @@ async function askDaemons(
         (error: unknown) => isApplicationError(error, "MISSING_RESULT"),
       ),
     ),
-    Promise.all(layout.zooKeepers.map((server) => askServerRole(runtime, server))),
-    findSilentDaemons(runtime, layout, "drpc"),
-    findSilentDaemons(runtime, layout, "ui"),
-    findSilentServices(runtime, layout.daemons),
+    Promise.all(
+      layout.zooKeepers.map((server) => askProcess(`zookeeper${server.id}`, () => askServerRole(runtime, server))),
+    ),
+    findSilent("drpc"),
+    findSilent("ui"),
+    askAgain(
+      () => findSilentServices(runtime, layout.daemons),
+      async (silent) => (await countRunning(...silent)) > 0,
+    ),
     findOtherNimbus(runtime, layout),
   ]);
   return { summary, isLeaderless: leaderless.includes(true), roles, silentDrpc, silentUi, silentServices, otherNimbus };
@@ -146,7 +162,10 @@ async function fetchTopologyStatus(
   { id, name, status, num_workers, num_executors, uptime_secs, sched_status = "", sched_detail }: TopologySummary,
   rows: readonly ProcessRow[],
 ): Promise<TopologyStatus> {
-  const info = await fetchTopologyInfo(runtime, layout, id);
+  const info = await askAgain(
+    () => fetchTopologyInfo(runtime, layout, id),
+    (answer) => answer === null,
+  );
   const isJava = rows.some((row) => row.topology === id && row.isJava);
   const basics = { name, id, status, workers: num_workers, isJava, executors: num_executors, uptimeSecs: uptime_secs };
   const errors = info === null ? [] : listRecentErrors(info, runtime.clock.nowMs() / 1000);

@@ -1,5 +1,5 @@
 /** Checks whether the daemons of a role answer. It asks them over HTTP, which all of them serve. */
-import type { Runtime } from "../../src/runtime/index.ts";
+import { type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
 import { type ClusterLayout, listNodesWithRole } from "../cluster/layout.ts";
 
 /** A starting daemon is asked again soon. */
@@ -20,7 +20,8 @@ export async function findSilentDaemons(
 
 /** An accepted connection proves nothing: where ports are published, the container engine accepts it. */
 async function isResponding({ net, timers }: Runtime, host: string, port: number): Promise<boolean> {
-  const socket = await net.connect({ host, port, timeoutMs: responseTimeoutMs }).catch(() => null);
+  const timeoutMs = stretchTimeout(timers, responseTimeoutMs);
+  const socket = await net.connect({ host, port, timeoutMs }).catch(() => null);
   return (
     socket !== null &&
     new Promise((resolve) => {
@@ -29,7 +30,7 @@ async function isResponding({ net, timers }: Runtime, host: string, port: number
         socket.destroy();
         resolve(answered);
       };
-      const timer = timers.after(responseTimeoutMs, () => end(false));
+      const timer = timers.after(timeoutMs, () => end(false));
       socket.handle({ data: () => end(true), close: () => end(false) });
       socket.write(Buffer.from(probeRequest));
     })

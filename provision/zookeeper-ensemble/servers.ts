@@ -2,8 +2,9 @@
 
 import { exitCodes, type StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type NetError, type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
+import { listFolderIfExists, type NetError, type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
 import { loadZooKeeperServer, sendFourLetterWord, zkPortBusyError } from "../../src/zookeeper/index.ts";
+import { askAgain } from "../machine/ask-again.ts";
 import { endProcess } from "../machine/end-process.ts";
 import { launchDaemon, probePort } from "../machine/launch-daemon.ts";
 import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
@@ -24,7 +25,7 @@ export interface ServerStatus {
 
 /** Reads the ensemble in `dir` from the present zoo.cfg of each server. Null means that there is none. */
 export async function readEnsemble(runtime: Runtime, dir: string): Promise<EnsembleLayout | null> {
-  const names = await runtime.fs.list(`${dir}/${clusterFolder}`).catch(() => []);
+  const names = await listFolderIfExists(runtime.fs, `${dir}/${clusterFolder}`);
   const ids = names.map(parseServerId).filter((id) => id !== null);
   if (ids.length === 0) return null;
   const { readZooConfig, getLocalClientHost } = await loadZooKeeperServer();
@@ -52,7 +53,8 @@ export async function readEnsemble(runtime: Runtime, dir: string): Promise<Ensem
 export async function fetchServerStatus(runtime: Runtime, server: EnsembleServer): Promise<ServerStatus> {
   const pid = await findRunningPid(runtime, server);
   const { id, clientPort: client, quorumPort: quorum, electionPort: election, dataDir } = server;
-  const role = pid === null ? "stopped" : await fetchServerRole(runtime, server);
+  const ask = () => askServerRole(runtime, server);
+  const role = pid === null ? "stopped" : ((await askAgain(ask, (answer) => answer === null)) ?? "looking");
   return { id, role, pid, client, quorum, election, dataDir };
 }
 

@@ -263,6 +263,20 @@ describe("status", () => {
     ]);
   });
 
+  it("asks a running daemon three times before it calls it silent, and a paused one once", async () => {
+    const { machine, context, layout, site, finish, choose } = await setUp();
+    const read = async (missed: number) => {
+      Object.assign(machine.missedRequests, { zookeeper: missed, nimbus: missed });
+      return (await finish(fetchClusterStatus(context, layout))).parts.slice(0, 2).map(({ well }) => well);
+    };
+    assert.deepEqual(await read(2), [true, true]);
+    assert.deepEqual(await read(3), [null, null]);
+    await finish(site.signal(await choose("zookeeper1"), "SIGSTOP"));
+    const startMs = context.runtime.clock.monotonicMs();
+    assert.deepEqual(await read(0), [false, true]);
+    assert.equal(Math.round((context.runtime.clock.monotonicMs() - startMs) / 1000), 2);
+  });
+
   it("tells a topology's present problems from a start and from past ones", async () => {
     const { machine, context, layout, finish, info, executor, buildError } = await setUpTopology();
     const noSlot = { en: "Not enough slots", zh: "slot 不够", lacksSlots: true, isWithheld: false };

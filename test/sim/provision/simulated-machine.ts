@@ -25,6 +25,8 @@ export class SimulatedMachine {
   readonly controller = new AbortController();
   /** False: every question is answered with no. */
   agrees = true;
+  /** How many of their next requests these daemons leave unanswered. */
+  readonly missedRequests = { zookeeper: 0, nimbus: 0 };
   /** What nimbus reports. */
   topologies: readonly TopologyInfo[] = [];
   /** The address of each supervisor by its pid. */
@@ -114,6 +116,7 @@ export class SimulatedMachine {
     if (address !== undefined && role === "zookeeper")
       await runtime.net.listen(address, (socket) => {
         const respond = () => {
+          if (this.missedRequests.zookeeper-- > 0) return;
           socket.write(Buffer.from("Mode: standalone\n"));
           socket.end();
         };
@@ -153,7 +156,10 @@ export class SimulatedMachine {
       runtime: context.runtime,
       port,
       service: Nimbus,
-      handlers: { getClusterInfo, getTopologyInfoWithOpts },
+      handlers: {
+        getClusterInfo: () => (this.missedRequests.nimbus-- > 0 ? new Promise<never>(() => {}) : getClusterInfo()),
+        getTopologyInfoWithOpts,
+      },
     });
   }
 }
