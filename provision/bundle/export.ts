@@ -240,7 +240,7 @@ async function addPackages(fs: FileSystem, found: Map<string, string>, root: str
 async function findPackageFolder(fs: FileSystem, name: string, from: string): Promise<string | null> {
   for (let folder = from; ; folder = dirname(folder)) {
     const candidate = join(folder, "node_modules", name);
-    if ((await fs.stat(join(candidate, "package.json")).catch(() => null)) !== null) return candidate;
+    if ((await fs.stat(join(candidate, "package.json"))) !== null) return candidate;
     if (folder === dirname(folder)) return null;
   }
 }

@@ -119,11 +119,8 @@ function readZip(file: string, archive: Uint8Array): TarFile[] {
   }
 }
 
-function isEmpty(fs: FileSystem, folder: string): Promise<boolean> {
-  return fs.list(folder).then(
-    (names) => names.length === 0,
-    () => false,
-  );
+async function isEmpty(fs: FileSystem, folder: string): Promise<boolean> {
+  return (await fs.stat(folder))?.kind === "directory" && (await fs.list(folder)).length === 0;
 }
 
 function bundleUnreadableError(file: string, error: NodeJS.ErrnoException): StormLabError {

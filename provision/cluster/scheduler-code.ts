@@ -16,7 +16,7 @@ export async function withScheduler(
   const named = findSchedulerFile(layout.spec.storm);
   if (named === null) return layout;
   const path = resolve(source === null ? layout.folder : dirname(source), named);
-  const schedulerCode = await readTextIfExists(fs, path).catch(() => null);
+  const schedulerCode = (await fs.stat(path))?.kind === "file" ? await readTextIfExists(fs, path) : null;
   if (schedulerCode === null)
     throw schedulerCodeError(
       { en: `the scheduler ${path} cannot be read`, zh: `读不到调度器 ${path}` },

@@ -1,5 +1,5 @@
 /** Finds the workers of Apache Storm on this machine by their command lines. */
-import { listBsdProcesses, platform, type Runtime } from "../../src/runtime/index.ts";
+import { listBsdProcesses, listFolderIfExists, platform, type Runtime } from "../../src/runtime/index.ts";
 
 export interface ApacheWorker {
   readonly workerId: string;
@@ -38,7 +38,8 @@ export async function findApacheWorkers(runtime: Runtime, localDir: string): Pro
 
 async function readProc({ fs }: Runtime): Promise<Map<number, string[]>> {
   const commands = new Map<number, string[]>();
-  for (const name of await fs.list("/proc").catch((): string[] => [])) {
+  for (const name of await listFolderIfExists(fs, "/proc")) {
+    // Best effort: the process may have ended, or belong to another user.
     const bytes = /^\d+$/.test(name) ? await fs.readFile(`/proc/${name}/cmdline`).catch(() => null) : null;
     if (bytes !== null) commands.set(Number(name), Buffer.from(bytes).toString().split("\0"));
   }

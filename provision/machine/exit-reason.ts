@@ -12,6 +12,7 @@ export async function readExitReason(
   { fs }: Runtime,
   outputFile: string,
 ): Promise<{ what: string; why: Text; hint: string | null }> {
+  // Best effort: an error here would hide that the daemon has ended.
   const output = (await readTextIfExists(fs, outputFile).catch(() => null)) ?? "";
   const lines = output
     .trim()

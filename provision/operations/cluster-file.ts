@@ -1,5 +1,6 @@
 /** Finds the text that describes a cluster, for `up`, `scale` and all others that change it. */
 import { resolve } from "../../src/platform/base/paths.ts";
+import { readTextIfExists } from "../../src/runtime/index.ts";
 import { type ClusterFile, readCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import type { Plan } from "../plan/actions.ts";
@@ -17,7 +18,7 @@ export async function readRunningFile(provisionContext: ProvisionContext, name: 
 export async function readEditableFile(provisionContext: ProvisionContext, name: string): Promise<ClusterFile> {
   const copy = await readRunningFile(provisionContext, name);
   if (copy.source === null) return copy;
-  const text = await readText(provisionContext, copy.source).catch(() => null);
+  const text = await readTextIfExists(provisionContext.runtime.fs, copy.source);
   if (text === null) return { ...copy, source: null };
   const { name: named } = await parseClusterFile(text, copy.source);
   return named === name ? resolveClusterFile(provisionContext, name, copy.source, text) : { ...copy, source: null };
@@ -58,7 +59,7 @@ export async function withSource(
 /** Returns the absolute path of cluster.yaml in the working directory. Null means that there is none. */
 export async function findLocalClusterFile({ runtime }: ProvisionContext): Promise<string | null> {
   const path = resolve("cluster.yaml");
-  return (await runtime.fs.stat(path).catch(() => null)) === null ? null : path;
+  return (await runtime.fs.stat(path)) === null ? null : path;
 }
 
 async function readText({ runtime }: ProvisionContext, path: string): Promise<string> {

@@ -23,6 +23,7 @@ command -v head >/dev/null && search "$1" 2>/dev/null`;
 /** Returns their paths, as `host:path` on a host. A folder that cannot be searched is returned itself. */
 export async function findRemovedDatabases(context: ProvisionContext, { actions }: Plan): Promise<string[]> {
   const { fs } = context.runtime;
+  // Best effort: the whole folder counts as a database then, so the user is asked.
   const here = listRemoved(actions).map(async (folder) =>
     search(fs, (await fs.realPath(folder)) ?? folder).catch(() => [folder]),
   );

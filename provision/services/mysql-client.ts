@@ -1,6 +1,6 @@
 /** Creates databases and loads .sql files, with MariaDB's own client. It changes no server but one that storm-lab has started. */
 import { decodeText, getServiceAddress, serviceHost, servicePorts, verbatim } from "../../src/platform/base/index.ts";
-import { createLineSplitter, type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
+import { createLineSplitter, type Runtime, readBytesIfExists, stretchTimeout } from "../../src/runtime/index.ts";
 import { sqlError } from "./errors.ts";
 import { requireServiceProgram } from "./programs.ts";
 import { mysqlMark } from "./server-commands.ts";
@@ -12,7 +12,7 @@ const linesMax = 100;
 /** Throws SL-SERVICE-SQL. */
 export function readSqlFiles({ fs }: Runtime, paths: readonly string[]): Promise<SqlFile[]> {
   const read = async (path: string) => {
-    const bytes = await fs.readFile(path).catch(() => null);
+    const bytes = (await fs.stat(path))?.kind === "directory" ? null : await readBytesIfExists(fs, path);
     if (bytes !== null) return { path, text: decodeText(bytes) };
     throw sqlError({
       what: { en: `the file ${path} cannot be read`, zh: `无法读取文件 ${path}` },

@@ -34,7 +34,13 @@ export { computeGateState, type FaultPlan, type NetworkFault, parseFaultPlan } f
 export { copyFolder, createTemporaryFolder, listFiles, type TemporaryFolder } from "./folders.ts";
 export { ForwardingSocket } from "./forwarding-socket.ts";
 export type { LogLine, LogSink } from "./log.ts";
-export { listFolderIfExists, readBytesIfExists, readTextIfExists } from "./optional-files.ts";
+export {
+  ignoreDenied,
+  ignoreMissing,
+  listFolderIfExists,
+  readBytesIfExists,
+  readTextIfExists,
+} from "./optional-files.ts";
 export { pause, waitForAbort, withTimeout } from "./pause.ts";
 export { SeededRandom } from "./random.ts";
 export { findAllowList } from "./real/allow-list-file.ts";

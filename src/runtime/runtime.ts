@@ -218,6 +218,7 @@ export interface FileSystem {
   makeDirectory(path: string, mode?: number): Promise<void>;
   /** Names, sorted. */
   list(path: string): Promise<string[]>;
+  /** Returns null when nothing is there. Rejects with `FsError` if that cannot be known, such as `EACCES`. */
   stat(path: string): Promise<FileStat | null>;
   /** Returns the path without symbolic links, or null when nothing is there. */
   realPath(path: string): Promise<string | null>;

@@ -16,6 +16,7 @@ export function listPathFolders({ PATH = "" }: Environment): string[] {
 /** Returns the file that would be started for this name. Returns null if there is none. */
 export async function findProgram(fs: FileSystem, environment: Environment, program: string): Promise<string | null> {
   const files = listPathFolders(environment).flatMap((folder) => listProgramFiles(join(folder, program)));
+  // Best effort: a shell, too, passes over a folder of PATH that it cannot search.
   const stats = await Promise.all(files.map((file) => fs.stat(file).catch(() => null)));
   return files.find((_, index) => stats[index]?.kind === "file") ?? null;
 }

@@ -6,6 +6,7 @@ import type { Rule } from "./rule.ts";
 import { bannedTextRules } from "./rules/banned-text.ts";
 import { commandLineRules } from "./rules/command-line.ts";
 import { entryPointRules } from "./rules/entry-points.ts";
+import { fileErrorRules } from "./rules/file-errors.ts";
 import { languageRules } from "./rules/language.ts";
 import { nameRules } from "./rules/names.ts";
 import { outsideWorldRules } from "./rules/outside-world.ts";
@@ -19,6 +20,7 @@ const codeRules = [
   ...commandLineRules,
   ...sizeRules,
   ...outsideWorldRules,
+  ...fileErrorRules,
   ...languageRules,
   ...nameRules,
   ...testRules,

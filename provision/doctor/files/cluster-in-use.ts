@@ -1,6 +1,6 @@
 /** Tells a cluster that somebody has set up from a storm.yaml that is only being checked. */
 
-import { isLoopback, type Runtime } from "../../../src/runtime/index.ts";
+import { ignoreDenied, isLoopback, listFolderIfExists, type Runtime } from "../../../src/runtime/index.ts";
 import type { StormConf } from "../../../src/storm/conf/index.ts";
 import type { Machine } from "../machine.ts";
 import { probePort } from "../storm/service-facts.ts";
@@ -31,6 +31,8 @@ export async function isClusterInUse(
 /** A relative folder is below Storm's own folder, which the file does not name. */
 async function hasDaemonFolder({ fs }: Runtime, conf: StormConf): Promise<boolean> {
   const folder = String(conf.get("storm.local.dir") ?? "");
-  const names = folder.startsWith("/") ? await fs.list(folder).catch(() => []) : [];
+  const names = folder.startsWith("/")
+    ? await listFolderIfExists(fs, folder).catch((error: unknown) => ignoreDenied(error, []))
+    : [];
   return names.some((name) => name === "nimbus" || name === "supervisor");
 }

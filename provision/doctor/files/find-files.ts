@@ -1,7 +1,7 @@
 /** Finds each zoo.cfg and storm.yaml in the files and folders that the user names. */
 
 import { defineError, exitCodes, suggest } from "../../../src/platform/base/index.ts";
-import type { Runtime } from "../../../src/runtime/index.ts";
+import { ignoreDenied, listFolderIfExists, type Runtime } from "../../../src/runtime/index.ts";
 import { hasStormKeys } from "../apache/storm-yaml.ts";
 
 export interface NamedFiles {
@@ -56,7 +56,7 @@ class Search {
   /** A usual name decides. With any other name, the keys in the file do. */
   async #addNamedFile(path: string): Promise<void> {
     const name = path.slice(path.lastIndexOf("/") + 1);
-    const text = Buffer.from(await this.#runtime.fs.readFile(path).catch(() => [])).toString("utf8");
+    const text = Buffer.from(await this.#runtime.fs.readFile(path)).toString("utf8");
     if (/^storm\.ya?ml/.test(name)) this.#add(this.stormYamls, path);
     else if (isZooName(name) || /^zoo.*\.cfg/.test(name)) this.#add(this.zooConfigs, path);
     else if (hasStormKeys(text) || isCommentedStormYaml(name, text)) this.#add(this.stormYamls, path);
@@ -65,7 +65,7 @@ class Search {
 
   async #scanFolder(folder: string, depth: number): Promise<void> {
     const { fs } = this.#runtime;
-    const names = await fs.list(folder).catch((): string[] => []);
+    const names = await listFolderIfExists(fs, folder);
     this.#entries += names.length;
     const zooNames = names.filter(isZooName);
     for (const name of zooNames) this.#add(this.zooConfigs, `${folder}/${name}`);
@@ -77,7 +77,9 @@ class Search {
       if (this.#entries > entriesMax) return;
       if (name === "node_modules" || name.startsWith(".")) continue;
       if ((await fs.stat(`${folder}/${name}`))?.kind === "directory")
-        await this.#scanFolder(`${folder}/${name}`, depth + 1);
+        await this.#scanFolder(`${folder}/${name}`, depth + 1).catch((error: unknown) =>
+          ignoreDenied(error, undefined),
+        );
     }
   }
 

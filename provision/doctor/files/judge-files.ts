@@ -1,7 +1,14 @@
 /** Judges a zoo.cfg or storm.yaml: by the rules of Apache's programs, by what this machine has, and by storm-lab's own limits. */
 import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
 import { fillStoredText } from "../../../src/platform/i18n/index.ts";
-import { getHomeFolder, isLoopback, type Runtime, systemFeatures } from "../../../src/runtime/index.ts";
+import {
+  getHomeFolder,
+  ignoreDenied,
+  isLoopback,
+  listFolderIfExists,
+  type Runtime,
+  systemFeatures,
+} from "../../../src/runtime/index.ts";
 import { parseStormYaml } from "../../../src/storm/conf/index.ts";
 import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
 import { type Cause, createCause, decideVerdict, type Verdict } from "../apache/cause.ts";
@@ -87,7 +94,8 @@ async function catchRefusal(read: () => Promise<unknown>): Promise<StormLabError
 /** Both programs make a missing folder. Every user may do that at home and in /tmp. */
 async function checkFolder({ fs }: Runtime, key: string, value: string): Promise<Cause[]> {
   const isForeign = value.startsWith("/") && ![getHomeFolder(), "/tmp"].some((own) => value.startsWith(`${own}/`));
-  if (!isForeign || (await fs.stat(value).catch(() => null))?.kind === "directory") return [];
+  if (!isForeign || (await fs.stat(value).catch((error: unknown) => ignoreDenied(error, null)))?.kind === "directory")
+    return [];
   return [createCause("depends", "folder", null, { key, value })];
 }
 
@@ -97,7 +105,7 @@ async function checkDataFolders(runtime: Runtime, settings: NonNullable<JudgedZo
   if (dataLogDir !== dataDir) causes.push(...(await checkFolder(runtime, "dataLogDir", dataLogDir)));
   causes.push(...checkMyId(settings, await readTail(runtime, `${dataDir}/myid`)));
   const has = async (folder: string, prefix: string) =>
-    (await runtime.fs.list(`${folder}/version-2`).catch(() => [])).some((name) => name.startsWith(prefix));
+    (await listFolderIfExists(runtime.fs, `${folder}/version-2`)).some((name) => name.startsWith(prefix));
   if (!settings.trustsEmptySnapshot && (await has(dataLogDir, "log.")) && !(await has(dataDir, "snapshot.")))
     causes.push(createCause("fails", "no-snapshot", null, { folder: `${dataDir}/version-2` }));
   return causes;

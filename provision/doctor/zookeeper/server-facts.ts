@@ -1,7 +1,8 @@
 /** Collects the facts about one ZooKeeper server, storm-lab's or Apache's: its zoo.cfg, its data folder and its answers. */
 import type { Text } from "../../../src/platform/i18n/index.ts";
-import { NetError, type Runtime } from "../../../src/runtime/index.ts";
+import { ignoreDenied, listFolderIfExists, NetError, type Runtime } from "../../../src/runtime/index.ts";
 import { loadZooKeeperServer, sendFourLetterWord, type ZooConfig } from "../../../src/zookeeper/index.ts";
+import { askAgain } from "../../index.ts";
 import { parseLateClients } from "../daemon-log.ts";
 import { readTail } from "../file-tail.ts";
 import { type Problem, toProblem } from "../finding.ts";
@@ -82,8 +83,13 @@ export async function gatherServerFacts(
   const clientPort = config.clientPort ?? config.servers.get(Number(myid ?? ownId ?? -1))?.client?.port ?? null;
   const [dataBytes, lateClients, answer] = await Promise.all([
     measureData(runtime, [...new Set([config.dataDir, config.dataLogDir])]),
-    countLateClients(runtime, target.configFile),
-    clientPort === null ? null : queryServer(runtime, { host, port: clientPort }),
+    countLateClients(runtime, target.configFile).catch((error: unknown) => ignoreDenied(error, 0)),
+    clientPort === null
+      ? null
+      : askAgain(
+          () => queryServer(runtime, { host, port: clientPort }),
+          ({ state }) => state === "silent",
+        ),
   ]);
   return {
     ...target,
@@ -102,7 +108,7 @@ const tenMinutesMs = 600_000;
 /** The logs of a server lie in `logs` beside the `conf` of its zoo.cfg. */
 async function countLateClients(runtime: Runtime, configFile: string): Promise<number> {
   const folder = configFile.replace(/[^/]*\/[^/]*$/, "logs");
-  const names = await runtime.fs.list(folder).catch(() => []);
+  const names = await listFolderIfExists(runtime.fs, folder);
   const logs = await Promise.all(names.map((name) => readTail(runtime, `${folder}/${name}`)));
   const nowMs = runtime.clock.nowMs();
   return logs.flatMap((log) => parseLateClients(log ?? "")).filter((atMs) => nowMs - atMs <= tenMinutesMs).length;
@@ -184,7 +190,7 @@ const filesMax = 2000;
 async function measureData({ fs }: Runtime, folders: readonly string[]): Promise<number> {
   let bytes = 0;
   for (const folder of folders) {
-    const names = await fs.list(`${folder}/version-2`).catch(() => []);
+    const names = await listFolderIfExists(fs, `${folder}/version-2`);
     const files = names.filter((name) => /^(log|snapshot)\./.test(name)).slice(0, filesMax);
     for (const name of files) bytes += (await fs.stat(`${folder}/version-2/${name}`))?.size ?? 0;
   }

@@ -16,6 +16,7 @@ export async function readDockerContext({
 }: EngineAccess): Promise<DockerContext | null> {
   if (environment.DOCKER_HOST) return null;
   const folder = environment.DOCKER_CONFIG || `${localUser.home}/.docker`;
+  // Best effort: `sudo docker` leaves files that only root can read. The usual socket is tried then.
   const read = (path: string) => readTextIfExists(runtime.fs, `${folder}/${path}`).catch(() => null);
   const name = environment.DOCKER_CONTEXT || parseLeniently(await read("config.json"))?.currentContext;
   if (typeof name !== "string" || name === "" || name === "default") return null;

@@ -17,6 +17,7 @@ export async function findInstalledEngines({
   const folders = (environment.PATH ?? "").split(":").filter((folder) => folder !== "");
   const withSbin = folders.flatMap((folder) => [folder, folder.replace(/\/bin$/, "/sbin")]);
   const has = async (name: string) => {
+    // Best effort: a shell, too, passes over a folder of PATH that it cannot search.
     const stats = await Promise.all(withSbin.map((folder) => runtime.fs.stat(`${folder}/${name}`).catch(() => null)));
     return stats.some((stat) => stat?.kind === "file");
   };

@@ -60,7 +60,7 @@ export async function prepareJavaProgram(
     const { jar, mainClass, args, workingFolder } = built;
     return { jar, argv: [mainClass, ...args], jars: [...built.jars, ...jars], workingFolder };
   }
-  // The warning must not keep a jar from running.
+  // Best effort: the warning must not keep a jar from running.
   const stale = await findStaleJar(runtime.fs, path).catch(() => null);
   if (stale !== null) {
     const words = formatWords(relative(".", stale.folder) || ".", argv);

@@ -4,6 +4,6 @@ import { realFileSystem } from "../../runtime/index.ts";
 /** Returns true for a jar, a Java source file, and a folder with a pom.xml or with Java sources. */
 export async function isJavaProgram(path: string): Promise<boolean> {
   if (/\.(jar|java)$/.test(path)) return true;
-  if ((await realFileSystem.stat(path).catch(() => null))?.kind !== "directory") return false;
+  if ((await realFileSystem.stat(path))?.kind !== "directory") return false;
   return (await import("../../storm/java/sources/index.ts")).isJavaSource(realFileSystem, path);
 }

@@ -12,7 +12,7 @@ import {
 } from "../../../provision/services/index.ts";
 import { decodeText, escapeControls, splitLines } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { type Runtime, readBytesIfExists } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { SubcommandInput } from "../define-command.ts";
 import type { kafkaCommand } from "./kafka.ts";
@@ -93,7 +93,7 @@ function formatRecord({ globals, stdout }: CommandContext, record: TopicRecord):
 }
 
 async function readFileLines({ fs }: Runtime, file: string): Promise<string[]> {
-  const bytes = await fs.readFile(file).catch(() => null);
+  const bytes = (await fs.stat(file))?.kind === "directory" ? null : await readBytesIfExists(fs, file);
   if (bytes === null) throw badOptionError("file", file, { en: "a file that can be read", zh: "一个能读取的文件" });
   return splitLines(decodeText(bytes));
 }

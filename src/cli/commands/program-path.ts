@@ -10,7 +10,7 @@ import { isJavaProgram } from "./java-program.ts";
  * SL-FILE-DIRECTORY if the folder has several topology files.
  */
 export async function resolveProgramPath(given: string): Promise<string> {
-  const kind = (await realFileSystem.stat(given).catch(() => null))?.kind;
+  const kind = (await realFileSystem.stat(given))?.kind;
   const isManifest = kind === "file" && ["pom.xml", "package.json"].includes(basename(given));
   if (!isManifest && kind !== "directory") return given;
   const folder = isManifest ? dirname(given) : given;

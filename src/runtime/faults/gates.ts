@@ -1,4 +1,6 @@
 /** A process has one gate for each node that it talks to. The fault plan's file opens and closes the gates. */
+
+import { readTextIfExists } from "../optional-files.ts";
 import type { FileSystem, Timer, Timers } from "../runtime.ts";
 import { computeGateState, type FaultPlan, findNode, type GateState, openGate, parseFaultPlan } from "./fault-plan.ts";
 
@@ -71,13 +73,9 @@ export class Gates {
     this.#shouldPollAgain = this.#isPolling;
     if (this.#isPolling) return;
     this.#isPolling = true;
-    this.#fs
-      .readFile(this.#file)
-      .then(
-        (bytes) => this.#take(new TextDecoder().decode(bytes)),
-        // Without a file there are no faults.
-        () => this.#take(""),
-      )
+    // Best effort: after an error the gates stay as they are, until the next poll. Without a file there are no faults.
+    readTextIfExists(this.#fs, this.#file)
+      .then((text) => this.#take(text ?? ""))
       .finally(() => {
         this.#isPolling = false;
         if (this.#shouldPollAgain) this.#poll();

@@ -20,6 +20,9 @@ const flags: Readonly<Record<OpenMode, string>> = {
   append: "a+",
 };
 
+/** Each says that the path leads to no file. */
+const noFileCodes = ["ENOENT", "ENOTDIR", "ELOOP", "ENAMETOOLONG"];
+
 /** On Windows, `adaptToWindows` tries again, too. */
 const maxRetries = isWindows ? 1 : 10;
 
@@ -150,7 +153,7 @@ async function stat(path: string): Promise<FileStat | null> {
     const mode = isWindows ? {} : { mode: Number(found.mode) & 0o777 };
     return { kind, size: Number(found.size), modifiedMs, inode: String(found.ino), ...mode };
   } catch (error) {
-    if (error instanceof FsError && (error.code === "ENOENT" || error.code === "ENOTDIR")) return null;
+    if (error instanceof FsError && noFileCodes.includes(error.code)) return null;
     throw error;
   }
 }
@@ -164,7 +167,7 @@ async function realPath(path: string): Promise<string | null> {
   try {
     return toSlashes(await call<string>(path, (done) => fs.realpath(path, done)));
   } catch (error) {
-    if (error instanceof FsError && ["ENOENT", "ENOTDIR", "ELOOP"].includes(error.code)) return null;
+    if (error instanceof FsError && noFileCodes.includes(error.code)) return null;
     throw error;
   }
 }

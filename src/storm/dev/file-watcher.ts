@@ -61,6 +61,7 @@ export class FileWatcher {
       for (const path of await this.#list()) this.add(path);
     }
     const paths = [...this.#added];
+    // Best effort: a file that becomes unreadable has changed, and the next run reports it.
     const stats = await Promise.all(paths.map((path) => this.#runtime.fs.stat(path).catch(() => null)));
     this.#versions = new Map();
     return paths.filter((path, at) => {

@@ -9,6 +9,7 @@ import {
   type FileSystem,
   getPackageFolder,
   listFiles,
+  listFolderIfExists,
   type Runtime,
   readTextIfExists,
   type TemporaryFolder,
@@ -23,12 +24,12 @@ export async function findScriptFolder(fs: FileSystem, usual: string): Promise<s
   // A project has its Flux files in its own folder, or in one of these.
   const project = dirname(resolve(usual)).replace(/(\/src\/main)?\/resources$/, "");
   const folder = join(project, "multilang", "resources");
-  return (await fs.stat(folder).catch(() => null))?.kind === "directory" ? folder : usual;
+  return (await fs.stat(folder))?.kind === "directory" ? folder : usual;
 }
 
 /** Returns storm-lab's `storm.py` by its name if a script of the folder imports that module, and the folder lacks it. */
 export async function supplyModules(fs: FileSystem, folder: string): Promise<Map<string, Uint8Array>> {
-  const names = await fs.list(folder).catch((): string[] => []);
+  const names = await listFolderIfExists(fs, folder);
   if (names.includes(pythonModule) || names.includes("storm")) return new Map();
   for (const name of names.filter((each) => each.endsWith(".py")))
     if (importsModule.test((await readTextIfExists(fs, join(folder, name))) ?? ""))

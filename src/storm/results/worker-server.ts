@@ -114,6 +114,7 @@ async function askWorker<T>(
   request: ResultsRequest,
   timeoutMs: number,
 ): Promise<T | "absent" | "silent" | null> {
+  // Best effort: "silent" tells the caller that the worker could not be asked.
   try {
     const listening = Number(await readTextIfExists(runtime.fs, `${artifacts}/${portFile}`));
     if (listening === 0) return "absent";

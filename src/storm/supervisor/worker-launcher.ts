@@ -136,6 +136,7 @@ export class WorkerLauncher {
       this.#onExit(workerId, port, code, signal);
       const topologyName = String(topologyConf["topology.name"] ?? topologyId);
       if (java === undefined)
+        // Best effort: the exit is reported also without its cause.
         return readMemoryError(fs, { artifacts, home, topologyName, limitMb }, { code, signal }).catch(() => null);
       const hasFailed = code !== null && code !== 0 && code !== terminatedJavaCode;
       return hasFailed && readStartError !== null ? readStartError().catch(() => null) : null;

@@ -33,7 +33,7 @@ export async function readFolder(
     for (const path of (await fs.list(join(root, prefix))).map((name) => `${prefix}${name}`)) {
       const full = join(root, path);
       if (ignored.test(path) || !accepts(path)) continue;
-      if (toSlashes((await fs.realPath(full).catch(() => null)) ?? "") !== full) continue;
+      if (toSlashes((await fs.realPath(full)) ?? "") !== full) continue;
       const stat = await fs.stat(full);
       count(stat?.kind === "file" ? stat.size : 0);
       if (stat?.kind === "directory") await add(`${path}/`);

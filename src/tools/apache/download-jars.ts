@@ -34,6 +34,7 @@ export async function downloadJars(
   const getFile = ({ path }: PinnedJar) => `${into}/${basename(path)}`;
   const missing: PinnedJar[] = [];
   for (const jar of jars) {
+    // Best effort: the jar is downloaded otherwise.
     const bytes = await fs.readFile(`${settings.localRepository}/${jar.path}`).catch(() => null);
     if (bytes !== null && createHash("sha256").update(bytes).digest("hex") === jar.sha256)
       await fs.writeFile(getFile(jar), bytes);
@@ -48,6 +49,7 @@ export async function downloadJars(
   const failures: StormLabError[] = [];
   let isRunning = true;
   const progress = timers.every(progressMs, () => {
+    // Best effort: the sizes only show the progress.
     void Promise.all(missing.map((jar) => fs.stat(getFile(jar)).catch(() => null))).then((stats) => {
       if (isRunning)
         onDownload(

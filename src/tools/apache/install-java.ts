@@ -16,7 +16,7 @@ const installers: readonly (readonly [program: string, formatCommand: (version: 
 
 /** Each way puts the JDK where storm-lab looks for one, so the user sets no variable. */
 export async function describeJdkInstall(runtime: Runtime, version: number): Promise<Text> {
-  const isMac = (await runtime.fs.stat("/Library/Java").catch(() => null)) !== null;
+  const isMac = (await runtime.fs.stat("/Library/Java")) !== null;
   const page = `https://adoptium.net/temurin/releases/?version=${version}`;
   const [system, folder] =
     shellKind === "windows" ? ["Windows", `${runtime.processes.environment.HOME}/.jdks`] : ["Linux", "~/.jdks"];

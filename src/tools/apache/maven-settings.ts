@@ -1,6 +1,6 @@
 /** Reads how this user's Maven reaches Maven Central. Source: Maven's Settings Reference, and its guide to mirror settings. */
 import { dirname } from "../../platform/base/paths.ts";
-import { findProgram, type Runtime } from "../../runtime/index.ts";
+import { findProgram, ignoreDenied, type Runtime } from "../../runtime/index.ts";
 import {
   findXml,
   isXmlProblem,
@@ -54,7 +54,8 @@ async function readSettingsFiles(runtime: Runtime): Promise<{ roots: XmlElement[
   const roots: XmlElement[] = [];
   const broken: BrokenSettings[] = [];
   for (const path of await listSettingsPaths(runtime)) {
-    if ((await runtime.fs.stat(path).catch(() => null)) === null) continue;
+    if ((await runtime.fs.stat(path).catch((error: unknown) => ignoreDenied(error, null))) === null) continue;
+    // Best effort: the file is then reported as broken.
     const parsed = await runtime.fs.readFile(path).then(parseXml, () => unreadable);
     const problem = isXmlProblem(parsed) ? parsed : findMistake(parsed);
     if (problem !== undefined) broken.push({ path, ...problem });

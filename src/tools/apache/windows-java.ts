@@ -37,6 +37,7 @@ async function findHome(runtime: Runtime, java: string): Promise<string> {
 }
 
 async function readJava({ fs }: Runtime, home: string) {
+  // Best effort: a JDK that cannot be read cannot be used, and the search goes on.
   const release = await readTextIfExists(fs, `${home}/release`).catch(() => null);
   const version = /^JAVA_VERSION="(?:1\.)?(\d+)/m.exec(release ?? "")?.[1];
   if (version === undefined || (await fs.stat(`${home}/bin/java.exe`)) === null) return [];

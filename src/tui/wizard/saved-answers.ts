@@ -1,5 +1,6 @@
 /** Saves the answers of an interrupted wizard as they were typed, until a later run for the same file is completed. */
 import type { ProvisionContext } from "../../../provision/index.ts";
+import { readTextIfExists } from "../../runtime/index.ts";
 
 /** Each question with its answer, in the order of the questions. */
 export type SavedAnswers = ReadonlyArray<readonly [question: string, text: string]>;
@@ -9,8 +10,9 @@ export type SavedAnswers = ReadonlyArray<readonly [question: string, text: strin
  * understands.
  */
 export async function readKept({ runtime, home }: ProvisionContext, file: string | null): Promise<SavedAnswers> {
+  const text = await readTextIfExists(runtime.fs, getAnswersPath(home));
+  if (text === null) return [];
   try {
-    const text = new TextDecoder().decode(await runtime.fs.readFile(getAnswersPath(home)));
     const { version, file: about, answers } = JSON.parse(text) as Readonly<Record<string, unknown>>;
     return version === formatVersion && about === file && Array.isArray(answers) && answers.every(isPair)
       ? answers

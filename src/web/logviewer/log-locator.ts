@@ -3,7 +3,7 @@
  * log folder. A name never leads outside of these folders, even through a link that a worker has made.
  */
 import { pushAll } from "../../platform/base/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { listFolderIfExists, type Runtime } from "../../runtime/index.ts";
 
 /** A node's folders of logs, by its host name in the UI. */
 export type LogFolders = Readonly<Record<string, readonly string[]>>;
@@ -89,7 +89,7 @@ export class LogLocator {
 
   /** Returns the names in a folder, or only the wanted one. Returns none when the folder is missing. */
   async #list(folder: string, onlyName?: string): Promise<string[]> {
-    const names = await this.#runtime.fs.list(folder).catch((): string[] => []);
+    const names = await listFolderIfExists(this.#runtime.fs, folder);
     return onlyName === undefined ? names : names.filter((name) => name === onlyName);
   }
 

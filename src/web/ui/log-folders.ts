@@ -2,7 +2,7 @@
  * Finds the log folders that this daemon serves and cleans: those of its own node, or of all current nodes of a cluster on this machine.
  * The folders also tell the names of these nodes.
  */
-import type { Runtime } from "../../runtime/index.ts";
+import { listFolderIfExists, type Runtime, readTextIfExists } from "../../runtime/index.ts";
 import type { UiNode } from "../../storm/client/index.ts";
 import { parseStormYaml } from "../../storm/conf/index.ts";
 import type { CleanedNode, LogFolders } from "../logviewer/index.ts";
@@ -54,7 +54,7 @@ export async function listNodeNames(
 
 /** Returns `nodeN/logs` by the node's own host name. The logs of the ensemble's server N belong to the same node. */
 async function listClusterFolders(runtime: Runtime, folder: string): Promise<LogFolders> {
-  const servers = await list(runtime, `${folder}/zk-cluster`);
+  const servers = await listFolderIfExists(runtime.fs, `${folder}/zk-cluster`);
   const folders: Record<string, string[]> = {};
   for (const { number, node, values } of await listNodes(runtime, folder)) {
     const host = values["storm.local.hostname"];
@@ -69,12 +69,12 @@ interface ClusterNode {
   readonly number: number;
   /** The node's folder. */
   readonly node: string;
-  /** The values of its storm.yaml. An empty value means that the file cannot be read. */
+  /** The values of its storm.yaml. An empty value means that the file is missing or wrong. */
   readonly values: Readonly<Record<string, unknown>>;
 }
 
 async function listNodes(runtime: Runtime, folder: string): Promise<ClusterNode[]> {
-  const numbers = (await list(runtime, folder))
+  const numbers = (await listFolderIfExists(runtime.fs, folder))
     .flatMap((name) => /^node(\d+)$/.exec(name)?.[1] ?? [])
     .map(Number)
     .sort((a, b) => a - b);
@@ -87,13 +87,11 @@ async function listNodes(runtime: Runtime, folder: string): Promise<ClusterNode[
 }
 
 async function readStormYaml({ fs }: Runtime, path: string): Promise<Readonly<Record<string, unknown>>> {
+  const text = await readTextIfExists(fs, path);
+  if (text === null) return {};
   try {
-    return parseStormYaml(Buffer.from(await fs.readFile(path)).toString("utf8"), path).values;
+    return parseStormYaml(text, path).values;
   } catch {
     return {};
   }
-}
-
-function list({ fs }: Runtime, path: string): Promise<string[]> {
-  return fs.list(path).catch((): string[] => []);
 }

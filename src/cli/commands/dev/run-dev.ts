@@ -71,7 +71,7 @@ async function listSources({ fs }: Runtime, path: string, isJava: boolean): Prom
   if (!isJava) return [path, ...(await listScripts(fs, path))];
   if (path.endsWith(".jar")) return [path];
   const { listJavaSources } = await import("../../../storm/java/sources/index.ts");
-  // The run reports a pom that cannot be read.
+  // Best effort: the run reports a pom that cannot be read.
   return [...(path.endsWith(".java") ? [path] : []), ...(await listJavaSources(fs, path).catch(() => []))];
 }
 

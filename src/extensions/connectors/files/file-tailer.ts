@@ -29,6 +29,8 @@ export class FileTailer {
   /** The files by inode. The one that was read last comes last. Only `next` closes a file. */
   private readonly files = new Map<string, TailedFile>();
   private readonly done = new Set<string>();
+  /** The inodes of the files whose error is in the log. */
+  private readonly unreadable = new Set<string>();
   private timer: Timer | null = null;
   private round: Promise<void> | null = null;
 
@@ -102,11 +104,14 @@ export class FileTailer {
     const found = await findFiles(runtime.fs, pattern);
     for (const each of found.filter(({ inode }) => isMine(inode))) {
       const known = this.files.get(each.inode);
-      if (known === undefined) await this.tail(each, kept.get(each.inode) ?? null);
-      else known.path = each.path;
+      const offset = kept.get(each.inode);
+      if (known !== undefined) known.path = each.path;
+      else if (offset !== undefined) await this.tail(each, offset);
+      else await this.tailNew(each);
     }
     const inodes = new Set(found.map(({ inode }) => inode));
     for (const file of this.files.values()) file.isLeft = !inodes.has(file.inode);
+    for (const inode of this.unreadable) if (!inodes.has(inode)) this.unreadable.delete(inode);
     this.options.onFound(found.length);
   }
 
@@ -114,6 +119,18 @@ export class FileTailer {
     const file = await TailedFile.open(this.options.runtime, found, before);
     if (file !== null) this.files.set(found.inode, file);
     return file;
+  }
+
+  /** A new file that cannot be read must not hold the others back. Each round tries it again. */
+  private async tailNew(found: FoundFile): Promise<void> {
+    try {
+      await this.tail(found, null);
+      this.unreadable.delete(found.inode);
+    } catch (error) {
+      if (this.unreadable.has(found.inode)) return;
+      this.unreadable.add(found.inode);
+      this.options.runtime.log.error(`${found.path} cannot be read: ${getErrorMessage(error)}`);
+    }
   }
 
   /** Finds a file that was renamed while nobody looked, so that the pattern no longer matches. */

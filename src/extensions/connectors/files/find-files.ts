@@ -1,6 +1,6 @@
 /** Finds files by a pattern: a folder, a path, or a path with `*` and `?`. */
 import { dirname, getRoot, join, toSlashes } from "../../../platform/base/paths.ts";
-import type { FileHandle, FileSystem } from "../../../runtime/index.ts";
+import { type FileHandle, type FileSystem, ignoreMissing, listFolderIfExists } from "../../../runtime/index.ts";
 
 export interface FoundFile {
   readonly path: string;
@@ -45,7 +45,7 @@ export async function openFound(
   fs: FileSystem,
   { path, inode }: Pick<FoundFile, "path" | "inode">,
 ): Promise<FileHandle | null> {
-  const handle = await fs.open(path, "read").catch(() => null);
+  const handle = await fs.open(path, "read").catch((error: unknown) => ignoreMissing(error, null));
   if (handle === null || (await fs.stat(path))?.inode === inode) return handle;
   await handle.close();
   return null;
@@ -62,17 +62,12 @@ async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
       paths = paths.map((path) => join(path, part));
       continue;
     }
-    const names = await Promise.all(paths.map(async (path) => ({ path, names: await listNames(fs, path) })));
+    const names = await Promise.all(paths.map(async (path) => ({ path, names: await listFolderIfExists(fs, path) })));
     const matches = (name: string): boolean =>
       globToRegex(part).test(name) && (part.startsWith(".") || !name.startsWith(".")) && !compressed.test(name);
     paths = names.flatMap(({ path, names }) => names.filter(matches).map((name) => join(path, name)));
   }
   return paths;
-}
-
-/** Returns no names when the folder is missing or cannot be read. */
-function listNames(fs: FileSystem, folder: string): Promise<string[]> {
-  return fs.list(folder).catch(() => []);
 }
 
 function globToRegex(part: string): RegExp {

@@ -96,6 +96,7 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
 /** A program for the cluster often has a branch with a LocalCluster, so the jars of the daemons always count. */
 export async function openStormJars(fs: FileSystem, home: string, names: RegExp): Promise<JarFile[]> {
   const paths = (await findStormJars(fs, home)).filter((path) => names.test(basename(path)));
+  // Best effort: Java, too, passes over a jar that it cannot open.
   const jars = paths.map((path) => JarFile.open(fs, path).catch(() => null));
   return (await Promise.all(jars)).filter((jar) => jar !== null);
 }

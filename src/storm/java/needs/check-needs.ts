@@ -119,6 +119,7 @@ function describeOther(name: string): Text {
 /** Returns null if nothing is known to be wrong. */
 async function checkFile({ fs }: Runtime, { path, use, site }: FileNeed, folder: string | null): Promise<Text | null> {
   const slashed = systemFeatures.hasDrives || use === "writes" ? path.replaceAll("\\", "/") : path;
+  // Best effort: the program cannot use a path that cannot be looked at, whatever the reason is.
   if ((await fs.stat(use === "writes" ? dirname(slashed) : slashed).catch(() => null)) !== null) return null;
   // Elsewhere, a path of Windows with backslashes is the name of one file in the working folder.
   if (use === "writes" && !systemFeatures.hasDrives && !path.includes("/")) return null;

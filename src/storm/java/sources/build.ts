@@ -122,6 +122,7 @@ async function buildJar(
 /** The program runs in its project's folder, but the user may have named a file of the shell's. A plain word may be a topology's name. */
 async function keepMeaning(fs: FileSystem, arg: string, workingFolder: string | null): Promise<string> {
   if (workingFolder === null || workingFolder === resolve(".")) return arg;
+  // Best effort: the argument may be any text.
   const kind = (await fs.stat(resolve(arg)).catch(() => null))?.kind;
   const isPath = kind !== undefined && /[./\\]/.test(arg);
   return isPath ? resolve(arg) : arg;

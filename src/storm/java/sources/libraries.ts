@@ -105,6 +105,7 @@ async function readConnectorClasses(fs: FileSystem, jars: readonly string[]): Pr
 
 /** Leaves out a jar that contains Storm, and a broken one. The link step says what is wrong with these. */
 async function openWithoutStorm(fs: FileSystem, paths: readonly string[]): Promise<JarFile[]> {
+  // Best effort: the link step opens these jars again.
   const opened = await Promise.all(paths.map((path) => JarFile.open(fs, path).catch(() => null)));
   return opened.filter((jar) => jar !== null).filter((jar) => !hasStorm(jar));
 }

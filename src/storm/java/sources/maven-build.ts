@@ -40,7 +40,9 @@ async function findJar(fs: FileSystem, target: string, mainClass: string): Promi
   const jars = await Promise.all(
     names.map(async (name) => ({ path: join(target, name), stat: await fs.stat(join(target, name)) })),
   );
-  for (const { path } of jars.sort((a, b) => (b.stat?.modifiedMs ?? 0) - (a.stat?.modifiedMs ?? 0)))
+  for (const { path } of jars.sort((a, b) => (b.stat?.modifiedMs ?? 0) - (a.stat?.modifiedMs ?? 0))) {
+    // Best effort: a broken jar of an earlier build may lie beside the right one.
     if ((await listJarClasses(fs, path).catch(() => null))?.has(mainClass) === true) return path;
+  }
   return null;
 }

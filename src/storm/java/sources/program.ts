@@ -42,7 +42,7 @@ const settingsFile = /\.(properties|ya?ml|xml)$|^META-INF\/services\//;
 /** Returns true for a file `.java`, and for a folder with Java sources, or with the build file of a program for Java's platform. */
 export async function isJavaSource(fs: FileSystem, path: string): Promise<boolean> {
   if (path.endsWith(".java")) return true;
-  if ((await fs.stat(path).catch(() => null))?.kind !== "directory") return false;
+  if ((await fs.stat(path))?.kind !== "directory") return false;
   for (const name of ["pom.xml", ...Object.keys(otherLanguages)])
     if ((await fs.stat(join(path, name))) !== null) return true;
   return (await new SourceTree(fs).listBelow(resolve(path))).some(isSourcePath);

@@ -1,7 +1,13 @@
 /** Finds the project to which a source belongs. A repository may have many, such as one for each chapter of a book. */
 import { posix } from "node:path";
 import { basename, dirname, join, relative, resolve } from "../../../platform/base/paths.ts";
-import { type FileSystem, listFiles, readTextIfExists } from "../../../runtime/index.ts";
+import {
+  type FileSystem,
+  ignoreDenied,
+  listFiles,
+  readBytesIfExists,
+  readTextIfExists,
+} from "../../../runtime/index.ts";
 import { findXml, isXmlProblem, mavenFileError, parseXml, readXmlText, type XmlElement } from "../../../tools/index.ts";
 import { type BuildFile, emptyBuildFile, type ResourceFolder } from "./build-file.ts";
 import { parseGradleScript, parseLeiningenScript } from "./build-scripts.ts";
@@ -37,7 +43,10 @@ export async function findProject(tree: SourceTree, source: string, given: strin
   // A build file that lies far above may have nothing to do with the source.
   const top = [own, aboveSrc, given].reduce<string>((a, b) => (b && b.length < a.length ? b : a), own);
   for (let folder = own; ; folder = dirname(folder)) {
-    const { files } = await tree.list(folder);
+    const files = await tree.list(folder).then(
+      (entries) => entries.files,
+      (error: unknown) => ignoreDenied<string[]>(error, []),
+    );
     const buildFile = buildFileNames.map((name) => join(folder, name)).find((path) => files.includes(path));
     if (buildFile !== undefined) return readProject(fs, buildFile);
     if (folder === top || folder === dirname(folder)) break;
@@ -134,7 +143,7 @@ async function readParents(fs: FileSystem, first: string, pom: XmlElement): Prom
     if (parent === undefined || poms.size > parentsMax) break;
     const named = resolve(dirname(path), readXmlText(parent, "relativePath") || "..");
     const file = named.endsWith(".xml") ? named : join(named, "pom.xml");
-    const bytes = await fs.readFile(file).catch(() => null);
+    const bytes = await readBytesIfExists(fs, file);
     if (bytes === null) continue;
     const found = await parseXml(bytes);
     if (isXmlProblem(found)) throw mavenFileError(file, found);

@@ -1,7 +1,7 @@
 /** Finds and reads the Java sources in folders. Each folder and file is read only once. */
 import { pushAll } from "../../../platform/base/index.ts";
 import { join, relative } from "../../../platform/base/paths.ts";
-import type { FileSystem } from "../../../runtime/index.ts";
+import { type FileSystem, ignoreDenied, listFolderIfExists } from "../../../runtime/index.ts";
 import { parseSourceFile, type SourceFile } from "./source-file.ts";
 
 interface Entries {
@@ -17,6 +17,7 @@ const labCopies = /^(solution|before-reset(-\d+)?)$/;
 const inStandardFolder = /\/src\/main\/java(\/|$)/;
 /** A search ends here, so that it ends soon in a home folder, too. */
 const foldersMax = 5000;
+const noEntries: Entries = { files: [], folders: [] };
 
 /** All paths are absolute. */
 export class SourceTree {
@@ -59,7 +60,7 @@ export class SourceTree {
     const found: string[] = [];
     const folders = [root];
     for (const folder of folders) {
-      const entries = await this.list(folder);
+      const entries = await this.list(folder).catch((error: unknown) => ignoreDenied(error, noEntries));
       pushAll(found, entries.files);
       if (folders.length < foldersMax) pushAll(folders, entries.folders.filter(isSearched));
     }
@@ -74,13 +75,23 @@ export class SourceTree {
   }
 
   async #readEntries(folder: string): Promise<Entries> {
-    const names = (await this.fs.list(folder).catch(() => [])).filter((name) => !name.startsWith("."));
+    const names = (await listFolderIfExists(this.fs, folder)).filter((name) => !name.startsWith("."));
     const paths = names.sort().map((name) => join(folder, name));
-    const kinds = await Promise.all(paths.map(async (path) => (await this.fs.stat(path).catch(() => null))?.kind));
+    const kinds = await Promise.all(paths.map((path) => this.#readKind(path)));
     return {
       files: paths.filter((_, at) => kinds[at] === "file"),
       folders: paths.filter((_, at) => kinds[at] === "directory"),
     };
+  }
+
+  async #readKind(path: string): Promise<string | undefined> {
+    try {
+      return (await this.fs.stat(path))?.kind;
+    } catch (error) {
+      if (isSourcePath(path)) throw error;
+      // Windows tells nothing about some files of its own, such as pagefile.sys.
+      return undefined;
+    }
   }
 }
 

@@ -73,6 +73,7 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
   /** Most rounds find the cluster and the file as they were. */
   async #query(question: SchedulerInput): Promise<SchedulerResponse> {
     const { fs, clock } = this.#runtime;
+    // Best effort: the next line reports it, and nimbus goes on.
     const code = await readTextIfExists(fs, this.name).catch(() => null);
     if (code === null) return { fault: `${this.name} cannot be read` };
     const requestKey = JSON.stringify([code, question]);

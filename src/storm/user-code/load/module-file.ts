@@ -29,7 +29,7 @@ export type ModuleExports = Readonly<Record<string, unknown>>;
 /** The command `java` takes a name without its extension, so students type that here, too. */
 async function suggestExtension({ fs }: Runtime, path: string): Promise<Text | null> {
   for (const file of [".ts", ".js", ".java"].map((extension) => `${path}${extension}`))
-    if ((await fs.stat(file).catch(() => null))?.kind === "file")
+    if ((await fs.stat(file))?.kind === "file")
       return { en: `give the name with its extension: ${file}`, zh: `请写上扩展名：${file}` };
   return null;
 }
@@ -191,6 +191,7 @@ async function sourceError(
 async function readStripped({ fs }: Runtime, location: string): Promise<string | null> {
   const [, file] = /^(.*\.[cm]?ts):\d+$/.exec(location) ?? [];
   if (file === undefined) return null;
+  // Best effort: an error here would hide the user's own.
   // The location may come from a URL, in which spaces and Chinese letters are escaped.
   const bytes = await fs
     .readFile(file)

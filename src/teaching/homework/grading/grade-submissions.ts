@@ -242,7 +242,7 @@ async function hasJavaAnswer(
 ): Promise<boolean> {
   if (homework.mainClass === null) return false;
   for (const submission of submissions) {
-    // The submission's own row says why it cannot be read.
+    // Best effort: the submission's own row says why it cannot be read.
     const files = await readSubmission(fs, homework, folder, submission).catch(() => null);
     if (files !== null && isJava(homework, files)) return true;
   }

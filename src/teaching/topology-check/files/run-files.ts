@@ -65,8 +65,8 @@ export class RunFiles implements AsyncDisposable {
     return path.startsWith(`${this.#codeFolder}/resources/`) ? relative(this.#codeFolder, path) : nameFile(path);
   }
 
-  /** The user's code may have tried a path that it cannot open. */
   #stat(path: string) {
+    // Best effort: the user's code may have tried a path that it cannot open.
     return this.#fs.stat(path).catch(() => null);
   }
 }

@@ -81,6 +81,7 @@ function expandSummary(name: string, times: Summary): MonitorValue[] {
 
 /** Returns the file descriptors of this process; −1 where the system does not report them. */
 async function countFileDescriptors(fs: FileSystem): Promise<{ readonly open: number; readonly max: number }> {
+  // Best effort: `mntr` must answer also when no descriptor is left.
   try {
     const open = (await fs.list("/proc/self/fd")).length;
     const limits = Buffer.from(await fs.readFile("/proc/self/limits")).toString("utf8");
