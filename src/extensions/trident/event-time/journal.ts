@@ -1,7 +1,28 @@
 /**
- * Keeps one key group in an opaque map state, as a journal: numbered entries with the cells of each batch, and a head. An entry never
- * changes, and is read only to restore the group. Old entries expire with their windows, or a snapshot replaces them. They are removed one
- * batch later, since a replay needs them. This code is pure.
+ * Keeps one key group in an opaque map state, as a journal: numbered entries with the cells of each batch, and a head
+ * that says which entries count. So a batch writes only what it adds, however large the open windows are. This code
+ * is pure.
+ *
+ * Five batches with tumbling windows of 10 s, and the head after each:
+ *
+ * | batch | what happens                                 | writes entry    | removes | oldest | first | end |
+ * |-------|----------------------------------------------|-----------------|---------|--------|-------|-----|
+ * | 1     | tuples of second 3                           | 0               |         | 0      | 0     | 1   |
+ * | 2     | tuples of second 8                           | 1               |         | 0      | 0     | 2   |
+ * | 3     | second 12; the first window closes           | 2               |         | 0      | 2     | 3   |
+ * | 4     | second 14                                    | 3               | 0, 1    | 2      | 2     | 4   |
+ * | 5     | second 15; the journal has grown too large   | 4 (snapshot), 5 |         | 2      | 4     | 6   |
+ *
+ * If batch 3 is replayed, the opaque state gives back the head of batch 2. The task builds the first window again from
+ * the entries 0 and 1, and emits it again. That is why only batch 4 may remove them.
+ *
+ * Invariants:
+ *
+ * - `oldest` ≤ `first` ≤ `end`. The entries from `first` to before `end`, added in order to a new operator that then
+ *   advances to the head's watermark, give the state of the group. They are read only for that.
+ * - A batch neither changes nor removes an entry that counts in the head before it. So a replay needs only that head.
+ * - Entries leave only at the front. An expired one waits behind an older one that still matters.
+ * - A snapshot has the group as it was before the batch. It replaces all earlier entries, and the batch's own follows.
  */
 import { findMax } from "../../../platform/base/index.ts";
 import type { Values } from "../../../storm/topology/index.ts";

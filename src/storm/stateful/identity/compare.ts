@@ -1,6 +1,31 @@
 /**
- * A state has an identity, of which there are two copies: one in ZooKeeper beside the positions of its sources, and one in its database.
- * The state and the positions belong together only if the two copies agree. This code is pure.
+ * Decides whether a state belongs to the positions of its sources. This code is pure.
+ *
+ * A word count has read 100 lines. ZooKeeper has the position, line 100, and a database has the counts. If only the
+ * counts go, 100 lines are lost. If only the position goes, they count twice. So a state has an identity, with one copy
+ * beside each half: `recorded` in ZooKeeper, and `stored` in the database. Below, wc-1 and wc-2 are the ids of two
+ * submits of that topology:
+ *
+ * | what has happened                         | recorded | stored               | verdict     |
+ * |-------------------------------------------|----------|----------------------|-------------|
+ * | nothing yet                               | none     | none                 | empty       |
+ * | wc-1 has run                              | wc-1     | wc-1                 | continues   |
+ * | a task of wc-2 died between its writes    | wc-1     | wc-2, previous wc-1  | continues   |
+ * | the database was deleted                  | wc-2     | none                 | missing     |
+ * | an old copy of the database was put back  | wc-2     | wc-1                 | other       |
+ * | `down` has removed ZooKeeper's data       | none     | wc-2                 | no-position |
+ * | `submit --fresh`                          | none     | an older generation  | empty       |
+ *
+ * Copies that agree must also fit the new topology: its form of the state, its sources, and a bolt's number of tasks.
+ *
+ * Invariants:
+ *
+ * - Tasks write the identities, before anything else of the state (`claim.ts`). So they say what has run.
+ * - A task writes the database first, and reads ZooKeeper first. So `stored` may be ahead of `recorded`, and then names
+ *   it as `previousId`. If it is behind, it is not the database that the positions belong to.
+ * - The same comparison guards twice: in `submit` before the old topology stops (`submit/states/decide.ts`), and in
+ *   each task that opens the state.
+ * - An identity changes with a submit, not with a checkpoint. So an older copy from the same submit passes here.
  */
 import { requireDataFormat } from "../../../runtime/index.ts";
 import type { StateForm } from "../../topology/index.ts";

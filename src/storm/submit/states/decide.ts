@@ -1,4 +1,25 @@
-/** Decides what a submit without `--from` does with the states of its topology (docs/decisions/110). This code is pure. */
+/**
+ * Decides what a submit without `--from` does with the states of its topology (docs/decisions/110). It builds on the
+ * verdicts of `stateful/identity/compare.ts`, so read that file first. This code is pure.
+ *
+ * A word count has read 100 lines, and is submitted again:
+ *
+ * | the counts                                      | decision                                          |
+ * |-------------------------------------------------|---------------------------------------------------|
+ * | are in the same database as before              | `continuing`: it goes on with line 101            |
+ * | are in the memory of the topology it replaces   | `inMemory`: a savepoint carries them over         |
+ * | were in the memory of a killed topology         | `losses`: they would lack 100 lines               |
+ * | are in a database, but their bolt was removed   | `losses`: they would never fit the position again |
+ * | are in a database that does not fit             | SL-STATE-MISMATCH                                 |
+ * | the same in Trident, with `--fresh`             | `reset`: they are emptied, and line 1 comes next  |
+ *
+ * Invariants:
+ *
+ * - Nothing has been changed yet, so after a refusal the old topology runs on.
+ * - Each of `losses` needs `--accept-state-loss`. That lets a state begin empty or be given up. It never lets a state
+ *   go on after a mismatch.
+ * - If ZooKeeper does not answer, each state of the running topology counts as a loss.
+ */
 import type { Text } from "../../../platform/i18n/index.ts";
 import {
   compareIdentities,

@@ -1,6 +1,22 @@
 /**
- * Judges a run with faults, as docs/check.md specifies it. Further runs show whether something is lost or counts twice, and the trace shows
- * why. This code is pure, but asks for those runs.
+ * Judges a run with faults, as docs/check.md specifies it. Further runs show whether something is lost or counts
+ * twice, and the trace shows why. This code is pure, but asks for those runs.
+ *
+ * A smaller number need not be a loss. A bolt adds up the messages +10 and −3, and a fault makes the spout replay −3:
+ *
+ * | run       | input                            | sum | a run with the fault that has this sum |
+ * |-----------|----------------------------------|-----|----------------------------------------|
+ * | reference | each message once                | 7   | is exact                               |
+ * | second    | the same replays, but no fault   | 4   | has counted the message twice          |
+ * | third     | without the replayed messages    | 10  | has lost the message                   |
+ *
+ * Invariants:
+ *
+ * - The second and the third run have no fault. Each is made only when it is needed, and at most once for a verdict.
+ * - After replays, a loss needs evidence: from the trace (`loss-causes.ts`), or from the values
+ *   (`loss-or-duplicate.ts`). A difference without evidence is a duplicate or a doubt.
+ * - Trident has no third run, since no run can leave a batch out.
+ * - The duplicates of replays are reported only if the views have shown no other mistake.
  */
 
 import type { Text } from "../../../platform/i18n/index.ts";

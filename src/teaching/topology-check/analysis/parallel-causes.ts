@@ -1,4 +1,36 @@
-/** Finds out why a run with several tasks or workers differs from the reference. This code is pure. */
+/**
+ * Finds out why a run with several tasks or workers differs from the reference, the run with one task for each
+ * component. This code is pure.
+ *
+ * Take the word count `lines → split → count` on the input "a a a", whose reference has a = 3. Each mistake leaves
+ * another sign:
+ *
+ * | the mistake                        | the parallel run                             | cause            | blamed |
+ * |------------------------------------|----------------------------------------------|------------------|--------|
+ * | each spout task reads the file     | two tasks emit "a a a", so a = 6             | input-read-twice | lines  |
+ * | `count` has a shuffle grouping     | one task has a = 2, and another a = 1        | key-split        | count  |
+ * | the same, with one map for all     | two tasks each publish a = 3                 | shared-variable  | count  |
+ * | each task writes the same file     | the file lacks the lines of a task           | file-overwritten | count  |
+ * | `count` needs its tuples in order  | they overtake each other in `split`'s tasks  | order-changed    | split  |
+ *
+ * `findReadTwice` looks for the first row. `judgeParallelRun` finds the others, in three steps:
+ *
+ * 1. What differs? It compares each view of the result (`views.ts`) with the reference.
+ * 2. Where? `findFirstDeviation` looks upstream for a bolt whose emits differ already.
+ * 3. Why? `chooseCause` tells that from the order of the bolt's tuples, and from the placement of its tasks.
+ *
+ * In the second row no view need differ, since the tasks' totals are added up: 2 + 1 = 3. So `findSplitTotal` looks at
+ * each task in the end.
+ *
+ * Invariants:
+ *
+ * - The run has no fault. In `judgeParallelRun`, its spouts have emitted what they emit in the reference.
+ * - Several workers are tried only after the same tasks were right in one. So what differs then had relied on the
+ *   memory of one process.
+ * - A correct topology must not be blamed. A difference that chance, the pace or a permitted order may explain gives
+ *   at most a doubt, which the report shows as "cannot tell".
+ * - A run gets at most one diagnosis, since further differences may only follow from the first.
+ */
 
 import type { Text } from "../../../platform/i18n/index.ts";
 import { isKeyedGrouping } from "../../../storm/topology/index.ts";
