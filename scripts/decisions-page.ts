@@ -12,6 +12,7 @@ export function renderDecisionsPage(folder: string): string {
 
 Made by \`npm run docs\` from the titles in this folder.
 Each decision records a choice that was arguable: its context, what was refused, and what follows.
+A decision describes the present code. One that was replaced is merged into its successor, so some numbers are missing.
 
 ${items.join("\n")}
 `;

@@ -132,7 +132,7 @@ describe("documents", () => {
 
   it("name only source files that exist", () => {
     const named = textFiles
-      .filter(({ path }) => path.endsWith(".md") && !path.startsWith("docs/decisions/") && path !== "CHANGELOG.md")
+      .filter(({ path }) => path.endsWith(".md") && path !== "CHANGELOG.md")
       .flatMap(({ path, text }) =>
         [...text.matchAll(/`((?:src|provision|labs|test|scripts|bench)\/(?!\S*NAME)[\w./-]+\.ts)`/g)].map(
           ([, file = ""]) => ({
