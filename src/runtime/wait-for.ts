@@ -24,7 +24,8 @@ type NotYet = undefined | null | false;
  * Unless the timeout is exact, the last check begins after it. So one slow check does not use it up.
  *
  * @example
- * const stat = await waitFor(runtime, { what: "the pid file", intervalMs: 10, timeoutMs: 5000 }, () => runtime.fs.stat(path));
+ * const options = { what: "the pid file", intervalMs: 10, timeoutMs: 5000 };
+ * const stat = await waitFor(runtime, options, () => runtime.fs.stat(path));
  */
 export async function waitFor<T>(
   { clock, timers, log }: { readonly clock: Clock; readonly timers: Timers; readonly log?: Log },

@@ -18,7 +18,9 @@ const frameLine = /^\s+at (?:[\w.]+\/)?(\S+\(.*?\))/;
 /**
  * Returns the first exception in `text`, followed by its causes. The last one is the original cause. Returns none if there is no exception.
  *
- * @example readJavaException("java.lang.IllegalStateException: closed\n\tat Main.main(Main.java:3)")[0]?.type; // "IllegalStateException"
+ * @example
+ * readJavaException("java.lang.IllegalStateException: closed\n\tat Main.main(Main.java:3)")[0]?.type;
+ * // "IllegalStateException"
  */
 export function readJavaException(text: string): JavaException[] {
   const chain: { type: string; message: string; frames: string[] }[] = [];

@@ -237,7 +237,9 @@ class ComponentDeclarer<S extends StreamFields> implements ComponentHandle<S> {
    *
    * @example
    * const builder = new TopologyBuilder();
-   * builder.setBolt("count", new ShellBolt("python3", "count.py")).addConfiguration(Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS, 5);
+   * builder
+   *   .setBolt("count", new ShellBolt("python3", "count.py"))
+   *   .addConfiguration(Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS, 5);
    */
   addConfiguration(key: string, value: unknown): this {
     return this.addConfigurations({ [key]: value });

@@ -16,7 +16,8 @@ export interface SpoutOutputCollector {
    * value for each declared field, and none is undefined. Throws SL-EMIT-DIRECT if a bolt reads the stream by direct grouping.
    *
    * @example
-   * const emitLine = (collector: SpoutOutputCollector, line: string, lineNumber: number) => collector.emit([line], lineNumber);
+   * const emitLine = (collector: SpoutOutputCollector, line: string, lineNumber: number) =>
+   *   collector.emit([line], lineNumber);
    */
   emit(values: Values, messageId?: unknown): readonly number[];
   /**

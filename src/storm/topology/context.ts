@@ -76,7 +76,8 @@ export interface TopologyContext extends WorkerTopologyContext {
    * with the same name replaces the first.
    *
    * @example
-   * const watchSize = (context: TopologyContext, cache: Map<string, number>) => context.registerGauge("cached", () => cache.size);
+   * const watchSize = (context: TopologyContext, cache: Map<string, number>) =>
+   *   context.registerGauge("cached", () => cache.size);
    */
   registerGauge(name: string, read: () => number): void;
 }

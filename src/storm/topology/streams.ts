@@ -58,7 +58,8 @@ export interface OutputFieldsDeclarer<S extends StreamFields = Flatten<Record<ne
    * throws SL-STREAM-DECLARED if a stream is declared twice.
    *
    * @example
-   * const declareOutputFields = (declarer: OutputFieldsDeclarer) => declarer.declare(["word"]).declareStream("errors", ["line"]);
+   * const declareOutputFields = (declarer: OutputFieldsDeclarer) =>
+   *   declarer.declare(["word"]).declareStream("errors", ["line"]);
    */
   declareStream<const Id extends string, const F extends string>(
     streamId: Id,
