@@ -12,7 +12,10 @@ const groups: readonly (readonly [heading: Text, rows: readonly Row[]])[] = [
         ["quickstart"],
         { en: "start a cluster, and count the words of a text on it", zh: "启动集群，并在上面统计一段文本的词频" },
       ],
-      [["init"], { en: "set up a cluster here, in containers or on hosts", zh: "用向导搭建集群：本机、容器或多台主机" }],
+      [
+        ["init"],
+        { en: "set up a cluster here, in containers or on hosts", zh: "用向导搭建集群：本机、容器或多台主机" },
+      ],
       [["lab"], { en: "do a lab; begin with: storm-lab lab start 1", zh: "做实验；从 storm-lab lab start 1 开始" }],
       [["docs"], { en: "read the book and all documents in a browser", zh: "在浏览器里阅读书和全部文档" }],
     ],
