@@ -48,7 +48,10 @@ export const exactlyOnce: ClusterLab = {
       id: "trident",
       kind: "do",
       check: (context) => isCounted(context, "once", (counted) => counted >= words, allCounted),
-      proof: { fails: /^no topology once runs/, solution: [writeSplit, writeStream, submit("once", "1")] },
+      proof: {
+        fails: /^no topology once runs/,
+        solution: [writeSplit, writeStream, ["submit", "once.ts", "1", "--fresh"]],
+      },
     },
     {
       id: "once",
@@ -56,7 +59,7 @@ export const exactlyOnce: ClusterLab = {
       check: (context) => isCounted(context, "once", (counted) => counted === words),
       proof: {
         fails: /^once: all 2000 lines are sent; 8800 words counted, the text has 8000$/,
-        solution: [makeOpaque, ["submit", "once.ts", "20", "--replace"]],
+        solution: [makeOpaque, ["submit", "once.ts", "20", "--fresh", "--replace"]],
       },
     },
   ],

@@ -24,7 +24,12 @@ export const mistakes: Mistakes = {
   trident: [
     {
       name: "emits only the first word",
-      actions: [writeSplit, editWordCount('.split(" ")', '.split(" ", 1)'), writeStream, ["submit", "once.ts", "9"]],
+      actions: [
+        writeSplit,
+        editWordCount('.split(" ")', '.split(" ", 1)'),
+        writeStream,
+        ["submit", "once.ts", "9", "--fresh"],
+      ],
       fails: /^once: all 2000 lines are sent; 2\d00 words counted/,
       undo: [kill("once")],
     },

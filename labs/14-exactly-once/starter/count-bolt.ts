@@ -4,21 +4,19 @@ import { BadLuck } from "./bad-luck.ts";
 import { Notebook } from "./notebook.ts";
 
 export class CountBolt extends BaseRichBolt {
-  private readonly file: string;
   private readonly run: number;
   private collector!: OutputCollector;
   private notebook!: Notebook;
   private badLuck!: BadLuck;
 
-  constructor(file: string, run: number) {
+  constructor(run: number) {
     super();
-    this.file = file;
     this.run = run;
   }
 
   override prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): void {
     this.collector = collector;
-    this.notebook = new Notebook(this.file);
+    this.notebook = new Notebook(context);
     this.badLuck = new BadLuck(this.notebook, this.run);
     context.publish("counted", () => this.notebook.read("counted"));
   }

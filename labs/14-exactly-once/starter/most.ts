@@ -9,31 +9,24 @@ import {
   type TopologyDefinition,
 } from "storm-lab";
 import { CountBolt } from "./count-bolt.ts";
-import { Notebook, notebookFile } from "./notebook.ts";
+import { Notebook } from "./notebook.ts";
 import { lineAt, lines, linesAtOnce, pauseMs } from "./text.ts";
 
 export default function most([run = "1"]: readonly string[]): TopologyDefinition {
-  const file = notebookFile("most", Number(run));
   const builder = new TopologyBuilder();
-  builder.setSpout("lines", new MostSpout(file));
-  builder.setBolt("count", new CountBolt(file, Number(run))).shuffleGrouping("lines");
+  builder.setSpout("lines", new MostSpout());
+  builder.setBolt("count", new CountBolt(Number(run))).shuffleGrouping("lines");
   return { name: "most", topology: builder.createTopology() };
 }
 
 class MostSpout extends BaseRichSpout {
-  private readonly file: string;
   private collector!: SpoutOutputCollector;
   private notebook!: Notebook;
   private dueMs = 0;
 
-  constructor(file: string) {
-    super();
-    this.file = file;
-  }
-
   override open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
-    this.notebook = new Notebook(this.file);
+    this.notebook = new Notebook(context);
     context.publish("sent", () => this.notebook.read("sent"));
   }
 

@@ -13,11 +13,16 @@ import { Notebook, notebookFile } from "./notebook.ts";
 import { lineAt, lines, linesAtOnce, pauseMs, wordsPerLine } from "./text.ts";
 import { countWords, createState } from "./word-count.ts";
 
+/** Only the worker knows where its notebook is. 只有 worker 知道它的 notebook 在哪里。 */
+const state = {
+  guarantee: createState("").guarantee,
+  makeState: (conf: Conf, context: TopologyContext) => createState(notebookFile(context)).makeState(conf, context),
+};
+
 export default function once([run = "1"]: readonly string[]): TopologyDefinition {
-  const file = notebookFile("once", Number(run));
   const topology = new TridentTopology();
-  const text = topology.newStream<"line">(`lines-${new Notebook(file).read("begun")}`, new BatchSpout());
-  countWords(text, createState(file)).each(["word", "count"], new Tell(file, Number(run)), []);
+  const text = topology.newStream<"line">(`lines-${run}`, new BatchSpout());
+  countWords(text, state).each(["word", "count"], new Tell(Number(run)), []);
   const conf = { "topology.trident.batch.emit.interval.millis": pauseMs, "topology.message.timeout.secs": 5 };
   return { name: "once", conf, topology: topology.build() };
 }
@@ -58,18 +63,16 @@ class BatchSpout implements IPartitionedTridentSpout<number> {
 
 /** The state has changed. 状态已经改变。 */
 class Tell implements TridentFunction {
-  private readonly file: string;
   private readonly run: number;
   private badLuck!: BadLuck;
   private readonly counts = new Map<string, number>();
 
-  constructor(file: string, run: number) {
-    this.file = file;
+  constructor(run: number) {
     this.run = run;
   }
 
   prepare(_conf: Conf, context: TopologyContext): void {
-    this.badLuck = new BadLuck(new Notebook(this.file), this.run);
+    this.badLuck = new BadLuck(new Notebook(context), this.run);
     context.publish("counted", () => this.sum());
   }
 

@@ -2,7 +2,10 @@
 import * as trident from "storm-lab/trident";
 
 /** Returns each word with its new count. 返回每个单词和它的最新计数。 */
-export function countWords(lines: trident.Stream<"line">, state: ReturnType<typeof createState>): trident.Stream {
+export function countWords(
+  lines: trident.Stream<"line">,
+  state: trident.StateFactory<trident.MapState<number>>,
+): trident.Stream {
   // Replace the next line: split, group, count. 替换下一行：拆分、分组、计数。
   throw new Error("countWords is not written yet");
 }

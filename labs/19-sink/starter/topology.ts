@@ -21,9 +21,14 @@ const text = Array.from({ length: 400 }, (_, index) => words[index % words.lengt
 
 export default function counting(): TopologyDefinition {
   const builder = new TopologyBuilder();
-  builder.setSpout("batches", new BatchSpout(resolve("counts")));
-  builder.setBolt("sink", new SinkBolt(resolve("counts"))).globalGrouping("batches");
+  builder.setSpout("batches", new BatchSpout());
+  builder.setBolt("sink", new SinkBolt()).globalGrouping("batches");
   return { name: "sink", topology: builder.createTopology() };
+}
+
+/** On the worker's node, beside the code. Each submit has a new one. 在 worker 所在的节点上，每次提交都是新的。 */
+function getStoreFile(context: TopologyContext): string {
+  return resolve(context.codeDirectory, `${context.topologyId}.db`);
 }
 
 /** The batch `txid` has the words from `from` up to `to`. 批次 `txid` 包含从 `from` 到 `to` 的词。 */
@@ -34,19 +39,13 @@ interface Place {
 }
 
 class BatchSpout extends BaseRichSpout {
-  private readonly file: string;
   private collector!: SpoutOutputCollector;
   private places!: FileStore<Place>;
   private waits = false;
 
-  constructor(file: string) {
-    super();
-    this.file = file;
-  }
-
   override open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
-    this.places = new FileStore(`${this.file}-${context.topologyId}.db`, "spout");
+    this.places = new FileStore(getStoreFile(context), "spout");
     context.publish("acked", () => this.place().from);
   }
 
@@ -80,18 +79,12 @@ class BatchSpout extends BaseRichSpout {
 }
 
 class SinkBolt extends BaseRichBolt {
-  private readonly file: string;
   private collector!: OutputCollector;
   private store!: FileStore<Entry>;
   private notes!: FileStore<number>;
 
-  constructor(file: string) {
-    super();
-    this.file = file;
-  }
-
   override prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): void {
-    const file = `${this.file}-${context.topologyId}.db`;
+    const file = getStoreFile(context);
     this.collector = collector;
     this.store = new FileStore(file, "store");
     this.notes = new FileStore(file, "notes");

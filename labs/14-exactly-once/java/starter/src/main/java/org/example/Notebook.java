@@ -1,6 +1,5 @@
 package org.example;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,20 +21,20 @@ public class Notebook {
     private final Path file;
     private final Properties notes = new Properties();
 
-    /** In the folder from which the topology is submitted. 在提交 topology 的文件夹里。 */
+    /** Each submit has a new name. 每次提交都用新的名字。 */
     public static String getFile(String way, int run) {
-        return new File(way + "-" + run + ".properties").getAbsolutePath();
+        return way + "-" + run + "-" + System.currentTimeMillis() + ".properties";
     }
 
     public static synchronized Notebook open(String file) {
         return OPEN.computeIfAbsent(file, Notebook::new);
     }
 
-    private Notebook(String path) {
-        file = Paths.get(path);
+    /** The file lies on the worker's node, in Storm's folder. 文件在 worker 所在节点上，Storm 的文件夹里。 */
+    private Notebook(String name) {
+        file = Paths.get(System.getProperty("storm.local.dir", "."), name);
         if (!Files.exists(file)) {
-            // Tells a new notebook from an earlier one of the same name. 区分同名的新旧 notebook。
-            write("begun", System.currentTimeMillis());
+            return;
         }
         try (InputStream in = Files.newInputStream(file)) {
             notes.load(in);

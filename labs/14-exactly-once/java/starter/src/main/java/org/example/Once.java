@@ -21,7 +21,7 @@ public class Once {
         int run = args.length > 0 ? Integer.parseInt(args[0]) : 1;
         String file = Notebook.getFile("once", run);
         TridentTopology topology = new TridentTopology();
-        Stream lines = topology.newStream("lines-" + Notebook.open(file).read("begun"), new BatchSpout());
+        Stream lines = topology.newStream("lines-" + System.currentTimeMillis(), new BatchSpout());
         WordCount.countWords(lines, WordCount.createState(file)).each(new Fields("word", "count"), new Tell(file, run), new Fields());
 
         Config conf = new Config();
