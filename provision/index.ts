@@ -79,7 +79,6 @@ export { logSources } from "./operations/log-sources.ts";
 export { findOtherNimbus, otherClusterError, unnamedClusterError } from "./operations/other-cluster.ts";
 export { type NamedEntry, readLogs } from "./operations/read-logs.ts";
 export { readDeployedEngine } from "./operations/refuse-move.ts";
-export { readWorkerResults } from "./operations/results.ts";
 export { fetchWorkerLosses } from "./operations/state-facts.ts";
 export {
   type ClusterStatus,
@@ -96,6 +95,7 @@ export { listKeptComponents } from "./plan/losses.ts";
 export { callAnyNimbus } from "./processes/call-nimbus.ts";
 export { readNetworkFaults } from "./processes/fault-file.ts";
 export { findOtherComputer } from "./processes/other-computer.ts";
+export { readWorkerResults } from "./processes/results.ts";
 export { findStaleListeners, type StaleListener } from "./processes/stale-listeners.ts";
 export { findStalePidFiles, removeStalePidFile } from "./processes/stale-pid-files.ts";
 export type { Host, Hosts, RunOptions, RunResult, UserTerminal } from "./site/host.ts";
@@ -159,3 +159,4 @@ export { javaFrame } from "./machine/exit-reason.ts";
 export { listLaxHosts } from "./operations/change-allow-list.ts";
 export { findCodeCopies, forgetTopology, restoreCode } from "./operations/restore-code.ts";
 export { findLostCode, lostCodeError } from "./processes/lost-code.ts";
+export type { WorkerReport } from "./site/site.ts";

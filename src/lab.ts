@@ -20,6 +20,7 @@ export {
   type FolderLab,
   findLastChangeMs,
   formatCopyCommand,
+  formatProcess,
   getSpoutError,
   type JavaParts,
   javaEdit,

@@ -123,14 +123,18 @@ async function listWorkerSlots(cluster: LabCluster): Promise<WorkerSlot[]> {
   );
 }
 
+function formatWorker({ place, pid }: WorkerSlot): string {
+  return `${place} (${pid})`;
+}
+
 function getKilledWorkers(baselines: CheckContext["baselines"]): readonly WorkerSlot[] {
   return (baselines.get("kill") ?? []) as readonly WorkerSlot[];
 }
 
 async function checkWorkersKilled({ cluster, baselines }: CheckContext): Promise<Evidence> {
-  const before = getKilledWorkers(baselines).map(({ pid }) => pid);
-  const now = (await listWorkerSlots(cluster)).map(({ pid }) => pid);
-  const ended = before.filter((pid) => !now.includes(pid));
+  const before = getKilledWorkers(baselines).map(formatWorker);
+  const now = (await listWorkerSlots(cluster)).map(formatWorker);
+  const ended = before.filter((worker) => !now.includes(worker));
   const expected = { en: "a worker process has ended", zh: "有一个 worker 进程结束了" };
   const [first] = getKilledWorkers(baselines);
   const resubmit = describeResubmit(topology, first?.topologyId, (await cluster.findTopology(topology))?.id);
@@ -150,10 +154,10 @@ async function checkWorkersKilled({ cluster, baselines }: CheckContext): Promise
 async function checkWorkersBack({ cluster, baselines }: CheckContext): Promise<Evidence> {
   const before = getKilledWorkers(baselines);
   const now = await listWorkerSlots(cluster);
-  const fresh = now.filter(({ pid }) => before.every((worker) => worker.pid !== pid));
+  const fresh = now.filter((worker) => !before.map(formatWorker).includes(formatWorker(worker)));
   const met = fresh.length > 0 && now.length >= expectedWorkers;
   const isWhereItWas = fresh.every(({ place }) => before.some((worker) => worker.place === place));
-  const addresses = now.map(({ place, pid }) => `${place} (${pid})`).join(", ");
+  const addresses = now.map(formatWorker).join(", ");
   return {
     met,
     expected: { en: "2 workers, at least one of them a new process", zh: "2 个 worker，其中至少一个是新进程" },

@@ -2,9 +2,8 @@
 import { type Action, addJavaLines, type JavaParts, javaEdit } from "storm-lab/lab";
 import { boltLines, createFirstCheck, places } from "./first-topology.ts";
 
-const program = ["submit", ".", "WordCountTopology"];
+const submit = ["submit", ".", "WordCountTopology"];
 const kill: Action = ["kill", "wordcount2", "-w", "0"];
-const submit: Action = [...program, "sample.txt"];
 const again = [kill, submit];
 
 const first = [
@@ -39,7 +38,6 @@ const noAnchor = javaEdit("SplitBolt", "emit(tuple, new Values", "emit(new Value
 const byNum = javaEdit("WordCountTopology", 'new Fields("word")', 'new Fields("num")');
 
 export const wordCountInJava: JavaParts = {
-  files: ["02-word-count/text/sample.txt"],
   edits: [...first, once, ...groupingEdits, ...acked],
   mistakes: {
     together: [
@@ -55,7 +53,7 @@ export const wordCountInJava: JavaParts = {
     missing: {
       proof: {
         fails: /^no topology wordcount2 runs/,
-        solution: [[...program, "/stormdata/wordcount.txt"]],
+        solution: [[...submit, "/stormdata/wordcount.txt"]],
       },
     },
     count: { proof: { fails: /^0 different words/, solution: [kill, submit] } },

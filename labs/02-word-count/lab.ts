@@ -17,12 +17,12 @@ import { type BoltAcks, readBoltAcks, readCounts, type WordCounts } from "./word
 const topology = "wordcount2";
 const text = "sample.txt";
 const kill: Action = ["kill", topology, "-w", "0"];
-const submit: Action = ["submit", "driver.ts", "cluster", "--input", text];
+const submit: Action = ["submit", "driver.ts", "cluster"];
 const repaired: readonly Action[] = [kill, "solution", submit];
 const again: readonly Action[] = [kill, "starter", submit];
 const whereToLook = "storm-lab status   storm-lab logs wordcount2   storm-lab open";
 /** Java workers log their settings in braces, too, but not all of those are numbers. */
-const printedMap = /\{\S+=\d+(, \S+=\d+)*\}$/;
+const printedMap = /\{\S+=\d+(, \S+=\d+)*\}$/m;
 const notRunningText = { en: "no topology wordcount2 runs", zh: "没有名为 wordcount2 的 topology 在运行" };
 
 export const wordCountTraps: ClusterLab = {
@@ -148,13 +148,8 @@ async function checkPrintsToLogs({ cluster }: CheckContext): Promise<Evidence> {
   const running = await cluster.findTopology(topology);
   const where = "storm-lab logs wordcount2";
   if (running === null) return { met: false, expected, seen: notRunningText, where };
-  const logs = await Promise.all(
-    running.workers.map(async ({ host, port }) => {
-      const log = await cluster.readWorkerLog(running.id, host, port);
-      return { address: `${host}:${port}`, printed: log.split("\n").filter((line) => printedMap.test(line)).length };
-    }),
-  );
-  const found = logs.filter(({ printed }) => printed > 0).map(({ address }) => address);
+  const logs = await cluster.readWorkerLogs(running);
+  const found = logs.filter((log) => printedMap.test(log.text)).map(({ slot }) => slot);
   return {
     met: found.length > 0,
     expected,
@@ -281,7 +276,10 @@ async function countText({
   cluster,
   folder,
 }: CheckContext): Promise<{ readonly lines: number; readonly words: number }> {
-  const content = new TextDecoder().decode(await cluster.context.runtime.fs.readFile(`${folder}/${text}`));
+  const { fs } = cluster.context.runtime;
+  const inJava = `${folder}/src/main/resources/${text}`;
+  const path = (await fs.stat(inJava)) === null ? `${folder}/${text}` : inJava;
+  const content = new TextDecoder().decode(await fs.readFile(path));
   const lines = content.split("\n").filter((line) => line !== "").length;
   return { lines, words: (content.match(/[^ \r\n]+/g) ?? []).length };
 }

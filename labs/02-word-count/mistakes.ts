@@ -3,7 +3,7 @@ import type { Action, Mistake, Mistakes } from "storm-lab/lab";
 import { editFirst, firstEdits } from "./first-topology.ts";
 
 const kill: Action = ["kill", "wordcount2", "-w", "0"];
-const submit = (file: string): Action => ["submit", "driver.ts", "cluster", "--input", file];
+const submit = ["submit", "driver.ts", "cluster"];
 const editTopology = (from: string, to: string): Action => ({ edit: "topology.ts", from, to });
 const oneSpout = editTopology("(path), 2)", "(path), 1)");
 const groupBy = (grouping: string) => editTopology('shuffleGrouping("splitbolt")', grouping);
@@ -22,10 +22,14 @@ export const mistakes: Mistakes = {
       fails: /^PrintBolt has got "hello storm"/,
     },
   ],
-  missing: [
-    { name: "names a file that exists", actions: [submit("sample.txt")], fails: /without an error$/, undo: [kill] },
+  missing: [{ name: "names no file", actions: [submit], fails: /without an error$/, undo: [kill] }],
+  count: [
+    {
+      name: "names another missing file",
+      actions: [kill, [...submit, "--input", "sample"]],
+      fails: /^0 different words/,
+    },
   ],
-  count: [{ name: "misspells the file", actions: [kill, submit("sample")], fails: /^0 different words/ }],
   log: { none: "the student only reads a log" },
   once: [
     resubmitWith(
@@ -64,5 +68,5 @@ export const mistakes: Mistakes = {
 };
 
 function resubmitWith(name: string, fails: RegExp, ...edits: readonly Action[]): Mistake {
-  return { name, actions: [kill, ...edits, submit("sample.txt")], fails };
+  return { name, actions: [kill, ...edits, submit], fails };
 }

@@ -1,7 +1,7 @@
 /** Lab 4: workers, executors and tasks: what a rebalance can change, what it cannot change, and what too few slots look like. */
 
 import type { Action, Check, CheckContext, Evidence, Lab, LabCluster } from "storm-lab/lab";
-import { describeScheduling, pluralize } from "storm-lab/lab";
+import { describeScheduling, formatProcess, pluralize } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
 type Observation = Omit<Evidence, "expected" | "where">;
@@ -165,7 +165,7 @@ async function checkEightRequested(context: CheckContext): Promise<Evidence> {
 }
 
 interface WorkSnapshot {
-  readonly pids: readonly number[];
+  readonly pids: readonly string[];
   /** What all tasks of `work` together have done. */
   readonly done: number;
 }
@@ -173,16 +173,16 @@ interface WorkSnapshot {
 async function takeSnapshot({ cluster }: CheckContext): Promise<WorkSnapshot> {
   const running = await cluster.findTopology(topology);
   const done = running === null ? 0 : await countDone(cluster, running);
-  const pids = (await cluster.listWorkers(topology)).flatMap(({ pid }) => pid ?? []);
+  const pids = (await cluster.listWorkers(topology)).map(formatProcess);
   return { pids, done };
 }
 
 /** A Java bolt prints its count. Storm's own numbers do not serve: after a rebalance they stay those of the old workers for a while. */
 async function countDone(cluster: LabCluster, { id, workers }: RunningTopology): Promise<number> {
   if (!(await cluster.isJava(id))) return cluster.sumPublished("done", id);
-  const logs = await Promise.all(workers.map(({ host, port }) => cluster.readWorkerLog(id, host, port)));
-  const byWorker = logs.map((log) => {
-    const sinceStart = log.split("Launching worker for").at(-1) ?? "";
+  const logs = await cluster.readWorkerLogs({ id, workers });
+  const byWorker = logs.map(({ text }) => {
+    const sinceStart = text.split("Launching worker for").at(-1) ?? "";
     const printed = [...sinceStart.matchAll(/task (\d+) (?:of work begins|has done (\d+))$/gm)];
     return new Map(printed.map(([, task, done = "0"]) => [task, Number(done)]));
   });

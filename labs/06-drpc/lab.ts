@@ -5,6 +5,7 @@ import {
   type ClusterLab,
   createLocalRun,
   type Evidence,
+  formatProcess,
   pluralize,
 } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
@@ -207,7 +208,7 @@ async function checkCountsOnce({ cluster }: CheckContext): Promise<Evidence> {
 }
 
 interface KillBaseline {
-  readonly pids: readonly (number | null)[];
+  readonly pids: readonly string[];
   readonly late: number;
   readonly failed: number;
   /** Calls that failed, or whose callers gave up. */
@@ -219,7 +220,7 @@ async function readKillBaseline({ cluster }: CheckContext): Promise<KillBaseline
     cluster.listWorkers(reach),
     cluster.fetchDrpcCounts("reach"),
   ]);
-  return { pids: workers.map(({ pid }) => pid), late, failed, lost: executed - answered - waiting };
+  return { pids: workers.map(formatProcess), late, failed, lost: executed - answered - waiting };
 }
 
 /** The server does not give the calls of a Java spout to another one, so they are lost with it. */

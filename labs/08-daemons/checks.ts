@@ -1,5 +1,5 @@
 /** The checks of lab 8. While nimbus is dead, they can only look at the processes themselves. */
-import { type CheckContext, type Evidence, type LabCluster, pause, pluralize } from "storm-lab/lab";
+import { type CheckContext, type Evidence, formatProcess, type LabCluster, pause, pluralize } from "storm-lab/lab";
 
 export const topology = "words";
 const expectedWorkers = 2;
@@ -22,8 +22,8 @@ function filterWorkers(rows: readonly Row[]): Row[] {
   return filterRunning(rows).filter(({ role, topology: id }) => role === "worker" && /^words-\d+-\d+$/.test(id ?? ""));
 }
 
-export async function listWorkerPids(cluster: LabCluster): Promise<(number | null)[]> {
-  return filterWorkers(await cluster.listProcesses()).map(({ pid }) => pid);
+export async function listWorkerPids(cluster: LabCluster): Promise<string[]> {
+  return filterWorkers(await cluster.listProcesses()).map(formatProcess);
 }
 
 /** Returns where the workers are, by node. */
@@ -109,8 +109,8 @@ async function checkStillCounting(
 ): Promise<Omit<Evidence, "expected">> {
   const workers = filterWorkers(rows);
   const more = isBroken ? await measureGrowth(cluster, workers) : 0;
-  const before = (baselines.get(step) ?? []) as readonly number[];
-  const areSame = before.length > 0 && before.every((pid) => workers.some((worker) => worker.pid === pid));
+  const before = (baselines.get(step) ?? []) as readonly string[];
+  const areSame = before.length > 0 && before.every((pid) => workers.map(formatProcess).includes(pid));
   const met = isBroken && areSame && more > 0;
   const { en, zh } = areSame ? describeProgress(workers, more) : workersEnded;
   return {
@@ -132,8 +132,8 @@ export async function checkKnownAgain({ cluster, baselines }: CheckContext): Pro
     const seen = { en: "nimbus runs, and knows no words", zh: "nimbus 在运行，但不认得 words" };
     return { met: false, expected, seen, where };
   }
-  const before = (baselines.get("back") ?? []) as readonly number[];
-  const pids = filterWorkers(rows).map(({ pid }) => pid);
+  const before = (baselines.get("back") ?? []) as readonly string[];
+  const pids = filterWorkers(rows).map(formatProcess);
   const same = before.filter((pid) => pids.includes(pid)).length;
   const met = known.status === "ACTIVE" && filterWorkers(rows).every((worker) => worker.topology === known.id);
   return {

@@ -5,6 +5,7 @@ import {
   type ClusterLab,
   describeResubmit,
   type Evidence,
+  formatProcess,
   type LabCluster,
   pythonProgram,
 } from "storm-lab/lab";
@@ -53,13 +54,14 @@ export const boltInPython: ClusterLab = {
       reveals: "guess-death",
       proof: {
         fails: /^process \d+ still splits/,
-        solution: [{ kill: async (cluster) => (await findSplitter(cluster))?.pid }],
+        solution: [{ kill: findSplitter }],
       },
     },
   ],
 };
 
 interface Splitter {
+  readonly node: string;
   /** The worker's process id. */
   readonly worker: number;
   /** The id of the process that the worker has started. */
@@ -71,11 +73,10 @@ interface Splitter {
 async function findSplitter(cluster: LabCluster): Promise<Splitter | null> {
   const running = await cluster.findTopology(topology);
   const [worker] = await cluster.listWorkers(topology);
-  const [slot] = running?.workers ?? [];
-  if (running === null || worker?.pid === undefined || worker.pid === null || slot === undefined) return null;
-  const text = await cluster.readWorkerLog(running.id, slot.host, slot.port);
+  if (running === null || worker?.pid === undefined || worker.pid === null) return null;
+  const text = await cluster.readTopologyLog(running);
   const pid = [...text.matchAll(new RegExp(ofSplitter, "g"))].at(-1)?.[0].match(/\d+$/)?.[0];
-  return pid === undefined ? null : { worker: worker.pid, pid: Number(pid), topologyId: running.id };
+  return pid === undefined ? null : { node: worker.node, worker: worker.pid, pid: Number(pid), topologyId: running.id };
 }
 
 /** Returns the count of each word. Null: no topology runs, or nothing was counted yet. */
@@ -145,8 +146,11 @@ async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Evi
     running !== null && now === null ? null : describeResubmit(topology, before?.topologyId, running?.id);
   if (resubmit !== null) return { met: false, expected, seen: resubmit, where: log };
   if (now === null) return { met: false, expected, seen: { en: "nobody splits", zh: "没有进程在拆分" }, where: log };
-  if (before === null || before === undefined || now.pid === before.pid) {
-    const seen = { en: `process ${now.pid} still splits`, zh: `还是进程 ${now.pid} 在拆分` };
+  if (before === null || before === undefined || formatProcess(now) === formatProcess(before)) {
+    const seen = {
+      en: `process ${now.pid} still splits, on ${now.node}`,
+      zh: `还是 ${now.node} 上的进程 ${now.pid} 在拆分`,
+    };
     return { met: false, expected, seen, where: log };
   }
   const isCounting = Object.keys((await readCounts(cluster)) ?? {}).length > 0;

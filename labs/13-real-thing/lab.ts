@@ -2,7 +2,14 @@
  * Lab 13: the student's cluster becomes Apache Storm's, with its running topologies, and comes back. It shows what is the same and what
  * differs.
  */
-import { type CheckContext, type ClusterLab, describeResubmit, type Evidence, type LabCluster } from "storm-lab/lab";
+import {
+  type CheckContext,
+  type ClusterLab,
+  describeResubmit,
+  type Evidence,
+  formatProcess,
+  type LabCluster,
+} from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
 const wordsTopology = "five-minutes";
@@ -107,13 +114,13 @@ async function checkEngine(cluster: LabCluster, expected: "storm-lab" | "apache-
   };
 }
 
-async function listPids(cluster: LabCluster): Promise<number[]> {
-  return (await cluster.listWorkers(wordsTopology)).flatMap(({ pid }) => (pid === null ? [] : [pid]));
+async function listPids(cluster: LabCluster): Promise<string[]> {
+  return (await cluster.listWorkers(wordsTopology)).map(formatProcess);
 }
 
 async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Evidence> {
   const { pids: before = [], id } = (baselines.get("death") ?? {}) as {
-    readonly pids?: readonly number[];
+    readonly pids?: readonly string[];
     readonly id?: string;
   };
   const now = await listPids(cluster);

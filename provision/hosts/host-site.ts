@@ -21,6 +21,7 @@ import type {
   PreparedUp,
   ProcessRow,
   Site,
+  WorkerReport,
   WorkOptions,
 } from "../site/site.ts";
 import { buildHostEnv, callNode, getProgramPath, hasProgram } from "./call-node.ts";
@@ -126,6 +127,13 @@ export class HostSite implements Site {
     if (part === undefined)
       return (await import("../processes/probe-data.ts")).probeDataFromClient(this.#context.runtime, address, request);
     return callNode(await openPartHost(this.#context, part), { do: "probe", address, request, layout: part.layout });
+  }
+
+  readResults(topologyId: string): Promise<WorkerReport[]> {
+    return this.#onParts(async (part) => {
+      if (!part.layout.daemons.some(({ role }) => role === "supervisor")) return [];
+      return callNode(await openPartHost(this.#context, part), { do: "results", topologyId, layout: part.layout });
+    });
   }
 
   async start(rows: readonly ProcessRow[]): Promise<string[]> {

@@ -10,7 +10,7 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
 import type { Observed } from "../plan/make-plan.ts";
-import type { ProcessRow } from "../site/site.ts";
+import type { ProcessRow, WorkerReport } from "../site/site.ts";
 
 /** `layout`: the node's part of the cluster; for `verify`, the whole cluster. */
 export type NodeRequest = { readonly layout: ClusterLayout } & (
@@ -18,6 +18,7 @@ export type NodeRequest = { readonly layout: ClusterLayout } & (
   | { readonly do: "up" | "down"; readonly plan: Plan }
   | { readonly do: "verify"; readonly isUnchanged?: boolean }
   | { readonly do: "list" }
+  | { readonly do: "results"; readonly topologyId: string }
   | { readonly do: "examine"; readonly withFiles: boolean }
   | { readonly do: "probe"; readonly address: string; readonly request: ProbeRequest }
   | { readonly do: "engine"; readonly engine: ClusterSpec["engine"] }
@@ -31,6 +32,7 @@ export interface NodeResponses {
   down: null;
   verify: null;
   list: readonly ProcessRow[];
+  results: readonly WorkerReport[];
   /** The doctor's request; only the doctor reads it. */
   examine: unknown;
   probe: ProbeResponse;

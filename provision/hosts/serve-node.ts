@@ -48,6 +48,8 @@ async function handleRequest(
       return null;
     case "list":
       return site.list();
+    case "results":
+      return site.readResults(request.topologyId);
     case "examine":
       return options.examine(layout, request.withFiles);
     case "probe":

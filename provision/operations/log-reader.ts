@@ -54,7 +54,7 @@ export class LogReader {
    * comes first.
    */
   async readNew(): Promise<LogEntry[]> {
-    const now = await this.#fs.stat(this.#path).catch(() => null);
+    const now = await this.#fs.stat(this.#path);
     if (now === null) return [];
     const parts = [this.#begun];
     if (this.#inode !== "" && now.inode !== this.#inode) {
@@ -120,7 +120,7 @@ async function openFile(fs: FileSystem, path: string): Promise<OpenFile | null> 
       throw error;
     });
     if (handle === null) break;
-    const after = await fs.stat(path).catch(() => null);
+    const after = await fs.stat(path);
     if (after?.inode === before.inode)
       return { handle, inode: after.inode, size: after.size, [Symbol.asyncDispose]: () => handle.close() };
     await handle.close();

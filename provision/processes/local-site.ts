@@ -191,6 +191,10 @@ export class LocalSite implements Site {
     return (await import("./probe-data.ts")).probeData(this.#context.runtime, request);
   }
 
+  async readResults(topologyId: string): Promise<WorkerReport[]> {
+    return (await import("./results.ts")).readWorkerReports(this.#context, this.#layout, topologyId);
+  }
+
   examineNodes(): Promise<never[]> {
     return Promise.resolve([]);
   }

@@ -44,6 +44,11 @@ export interface Site {
   examineNodes(withFiles: boolean): Promise<{ readonly host: string; readonly answer: unknown }[]>;
   /** Looks at databases and files on the node with this address. Rejects when that cannot be reached. */
   probeData(address: string, request: ProbeRequest): Promise<ProbeResponse>;
+  /**
+   * Returns what each living worker of a topology has published. It needs neither nimbus nor a supervisor.
+   * Rejects when a node with slots cannot be reached.
+   */
+  readResults(topologyId: string): Promise<WorkerReport[]>;
   /** Starts the stopped daemons among `rows`, and returns their ids. Supervisors start their workers themselves. */
   start(rows: readonly ProcessRow[]): Promise<string[]>;
   /** Ends processes in good order, and returns their ids. Data is kept. */
@@ -119,6 +124,29 @@ export interface ProcessRow {
   readonly topology: string | null;
   /** The worker is a Java process. */
   readonly isJava?: true;
+}
+
+/** What the tasks of one worker have published. */
+export interface WorkerReport {
+  /** The values by the name under which they were published, one for each task. */
+  readonly results: Readonly<Record<string, readonly unknown[]>>;
+  /** The exact counters of its tasks; nothing is sampled. */
+  readonly tasks: readonly {
+    readonly componentId: string;
+    readonly kind: "spout" | "bolt";
+    readonly taskId: number;
+    readonly emitted: number;
+    readonly emittedByStream: Readonly<Record<string, number>>;
+    readonly executed: number;
+    readonly acked: number;
+    readonly failed: number;
+    /** For a bolt: the acked tuples that belonged to a tuple tree. Absent on Apache Storm. */
+    readonly trackedAcks?: number;
+    /** How many tuples a bolt has anchored to a tuple that it had acked or failed before. Their loss fails no tree. */
+    readonly emitsAfterAck?: number;
+    /** For a spout: tuples that are neither acked nor failed. */
+    readonly pending: number;
+  }[];
 }
 
 export interface WorkOptions {

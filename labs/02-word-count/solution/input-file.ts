@@ -67,6 +67,9 @@ function inputArgument(args: readonly string[]): string | undefined {
 
 /** The text is beside this lab, or, when the code was bundled or copied alone, in the installed package. */
 function bundledText(): string {
+  // A student's folder has the short text of the lab's steps.
+  const sample = fileURLToPath(new URL("./sample.txt", import.meta.url));
+  if (existsSync(sample)) return sample;
   const beside = fileURLToPath(new URL("../text/text.txt.br", import.meta.url));
   if (existsSync(beside)) return beside;
   try {

@@ -27,9 +27,11 @@ export default function wordCount(args: readonly string[]): TopologyDefinition {
   return { name: "wordcount2", conf, topology: builder.createTopology() };
 }
 
-/** The text is beside this lab, or, when the code was copied alone, in the installed package. */
+/**
+ * `submit` packs a file that the code names in this way, so every worker has it. 代码这样写出的文件，submit 会一起打包。
+ * The second place is that in storm-lab's own folder `labs/`.
+ */
 function sampleText(): string {
-  const beside = fileURLToPath(new URL("../text/sample.txt", import.meta.url));
-  if (existsSync(beside)) return beside;
-  return fileURLToPath(new URL("labs/02-word-count/text/sample.txt", import.meta.resolve("storm-lab/package.json")));
+  const beside = fileURLToPath(new URL("./sample.txt", import.meta.url));
+  return existsSync(beside) ? beside : fileURLToPath(new URL("../text/sample.txt", import.meta.url));
 }

@@ -28,7 +28,6 @@ export { requireOnlyTopology } from "./only-topology.ts";
 export { formatShortNumber, getEdgeKey, Rates } from "./rates.ts";
 export {
   buildUiPath,
-  getRefusalStatus,
   UiClient,
   type UiClientOptions,
   type UiLogText,

@@ -7,7 +7,6 @@ import {
   defineError,
   exitCodes,
   getErrorMessage,
-  isStormLabError,
   type StormLabError,
   suggest,
   suggestCommand,
@@ -177,7 +176,7 @@ export class UiClient {
     if (ended.signal.aborted || head === null)
       throw uiUnreachableError(this.url, `no answer within ${this.#timeoutMs} ms`);
     const text = Buffer.concat(pieces).toString("utf8");
-    if (head.status !== 200) throw requestRefusedError(target, head.status, text);
+    if (head.status !== 200) throw uiRefusedError(head.status, target, text);
     return { head, text };
   }
 
@@ -242,19 +241,6 @@ function uiUnreachableError(url: string, reason: string, cause?: unknown): Storm
     retriable: true,
     cause,
   });
-}
-
-/**
- * Returns the HTTP status with which the ui daemon has refused a call of a `UiClient` in this process. Returns null if it is another error.
- */
-export function getRefusalStatus(error: unknown): number | null {
-  return isStormLabError(error, "SL-UI-REFUSED") && "status" in error ? Number(error.status) : null;
-}
-
-/** Uses the daemon's own text as the reason. */
-function requestRefusedError(target: string, status: number, text: string): StormLabError {
-  const error = uiRefusedError(status, target, text);
-  return Object.assign(error, { status });
 }
 
 function parseErrorMessage(text: string): Text | null {

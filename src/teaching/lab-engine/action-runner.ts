@@ -1,5 +1,6 @@
 /** Does what a student would do, to prove a lab: types commands, keeps some of them running, and writes files. */
 
+import { getTraits } from "../../../provision/index.ts";
 import { buildShellArgv, formatKillCommand, shellKind } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type Child, type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.ts";
@@ -93,10 +94,13 @@ export class ActionRunner implements AsyncDisposable {
     await this.#write(action.edit, applyEdit(text, { ...action, from: this.#movePorts(action.from) }));
   }
 
-  async #kill({ kill: findPid }: KillAction): Promise<void> {
-    const pid = await findPid(await this.#context.open());
-    if (pid === undefined) throw actionFailedError(["kill"], ["there is no such process"]);
-    await this.#runInShell(formatKillCommand(pid, { force: true }));
+  async #kill({ kill: findProcess }: KillAction): Promise<void> {
+    const cluster = await this.#context.open();
+    const found = await findProcess(cluster);
+    if (found === null) throw actionFailedError(["kill"], ["there is no such process"]);
+    const { node, pid } = found;
+    if (getTraits(cluster.layout.spec).sharesMachine) await this.#runInShell(formatKillCommand(pid, { force: true }));
+    else await this.run(["ssh", node, `kill -9 ${pid}`]);
   }
 
   #runInShell(line: string): Promise<void> {

@@ -24,7 +24,8 @@ export type {
   Mistakes,
 } from "./lab.ts";
 export { getLabFolderName } from "./lab.ts";
-export { getSpoutError, LabCluster } from "./lab-cluster.ts";
+export { formatProcess, getSpoutError, LabCluster } from "./lab-cluster.ts";
+export { toLabEnvironment } from "./lab-environment.ts";
 export {
   findLastChangeMs,
   findLastEditMs,
@@ -34,7 +35,14 @@ export {
   readLabTexts,
 } from "./lab-files.ts";
 export { movePorts } from "./lab-ports.ts";
-export { type LabText, parseLabText, type ShellFamily, selectLabText, setText } from "./lab-text.ts";
+export {
+  type LabEnvironment,
+  type LabText,
+  parseLabText,
+  type ShellFamily,
+  selectLabText,
+  setText,
+} from "./lab-text.ts";
 export { LineFile } from "./line-file.ts";
 export { createLocalRun } from "./local-run.ts";
 export { isLabSupported } from "./programs.ts";

@@ -1,19 +1,35 @@
-/** The live cluster as checks see it: Storm's REST API, its processes, the workers' published values and logs, and function calls. */
+/**
+ * The live cluster as checks see it: Storm's REST API, its processes, the workers' published values and logs, and
+ * function calls. It works alike wherever the cluster runs. What cannot be reached is an error, never an empty answer.
+ */
 import {
   type ClusterLayout,
   createSite,
   fetchNewestError,
+  getNodeHostName,
   listUiUrls,
+  type NamedEntry,
   type ProcessRow,
   type ProvisionContext,
-  readWorkerResults,
+  readLogs,
+  toInternalLayout,
+  type WorkerReport,
 } from "../../../provision/index.ts";
-import { getErrorHeadline, isStormLabError, type StormLabError, suggestCommand } from "../../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  getErrorHeadline,
+  getErrorMessage,
+  isStormLabError,
+  type StormLabError,
+  suggest,
+  suggestCommand,
+} from "../../platform/base/index.ts";
+import { isJavaTopology, type StormTopology } from "../../platform/wire/thrift/index.ts";
 import {
   DRPCClient,
   type DRPCCounts,
   fetchDrpcCounts,
-  getRefusalStatus,
   NimbusClient,
   UiClient,
   type UiTopology,
@@ -21,32 +37,22 @@ import {
 import { parseStormYaml, StormConf } from "../../storm/conf/index.ts";
 import { labNeedsError } from "./errors.ts";
 
-/** What the tasks of one worker have published. */
-export interface WorkerCounts {
-  /** The values by the name under which they were published, one for each task. */
-  readonly results: Readonly<Record<string, readonly unknown[]>>;
-  /** The exact counters of its tasks; nothing is sampled. */
-  readonly tasks: readonly {
-    readonly componentId: string;
-    readonly kind: "spout" | "bolt";
-    readonly taskId: number;
-    readonly emitted: number;
-    readonly emittedByStream: Readonly<Record<string, number>>;
-    readonly executed: number;
-    readonly acked: number;
-    readonly failed: number;
-    /** For a bolt: the acked tuples that belonged to a tuple tree. Absent on Apache Storm. */
-    readonly trackedAcks?: number;
-    /** How many tuples a bolt has anchored to a tuple that it had acked or failed before. Their loss fails no tree. */
-    readonly emitsAfterAck?: number;
-    /** For a spout: tuples that are neither acked nor failed. */
-    readonly pending: number;
-  }[];
+/** The end of one worker's log. */
+export interface WorkerLog {
+  /** The slot, such as `node2:6700`. */
+  readonly slot: string;
+  /** Empty while the worker has not begun its log. */
+  readonly text: string;
 }
 
 const callMs = 10_000;
-/** A Java worker fills the usual page of a log with its settings alone. */
-const logBytes = 512 * 1024;
+/** A check sees the last entries of all logs of a topology. A Java worker writes some hundreds at each start. */
+const logEntriesMax = 20_000;
+
+/** Returns a name such as `4711 (node2)`. The process id alone is not enough, since two nodes may have the same. */
+export function formatProcess({ pid, node }: Pick<ProcessRow, "pid" | "node">): string {
+  return `${pid} (${node})`;
+}
 
 /** Returns the spouts' last error in one line; empty: none. */
 export function getSpoutError({ spouts }: UiTopology): string {
@@ -75,8 +81,12 @@ export class LabCluster {
     return new UiClient({ runtime: this.context.runtime, url });
   }
 
-  listProcesses(): Promise<ProcessRow[]> {
-    return createSite(this.context, this.layout).list();
+  /** Rejects with SL-LAB-UNREACHABLE if a host cannot be asked. */
+  async listProcesses(): Promise<ProcessRow[]> {
+    const rows = await createSite(this.context, this.layout).list();
+    const lost = rows.filter(({ state }) => state === "lost").map(({ node }) => getNodeHostName(this.layout, node));
+    if (lost.length > 0) throw unreachableError([...new Set(lost)].join(", "), this.name);
+    return rows;
   }
 
   /** Returns the workers of a topology that is not being killed, or all workers. */
@@ -86,22 +96,20 @@ export class LabCluster {
     return (await this.listProcesses()).filter((row) => row.topology === running.id && row.state !== "stopped");
   }
 
-  /** Returns true if the topology runs in Java workers. They publish nothing, so checks read their logs and Storm's own numbers. */
+  /** Returns true if the components are written in Java. They publish nothing, so checks read their logs. */
   async isJava(topologyId: string): Promise<boolean> {
-    return (await this.listProcesses()).some(({ topology, isJava }) => topology === topologyId && isJava === true);
+    return isJavaTopology(await this.#fetchUserTopology(topologyId));
   }
 
   /** Returns null when no topology with this name runs. */
   async findTopology(name: string): Promise<UiTopology | null> {
-    const { ui } = this;
-    const { topologies } = await ui.get("topology/summary", { signal: this.#signal });
-    const found = topologies.find((each) => each.name === name && each.status !== "KILLED");
-    if (found === undefined) return null;
+    const id = await this.#findTopologyId(name);
+    if (id === undefined) return null;
     try {
-      return await ui.getTopology(found.id, { signal: this.#signal });
+      return await this.ui.getTopology(id, { signal: this.#signal });
     } catch (error) {
-      // The topology was killed between the two calls.
-      if (isStormLabError(error, "SL-UI-REFUSED")) return null;
+      // The topology may have been killed between the two calls.
+      if (isStormLabError(error, "SL-UI-REFUSED") && (await this.#findTopologyId(name)) !== id) return null;
       throw error;
     }
   }
@@ -111,12 +119,7 @@ export class LabCluster {
    * fields.
    */
   async readGroupingFields(topologyId: string, boltId: string, source: string): Promise<readonly string[] | null> {
-    const { runtime } = this.context;
-    const { clientYaml } = this.layout;
-    const yaml = new TextDecoder().decode(await runtime.fs.readFile(clientYaml));
-    const conf = new StormConf(parseStormYaml(yaml, clientYaml).values);
-    await using client = new NimbusClient({ runtime, conf, signal: this.#signal });
-    const { bolts } = await client.calls.getTopology({ id: topologyId });
+    const { bolts } = await this.#fetchUserTopology(topologyId);
     const inputs = [...(bolts.get(boltId)?.common.inputs ?? [])];
     const [, grouping] = inputs.find(([from]) => from.componentId === source && from.streamId === "default") ?? [];
     return grouping?.fields ?? null;
@@ -128,19 +131,8 @@ export class LabCluster {
   }
 
   /** Returns what the running workers of a topology have published, one entry for each. */
-  async readPublished(topologyId: string): Promise<WorkerCounts[]> {
-    const [texts, rows] = await Promise.all([
-      readWorkerResults(this.context, this.layout, topologyId, true),
-      this.listProcesses(),
-    ]);
-    const running = new Set(rows.flatMap(({ topology, pid }) => (topology === topologyId ? [pid] : [])));
-    const reports = texts
-      .map((text) => JSON.parse(text) as { readonly pid: number; readonly report: WorkerCounts })
-      .filter(({ pid }) => running.has(pid));
-    // Apache Storm's workers write a report for each task.
-    return [...Map.groupBy(reports, ({ pid }) => pid).values()].map((of) =>
-      mergeCounts(of.map(({ report }) => report)),
-    );
+  readPublished(topologyId: string): Promise<WorkerReport[]> {
+    return createSite(this.context, this.layout).readResults(topologyId);
   }
 
   /** Returns the sum of the numbers that the tasks of a topology have published under this name. */
@@ -149,46 +141,96 @@ export class LabCluster {
     return values.reduce<number>((sum, value) => sum + Number(value), 0);
   }
 
-  /** Returns the end of a worker's log, and nothing while the worker has not begun one. */
-  async readWorkerLog(topologyId: string, host: string, port: number): Promise<string> {
-    const query = { file: `${topologyId}/${port}/worker.log`, host, length: String(logBytes) };
-    try {
-      // Java ends its lines with CRLF on Windows.
-      return (await this.ui.log("log", { query, signal: this.#signal })).text.replaceAll("\r\n", "\n");
-    } catch (error) {
-      if (getRefusalStatus(error) === 404) return "";
-      throw error;
-    }
+  /** Returns what `storm-lab logs` shows of the topology's present slots. Rejects if a host cannot be asked. */
+  async readWorkerLogs({ id, workers }: Pick<UiTopology, "id" | "workers">): Promise<WorkerLog[]> {
+    const entries = await this.#readLogEntries(id);
+    const { nodes } = toInternalLayout(this.layout);
+    return workers.map(({ host, port }) => {
+      const own = nodes.filter(({ address }) => address === host);
+      // Nodes that share an address have different ports.
+      const node = own.find(({ slotPorts }) => slotPorts.includes(port)) ?? own[0];
+      const slot = `${node?.name ?? host}:${port}`;
+      const lines = entries.filter(({ name }) => name.startsWith(`${slot} `)).map(({ entry }) => entry.text);
+      return { slot, text: lines.join("\n") };
+    });
   }
 
-  /** Returns the ends of the logs of all workers of a topology, one after the other. */
-  async readTopologyLog({ id, workers }: UiTopology): Promise<string> {
-    return (await Promise.all(workers.map(({ host, port }) => this.readWorkerLog(id, host, port)))).join("\n");
+  /** Returns the texts of `readWorkerLogs`, one after the other. */
+  async readTopologyLog(topology: UiTopology): Promise<string> {
+    return (await this.readWorkerLogs(topology)).map(({ text }) => text).join("\n");
   }
 
-  /** Returns how the calls of a function ended. Rejects with NetError when the DRPC server is away. */
+  /** Returns how the calls of a function ended. Rejects with SL-LAB-UNREACHABLE when the DRPC server is away. */
   fetchDrpcCounts(fn: string): Promise<DRPCCounts> {
     const { nodes, ports } = this.layout;
-    return fetchDrpcCounts(this.context.runtime, nodes[0]?.address ?? "127.0.0.1", ports.drpcHttp, fn);
+    const host = nodes[0]?.address ?? "127.0.0.1";
+    return fetchDrpcCounts(this.context.runtime, host, ports.drpcHttp, fn).catch((error: unknown) => {
+      throw unreachableError(`DRPC ${host}:${ports.drpcHttp} (${getErrorMessage(error)})`, this.name);
+    });
   }
 
-  /** Returns the result of a function call; null when none came. */
+  /** Returns the result of a function call; null when the topology gave none. Rejects with SL-DRPC-NO-SERVER. */
   async call(fn: string, argument: string): Promise<string | null> {
     const { nodes, ports } = this.layout;
     await using client = new DRPCClient(nodes[0]?.address ?? "127.0.0.1", ports.drpc, {
       runtime: this.context.runtime,
     });
-    // The client closes when this function returns, so the call is awaited here.
-    return await client.execute(fn, argument, { timeoutMs: callMs }).catch(() => null);
+    try {
+      return await client.execute(fn, argument, { timeoutMs: callMs });
+    } catch (error) {
+      if (isStormLabError(error, "SL-DRPC-NO-SERVER")) throw error;
+      return null;
+    }
+  }
+
+  async #findTopologyId(name: string): Promise<string | undefined> {
+    const { topologies } = await this.ui.get("topology/summary", { signal: this.#signal });
+    return topologies.find((each) => each.name === name && each.status !== "KILLED")?.id;
+  }
+
+  async #fetchUserTopology(id: string): Promise<StormTopology> {
+    const { runtime } = this.context;
+    const { clientYaml } = this.layout;
+    const yaml = new TextDecoder().decode(await runtime.fs.readFile(clientYaml));
+    const conf = new StormConf(parseStormYaml(yaml, clientYaml).values);
+    await using client = new NimbusClient({ runtime, conf, signal: this.#signal });
+    try {
+      return await client.calls.getUserTopology({ id });
+    } catch (error) {
+      throw isStormLabError(error) ? error : unreachableError(`${id} (${getErrorMessage(error)})`, this.name);
+    }
+  }
+
+  async #readLogEntries(topologyId: string): Promise<NamedEntry[]> {
+    const entries: NamedEntry[] = [];
+    const query = { source: topologyId, count: logEntriesMax, follow: false, signal: this.#signal };
+    try {
+      const { lostHosts, failures } = await readLogs(this.context, this.layout, query, (entry) => entries.push(entry));
+      if (lostHosts.length > 0) throw unreachableError(lostHosts.join(", "), this.name);
+      if (failures[0] !== undefined) throw failures[0];
+    } catch (error) {
+      // With this code, every node has answered that it has no such log.
+      if (!isStormLabError(error, "SL-CLUSTER-TARGET")) throw error;
+    }
+    return entries;
   }
 }
 
-function mergeCounts(reports: readonly WorkerCounts[]): WorkerCounts {
-  const results: Record<string, unknown[]> = {};
-  for (const report of reports)
-    for (const [name, values] of Object.entries(report.results)) results[name] = [...(results[name] ?? []), ...values];
-  return { results, tasks: reports.flatMap(({ tasks }) => tasks) };
-}
+const unreachableError = defineError({
+  code: "SL-LAB-UNREACHABLE",
+  meaning: {
+    en: "A lab's check could not reach a part of the cluster. So it cannot tell whether the step is done.",
+    zh: "实验的检查连不上集群的某个部分，所以无法判断这一步是否完成。",
+  },
+  hint: suggest({ en: "{0}   shows what is missing", zh: "{0}   显示缺少什么" }, "storm-lab status"),
+  exitCode: exitCodes.noCluster,
+  retriable: true,
+  describe: (part: string, cluster: string) => ({
+    what: { en: `the check could not reach ${part}`, zh: `检查连不上 ${part}` },
+    why: { en: "it is stopped, or the network does not reach it", zh: "它已经停止，或者网络不通" },
+    hint: suggestCommand(`storm-lab status --cluster ${cluster}`),
+  }),
+});
 
 function noUiError(name: string): StormLabError {
   return labNeedsError({

@@ -16,7 +16,7 @@ import { applyEdit } from "./apply-edit.ts";
 import type { Lab } from "./lab.ts";
 import { getLabFolderName } from "./lab.ts";
 import { movePorts } from "./lab-ports.ts";
-import { type LabText, parseLabText, selectLabText } from "./lab-text.ts";
+import { type LabEnvironment, type LabText, parseLabText, selectLabText } from "./lab-text.ts";
 import { readTypeFiles, typeFileNames, writeMissingFiles } from "./project-types.ts";
 
 /** A reset moves the student's own files there. A later reset uses `before-reset-2`, and so on. */
@@ -26,11 +26,17 @@ const keptFolders = /^before-reset(-\d+)?$/;
 export type LabTexts = Readonly<Record<Language, LabText>>;
 
 /** `root`: the folder `labs/` of the installed package. `move`: how far the lab's ports have moved. */
-export async function readLabTexts(runtime: Runtime, root: string, lab: Lab, move = 0): Promise<LabTexts> {
+export async function readLabTexts(
+  runtime: Runtime,
+  root: string,
+  lab: Lab,
+  move = 0,
+  environment?: LabEnvironment,
+): Promise<LabTexts> {
   const read = async (language: Language) => {
     const bytes = await readTextFile(runtime, root, lab, language);
     const markdown = new TextDecoder().decode(withMovedPorts(bytes, lab, move));
-    return [language, parseLabText(selectLabText(markdown, shellKind, lab.in))] as const;
+    return [language, parseLabText(selectLabText(markdown, shellKind, lab.in, environment))] as const;
   };
   return Object.fromEntries(await Promise.all(languages.map(read))) as LabTexts;
 }

@@ -23,21 +23,43 @@ export interface StepText {
 /** `windows` stands for both cmd and PowerShell. */
 export type ShellFamily = "posix" | "windows";
 
+/** Where the student reads a lab, and on which cluster. */
+export interface LabEnvironment {
+  readonly screen: "terminal" | "dashboard";
+  /** The `target` of the cluster. `no-cluster` means that the student has none yet. */
+  readonly target: "processes" | "containers" | "ssh" | "no-cluster";
+  /** What replaces `{{drpc.port}}` and its like. */
+  readonly values: Readonly<Record<"drpc.host" | "drpc.port" | "drpc.http.port", string | number>>;
+}
+
+/** A terminal, and the addresses that `storm-lab up` would give to a new cluster. */
+export const defaultEnvironment: LabEnvironment = {
+  screen: "terminal",
+  target: "no-cluster",
+  values: { "drpc.host": "127.0.0.1", "drpc.port": 3772, "drpc.http.port": 3774 },
+};
+
+const marks = "((?:(?:posix|windows|typescript|java|terminal|dashboard|processes|containers|ssh|no-cluster) )+)";
+const markedBlock = new RegExp(`^<!-- begin ${marks}-->\\n(.*?)^<!-- end -->(?:\\n|$)`, "gms");
+const markedLine = new RegExp(`^(.*?) *<!-- ${marks}-->(\\n|$)`, "gm");
+
 /**
- * Returns the text for one system and one programming language. A line that ends with `<!-- java -->` is only for that reader, and so are
- * the lines between `<!-- begin java -->` and `<!-- end -->`. The other marks are `typescript`, `posix` and `windows`. Within a line,
- * `{{a|b}}` is `a` in TypeScript and `b` in Java.
+ * Returns the text for one reader. A line that ends with `<!-- java -->` is only for that reader, and so are the lines
+ * between `<!-- begin java -->` and `<!-- end -->`. A mark is a system, a language, a screen or a target. Of several,
+ * as in `<!-- containers ssh -->`, one must fit. Within a line, `{{a|b}}` is `a` in TypeScript and `b` in Java.
  */
-export function selectLabText(markdown: string, family: ShellFamily, language: LabLanguage = "typescript"): string {
-  const keep = (mark: string, text: string) => (mark === family || mark === language ? text : "");
-  return markdown
-    .replaceAll(
-      /^<!-- begin (posix|windows|typescript|java) -->\n(.*?)^<!-- end -->(?:\n|$)/gms,
-      (_block, mark, lines) => keep(mark, lines),
-    )
-    .replaceAll(/^(.*?) *<!-- (posix|windows|typescript|java) -->(\n|$)/gm, (_line, text, mark, end) =>
-      keep(mark, `${text}${end}`),
-    )
+export function selectLabText(
+  markdown: string,
+  family: ShellFamily,
+  language: LabLanguage = "typescript",
+  { screen, target, values }: LabEnvironment = defaultEnvironment,
+): string {
+  const own: readonly string[] = [family, language, screen, target];
+  const keep = (list: string, text: string) => (list.split(" ").some((mark) => own.includes(mark)) ? text : "");
+  return Object.entries(values)
+    .reduce((text, [name, value]) => text.replaceAll(`{{${name}}}`, String(value)), markdown)
+    .replaceAll(markedBlock, (_block, list, lines) => keep(list, lines))
+    .replaceAll(markedLine, (_line, text, list, end) => keep(list, `${text}${end}`))
     .replaceAll(/\{\{([^|\n]*)\|(.*?)\}\}/g, language === "java" ? "$2" : "$1");
 }
 

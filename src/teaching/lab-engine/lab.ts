@@ -213,10 +213,10 @@ export interface ShellAction {
   readonly shell: string;
 }
 
-/** Kills a process of this machine with the shell's own command, such as `kill -9`. */
+/** Kills a process on a node with the shell's own command, such as `kill -9`. */
 export interface KillAction {
-  /** Finds the process's id. Undefined means that there is no such process, and the proof fails. */
-  readonly kill: (cluster: LabCluster) => Promise<number | undefined>;
+  /** Finds the process. Null means that there is no such process, and the proof fails. */
+  readonly kill: (cluster: LabCluster) => Promise<{ readonly node: string; readonly pid: number } | null>;
 }
 
 /** Asks a person to do what no command can, such as pressing a switch. The check waits for it. */

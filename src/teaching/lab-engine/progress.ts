@@ -61,6 +61,7 @@ export interface LabProgress {
 
 export interface StepProgress {
   readonly begunMs: number;
+  /** Undefined means that none was taken: the step has none, or the cluster could not be asked. */
   readonly baseline: unknown;
   /** When the step's check first succeeded, or the step was read or answered. */
   readonly doneMs: number | null;
@@ -102,7 +103,7 @@ function applyLabEvent(lab: LabProgress, event: LabEvent): LabProgress {
     case "lab-reset":
       return { ...lab, startedMs: event.atMs, finishedMs: null, step: null, steps: new Map() };
     case "step-begun": {
-      const { step, atMs, baseline = null } = event;
+      const { step, atMs, baseline } = event;
       return withStep({ ...lab, step }, step, { ...(lab.steps.get(step) ?? createStep(atMs)), baseline });
     }
     case "step-reset":
@@ -143,7 +144,7 @@ function stepAfter(step: StepProgress, event: LabEvent): StepProgress {
 
 function createStep(begunMs: number): StepProgress {
   const nothing = {
-    baseline: null,
+    baseline: undefined,
     doneMs: null,
     prediction: null,
     reality: null,

@@ -147,11 +147,11 @@ export class LabSession {
     await this.#file.add({ lab: this.lab.id, event: "step-begun", step: step.id, ...baseline });
   }
 
-  /** If the cluster cannot be asked now, there was nothing before. */
+  /** If the cluster cannot be asked now, the first check that reaches it takes the baseline. */
   async #readBaseline({ baseline }: LabStep): Promise<{ readonly baseline?: unknown }> {
     if (baseline === undefined) return {};
     try {
-      return { baseline: await baseline(await this.#createContext()) };
+      return { baseline: (await baseline(await this.#createContext())) ?? null };
     } catch (error) {
       this.#runtime.log.debug(`the cluster could not be asked: ${getErrorMessage(error)}`);
       return {};
@@ -170,8 +170,12 @@ export class LabSession {
     }
   }
 
-  async #runCheck({ check }: LabStep): Promise<Evidence> {
+  async #runCheck({ id, baseline, check }: LabStep): Promise<Evidence> {
     try {
+      if (baseline !== undefined && this.stepProgress?.baseline === undefined) {
+        const late = (await baseline(await this.#createContext())) ?? null;
+        await this.#file.add({ lab: this.lab.id, event: "step-begun", step: id, baseline: late });
+      }
       const given = await this.#createContext();
       const evidence = await (check as NonNullable<LabStep["check"]>)(given);
       if (evidence.met || this.lab.needs === null) return evidence;

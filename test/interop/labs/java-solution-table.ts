@@ -25,7 +25,7 @@ export const javaSolutions: readonly JavaSolution[] = [
   {
     lab: 2,
     topology: "wordcount2",
-    args: ["WordCountTopology", "sample.txt"],
+    args: ["WordCountTopology"],
     read: sumWordCounts,
     expected: { different: 47, all: 59 },
   },

@@ -67,7 +67,7 @@ describe("the checks of a word count in Java", () => {
         spouts: [{ spoutId: "lines" }],
         bolts: [{ boltId: "count" }],
       }),
-      readWorkerLog: async () => log,
+      readWorkerLogs: async () => [{ slot: "node2:6700", text: log }],
       readTopologyLog: async () => log,
       ui: { getComponent: async () => ({ executors, inputStats, outputStats, executorStats: [{ emitted: 8 }] }) },
     } as unknown as LabCluster;

@@ -1,11 +1,17 @@
 /** Holds what every lab command needs: the labs, the student's progress, and the cluster. */
 
-import { listClusterNames, loadCluster, type ProvisionContext } from "../../../../provision/index.ts";
+import {
+  type ClusterLayout,
+  listClusterNames,
+  loadCluster,
+  type ProvisionContext,
+} from "../../../../provision/index.ts";
 import {
   defineError,
   exitCodes,
   formatCdCommand,
   formatSetCommand,
+  isStormLabError,
   suggestCommand,
 } from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
@@ -17,10 +23,12 @@ import {
   isLabSupported,
   type Lab,
   LabCluster,
+  type LabEnvironment,
   LabSession,
   type LabTexts,
   ProgressFile,
   readLabTexts,
+  toLabEnvironment,
 } from "../../../teaching/lab-engine/index.ts";
 import { requireProgram } from "../../../tools/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -88,19 +96,34 @@ export function createSession(labContext: LabContext, lab: Lab): LabSession {
 }
 
 /** Opens the cluster that the command names, or else the lab's own, or else the only one. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH. */
-export async function openCluster(
-  { context, namedCluster, provisionContext, file }: LabContext,
-  lab: Lab,
-): Promise<LabCluster> {
-  const own = file.progress.labs.get(lab.id)?.cluster ?? null;
-  const name = namedCluster ?? own ?? (await resolveCluster(provisionContext, null, null));
-  const layout = await loadCluster(provisionContext, name);
+export async function openCluster(labContext: LabContext, lab: Lab): Promise<LabCluster> {
+  const { context, provisionContext } = labContext;
+  const layout = await loadLabLayout(labContext, lab);
   await provisionContext.hosts.enter(layout.spec);
   return new LabCluster(provisionContext, layout, context.interrupted);
 }
 
-export function loadLabTexts({ runtime, root, file }: LabContext, lab: Lab): Promise<LabTexts> {
-  return readLabTexts(runtime, root, lab, file.progress.labs.get(lab.id)?.move);
+async function loadLabLayout({ namedCluster, provisionContext, file }: LabContext, lab: Lab): Promise<ClusterLayout> {
+  const own = file.progress.labs.get(lab.id)?.cluster ?? null;
+  return loadCluster(provisionContext, namedCluster ?? own ?? (await resolveCluster(provisionContext, null, null)));
+}
+
+/** The texts of a lab that has begun fit its cluster. */
+export async function loadLabTexts(
+  labContext: LabContext,
+  lab: Lab,
+  screen: LabEnvironment["screen"] = "terminal",
+): Promise<LabTexts> {
+  const { runtime, root, file } = labContext;
+  const progress = file.progress.labs.get(lab.id);
+  let layout: ClusterLayout | null = null;
+  try {
+    if (progress !== undefined && lab.needs !== null) layout = await loadLabLayout(labContext, lab);
+  } catch (error) {
+    // The student can still read the step. Its check shows this error.
+    if (!isStormLabError(error)) throw error;
+  }
+  return readLabTexts(runtime, root, lab, progress?.move, toLabEnvironment(layout, screen));
 }
 
 export async function loadPage(labContext: LabContext, lab: Lab): Promise<Page> {

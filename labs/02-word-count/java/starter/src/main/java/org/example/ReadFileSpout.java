@@ -1,7 +1,11 @@
 package org.example;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Paths;
 import java.util.Iterator;
@@ -19,6 +23,7 @@ public class ReadFileSpout extends BaseRichSpout {
     private transient SpoutOutputCollector collector;
     private transient Iterator<String> lines;
 
+    /** With null, it reads sample.txt from the jar. 参数为 null 时，读取 jar 里的 sample.txt。 */
     public ReadFileSpout(String file) {
         this.file = file;
     }
@@ -27,7 +32,10 @@ public class ReadFileSpout extends BaseRichSpout {
     public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector collector) {
         this.collector = collector;
         try {
-            lines = Files.lines(Paths.get(file)).iterator();
+            InputStream in = file == null
+                    ? ReadFileSpout.class.getResourceAsStream("/sample.txt")
+                    : Files.newInputStream(Paths.get(file));
+            lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).lines().iterator();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

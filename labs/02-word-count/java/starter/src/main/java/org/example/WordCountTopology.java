@@ -5,11 +5,11 @@ import org.apache.storm.Config;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.topology.TopologyBuilder;
 
-/** A word count with four mistakes. The argument names the file. 有四处错误的单词计数。参数是要统计的文件。 */
+/** A word count with four mistakes. An argument names another file. 有四处错误的单词计数。参数可以指定别的文件。 */
 public class WordCountTopology {
 
     public static void main(String[] args) throws Exception {
-        String file = Paths.get(args.length > 0 ? args[0] : "sample.txt").toAbsolutePath().toString();
+        String file = args.length > 0 ? Paths.get(args[0]).toAbsolutePath().toString() : null;
         TopologyBuilder builder = new TopologyBuilder();
         builder.setSpout("readfilesspout", new ReadFileSpout(file), 2);
         builder.setBolt("splitbolt", new SplitBolt(), 4).shuffleGrouping("readfilesspout");

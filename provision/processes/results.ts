@@ -2,6 +2,31 @@
 import { listFolderIfExists, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
+import type { WorkerReport } from "../site/site.ts";
+import { listProcesses } from "./list-processes.ts";
+
+/** Returns one report for each living worker that has written any. The files of dead workers stay, and do not count. */
+export async function readWorkerReports(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  topologyId: string,
+): Promise<WorkerReport[]> {
+  const [texts, rows] = await Promise.all([
+    readWorkerResults(context, layout, topologyId, true),
+    listProcesses(context.runtime, layout),
+  ]);
+  const living = new Set(rows.flatMap(({ topology, pid }) => (topology === topologyId ? [pid] : [])));
+  const saved = texts.map((text) => JSON.parse(text) as SavedResults).filter(({ pid }) => living.has(pid));
+  return [...Map.groupBy(saved, ({ pid }) => pid).values()].map(mergeReports);
+}
+
+/** Apache Storm's workers have a report for each task. */
+function mergeReports(saved: readonly SavedResults[]): WorkerReport {
+  const results: Record<string, unknown[]> = {};
+  for (const { report } of saved)
+    for (const [name, values] of Object.entries(report.results)) results[name] = [...(results[name] ?? []), ...values];
+  return { results, tasks: saved.flatMap(({ report }) => report.tasks) };
+}
 
 /**
  * Returns the texts of `results.json`, one for each worker that has written it. With Apache Storm, each component's process writes one.
@@ -48,7 +73,7 @@ async function completeResults(
 
 interface SavedResults {
   readonly pid: number;
-  readonly report: { readonly omitted?: object };
+  readonly report: WorkerReport & { readonly omitted?: object };
 }
 
 const resultsFile = /^results(-\d+)?\.json$/;
