@@ -25,6 +25,7 @@ import type {
   PreparedUp,
   ProcessRow,
   Site,
+  WorkerReport,
 } from "../site/site.ts";
 import { applyPlan } from "./apply.ts";
 import { writeFaults } from "./fault-file.ts";

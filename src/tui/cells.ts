@@ -123,6 +123,7 @@ const ascii: Readonly<Record<string, string>> = {
   "“": '"',
   "”": '"',
   "▶": ">",
+  "▼": "v",
   "…": "~",
   "›": ">",
   "↑": "^",

@@ -137,6 +137,12 @@ export class ClusterFeed {
       }
       case "topologies":
         return { ...(await fetchPreview()), topologies };
+      case "lab": {
+        const names = this.#model.lab?.activeLab?.topologies ?? [];
+        const own = topologies.filter(({ name }) => names.includes(name));
+        const [newest] = own.sort((a, b) => a.uptimeSeconds - b.uptimeSeconds);
+        return { ...(await this.#fetchTopology(newest?.id).catch(() => noTopology)), topologies };
+      }
       case "graph":
         return { ...(await this.#fetchTopology(id)), topologies };
       case "component": {

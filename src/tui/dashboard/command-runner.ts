@@ -1,11 +1,14 @@
-/** Runs storm-lab's commands for the dashboard, one at a time, and stores their output. */
+/** Runs storm-lab's commands for the dashboard, and stores their output. */
 import { getErrorMessage, quoteTypedArg } from "../../platform/base/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
-import type { CommandRun } from "./model.ts";
+import { type CommandRun, isLabCommand } from "./model.ts";
 
 const outputLinesMax = 200;
 const commandsMax = 100;
-const commandMs = 120_000;
+/** A lab lets a call wait while the student submits, or kills workers during a benchmark. */
+const runningMax = 4;
+/** The first run of a Java program downloads Apache Storm. */
+const commandMs = 900_000;
 
 /**
  * `changed` gets the commands, newest first. `left` is aborted when the person leaves the dashboard. A running command then ends in an
@@ -31,14 +34,17 @@ export function createCommandRunner(
     return code ?? 1;
   };
   return {
-    isBusy: () => commands[0]?.exitCode === null,
+    /** The commands of a lab change its progress, so they run one at a time. */
+    isBusy: ([verb]: readonly string[]): boolean => {
+      const running = commands.filter(({ exitCode }) => exitCode === null);
+      return running.length >= runningMax || (verb === "lab" && running.some(isLabCommand));
+    },
     /** `args` are the words after `storm-lab`. Resolves when the command has ended. */
     run: async (args: readonly string[], cwd: string): Promise<void> => {
       const output: string[] = [];
       const text = `storm-lab ${args.map(quoteTypedArg).join(" ")}`;
       const begun: CommandRun = { atMs: clock.nowMs(), text, exitCode: null, output };
-      const others = commands.slice(0, commandsMax - 1);
-      commands = [begun, ...others];
+      commands = [begun, ...commands.slice(0, commandsMax - 1)];
       changed(commands);
       const exitCode = await runToExit(args, cwd, (line) => {
         if (output.length < outputLinesMax) output.push(line);
@@ -46,7 +52,7 @@ export function createCommandRunner(
         output.push(getErrorMessage(error));
         return 1;
       });
-      commands = [{ ...begun, exitCode, endedMs: clock.nowMs() }, ...others];
+      commands = commands.map((each) => (each === begun ? { ...begun, exitCode, endedMs: clock.nowMs() } : each));
       changed(commands);
     },
   };

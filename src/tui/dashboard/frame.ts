@@ -8,7 +8,7 @@ import { fit, fitLine, type Line, type Span, span, toPlainText } from "../cells.
 import { renderKeyHints, renderMenu } from "../keys.ts";
 import { buildCurrentView } from "./current-view.ts";
 import { dashboardKeys } from "./messages.ts";
-import type { ClusterModel } from "./model.ts";
+import { type ClusterModel, isLabCommand } from "./model.ts";
 import { arrangePanes } from "./panes/arrange.ts";
 import { createPane, type Pane, wrapLine } from "./panes/pane.ts";
 import { type Menu, resultsKey, type UiState, viewKeys } from "./state.ts";
@@ -116,13 +116,15 @@ function renderStatus(model: ClusterModel, state: UiState, width: number, t: Das
     return [[command, span(end, "bad")], ...(isOpen ? lines : [])];
   }
   // The lab view already shows the output of a lab's command.
-  const isShown = state.view === "lab" && text.startsWith("storm-lab lab ");
+  const isShown = state.view === "lab" && isLabCommand(last);
   return [[command, span(`${end}  ${isShown ? "" : escapeControls(output.at(-1) ?? "")}`)]];
 }
 
+const menuTitles = { fault: "faults", export: "exports", language: "chooseLanguage" } as const;
+
 function createMenuPane({ kind, items, chosen }: Menu, t: DashboardTranslator): Pane {
   const texts = items.map((item) => (kind === "fault" ? `storm-lab ${item}` : item));
-  const [title = [], ...lines] = renderMenu(t(kind === "fault" ? "faults" : "exports"), texts, chosen);
+  const [title = [], ...lines] = renderMenu(t(menuTitles[kind]), texts, chosen);
   return createPane({ title: toPlainText(title).trim() }, () => lines);
 }
 
@@ -148,6 +150,7 @@ function renderKeyBar({ lab }: ClusterModel, { filter, view }: UiState, width: n
       : []),
     ...(view === "lab" && lab?.activeLab != null
       ? ([
+          ["enter", t("runCommand")],
           ["h", t("hint")],
           ["n", t("next")],
           ["!", t("shell")],

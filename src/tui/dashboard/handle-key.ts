@@ -16,12 +16,15 @@ import {
   next,
   openResults,
   openView,
+  releaseLabRow,
   selectRow,
 } from "./navigation.ts";
 import { handlePromptKey } from "./prompt.ts";
 import { type Menu, resultsKey, type UiState, viewKeys } from "./state.ts";
 
 const themes: readonly Theme[] = ["dark", "light", "plain"];
+/** In the order in which `lab start` offers them. */
+const labLanguages = ["java", "typescript"] as const;
 
 export function handleKey(state: UiState, key: string, around: KeyContext): KeyResult {
   const calm = state.message === "" ? state : { ...state, message: "" };
@@ -40,10 +43,13 @@ export function handleClick(state: UiState, key: string, around: KeyContext): Ke
 
 function handleViewKey(state: UiState, key: string, around: KeyContext): KeyResult {
   if (state.view === "lab") {
-    const args = findLabCommand(key, getSelectedRow(state, around), around.model.lab);
-    // The row is no longer fixed, so that the view scrolls to the command's result.
-    const { lab: _, ...rows } = state.rows;
-    if (args !== null) return requestCommand({ ...state, rows }, args, around);
+    const selected = getSelectedRow(state, around);
+    if (key === "enter" && selected?.target?.to === "lab" && selected.target.asksLanguage && !state.isReadOnly) {
+      const items = labLanguages.map((language) => around.t(language));
+      return withoutEffects({ ...state, menu: { kind: "language", lab: selected.target.number, items, chosen: 0 } });
+    }
+    const args = findLabCommand(key, selected, around.model.lab);
+    if (args !== null) return requestCommand(releaseLabRow(state), args, around);
   }
   const name = viewKeys[key];
   if (name !== undefined) return withoutEffects(openView(state, name));
@@ -141,8 +147,13 @@ function handleMenuKey(state: UiState, menu: Menu, key: string): KeyResult {
   return withoutEffects({ ...state, menu: { ...menu, chosen: there } });
 }
 
-function applyMenuChoice(state: UiState, { kind, items, chosen: index }: Menu): KeyResult {
+function applyMenuChoice(state: UiState, menu: Menu): KeyResult {
+  const { kind, items, chosen: index } = menu;
   const closed = { ...state, menu: null };
+  if (menu.kind === "language") {
+    const args = ["lab", "start", String(menu.lab), "--manual", "--in", labLanguages[index] ?? ""];
+    return { state: releaseLabRow(closed), effects: [{ kind: "run", args }] };
+  }
   if (kind === "fault") return withoutEffects({ ...closed, prompt: { kind: "command", text: items[index] ?? "" } });
   if (index === 2) return { state: closed, effects: [{ kind: "record" }] };
   return { state: closed, effects: [{ kind: "export", format: index === 0 ? "text" : "json" }] };

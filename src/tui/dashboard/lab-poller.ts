@@ -13,9 +13,14 @@ import {
 
 export interface LabSource {
   readonly labs: readonly Lab[];
-  loadText(lab: Lab): Promise<LabText>;
   /** Reads the student's progress. */
-  read(): Promise<{ readonly current: LabSession | null; readonly getSession: (lab: Lab) => LabSession }>;
+  read(): Promise<{
+    readonly current: LabSession | null;
+    /** True means that the student has chosen a programming language. */
+    readonly hasLanguage: boolean;
+    readonly getSession: (lab: Lab) => LabSession;
+    readonly loadText: (lab: Lab) => Promise<LabText>;
+  }>;
 }
 
 export interface LabSnapshot {
@@ -26,6 +31,8 @@ export interface LabSnapshot {
     readonly title: string;
     readonly minutes: number;
     readonly state: "new" | "working" | "finished";
+    /** True means that the student must choose a programming language before this lab begins. */
+    readonly asksLanguage: boolean;
   }[];
 }
 
@@ -33,11 +40,14 @@ export interface ActiveLab {
   readonly number: number;
   readonly title: string;
   readonly folder: string;
+  /** The names of the topologies that the lab submits. */
+  readonly topologies: readonly string[];
   /** For each step of the lab: true if it is done. */
   readonly steps: readonly boolean[];
   /** The number of the current step, from 1. */
   readonly step: number;
   readonly stepTitle: string;
+  readonly stepBegunMs: number;
   readonly body: string;
   /** The hints that the student has asked for. */
   readonly hints: readonly string[];
@@ -58,31 +68,40 @@ export interface ActiveLab {
   } | null;
 }
 
-/** Returns a function that looks at the student's labs now. */
-export function createLabPoller(source: LabSource, language: Language): () => Promise<LabSnapshot> {
-  /** The newest evidence for the step. */
-  let newest: { readonly of: string; readonly evidence: Evidence } | null = null;
-  const checkEvidence = async (session: LabSession): Promise<Evidence | null> => {
-    const id = `${session.lab.id} ${session.step.id}`;
-    if (session.isWatched) {
-      const evidence = await session.check();
-      newest = evidence === null ? null : { of: id, evidence };
-    }
+export interface LabPoller {
+  /** Reads the progress, with the newest evidence of the current step. It does not ask the cluster. */
+  read(): Promise<LabSnapshot>;
+  /** Checks the current step. That may take a minute, during which `read` still answers. */
+  check(): Promise<void>;
+}
+
+export function createLabPoller(source: LabSource, language: Language): LabPoller {
+  let newest: { readonly of: string; readonly evidence: Evidence | null } | null = null;
+  const getStepId = ({ lab, step, stepProgress }: LabSession) => `${lab.id} ${step.id} ${stepProgress?.begunMs}`;
+  const findEvidence = (session: LabSession): Evidence | null => {
+    const evidence = newest?.of === getStepId(session) ? newest.evidence : null;
     // Another command may have finished the step since the last check.
-    return newest?.of === id && (session.isWatched || newest.evidence.met) ? newest.evidence : null;
+    return session.isWatched || evidence?.met === true ? evidence : null;
   };
-  return async () => {
-    const { current, getSession } = await source.read();
-    const labs = source.labs.map(async (lab) => {
-      const { isFinished, progress } = getSession(lab);
-      let state: "new" | "working" | "finished" = progress === null ? "new" : "working";
-      if (isFinished) state = "finished";
-      return { number: lab.number, title: (await source.loadText(lab)).title, minutes: lab.minutes, state };
-    });
-    if (current === null || current.isFinished) return { activeLab: null, labs: await Promise.all(labs) };
-    const evidence = await checkEvidence(current);
-    const text = await source.loadText(current.lab);
-    return { activeLab: toActiveLab(current, text, evidence, language), labs: await Promise.all(labs) };
+  return {
+    check: async () => {
+      const { current } = await source.read();
+      if (current === null || current.isFinished || !current.isWatched) return;
+      newest = { of: getStepId(current), evidence: await current.check() };
+    },
+    read: async () => {
+      const { current, hasLanguage, getSession, loadText } = await source.read();
+      const toRow = async (lab: Lab) => {
+        const { isFinished, progress } = getSession(lab);
+        let state: "new" | "working" | "finished" = progress === null ? "new" : "working";
+        if (isFinished) state = "finished";
+        const asksLanguage = lab.java !== undefined && !hasLanguage && state !== "working";
+        return { number: lab.number, title: (await loadText(lab)).title, minutes: lab.minutes, state, asksLanguage };
+      };
+      const labs = await Promise.all(source.labs.map(toRow));
+      if (current === null || current.isFinished) return { activeLab: null, labs };
+      return { activeLab: toActiveLab(current, await loadText(current.lab), findEvidence(current), language), labs };
+    },
   };
 }
 
@@ -95,6 +114,8 @@ function toActiveLab(session: LabSession, text: LabText, evidence: Evidence | nu
     folder: progress?.folder ?? "",
     steps: lab.steps.map((each) => progress?.steps.get(each.id)?.doneMs != null),
     step: number,
+    stepBegunMs: stepProgress?.begunMs ?? 0,
+    topologies: lab.needs === null ? [] : lab.topologies,
     stepTitle: stepText?.title ?? step.id,
     body: stepText?.body ?? "",
     hints: stepText?.hints.slice(0, stepProgress?.hints ?? 0) ?? [],

@@ -4,15 +4,15 @@ import { displayWidth, wrapText } from "../../platform/i18n/index.ts";
 import { setText } from "../../teaching/lab-engine/index.ts";
 import { fit, type Line, type Style, span } from "../cells.ts";
 import type { ActiveLab, LabSnapshot } from "./lab-poller.ts";
-import type { ClusterModel } from "./model.ts";
+import type { ClusterModel, CommandRun } from "./model.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 
 /** Text is easiest to read at this width, even on a wider screen. */
 const textWidth = 76;
 
-export function buildLabView({ lab }: ClusterModel, t: DashboardTranslator): View {
+export function buildLabView({ lab, commands }: ClusterModel, t: DashboardTranslator): View {
   if (lab === null) return { crumbs: [t("lab")], columns: [], rows: [], empty: t("connecting") };
-  return lab.activeLab === null ? buildLabListView(lab, t) : buildStepView(lab.activeLab, t);
+  return lab.activeLab === null ? buildLabListView(lab, t) : buildStepView(lab.activeLab, commands, t);
 }
 
 function buildLabListView({ labs }: LabSnapshot, t: DashboardTranslator): View {
@@ -21,10 +21,10 @@ function buildLabListView({ labs }: LabSnapshot, t: DashboardTranslator): View {
     crumbs: [t("lab")],
     top: [[span(t("chooseLab"))]],
     columns: [{ title: t("lab"), isWide: true }, { title: t("minutes"), align: "right" }, { title: t("status") }],
-    rows: labs.map(({ number, title, minutes, state }): Row => {
+    rows: labs.map(({ number, title, minutes, state, asksLanguage }): Row => {
       const [mark, style] = marks[state];
       return {
-        target: { to: "lab", number },
+        target: { to: "lab", number, asksLanguage },
         cells: [cell(`${number}  ${title}`, "bold"), cell(minutes), cell(`${mark} ${t(state)}`, style)],
       };
     }),
@@ -36,7 +36,7 @@ function buildLabListView({ labs }: LabSnapshot, t: DashboardTranslator): View {
   };
 }
 
-function buildStepView(lab: ActiveLab, t: DashboardTranslator): View {
+function buildStepView(lab: ActiveLab, commands: readonly CommandRun[], t: DashboardTranslator): View {
   const { step, steps, hints, hintsMax, isDone, why, stepTitle } = lab;
   const markOpenStep = (index: number) => (index === step - 1 ? "▸" : "·");
   const marks = steps.map((done, index) => (done ? "✓" : markOpenStep(index))).join(" ");
@@ -49,17 +49,40 @@ function buildStepView(lab: ActiveLab, t: DashboardTranslator): View {
     ]),
     ...(isDone && why !== "" ? [...buildHeading(t("whyItMatters")), ...buildTextRows(why)] : []),
   ];
-  const command = bodyRows.findIndex(({ target }) => target !== undefined);
+  const runs = commands.filter(({ atMs }) => atMs >= lab.stepBegunMs);
   return {
     crumbs: [t("lab"), `${lab.number} ${lab.title}`],
-    top: [[span(marks, "good"), span(`   ${t("step", { step, steps: steps.length })}`)], [span(stepTitle, "bold")], []],
+    top: [
+      [span(marks, "good"), span(`   ${t("step", { step, steps: steps.length })}`)],
+      [span(t("labFolder", { folder: lab.folder }))],
+      [span(stepTitle, "bold")],
+      [],
+    ],
     columns: [{ title: "", isWide: true }],
     rows: bodyRows,
-    // The view scrolls to the newest text, or else to the command that the student should run.
-    proposed: isDone || hints.length > 0 ? bodyRows.length - 1 : Math.max(0, command),
+    proposed: proposeRow(bodyRows, runs, isDone),
     empty: t("nothing"),
     bottom: renderCheckResult(lab, t),
   };
+}
+
+/**
+ * Returns the row of a hint that the student has just asked for, or else of the next command to run. `runs` are the
+ * commands of this step, newest first.
+ */
+function proposeRow(rows: readonly Row[], runs: readonly CommandRun[], isDone: boolean): number {
+  if (runs[0]?.text === "storm-lab lab hint") return rows.length - 1;
+  const unquote = (text: string) => text.replaceAll(/["']/g, "");
+  const commandRows = rows.flatMap(({ target }, index) =>
+    target?.to === "command" ? [{ index, text: unquote(`storm-lab ${target.text}`) }] : [],
+  );
+  let next = 0;
+  for (const run of runs.toReversed()) {
+    const matches = commandRows.map(({ text }) => unquote(run.text).startsWith(text));
+    const position = matches[next] === true ? next : matches.indexOf(true);
+    if (position >= 0) next = position + 1;
+  }
+  return commandRows[next]?.index ?? (isDone ? rows.length - 1 : (commandRows[0]?.index ?? 0));
 }
 
 /** A row with a command of storm-lab can be run. The other rows can only be scrolled. */

@@ -35,6 +35,11 @@ export interface CommandRun {
   readonly output: readonly string[];
 }
 
+/** True for `storm-lab lab …`. The lab view shows what such a command has done. */
+export function isLabCommand({ text }: CommandRun): boolean {
+  return text.startsWith("storm-lab lab ");
+}
+
 export interface TopologyLoad {
   /** The mean time in the last ten minutes from the spout's emit to the last ack. Null means that nothing was acked. */
   readonly latencyMs: string | null;

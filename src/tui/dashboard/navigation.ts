@@ -74,6 +74,12 @@ export function enterTarget(state: UiState, target: Target | undefined): UiState
   }
 }
 
+/** Lets the lab view choose its row again: the next command, or the newest text. */
+export function releaseLabRow(state: UiState): UiState {
+  const { lab: _, ...rows } = state.rows;
+  return { ...state, rows };
+}
+
 export function goBack(state: UiState, around: KeyContext): UiState {
   if (state.filter !== "") return clearFilter(state, around);
   if (state.zoom !== "all") return { ...state, zoom: "all", rows: { ...state.rows, [state.view]: 0 } };

@@ -2,7 +2,7 @@
 import { applyTypedKey } from "../keys.ts";
 import { requestCommand } from "./actions.ts";
 import { type KeyResult, withoutEffects } from "./key-result.ts";
-import { clearFilter, type KeyContext, openView } from "./navigation.ts";
+import { clearFilter, type KeyContext, openView, releaseLabRow } from "./navigation.ts";
 import { type Prompt, type UiState, viewKeys } from "./state.ts";
 
 export function handlePromptKey(state: UiState, prompt: Prompt, key: string, around: KeyContext): KeyResult {
@@ -31,7 +31,7 @@ function submitCommand(state: UiState, args: readonly string[], around: KeyConte
   if (args.length === 0) return withoutEffects({ ...state, prompt: null });
   if (view !== undefined && args.length === 1) return withoutEffects(openView({ ...state, prompt: null }, view));
   if (args[0] === "quit" || args[0] === "q") return { state, effects: [{ kind: "quit" }] };
-  return requestCommand(state, args, around);
+  return requestCommand(releaseLabRow(state), args, around);
 }
 
 /**

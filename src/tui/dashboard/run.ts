@@ -17,13 +17,13 @@ import { createFileExporter } from "./file-exporter.ts";
 import { type Frame, renderFrame } from "./frame.ts";
 import { handleClick, handleKey } from "./handle-key.ts";
 import type { Effect, KeyResult } from "./key-result.ts";
-import { createLabPoller, type LabSource } from "./lab-poller.ts";
+import { createLabPoller, type LabPoller, type LabSource } from "./lab-poller.ts";
 import { dashboardMessages } from "./messages.ts";
 import { type ClusterModel, createEmptyModel } from "./model.ts";
 import type { KeyContext } from "./navigation.ts";
 import { dotStepMs } from "./panes/graph-pane.ts";
 import { startPolling } from "./polling.ts";
-import { createInitialState, type UiState } from "./state.ts";
+import { createInitialState, type UiState, type ViewName } from "./state.ts";
 
 export interface DashboardOptions {
   readonly runtime: Runtime;
@@ -33,6 +33,8 @@ export interface DashboardOptions {
   readonly url: string;
   readonly nodes: ClusterModel["nodes"];
   readonly language: Language;
+  /** The view that is open at first. */
+  readonly view: ViewName;
   readonly theme: Theme;
   readonly isReadOnly: boolean;
   readonly onlyAscii: boolean;
@@ -77,6 +79,7 @@ class Dashboard implements Disposable {
   readonly #feed: ClusterFeed;
   readonly #files;
   readonly #labs;
+  readonly #checks;
   readonly #classPoller;
   readonly #commands;
   readonly #left = new AbortController();
@@ -84,14 +87,14 @@ class Dashboard implements Disposable {
   #frame: Frame = { lines: [], cursor: null };
   #screen: Screen;
   /** Null means that the labs were not opened yet. */
-  #readLabs: ReturnType<typeof createLabPoller> | null = null;
+  #labPoller: LabPoller | null = null;
   #isPaintDue = false;
 
   constructor(options: DashboardOptions) {
     const { runtime, cluster, url, nodes, theme, isReadOnly, language } = options;
     this.#options = options;
     this.#t = createTranslator(dashboardMessages, language);
-    this.#state = createInitialState({ theme, isReadOnly });
+    this.#state = { ...createInitialState({ theme, isReadOnly }), view: options.view };
     this.#feed = new ClusterFeed({
       runtime,
       client: new UiClient({ runtime, url }),
@@ -99,12 +102,13 @@ class Dashboard implements Disposable {
       focus: () => getFocus(this.#feed.model, this.#state, this.#t),
       changed: () => this.#schedulePaint(),
     });
-    const environment = { ...options.environment, STORM_LAB_LANG: language };
+    const environment = { ...options.environment, STORM_LAB_LANG: language, STORM_LAB_CLUSTER: cluster };
     this.#commands = createCommandRunner(runtime, environment, this.#left.signal, (commands) =>
       this.#feed.patch({ commands }),
     );
     this.#files = createFileExporter(runtime, options.folder, this.#t, (change) => this.#updateState(change));
     this.#labs = startPolling(runtime.timers, labMs, () => this.#pollLab());
+    this.#checks = startPolling(runtime.timers, labMs, () => this.#checkLab());
     this.#classPoller = startPolling(runtime.timers, classMs, () => this.#pollClass());
     this.#screen = this.#open();
     options.onOpen(() => this.#screen.close());
@@ -137,7 +141,9 @@ class Dashboard implements Disposable {
     const dots = runtime.timers.every(dotStepMs, () => {
       if (hasMovingDots(this.#feed.model, this.#state)) this.#paint();
     });
-    await Promise.all([this.#feed, this.#labs, this.#classPoller].map((each) => each.run(this.#left.signal)));
+    await Promise.all(
+      [this.#feed, this.#labs, this.#checks, this.#classPoller].map((each) => each.run(this.#left.signal)),
+    );
     clock.cancel();
     dots.cancel();
     signal.removeEventListener("abort", quit);
@@ -216,7 +222,7 @@ class Dashboard implements Disposable {
 
   async #runCommand(args: readonly string[]): Promise<void> {
     const { cluster, isOnlyCluster } = this.#options;
-    if (this.#commands.isBusy()) {
+    if (this.#commands.isBusy(args)) {
       this.#updateState({ message: this.#t("busy") });
       return;
     }
@@ -225,6 +231,7 @@ class Dashboard implements Disposable {
     await this.#commands.run([...args, ...named], this.#getWorkingFolder(args[0] ?? ""));
     this.#feed.refresh();
     this.#labs.now();
+    this.#checks.now();
   }
 
   #exportView(format: "text" | "json"): void {
@@ -277,10 +284,19 @@ class Dashboard implements Disposable {
 
   /** Nothing is read before the person has opened the lab view. After that, the lab is also checked while another view is open. */
   async #pollLab(): Promise<void> {
-    if (this.#state.view !== "lab" && this.#readLabs === null) return;
+    if (this.#state.view !== "lab" && this.#labPoller === null) return;
     try {
-      this.#readLabs ??= createLabPoller(await this.#options.openLabs(), this.#options.language);
-      this.#feed.patch({ lab: await this.#readLabs() });
+      this.#labPoller ??= createLabPoller(await this.#options.openLabs(), this.#options.language);
+      this.#feed.patch({ lab: await this.#labPoller.read() });
+    } catch (error) {
+      this.#updateState({ message: formatFailure(error, this.#options.language) });
+    }
+  }
+
+  async #checkLab(): Promise<void> {
+    try {
+      await this.#labPoller?.check();
+      this.#labs.now();
     } catch (error) {
       this.#updateState({ message: formatFailure(error, this.#options.language) });
     }
@@ -293,12 +309,24 @@ class Dashboard implements Disposable {
 }
 
 function hasMovingDots({ graph, rates }: ClusterModel, { view, frozen }: UiState): boolean {
-  const hasGraph = graph !== null && ["overview", "topologies", "graph", "results"].includes(view);
+  const hasGraph = graph !== null && ["overview", "topologies", "graph", "results", "lab"].includes(view);
   return hasGraph && frozen === null && [...rates.values()].some((rate) => rate > 0);
 }
 
 /** A lab remembers its cluster from the start on, so only `lab start` needs the cluster's name. */
 function acceptsClusterOption([verb = "", second = ""]: readonly string[]): boolean {
   if (verb === "lab") return second === "start";
-  return !["version", "explain", "help", "clusters", "simulate", "local", "init"].includes(verb);
+  return ![
+    "version",
+    "explain",
+    "help",
+    "clusters",
+    "simulate",
+    "local",
+    "init",
+    "ssh",
+    "check",
+    "new",
+    "docs",
+  ].includes(verb);
 }

@@ -47,12 +47,11 @@ export interface Focus {
   readonly student: string | null;
 }
 
-/** A list to choose from: faults, or ways to export the view. */
-export interface Menu {
-  readonly kind: "fault" | "export";
-  readonly items: readonly string[];
-  readonly chosen: number;
-}
+/** A list to choose from: faults, ways to export the view, or the programming languages of the lab with this number. */
+export type Menu = { readonly items: readonly string[]; readonly chosen: number } & (
+  | { readonly kind: "fault" | "export" }
+  | { readonly kind: "language"; readonly lab: number }
+);
 
 /** Shows the whole view, only its rows, or only what is below them. */
 export const zooms = ["all", "rows", "below"] as const;

@@ -21,7 +21,7 @@ export type Target =
   | { readonly to: "component"; readonly topology: string; readonly component: string }
   | { readonly to: "znode"; readonly path: string }
   | { readonly to: "log"; readonly log: OpenLog }
-  | { readonly to: "lab"; readonly number: number }
+  | { readonly to: "lab"; readonly number: number; readonly asksLanguage: boolean }
   | { readonly to: "student"; readonly id: string }
   /** The words after `storm-lab`. The person can change them before the command runs. */
   | { readonly to: "command"; readonly text: string };

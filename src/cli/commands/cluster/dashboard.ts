@@ -43,9 +43,18 @@ const pollIntervalMs = 2000;
 
 async function run(context: CommandContext, input: CommandInput<typeof dashboardCommand>): Promise<void> {
   if (context.globals.output !== "text") throw unsupportedFormatError(context.globals.output);
+  await showDashboard(context, input.options, "overview");
+}
+
+/** Fills the terminal until the person leaves. `view` is open at first. */
+export async function showDashboard(
+  context: CommandContext,
+  options: CommandInput<typeof dashboardCommand>["options"],
+  view: "overview" | "lab",
+): Promise<void> {
   const { listClusterNames, toInternalLayout } = await import("../../../../provision/index.ts");
   const provisionContext = openProvisionContext(context, "dashboard", { isReadOnly: true });
-  const layout = await resolveLayout(provisionContext, input);
+  const layout = await resolveLayout(provisionContext, { options });
   if (!canUseFullScreen(context)) return runPlainDashboard(context, provisionContext, layout);
   const url = await findUiUrl(provisionContext, layout);
   // Questions of a login must come first, since the dashboard would overwrite them.
@@ -67,26 +76,22 @@ async function run(context: CommandContext, input: CommandInput<typeof dashboard
       zooKeeperPorts: listNodePorts(layout, name),
     })),
     language: context.globals.language,
-    theme: resolveTheme(input.options.theme),
-    isReadOnly: input.options.readOnly,
+    view,
+    theme: resolveTheme(options.theme),
+    isReadOnly: options.readOnly,
     onlyAscii: context.globals.ascii,
     folder: resolve(),
     shell: buildShellArgv(null, process.env)[0],
     alias: buildAlias(getProgramFile()),
-    openLabs: async () => (await import("../lab/lab-source.ts")).openLabSource(context, input),
+    openLabs: async () =>
+      (await import("../lab/lab-source.ts")).openLabSource(context, { options: { cluster: layout.spec.name } }),
     readClass: await createClassReader(provisionContext.runtime, context.globals.language),
     commands: commandTable.filter(({ hidden }) => hidden !== true).map(({ name }) => name),
-    environment: getSshPasswordEnv(),
+    environment: (await import("./open-hosts.ts")).getSshPasswordEnv(),
     signal: context.interrupted,
     onOpen: createRestoreHook(context),
   });
   context.stdout.write(`${exitMessage}\n`);
-}
-
-/** Commands that the dashboard starts use the same password for hosts. */
-function getSshPasswordEnv(): Readonly<Record<string, string>> {
-  const { STORM_LAB_SSH_PASSWORD: password } = process.env;
-  return password === undefined ? {} : { STORM_LAB_SSH_PASSWORD: password };
 }
 
 /** Returns the ports of the ZooKeeper servers on a node. */

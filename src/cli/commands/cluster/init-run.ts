@@ -33,6 +33,8 @@ import {
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
+import { confirm } from "./confirm.ts";
+import { showDashboard } from "./dashboard.ts";
 import type { initCommand } from "./init.ts";
 import { cannotEditError, nameMissingError, nameTakenError } from "./init-errors.ts";
 import { getLocalUser } from "./open-hosts.ts";
@@ -88,7 +90,18 @@ async function create(
     given,
     clusterExists: false,
   });
-  return answers === null ? exitCodes.interrupted : finish(context, provisionContext, target, answers);
+  if (answers === null) return exitCodes.interrupted;
+  const exitCode = await finish(context, provisionContext, target, answers);
+  // The dashboard and the checks of labs ask the ui daemon.
+  if (answers.ending === "up" && newDraft.toSpec(answers).ui.count > 0) await offerLabs(context, answers.name);
+  return exitCode;
+}
+
+async function offerLabs(context: CommandContext, cluster: string): Promise<void> {
+  const t = getWizardTranslator(context.globals.language, context.globals.ascii);
+  printText(context, "\n");
+  if (await confirm(context, t("offerLabs"), true))
+    await showDashboard(context, { cluster, theme: "dark", readOnly: false }, "lab");
 }
 
 async function edit(
@@ -134,6 +147,8 @@ async function withDefaultHome(
   return { ...answers, home: home ?? answers.home };
 }
 
+const commandsAfterInit = ["storm-lab dashboard", "storm-lab lab start 1", "storm-lab ps", "storm-lab down"];
+
 export interface InitTarget {
   readonly draft: Draft;
   /** Null means that the text is written only to the cluster's own folder. */
@@ -162,7 +177,7 @@ export async function finish(
     const result = await saveAndStartCluster(provisionContext, request, { yes }, createUpCallbacks(context));
     printUpResult(context, result);
     await offerFirewall(context, provisionContext, result.layout);
-    printText(context, await nextCommands(context, provisionContext, name));
+    printText(context, await nextCommands(context, provisionContext, name, commandsAfterInit));
     return exitCodes.done;
   }
   await saveCluster(provisionContext, request, clusterExists);

@@ -14,6 +14,9 @@ import { canPrompt, confirm, promptSecret } from "./confirm.ts";
 /** After this time the kernel reports that no machine in its own network has the address. */
 const offAfterMs = 3000;
 
+/** What the person has typed, by its login or key. A later connection of this process does not ask again. */
+const answers = new Map<string, { readonly isPassword: boolean; readonly secret: string | null }>();
+
 /**
  * `isReadOnly` is for commands that change nothing. A host that does not answer soon then counts as off, and Ctrl-C ends the wait, since
  * there is no work to finish.
@@ -29,8 +32,6 @@ export function openHostsFor(context: CommandContext, runtime: Runtime, isReadOn
     promptQueue = answer.catch(() => {});
     return answer;
   };
-  // A host that let us in and then failed is tried again by the next step.
-  const answers = new Map<string, string | null>();
   return new HostPool({
     runtime,
     environment: process.env,
@@ -38,10 +39,10 @@ export function openHostsFor(context: CommandContext, runtime: Runtime, isReadOn
     ...(isReadOnly ? { offAfterMs, signal: context.interrupted } : {}),
     askSecret: async ({ kind, of, attempt }) => {
       if (kind === "password" && password !== undefined) return attempt === 1 ? password : null;
-      const known = attempt === 1 ? answers.get(of) : undefined;
+      const known = attempt === 1 ? answers.get(of)?.secret : undefined;
       if (known !== undefined || !mayAsk) return known ?? null;
       const answer = await enqueuePrompt(() => promptSecret(context, t(kind, { of })));
-      answers.set(of, answer);
+      answers.set(of, { isPassword: kind === "password", secret: answer });
       return answer;
     },
     onDirect: ({ messages }) =>
@@ -52,6 +53,13 @@ export function openHostsFor(context: CommandContext, runtime: Runtime, isReadOn
     acceptHostKey: async ({ host, type, fingerprint }) =>
       mayAsk && (await enqueuePrompt(() => confirm(context, t("newHostKey", { host, type, fingerprint })))),
   });
+}
+
+/** Returns the variable by which a child command logs in. It is absent unless all hosts have one password. */
+export function getSshPasswordEnv(): Readonly<Record<string, string>> {
+  const typed = new Set([...answers.values()].flatMap(({ isPassword, secret }) => (isPassword ? (secret ?? []) : [])));
+  const password = process.env.STORM_LAB_SSH_PASSWORD ?? (typed.size === 1 ? [...typed][0] : undefined);
+  return password === undefined ? {} : { STORM_LAB_SSH_PASSWORD: password };
 }
 
 /** The user of this machine, as SSH needs it. */

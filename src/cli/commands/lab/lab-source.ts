@@ -1,6 +1,6 @@
 /** Provides the labs to the dashboard, which has its own screen. */
 
-import { type Lab, type LabText, ProgressFile } from "../../../teaching/lab-engine/index.ts";
+import { type LabText, ProgressFile } from "../../../teaching/lab-engine/index.ts";
 import type { LabSource } from "../../../tui/dashboard/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { ClusterInput } from "../cluster/provision-context.ts";
@@ -8,22 +8,26 @@ import { createSession, loadLabTexts, openLabContext } from "./lab-context.ts";
 
 export async function openLabSource(context: CommandContext, input: ClusterInput): Promise<LabSource> {
   const labContext = await openLabContext(context, input);
-  const texts = new Map<Lab, Promise<LabText>>();
-  const loadText = (lab: Lab): Promise<LabText> => {
-    const text = texts.get(lab) ?? loadLabTexts(labContext, lab).then((all) => all[context.globals.language]);
-    texts.set(lab, text);
-    return text;
-  };
+  const texts = new Map<string, Promise<LabText>>();
   return {
     labs: labContext.catalog.labs,
-    loadText,
     read: async () => {
       const file = await ProgressFile.open(labContext.runtime, `${labContext.provisionContext.home}/labs`);
-      const { current } = file.progress;
+      const fresh = { ...labContext, file };
+      const { current, language, labs } = file.progress;
       const lab = labContext.catalog.labs.find(({ id }) => id === current);
       return {
-        current: lab === undefined ? null : createSession({ ...labContext, file }, lab),
-        getSession: (each) => createSession({ ...labContext, file }, each),
+        current: lab === undefined ? null : createSession(fresh, lab),
+        hasLanguage: language !== null,
+        getSession: (each) => createSession(fresh, each),
+        loadText: (each) => {
+          // A text gets its ports and addresses when the lab begins.
+          const key = `${each.id} ${each.in} ${labs.get(each.id)?.move}`;
+          const text =
+            texts.get(key) ?? loadLabTexts(fresh, each, "dashboard").then((all) => all[context.globals.language]);
+          texts.set(key, text);
+          return text;
+        },
       };
     },
   };

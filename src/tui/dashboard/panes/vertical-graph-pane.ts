@@ -1,0 +1,42 @@
+/** Draws a topology from top to bottom, for a narrow pane. This code is pure. */
+import { escapeControls } from "../../../platform/base/index.ts";
+import { type Line, span } from "../../cells.ts";
+import type { ComponentSummary, TopologySummary } from "../topology-summary.ts";
+import { createPane, frameSize, measure, type SizedPane } from "./pane.ts";
+
+/** If `rowsMax` has no room for boxes, each component takes one line. */
+export function createVerticalGraphPane(topology: TopologySummary, rowsMax: number): SizedPane {
+  const draw = (drawComponent: (component: ComponentSummary) => Line[]) =>
+    topology.components.flatMap((component, index) => [...drawInputs(topology, index), ...drawComponent(component)]);
+  const boxes = draw(drawBox);
+  const lines = boxes.length + frameSize <= rowsMax ? boxes : draw((component) => [renderLabel(component)]);
+  const rows = lines.length + frameSize;
+  const footer = rows > rowsMax ? [span("…")] : [];
+  return { pane: createPane({ title: topology.title, footer }, () => lines), rows: Math.min(rows, rowsMax) };
+}
+
+/** Draws the busiest stream from each source. An arrow names its source unless that stands right above it. */
+function drawInputs({ components, streams }: TopologySummary, index: number): Line[] {
+  const inputs = streams.filter(({ to }) => to === components[index]?.id).sort((a, b) => (a.rate ?? 0) - (b.rate ?? 0));
+  return [...new Map(inputs.map((stream) => [stream.from, stream])).values()].map(({ from, label, rateText }) => [
+    span(from === components[index - 1]?.id ? "   ▼ " : `   ${escapeControls(from)} ▶ `, "accent"),
+    span(rateText, "bold"),
+    span(`  ${label}`),
+  ]);
+}
+
+function renderLabel({ id, mark, style, executors }: ComponentSummary): Line {
+  return [span(` ${mark} `, style), span(escapeControls(id), "bold"), span(` (${executors}) `)];
+}
+
+/** A spout has round corners. */
+function drawBox(component: ComponentSummary): Line[] {
+  const { type, style } = component;
+  const label = renderLabel(component);
+  const corners = type === "spout" ? "╭╮╰╯" : "┌┐└┘";
+  return [
+    [span(` ${corners[0]}${` ${type} `.padEnd(measure(label), "─")}${corners[1]}`, style)],
+    [span(" │", style), ...label, span("│", style)],
+    [span(` ${corners[2]}${"─".repeat(measure(label))}${corners[3]}`, style)],
+  ];
+}
