@@ -197,6 +197,13 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: "every step",
     env: { STORM_LAB_EVERY_STEP: "1" },
   },
+  "lab-targets": {
+    what: "lab verify of each lab with a cluster: here, in containers and on hosts; labs 1, 2 and 6 on Apache Storm",
+    kind: "hosts",
+    tests: "hosts/lab-targets",
+    measure: process.env.STORM_LAB_CASES ?? "both languages",
+    env: { STORM_LAB_CASES: process.env.STORM_LAB_CASES ?? "" },
+  },
   "second-day": {
     what: "two word counts on hosts and in containers: reboots, new addresses, full disks, pauses, a restarted engine, an empty node1",
     kind: "hosts",

@@ -16,6 +16,8 @@ import { removeCgroup } from "./cgroups.ts";
 export interface ContainerEngine extends AsyncDisposable {
   /** The environment for a process that uses the engine. */
   readonly environment: { readonly DOCKER_HOST: string; readonly PATH: string };
+  /** The words that run the command behind them on the engine's network. */
+  readonly commandPrefix: readonly string[];
   /** Runs a program on the engine's network, where published ports are. */
   startInside(program: string, args: readonly string[]): RunningProcess;
   /** Ends the engine in good order, as `systemctl restart docker` does. Resolves when it answers again. */
@@ -82,6 +84,7 @@ export async function startContainerEngine(engine: EngineKind = "Docker"): Promi
       await runInside("sh", "-c", restartScript, "sh", host);
     },
     listProcesses: async () => (await runInside("ps", "-e", "-o", "comm=")).trim().split("\n"),
+    commandPrefix: ["nsenter", "--net", "--target", String(daemon.pid)],
     startInside: (program, args) =>
       startProcess("nsenter", ["--net", "--target", String(daemon.pid), program, ...args], { detached: true }),
     share: async (shared, volume, name) => {

@@ -7,10 +7,16 @@ import { type RunningProcess, startProcess } from "../kit/index.ts";
 const script = 'mount --bind "$1" /etc/passwd; mount --bind "$2" /etc/hosts; shift 2; exec "$@"';
 
 export function startAtHome(home: string, args: readonly string[]): RunningProcess {
+  const [program = "", ...prefix] = prepareHome(home);
+  const env = { HOME: home, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" };
+  return startProcess(program, [...prefix, ...args], { cwd: home, env });
+}
+
+/** Returns the words that run the command behind them with this home folder. */
+export function prepareHome(home: string): string[] {
   const users = join(home, "passwd");
   const hosts = join(home, "hosts");
   writeFileSync(users, readFileSync("/etc/passwd", "utf8").replace(/^(root(?::[^:]*){4}):[^:]*:/m, `$1:${home}:`));
   if (!existsSync(hosts)) writeFileSync(hosts, readFileSync("/etc/hosts"));
-  const env = { HOME: home, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" };
-  return startProcess("unshare", ["--mount", "sh", "-ec", script, "sh", users, hosts, ...args], { cwd: home, env });
+  return ["unshare", "--mount", "sh", "-ec", script, "sh", users, hosts];
 }

@@ -4,10 +4,9 @@
  * writes docs/first-hour.md and its translation again. Then run `npm run translated -- docs/first-hour.zh.md`.
  */
 import assert from "node:assert/strict";
-import { readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { labTable } from "../../labs/lab-table.ts";
 import {
   type Catalogue,
   createTranslator,
@@ -15,9 +14,9 @@ import {
   languages,
   type Translator,
 } from "../../src/platform/i18n/index.ts";
-import type { EditAction } from "../../src/teaching/lab-engine/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
 import { repositoryRoot } from "../kit/index.ts";
+import { acked, type Edit, firstTopology, readOnce, saveEdit, together } from "./student-edits.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
 /** The terminal is so large that all output stays on the screen and no line wraps. */
@@ -26,35 +25,6 @@ const size = { columns: 400, rows: 700 };
 const printsKept = 2;
 const prompt = "$ ";
 const enter = "\r";
-
-/** A text that appears once in a file of the lab's folder, and the student's new text. */
-type Edit = readonly [file: string, from: string, to: string];
-
-const firstSolution = labTable.find(({ id }) => id === "word-count")?.steps[0]?.proof?.solution as EditAction[];
-const firstTopology = firstSolution.map(({ edit, from, to }): Edit => [edit, from, to]);
-const readOnce: readonly Edit[] = [["topology.ts", "new ReadFileSpout(path), 2)", "new ReadFileSpout(path), 1)"]];
-const together: readonly Edit[] = [
-  ["topology.ts", '.shuffleGrouping("splitbolt")', '.fieldsGrouping("splitbolt", ["word"])'],
-];
-const acked: readonly Edit[] = [
-  ["read-file-spout.ts", "emit(new Values(line))", "emit(new Values(line), line)"],
-  [
-    "split-bolt.ts",
-    'emit(new Values(word, "1"));\n    }',
-    'emit(tuple, new Values(word, "1"));\n    }\n    this.collector.ack(tuple);',
-  ],
-  [
-    "word-count-bolt.ts",
-    "new Map<string, number>();",
-    "new Map<string, number>();\n  private collector!: OutputCollector;",
-  ],
-  [
-    "word-count-bolt.ts",
-    "_collector: OutputCollector): void {",
-    "collector: OutputCollector): void {\n    this.collector = collector;",
-  ],
-  ["word-count-bolt.ts", "this.map.set(word,", "this.collector.ack(tuple);\n    this.map.set(word,"],
-];
 
 /** Patterns for what the screen says. */
 const screenTexts = {
@@ -180,13 +150,7 @@ async function predict({ left, t }: LabTerminals, answer: string): Promise<void>
 async function doStep({ left, right, t, folder }: LabTerminals, step: number, edits: readonly Edit[]): Promise<void> {
   await left.waitFor(new RegExp(t("step", { step })));
   for (const [file, from, to] of edits) {
-    const path = join(folder, file);
-    const text = await readFile(path, "utf8");
-    assert.equal(text.split(from).length, 2, `${from} in ${file}`);
-    await writeFile(
-      path,
-      text.replace(from, () => to),
-    );
+    await saveEdit(folder, [file, from, to]);
     const note = createTranslator(pageTexts, t.language)("inEditor", { file, text: to.replace(/\s+/g, " ") });
     right.type(`# ${note}${enter}`);
   }

@@ -110,9 +110,9 @@ export class TestTerminal implements AsyncDisposable {
     this.#pty.resize(columns, rows);
   }
 
-  async waitFor(pattern: RegExp): Promise<void> {
+  async waitFor(pattern: RegExp, timeoutMs = timeouts.cluster): Promise<void> {
     const isOver = () => pattern.test(this.text) || this.#exitCode !== null || undefined;
-    await eventually(isOver, timeouts.cluster, `${pattern}`).catch((error: unknown) => {
+    await eventually(isOver, timeoutMs, `${pattern}`).catch((error: unknown) => {
       throw new Error(`${(error as Error).message} on\n${this.text}`);
     });
     if (this.#exitCode !== null && !pattern.test(this.text))

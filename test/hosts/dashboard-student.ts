@@ -1,0 +1,126 @@
+/** Does a lab in the dashboard. It edits files, and runs only the commands that the screen marks. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { labTable } from "../../labs/lab-table.ts";
+import { must } from "../../src/platform/base/index.ts";
+import {
+  getLabFolderName,
+  type LabLanguage,
+  type LabStep,
+  parseLabText,
+  selectLabText,
+} from "../../src/teaching/lab-engine/index.ts";
+import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { acked, type Edit, firstTopology, readOnce, saveEdit, together } from "../tui/student-edits.ts";
+import type { TestTerminal } from "../tui/terminal.ts";
+import type { Target } from "./student-machine.ts";
+
+export interface Student {
+  readonly terminal: TestTerminal;
+  readonly home: string;
+  readonly target: Target;
+  readonly language: LabLanguage;
+}
+
+const enter = "\r";
+const down = "\u001b[B";
+
+/** By the lab's number and the step. The proofs in Java have such edits themselves. */
+const typeScriptEdits: Readonly<Record<string, readonly Edit[]>> = {
+  "2 first": firstTopology,
+  "2 once": readOnce,
+  "2 together": together,
+  "2 acked": acked,
+  "6 here": [["exclaim-bolt.ts", "tuple.getString(1)", 'tuple.getString(1) + "!"']],
+  "6 once": [
+    [
+      "reach-topology.ts",
+      "Uniquer(), tasks).shuffleGrouping()",
+      'Uniquer(), tasks).fieldsGrouping(["id", "follower"])',
+    ],
+  ],
+};
+
+/** What the screen shows after the commands of a step: their output, or the graph. */
+const expectedScreens: Readonly<Record<string, RegExp>> = {
+  "1 up": /supervisor2 +node3 +running/,
+  "1 count": /sentences \(1\).*▼.*split \(2\).*▼.*count \(2\)/s,
+  "2 log": /\w+=\d+, \w+=\d+/,
+  "6 once": /│ 8340 /,
+};
+
+/** These commands go on beside the next one, as soon as the screen shows this. */
+const lastingCommands: readonly (readonly [string, RegExp])[] = [
+  ["drpc call exclamation", /exclamation hello {2}running/],
+  ["drpc bench", /│ reach /],
+];
+
+/** Begins in the list of labs, and ends there. */
+export async function doLab(student: Student, number: number): Promise<void> {
+  const { terminal, home, target, language } = student;
+  const listed = must(
+    labTable.find((each) => each.number === number),
+    `lab ${number}`,
+  );
+  const lab = language === "java" ? (listed.java ?? listed) : listed;
+  const markdown = readFileSync(join(repositoryRoot, "labs", getLabFolderName(lab), "en.md"), "utf8");
+  const values = { "drpc.host": "node1", "drpc.port": 3772, "drpc.http.port": 3774 };
+  const texts = parseLabText(selectLabText(markdown, "posix", lab.in, { screen: "dashboard", target, values })).steps;
+  const folder = join(home, `lab-${number}-${lab.id}${lab.in === "java" ? "-java" : ""}`);
+  await chooseLab(student, number);
+  for (const [index, step] of lab.steps.entries()) {
+    const key = `${number} ${step.id}`;
+    const { body, why } = must(texts.get(step.id), key);
+    await terminal.waitFor(new RegExp(`step ${index + 1} of ${lab.steps.length}`));
+    for (const edit of lab.in === "java" ? listEdits(step) : (typeScriptEdits[key] ?? [])) await saveEdit(folder, edit);
+    await runCommands(terminal, body);
+    if (step.kind === "predict") await press(terminal, "2", "lab predict");
+    if (step.kind !== "read") await terminal.waitFor(/Done\. n goes on/, timeouts.largeCluster);
+    const expected = expectedScreens[key];
+    if (expected !== undefined) await terminal.waitFor(expected);
+    await runCommands(terminal, why);
+    terminal.type("n");
+    await terminal.waitFor(new RegExp(`step ${index + 2} of|Enter starts a lab`));
+    await waitForEnd(terminal, "lab next");
+  }
+  await terminal.waitFor(new RegExp(` ${number}  .*✓ finished`));
+}
+
+async function chooseLab({ terminal, language }: Student, number: number): Promise<void> {
+  await terminal.waitFor(/Enter starts a lab/);
+  terminal.type(down.repeat(number - Number(/▸ (\d+) /.exec(terminal.text)?.[1])));
+  if (number === 2) {
+    terminal.type(enter);
+    await terminal.waitFor(/In which language/);
+    if (language === "typescript") terminal.type(down);
+  }
+  await press(terminal, enter, `lab start ${number}`);
+}
+
+function listEdits({ proof }: LabStep): Edit[] {
+  return (proof?.solution ?? []).flatMap((action): Edit[] =>
+    typeof action === "object" && "edit" in action ? [[action.edit, action.from, action.to]] : [],
+  );
+}
+
+/** The dashboard must mark each command of the text in its turn. */
+async function runCommands(terminal: TestTerminal, text: string): Promise<void> {
+  for (const [, command = ""] of text.matchAll(/^ {4}storm-lab (.*)$/gm)) {
+    const [verb = "", name = ""] = command.split(" ");
+    await terminal.waitFor(new RegExp(`▸ +storm-lab ${verb} *${name}`));
+    terminal.type(`${enter}${enter}${verb === "kill" ? name + enter : ""}`);
+    const [, begun] = lastingCommands.find(([start]) => command.startsWith(start)) ?? [];
+    await (begun === undefined ? waitForEnd(terminal, `${verb} *${name}`) : terminal.waitFor(begun));
+  }
+}
+
+async function press(terminal: TestTerminal, key: string, command: string): Promise<void> {
+  terminal.type(key);
+  await waitForEnd(terminal, command);
+}
+
+async function waitForEnd(terminal: TestTerminal, command: string): Promise<void> {
+  const end = new RegExp(`^\\$ storm-lab ${command}.* ended with (\\d+)`, "m");
+  await terminal.waitFor(end, timeouts.job);
+  if (end.exec(terminal.text)?.[1] !== "0") throw new Error(`${command} has failed on\n${terminal.text}`);
+}

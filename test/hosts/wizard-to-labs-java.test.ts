@@ -1,0 +1,3 @@
+import { describeWizardToLabs } from "./wizard-to-labs.ts";
+
+describeWizardToLabs("ssh", "java");

@@ -1,0 +1,75 @@
+/**
+ * Tests the whole path of a student, with the executable in one terminal and with default settings: the wizard starts
+ * a cluster, the dashboard leads through labs 1, 2 and 6, and the one-key scripts stop and start the cluster.
+ */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import type { LabLanguage } from "../../src/teaching/lab-engine/index.ts";
+import { timeouts, waitForOutput } from "../kit/index.ts";
+import type { TestTerminal } from "../tui/terminal.ts";
+import { program } from "./control-machine.ts";
+import { doLab } from "./dashboard-student.ts";
+import { hostsSkipped } from "./hosts-skipped.ts";
+import { type StudentMachine, startStudentMachine } from "./student-machine.ts";
+
+const enter = "\r";
+const down = "\u001b[B";
+const commonQuestions = ["called", "How large", "How soon", "Which ports", "What else"];
+const questions = {
+  ssh: ["Which hosts", "Which folder should it use", ...commonQuestions, "Who else", "This is the plan"],
+  containers: [...commonQuestions, "This is the plan"],
+} as const;
+
+export function describeWizardToLabs(target: "ssh" | "containers", language: LabLanguage): void {
+  describe(`from the wizard to the finished labs: ${target}, ${language}`, { skip: hostsSkipped }, () => {
+    let machine: StudentMachine;
+    let terminal: TestTerminal;
+    before(async () => {
+      machine = await startStudentMachine(target);
+      terminal = machine.openTerminal("init");
+    });
+    after(async () => {
+      await terminal?.[Symbol.asyncDispose]();
+      await machine?.[Symbol.asyncDispose]();
+    });
+    const run = (...argv: string[]) => waitForOutput(machine.start(...argv), timeouts.largeCluster);
+
+    it("starts the cluster, and goes on into the list of labs", async () => {
+      await terminal.waitFor(/Where does it run/);
+      terminal.type(down.repeat(target === "ssh" ? 1 : 2) + enter);
+      for (const question of questions[target]) {
+        await terminal.waitFor(new RegExp(question));
+        terminal.type(enter);
+      }
+      await terminal.waitFor(/The cluster classroom is up.*Go on to the labs/s, timeouts.job);
+      terminal.type(enter);
+      await terminal.waitFor(/▸ 1 {2}Five minutes/);
+    });
+
+    for (const number of [1, 2, 6])
+      it(`finishes lab ${number} in the dashboard`, async () => {
+        assert.match(terminal.text, /Enter starts a lab/, "the part before this lab has failed");
+        await doLab({ terminal, home: machine.home, target, language }, number);
+      });
+
+    it("has the logs of other nodes in the ui daemon", async () => {
+      terminal.type(`6/wordcount2${enter}`);
+      await terminal.waitFor(/node3 .*wordcount2-.*worker\.log/);
+      terminal.type(`/\u0015supervisor.log${enter}${enter}`);
+      await terminal.waitFor(/INFO.*reach-drpc/);
+    });
+
+    it("stops and starts the cluster with the one-key scripts", async () => {
+      terminal.type("q");
+      assert.equal(await terminal.exit(), 0);
+      const folder = join(machine.home, ".storm-lab", "clusters", "classroom");
+      await run(join(folder, "stop-all.sh"));
+      const stopped = await run(program, "ps");
+      assert.match(stopped, /nimbus1 +node1 +stopped/);
+      assert.doesNotMatch(stopped, /running/);
+      await run(join(folder, "start-all.sh"));
+      assert.match(await run(program, "status", "--exit-code"), /supervisors: 2 of 2/);
+    });
+  });
+}
