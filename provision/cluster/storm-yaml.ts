@@ -1,5 +1,6 @@
 /** Writes the storm.yaml of each node and the one for clients, like a person would, with a reason for each line. This code is pure. */
 
+import { getTraits } from "./target-traits.ts";
 import { clusterIdKey } from "../../src/network/rpc/index.ts";
 import { writeJson } from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
@@ -144,7 +145,12 @@ function formatDrpcSection({ spec, nodes, ports }: ClusterLayout): string {
 }
 
 function formatUiSection({ spec, nodes, ports, folder }: ClusterLayout, node: Node): string {
-  if (!nodes.slice(0, spec.ui.count).some(({ name }) => name === node.name)) return "";
+  if (!nodes.slice(0, spec.ui.count).some(({ name }) => name === node.name)) {
+    if (getTraits(spec).sharesMachine) return "";
+    return formatSection("The supervisor gives the logs in this folder to the UI.", {
+      "storm-lab.logviewer.cluster.dir": folder,
+    });
+  }
   return formatSection("The ports of the UI with its REST API, and of the log viewer.", {
     "ui.host": node.address,
     "ui.port": ports.ui,

@@ -55,7 +55,7 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
 
     it("has the logs of other nodes in the ui daemon", async () => {
       terminal.type(`6/wordcount2${enter}`);
-      await terminal.waitFor(/node3 .*wordcount2-.*worker\.log/);
+      await terminal.waitFor(/wordcount2-.*worker\.log +node3/);
       terminal.type(`/\u0015supervisor.log${enter}${enter}`);
       await terminal.waitFor(/INFO.*reach-drpc/);
     });

@@ -257,9 +257,9 @@ export const modules: readonly Module[] = [
     job: "what shows a cluster: Storm's REST API and the event stream",
     mayImport: [
       "base", "runtime", "i18n", "conf", "wire", "http", "logviewer", "metrics", "zookeeper", "cluster-state", "client", "results",
-      "connectors",
+      "rpc", "connectors",
     ],
-    entryPoints: ["index.ts"],
+    entryPoints: ["index.ts", "log-service.ts"],
   },
   {
     path: "src/web/page",

@@ -23,10 +23,11 @@ export const supervisorCommand = defineCommand({
   options: [...confOptions, pidFileOption, apacheOption],
   run: async (context, input) => {
     if (input.options.apache !== undefined) return execApacheDaemon(context, input, "supervisor", input.options.apache);
-    const [{ startSupervisor }, { isSecretKey }, { createNodeJava }] = await Promise.all([
+    const [{ startSupervisor }, { isSecretKey }, { createNodeJava }, { createLogService }] = await Promise.all([
       import("../../storm/supervisor/index.ts"),
       import("../../storm/conf/index.ts"),
       import("../../storm/java/daemon/index.ts"),
+      import("../../web/ui/log-service.ts"),
     ]);
     return runDaemon(context, input, "supervisor", (runtime, conf, signal) =>
       startSupervisor({
@@ -36,6 +37,7 @@ export const supervisorCommand = defineCommand({
         hostName: hostname(),
         system: thisSystem,
         workerArgs: buildWorkerArgs(input, isSecretKey),
+        logs: createLogService(runtime, conf),
         java: {
           ...createNodeJava(runtime, getLabHome(), conf.get("storm-lab.java.storm.version")?.toString()),
           unzip: async (file, directory) =>

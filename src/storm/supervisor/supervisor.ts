@@ -2,7 +2,7 @@
 
 import { servePages } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";
-import { serveThrift, type ThriftServer } from "../../network/rpc/index.ts";
+import { type Handlers, serveThrift, type ThriftServer } from "../../network/rpc/index.ts";
 import { getErrorMessage } from "../../platform/base/index.ts";
 import {
   type Assignment,
@@ -63,6 +63,8 @@ export interface SupervisorOptions {
   readonly system?: string;
   /** If it is absent, this node runs no Java topologies. */
   readonly java?: NodeJava & FileTools;
+  /** Serves the node's logs to the ui daemon. Default: these calls are unknown. */
+  readonly logs?: Pick<Handlers<typeof SupervisorService.methods>, "listLogs" | "readLog">;
   /** Stops the supervisor, also while it starts. */
   readonly signal?: AbortSignal;
 }
@@ -244,6 +246,7 @@ class SupervisorDaemon {
           return null;
         },
         getWorkerResults: ({ id, request }) => this.#readResults(id, request),
+        ...this.#options.logs,
       },
     });
     this.#scope.use(this.#server);

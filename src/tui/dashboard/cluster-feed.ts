@@ -165,7 +165,7 @@ export class ClusterFeed {
         return { topologies, members, sessions, znode: found.znode };
       }
       case "logs": {
-        if (log === null) return { topologies, logs: (await client.get("storm-lab/logs")).logs };
+        if (log === null) return { topologies, ...(await client.get("storm-lab/logs")) };
         const query = { file: log.name, host: log.host, length: String(logBytes) };
         const { text } = await client.log(log.isDaemon ? "daemonlog" : "log", { query });
         return { topologies, logLines: splitLines(text.replace(/\r?\n$/, "")) };

@@ -6,7 +6,7 @@ import type { UiState } from "./state.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 
 export function buildLogsView(model: ClusterModel, { log }: UiState, t: DashboardTranslator): View {
-  const { logs, logLines } = model;
+  const { logs, logLines, unreachable = [] } = model;
   if (log !== null)
     return {
       crumbs: [t("logs"), formatAddress(model, log.host, null)],
@@ -17,6 +17,7 @@ export function buildLogsView(model: ClusterModel, { log }: UiState, t: Dashboar
     };
   return {
     crumbs: [t("logs")],
+    top: unreachable.length === 0 ? [] : [[cell(t("logsUnreachable", { hosts: unreachable.join(", ") }), "warn")]],
     columns: [{ title: t("log"), isWide: true }, { title: t("node") }, { title: t("size"), align: "right" }],
     rows: logs.map(
       (each): Row => ({

@@ -140,6 +140,10 @@ export const dashboardMessages = {
   written: { en: "written: {path}", zh: "已写入：{path}" },
   mouseOff: { en: "The mouse now selects text. M changes it back.", zh: "鼠标现在用来选择文本。按 M 恢复点击操作。" },
   mouseOn: { en: "The mouse now clicks rows, views and keys.", zh: "鼠标现在可以点击行、视图和按键。" },
+  logsUnreachable: {
+    en: "{hosts}: no answer. storm-lab logs reads the logs there.",
+    zh: "{hosts} 没有应答。storm-lab logs 可以读取那里的日志。",
+  },
   chooseLab: { en: "Enter starts a lab, or continues it.", zh: "按 Enter 开始或继续一个实验。" },
   chooseLanguage: {
     en: "In which language do you write the labs' programs? Later labs follow your answer.",

@@ -88,6 +88,8 @@ export interface ClusterModel {
   /** Undefined means that it was not requested yet. Null means that there is no such node. */
   readonly znode: UiZnode | null | undefined;
   readonly logs: readonly UiLog[];
+  /** The hosts whose logs are missing in the list. Undefined means that it was not requested yet. */
+  readonly unreachable?: readonly string[];
   readonly logLines: readonly string[];
   /** Null means that the labs were not read yet. */
   readonly lab: LabSnapshot | null;

@@ -3,7 +3,7 @@
  * bytes of the text. Source: LogviewerLogPageHandler and LogviewerLogSearchHandler of Storm 2.8.
  */
 import { createGunzip, type Gunzip } from "node:zlib";
-import type { FileHandle, FileSystem } from "../../runtime/index.ts";
+import type { FileHandle } from "../../runtime/index.ts";
 
 export interface LogBytes extends AsyncDisposable {
   /** For a compressed log, the size at its end, as in Storm: modulo 2³², and only of the last part when several were joined. */
@@ -12,10 +12,13 @@ export interface LogBytes extends AsyncDisposable {
   read(position: number, length: number): Promise<Buffer>;
 }
 
-export async function openLog(fs: FileSystem, path: string): Promise<LogBytes> {
-  const file = await fs.open(path, "read");
+/** An open file, here or on another machine. */
+export type LogHandle = Pick<FileHandle, "read" | "size" | "close">;
+
+/** The result owns `file`. The name tells whether it is compressed. */
+export async function openLog(file: LogHandle, name: string): Promise<LogBytes> {
   try {
-    return path.endsWith(".gz")
+    return name.endsWith(".gz")
       ? new CompressedLog(file, await readUncompressedSize(file))
       : new PlainLog(file, await file.size());
   } catch (error) {
@@ -33,9 +36,9 @@ const shortestGzipBytes = 18;
 
 class PlainLog implements LogBytes {
   readonly size: number;
-  readonly #file: FileHandle;
+  readonly #file: LogHandle;
 
-  constructor(file: FileHandle, size: number) {
+  constructor(file: LogHandle, size: number) {
     this.#file = file;
     this.size = size;
   }
@@ -51,14 +54,14 @@ class PlainLog implements LogBytes {
 
 class CompressedLog implements LogBytes {
   readonly size: number;
-  readonly #file: FileHandle;
+  readonly #file: LogHandle;
   #chunks: AsyncGenerator<Buffer>;
   #held: Buffer[] = [];
   /** The range of text that is in memory. */
   #from = 0;
   #end = 0;
 
-  constructor(file: FileHandle, size: number) {
+  constructor(file: LogHandle, size: number) {
     this.#file = file;
     this.size = size;
     this.#chunks = gunzipChunks(file);
@@ -100,7 +103,7 @@ class CompressedLog implements LogBytes {
 }
 
 /** Throws zlib's error when the file is damaged. */
-async function* gunzipChunks(file: FileHandle): AsyncGenerator<Buffer, void, void> {
+async function* gunzipChunks(file: LogHandle): AsyncGenerator<Buffer, void, void> {
   const gunzip = createGunzip({ chunkSize: chunkBytes });
   const fed = feed(file, gunzip).catch((error: unknown) => {
     gunzip.destroy(error instanceof Error ? error : new Error(String(error)));
@@ -113,7 +116,7 @@ async function* gunzipChunks(file: FileHandle): AsyncGenerator<Buffer, void, voi
   }
 }
 
-async function feed(file: FileHandle, gunzip: Gunzip): Promise<void> {
+async function feed(file: LogHandle, gunzip: Gunzip): Promise<void> {
   for (let position = 0; !gunzip.destroyed; ) {
     const piece = await readAt(file, position, chunkBytes);
     position += piece.length;
@@ -137,13 +140,17 @@ function waitForDrain(gunzip: Gunzip): Promise<void> {
   return promise;
 }
 
-async function readUncompressedSize(file: FileHandle): Promise<number> {
+async function readUncompressedSize(file: LogHandle): Promise<number> {
   const size = await file.size();
   if (size < shortestGzipBytes) return 0;
   return (await readAt(file, size - sizeBytes, sizeBytes)).readUInt32LE(0);
 }
 
-async function readAt(file: FileHandle, position: number, length: number): Promise<Buffer> {
+/** Returns fewer bytes only at the end of the file. */
+export async function readAt(file: LogHandle, position: number, length: number): Promise<Buffer> {
   const bytes = Buffer.alloc(length);
-  return bytes.subarray(0, await file.read(bytes, position));
+  let filled = 0;
+  for (let count = 1; count > 0 && filled < length; filled += count)
+    count = await file.read(bytes.subarray(filled), position + filled);
+  return bytes.subarray(0, filled);
 }

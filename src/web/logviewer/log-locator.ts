@@ -52,19 +52,24 @@ export class LogLocator {
     return null;
   }
 
-  /** Returns the logs of all workers, of one topology, or of one of its ports. */
-  async listWorkerLogs(topologyId?: string, port?: string): Promise<LogFile[]> {
+  /** Returns all logs, or only those of one topology's workers. */
+  async list(topologyId?: string): Promise<LogFile[]> {
+    const ofDaemons = topologyId === undefined ? await this.#listDaemonLogs() : [];
+    return [...ofDaemons, ...(await this.#listWorkerLogs(topologyId))];
+  }
+
+  async #listWorkerLogs(topologyId?: string): Promise<LogFile[]> {
     const found: LogFile[] = [];
     for (const [host, folder] of await this.#listFolders()) {
       for (const id of await this.#list(`${folder}/${artifacts}`, topologyId)) {
-        for (const slot of await this.#list(`${folder}/${artifacts}/${id}`, port))
+        for (const slot of await this.#list(`${folder}/${artifacts}/${id}`))
           pushAll(found, await this.#listLogs(host, folder, `${id}/${slot}`, false));
       }
     }
     return found;
   }
 
-  async listDaemonLogs(): Promise<LogFile[]> {
+  async #listDaemonLogs(): Promise<LogFile[]> {
     const folders = await this.#listFolders();
     const found = await Promise.all(folders.map(([host, folder]) => this.#listLogs(host, folder, "", true)));
     return found.flat();

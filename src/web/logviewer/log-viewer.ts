@@ -7,14 +7,13 @@
 import { errorResponse, type HttpBytes, type HttpResponse } from "../../network/http/index.ts";
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { type LogBytes, openLog } from "./log-bytes.ts";
-import { type LogFile, type LogFolders, type LogLocation, LogLocator } from "./log-locator.ts";
+import { ClusterLogs, type FoundLog, type LogListing, type LogSources, UnreachableNodeError } from "./cluster-logs.ts";
+import { type LogBytes, openLog, readAt } from "./log-bytes.ts";
+import type { LogFile } from "./log-locator.ts";
 import { grep, pageBytes, pageBytesMax, readPage } from "./pages.ts";
 import { type SearchResult, searchBytesMax, searchLog } from "./search.ts";
 
-export interface LogViewerOptions {
-  /** Returns the current folders. */
-  readonly folders: () => Promise<LogFolders>;
+export interface LogViewerOptions extends LogSources {
   /** Returns the URL of the page that shows these bytes of a log in the middle. */
   readonly getUrl: (location: { readonly host: string; readonly name: string; readonly isDaemon: boolean }) => string;
 }
@@ -30,12 +29,12 @@ const deepFilesMax = 2000;
 
 export class LogViewer {
   readonly #runtime: Runtime;
-  readonly #locator: LogLocator;
+  readonly #logs: ClusterLogs;
   readonly #options: LogViewerOptions;
 
   constructor(runtime: Runtime, options: LogViewerOptions) {
     this.#runtime = runtime;
-    this.#locator = new LogLocator(runtime, options.folders);
+    this.#logs = new ClusterLogs(runtime, options);
     this.#options = options;
   }
 
@@ -47,6 +46,7 @@ export class LogViewer {
       return await run(query);
     } catch (error) {
       if (error instanceof BadQueryError) return errorResponse(400, error.message, "400 Bad Request");
+      if (error instanceof UnreachableNodeError) return errorResponse(503, error.message, "503 Service Unavailable");
       return errorResponse(500, isStormLabError(error) ? error.message : getErrorMessage(error), "500 Server Error");
     }
   }
@@ -74,30 +74,25 @@ export class LogViewer {
     }
   }
 
-  /** Returns every log, for the page. */
-  async listAll(): Promise<LogFile[]> {
-    return [...(await this.#locator.listDaemonLogs()), ...(await this.#locator.listWorkerLogs())];
+  /** Returns every log that can be reached, for the page. */
+  listAll(): Promise<LogListing> {
+    return this.#logs.list(undefined, null);
   }
 
-  /** Returns the logs of one topology's workers. */
-  listByTopology(topologyId: string): Promise<LogFile[]> {
-    return this.#locator.listWorkerLogs(topologyId);
+  /** Returns the logs of workers: of all, or of one topology, port or host. Rejects if a node cannot be asked. */
+  async listWorkerLogs(topologyId?: string, port?: string, host?: string): Promise<LogFile[]> {
+    const { logs, unreachable } = await this.#logs.list(topologyId, host ?? null);
+    if (unreachable.length > 0) throw new UnreachableNodeError(unreachable.join(", "));
+    return logs.filter(({ name, isDaemon }) => !isDaemon && (port === undefined || name.split("/")[1] === port));
   }
 
   /** Returns the end of a worker's log, at most 4 MB; empty: there is none. */
   async readText(name: string, host: string): Promise<string> {
-    const location = await this.#locator.find(name, false, host);
+    const location = await this.#logs.find(name, false, host);
     if (location === null) return "";
-    const file = await this.#runtime.fs.open(location.path, "read");
-    try {
-      const bytes = Buffer.alloc(Math.min(location.size, textBytesMax));
-      let filled = 0;
-      for (let read = 1; read > 0 && filled < bytes.length; filled += read)
-        read = await file.read(bytes.subarray(filled), location.size - bytes.length + filled);
-      return bytes.toString("utf8", 0, filled);
-    } finally {
-      await file.close();
-    }
+    const file = await location.open();
+    const length = Math.min(location.size, textBytesMax);
+    return (await readAt(file, location.size - length, length).finally(() => file.close())).toString("utf8");
   }
 
   async #readPage(query: Query, isDaemon: boolean): Promise<LogResponse> {
@@ -121,7 +116,7 @@ export class LogViewer {
   async #download(query: Query, isDaemon: boolean): Promise<LogResponse> {
     const location = await this.#find(query, isDaemon);
     if (location === null) return notFound;
-    const file = await this.#runtime.fs.open(location.path, "read");
+    const file = await location.open();
     const name = `${location.host}-${query.get("file") ?? ""}`.replace(/[^\w.-]+/g, "-");
     return {
       status: 200,
@@ -139,15 +134,19 @@ export class LogViewer {
 
   async #list(query: Query): Promise<LogResponse> {
     const port = parseInteger(query, "port");
-    const logs = await this.#locator.listWorkerLogs(query.get("topoId"), port === null ? undefined : `${port}`);
+    const logs = await this.listWorkerLogs(
+      query.get("topoId"),
+      port === null ? undefined : `${port}`,
+      query.get("host"),
+    );
     return toJsonResponse([...new Set(logs.map(({ name }) => name))].sort());
   }
 
   /** Workers here are no Java processes, so the list of each worker's dumps is empty. */
   async #listDumps([topologyId = "", hostPort = "", file]: readonly string[]): Promise<LogResponse> {
     const [, host, port] = /^(.+):(\d+)$/.exec(hostPort) ?? [];
-    const logs = port === undefined ? [] : await this.#locator.listWorkerLogs(topologyId, port);
-    const isThere = file === undefined && logs.some((log) => log.host === host);
+    const logs = port === undefined ? [] : await this.listWorkerLogs(topologyId, port, host);
+    const isThere = file === undefined && logs.length > 0;
     return isThere ? { status: 200, contentType: "text/plain;charset=utf-8", body: "" } : notFound;
   }
 
@@ -173,9 +172,7 @@ export class LogViewer {
     const isOne = !["*", ""].includes(query.get("port") ?? "");
     const port = isOne ? `${parseInteger(query, "port")}` : undefined;
     const archived = isTrue(query.get("search-archived") ?? "");
-    const host = query.get("host");
-    const all = await this.#locator.listWorkerLogs(topologyId, port);
-    const logs = host === undefined ? all : all.filter((log) => log.host === host);
+    const logs = await this.listWorkerLogs(topologyId, port, query.get("host"));
     const workers = groupByWorker(logs.slice(0, deepFilesMax)).map((each) => (archived ? each : each.slice(0, 1)));
     const fileOffset = archived && isOne ? (parseInteger(query, "start-file-offset") ?? 0) : 0;
     const from = isOne ? (parseInteger(query, "start-byte-offset") ?? 0) : 0;
@@ -205,10 +202,10 @@ export class LogViewer {
 
   /** Returns null when the log is gone or unreadable, so that the others are still searched. */
   async #searchLog({ host, name }: LogFile, searchString: string, from: number, count: number) {
-    const location = await this.#locator.find(name, false, host);
+    const location = await this.#logs.find(name, false, host);
     if (location === null) return null;
     try {
-      await using log = await openLog(this.#runtime.fs, location.path);
+      await using log = await openLog(await location.open(), location.name);
       if (from > log.size) return null;
       const found = await searchLog(log, searchString, { from, count });
       const port = name.split("/")[1] ?? "";
@@ -219,7 +216,7 @@ export class LogViewer {
         host,
       };
     } catch (error) {
-      this.#runtime.log.warn(`Could not search ${location.path}: ${getErrorMessage(error)}`);
+      this.#runtime.log.warn(`Could not search ${name} on ${host}: ${getErrorMessage(error)}`);
       return null;
     }
   }
@@ -244,16 +241,16 @@ export class LogViewer {
   async #with(
     query: Query,
     isDaemon: boolean,
-    use: (log: LogBytes, location: LogLocation) => Promise<LogResponse>,
+    use: (log: LogBytes, location: FoundLog) => Promise<LogResponse>,
   ): Promise<LogResponse> {
     const location = await this.#find(query, isDaemon);
     if (location === null) return notFound;
-    await using log = await openLog(this.#runtime.fs, location.path);
+    await using log = await openLog(await location.open(), location.name);
     return await use(log, location);
   }
 
-  #find(query: Query, isDaemon: boolean): Promise<LogLocation | null> {
-    return this.#locator.find(query.get("file") ?? "", isDaemon, query.get("host") ?? null);
+  #find(query: Query, isDaemon: boolean): Promise<FoundLog | null> {
+    return this.#logs.find(query.get("file") ?? "", isDaemon, query.get("host") ?? null);
   }
 }
 

@@ -207,6 +207,10 @@ const texts = {
   download: { en: "Download", zh: "下载" },
   found: { en: "{count} found", zh: "找到 {count} 处" },
   atByte: { en: "at byte {at}", zh: "字节 {at} 处" },
+  logsUnreachable: {
+    en: "The logs of {hosts} are missing: no supervisor of storm-lab answers there. storm-lab logs needs none.",
+    zh: "缺少 {hosts} 的日志：那里没有 storm-lab 的 supervisor 应答。storm-lab logs 不需要它。",
+  },
   partOfLog: { en: "Bytes {start} to {end} of {size}", zh: "第 {start} 到 {end} 字节，共 {size} 字节" },
 } as const satisfies Catalogue;
 

@@ -56,9 +56,11 @@ export async function listNodeNames(
 async function listClusterFolders(runtime: Runtime, folder: string): Promise<LogFolders> {
   const servers = await listFolderIfExists(runtime.fs, `${folder}/zk-cluster`);
   const folders: Record<string, string[]> = {};
-  for (const { number, node, values } of await listNodes(runtime, folder)) {
+  const nodes = await listNodes(runtime, folder);
+  for (const { number, node, values } of nodes) {
     const host = values["storm.local.hostname"];
-    const server = servers[number - 1];
+    // A host has only its own node, and its own server.
+    const server = servers[nodes.length === 1 ? 0 : number - 1];
     const own = [`${node}/logs`, ...(server === undefined ? [] : [`${folder}/zk-cluster/${server}/logs`])];
     if (typeof host === "string") folders[host] = [...(folders[host] ?? []), ...own];
   }

@@ -64,10 +64,10 @@ function buildTree(all: readonly { readonly worker: string; readonly step: Tuple
 
 /** Reads the files of all workers of a topology. */
 export async function readTrees(
-  logs: Pick<LogViewer, "listByTopology" | "readText">,
+  logs: Pick<LogViewer, "listWorkerLogs" | "readText">,
   topologyId: string,
 ): Promise<UiTupleTree[]> {
-  const files = (await logs.listByTopology(topologyId)).filter(({ name }) => name.includes(`/${tupleStepsFile}`));
+  const files = (await logs.listWorkerLogs(topologyId)).filter(({ name }) => name.includes(`/${tupleStepsFile}`));
   const read = files.map(async ({ host, name }): Promise<WorkerSteps> => {
     const text = await logs.readText(name, host);
     return {

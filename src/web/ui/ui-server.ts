@@ -17,6 +17,7 @@ import { createDrpcCaller } from "./drpc-caller.ts";
 import { ClusterWatcher } from "./events/cluster-watcher.ts";
 import { createEventStream } from "./events/event-stream.ts";
 import { listNodeNames, listNodesToClean, logFolders } from "./log-folders.ts";
+import { listRemoteNodes } from "./remote-logs.ts";
 import { createHandler, createLogHandler, type UiServices } from "./request-handlers.ts";
 import { Api } from "./rest/api.ts";
 import { logLinks } from "./rest/links.ts";
@@ -103,12 +104,21 @@ function openServices(
   const nimbus = scope.use(new NimbusClient({ runtime, conf, retryTimes: 0 }));
   const watch = scope.own(new ClusterWatcher(runtime, state), (watcher) => watcher.stop());
   const { servers } = memory;
-  const links = logLinks({ port: settings.logviewerPort ?? settings.port, ownHost: settings.host ?? "127.0.0.1" });
+  const servesAllNodes = settings.clusterFolder !== null;
+  const links = logLinks({
+    servesAllNodes,
+    port: settings.logviewerPort ?? settings.port,
+    ownHost: settings.host ?? "127.0.0.1",
+  });
   const folders = logFolders(runtime, settings);
   const findLogDir = async (host: string) => (await folders())[host]?.[0] ?? null;
   const results = new ResultsClient({ runtime, calls: nimbus.calls, findLogDir });
   const logs = new LogViewer(runtime, {
     folders,
+    ...(servesAllNodes && {
+      listRemoteNodes: async () =>
+        listRemoteNodes(runtime, watch.snapshot, await folders(), conf.getNumber("supervisor.thrift.port")),
+    }),
     getUrl: ({ host, name, isDaemon }) => links.getFileLink(host, name, isDaemon),
   });
   const tuples = watchTuples(runtime, watch, (topologyId) => readTrees(logs, topologyId));

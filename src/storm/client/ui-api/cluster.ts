@@ -138,6 +138,8 @@ export const sessionsShape = z.strictObject({
 export const happeningsShape = z.strictObject({ happenings: z.array(z.record(z.string(), z.unknown())) });
 
 export const logsShape = z.strictObject({
+  /** The hosts whose logs are missing, because they could not be asked. */
+  unreachable: z.array(z.string()),
   logs: z.array(
     z.strictObject({
       host: z.string(),

@@ -14,7 +14,10 @@ const matchesShown = 50;
 
 export function LogsView({ t }: { readonly t: Translate }): View {
   const [filter, setFilter] = useState("");
-  const { value, failure } = useQuery<{ logs: readonly UiLog[] }>("storm-lab/logs", listEveryMs);
+  const { value, failure } = useQuery<{ logs: readonly UiLog[]; unreachable: readonly string[] }>(
+    "storm-lab/logs",
+    listEveryMs,
+  );
   if (value === null) return renderLoading(t, failure);
   const shown = value.logs.filter(({ host, name }) =>
     has(filter, `${t.formatAddress(host)} ${name}`, `${host} ${name}`),
@@ -23,6 +26,9 @@ export function LogsView({ t }: { readonly t: Translate }): View {
     "div",
     null,
     search(t, filter, setFilter, { found: [shown.length, value.logs.length] }),
+    value.unreachable.length === 0
+      ? null
+      : h("p", { class: "warn", role: "status" }, t("logsUnreachable", { hosts: value.unreachable.join(", ") })),
     renderTable<UiLog>(
       t("logs"),
       [

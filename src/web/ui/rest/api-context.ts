@@ -13,7 +13,7 @@ import type {
   UiZnode,
 } from "../../../storm/client/index.ts";
 import type { StormConf } from "../../../storm/conf/index.ts";
-import type { LogFile } from "../../logviewer/index.ts";
+import type { LogListing } from "../../logviewer/index.ts";
 import type { LogLinks } from "./links.ts";
 
 export interface ApiContext {
@@ -35,7 +35,7 @@ export interface ApiContext {
   /** Calls a topology's function through a DRPC server. */
   callFunction(functionName: string, args: string): Promise<string>;
   /** Returns all logs that this daemon serves. */
-  listLogs(): Promise<readonly LogFile[]>;
+  listLogs(): Promise<LogListing>;
   /** Returns the followed tuples of a topology, newest first. */
   readTupleTrees(topologyId: string): Promise<readonly UiTupleTree[]>;
   /** Takes an id or a name. Returns null if no such topology has run within the last hour. */

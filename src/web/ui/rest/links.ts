@@ -1,9 +1,11 @@
-/** Makes links to logs. Each log is read from the log viewer on its own machine. Source: UIHelpers of Storm 2.8. */
+/** Makes links to logs. Source: UIHelpers of Storm 2.8. */
 import { urlEncode } from "../../../runtime/index.ts";
 
 export interface LogLinkOptions {
   readonly port: number;
   readonly ownHost: string;
+  /** True means that this daemon fetches the logs of other machines, so all links lead to it. */
+  readonly servesAllNodes: boolean;
 }
 
 export interface LogLinks {
@@ -21,8 +23,8 @@ export interface LogLinks {
  * `ownHost` is the address on which this daemon listens. It serves the logs of every loopback address, since these are on this machine.
  * `port` is the port for logs.
  */
-export function logLinks({ port, ownHost }: LogLinkOptions): LogLinks {
-  const isHere = (host: string) => /^127\.|^localhost$|^::1$/.test(host);
+export function logLinks({ port, ownHost, servesAllNodes }: LogLinkOptions): LogLinks {
+  const isHere = (host: string) => servesAllNodes || /^127\.|^localhost$|^::1$/.test(host);
   const getBaseUrl = (host: string) => {
     const name = isHere(host) ? ownHost : host;
     return `http://${name.includes(":") ? `[${name}]` : urlEncode(name)}:${port}/api/v1`;

@@ -28,9 +28,13 @@ export const ownRoutes: readonly Route[] = [
     sessionsShape,
     async ({ fetchSessions }) => ({ sessions: await fetchSessions() }),
   ),
-  get("storm-lab/logs", "every log there is, with a link to it", logsShape, async ({ listLogs, links }) => ({
-    logs: (await listLogs()).map((each) => ({ ...each, link: links.getFileLink(each.host, each.name, each.isDaemon) })),
-  })),
+  get("storm-lab/logs", "every log there is, with a link to it", logsShape, async ({ listLogs, links }) => {
+    const { logs, unreachable } = await listLogs();
+    return {
+      logs: logs.map((each) => ({ ...each, link: links.getFileLink(each.host, each.name, each.isDaemon) })),
+      unreachable,
+    };
+  }),
   get(
     "storm-lab/znode",
     "a node of ZooKeeper with its children",

@@ -90,8 +90,8 @@ describe("a compressed log", () => {
           const parts = isParted ? [text.subarray(0, 1000), text.subarray(1000)] : [text];
           await writeFile(plain, text);
           await writeFile(packed, Buffer.concat(parts.map((part) => gzipSync(part))));
-          await using one = await openLog(runtime.fs, plain);
-          await using other = await openLog(runtime.fs, packed);
+          await using one = await openLog(await runtime.fs.open(plain, "read"), plain);
+          await using other = await openLog(await runtime.fs.open(packed, "read"), packed);
           for (const [position, length] of ranges)
             assert.ok(
               (await other.read(position, length)).equals(text.subarray(position, position + length)),
@@ -118,7 +118,7 @@ describe("a compressed log", () => {
     const watch = runtime.timers.every(20, () => {
       most = Math.max(most, process.memoryUsage.rss());
     });
-    await using log = await openLog(runtime.fs, path);
+    await using log = await openLog(await runtime.fs.open(path, "read"), path);
     const { matches } = await searchLog(log, "needle", { from: 0, count: 1 });
     watch.cancel();
     assert.equal(matches[0]?.byteOffset, megabytes * 1024 * 1024);

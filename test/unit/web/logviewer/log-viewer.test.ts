@@ -5,7 +5,7 @@ import { describe, it } from "node:test";
 import fc from "fast-check";
 import { dirname } from "../../../../src/platform/base/paths.ts";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
-import { LogViewer } from "../../../../src/web/logviewer/index.ts";
+import { createNodeLogs, LogViewer, type NodeLogs } from "../../../../src/web/logviewer/index.ts";
 import { openLog } from "../../../../src/web/logviewer/log-bytes.ts";
 import { searchLog } from "../../../../src/web/logviewer/search.ts";
 import { createTemporaryDirectory, type TemporaryDirectory } from "../../../kit/index.ts";
@@ -111,7 +111,7 @@ describe("the log viewer", () => {
     assert.match(beyond.body, /"errorMessage":"Cannot start past the end of the file"/);
     assert.equal(await viewer.handle(["topology", "summary"], new Map()), null, "another's path");
     assert.deepEqual(
-      (await viewer.listAll()).map(({ host, name: each }) => `${host} ${each}`),
+      (await viewer.listAll()).logs.map(({ host, name: each }) => `${host} ${each}`),
       ["n1 nimbus.log", "n2 supervisor.log", `n1 ${name}`, `n2 ${name}`],
     );
   });
@@ -227,7 +227,7 @@ describe("the log viewer", () => {
             Buffer.from(body.join("").repeat(3)),
           ]);
           await writeFile(path, bytes);
-          await using file = await openLog(runtime.fs, path);
+          await using file = await openLog(await runtime.fs.open(path, "read"), path);
           const { matches } = await searchLog(file, needle.toString(), { from, count: 1000 });
           const offsets: number[] = [];
           for (let at = bytes.indexOf(needle, from); at >= 0; at = bytes.indexOf(needle, at + needle.length))
@@ -240,5 +240,46 @@ describe("the log viewer", () => {
       ),
       { numRuns: 60, seed: 11 },
     );
+  });
+});
+
+describe("the logs of other machines", () => {
+  const name = `${id}/6700/worker.log`;
+  /** It is longer than one response of a node. */
+  const text = `first\n${"a line\n".repeat(200_000)}last\n`;
+  const refuse = () => Promise.reject(new Error("ECONNREFUSED"));
+
+  /** n1 has the log, and n0 does not answer. */
+  async function createRemoteViewer(directory: TemporaryDirectory): Promise<LogViewer> {
+    await createViewer(directory, { [log]: text, "n1/notes.txt": "no log" });
+    const nodes = new Map<string, NodeLogs>([
+      ["n0", { listLogs: refuse, readLog: refuse }],
+      ["n1", createNodeLogs(runtime, async () => ({ n1: [directory.join("n1")] }))],
+    ]);
+    return new LogViewer(runtime, { folders: async () => ({}), listRemoteNodes: async () => nodes, getUrl: () => "" });
+  }
+
+  it("are listed, read and searched, but no other files", async () => {
+    await using directory = await createTemporaryDirectory();
+    const viewer = await createRemoteViewer(directory);
+    assert.equal((await request(viewer, "listLogs?host=n1")).body, JSON.stringify([name]));
+    assert.equal((await request(viewer, `log?file=${name}&start=0&length=2000000`)).body, text);
+    assert.match(
+      String((await request(viewer, `search?file=${name}&search-string=last`)).body),
+      /"byteOffset":1400006/,
+    );
+    assert.equal((await request(viewer, "daemonlog?file=notes.txt&host=n1")).status, 404);
+  });
+
+  it("are not called absent when their node does not answer", async () => {
+    await using directory = await createTemporaryDirectory();
+    const viewer = await createRemoteViewer(directory);
+    for (const path of ["listLogs", `log?file=${name}&host=n0`, "daemonlog?file=supervisor.log"]) {
+      const { status, body } = await request(viewer, path);
+      assert.equal(status, 503, path);
+      assert.match(String(body), /answers on n0/);
+    }
+    const { logs, unreachable } = await viewer.listAll();
+    assert.deepEqual([logs.map(({ host }) => host), unreachable], [["n1"], ["n0"]]);
   });
 });

@@ -5,6 +5,7 @@ import { string } from "../types.ts";
 import { Assignment, SupervisorAssignments } from "./cluster-state.ts";
 import { AuthorizationException, NotAliveException } from "./exceptions.ts";
 import { SupervisorWorkerHeartbeat } from "./heartbeats.ts";
+import { supervisorLogs } from "./logs.ts";
 import { supervisorResults } from "./results.ts";
 
 export const Supervisor = service("Supervisor", {
@@ -19,4 +20,5 @@ export const Supervisor = service("Supervisor", {
     AuthorizationException,
   ]),
   ...supervisorResults,
+  ...supervisorLogs,
 });

@@ -97,6 +97,8 @@ const ownMethods = [
   "DistributedRPCInvocations.results",
   "Nimbus.getWorkerResults",
   "Supervisor.getWorkerResults",
+  "Supervisor.listLogs",
+  "Supervisor.readLog",
 ];
 
 describe("a message of Apache Storm", () => {

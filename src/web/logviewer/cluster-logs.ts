@@ -1,0 +1,98 @@
+/** Finds and opens the logs of all nodes: in the folders of this machine, and on other machines. */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { LogHandle } from "./log-bytes.ts";
+import { type LogFile, type LogFolders, LogLocator } from "./log-locator.ts";
+import type { NodeLogs } from "./node-logs.ts";
+
+export interface LogSources {
+  /** Returns the current folders. */
+  readonly folders: () => Promise<LogFolders>;
+  /** Returns the nodes on other machines, by host. Default: none. */
+  readonly listRemoteNodes?: () => Promise<ReadonlyMap<string, NodeLogs>>;
+}
+
+export interface LogListing {
+  readonly logs: readonly LogFile[];
+  /** The hosts whose logs are missing, because they could not be asked. */
+  readonly unreachable: readonly string[];
+}
+
+export interface FoundLog extends Pick<LogFile, "host" | "name" | "size"> {
+  open(): Promise<LogHandle>;
+}
+
+/** A node could not be asked, so nobody knows whether it has a log. */
+export class UnreachableNodeError extends Error {
+  constructor(host: string, cause?: unknown) {
+    const reason = cause === undefined ? "" : ` (${getErrorMessage(cause)})`;
+    super(`No supervisor of storm-lab answers on ${host}${reason}. The command storm-lab logs needs none.`, { cause });
+  }
+}
+
+export class ClusterLogs {
+  readonly #runtime: Runtime;
+  readonly #locator: LogLocator;
+  readonly #sources: LogSources;
+
+  constructor(runtime: Runtime, sources: LogSources) {
+    this.#runtime = runtime;
+    this.#locator = new LogLocator(runtime, sources.folders);
+    this.#sources = sources;
+  }
+
+  /** Lists all logs, or those of one topology's workers. `onlyHost` null means all hosts. */
+  async list(id: string | undefined, onlyHost: string | null): Promise<LogListing> {
+    const unreachable: string[] = [];
+    const remote = (await this.#selectNodes(onlyHost)).map(async ([host, node]) => {
+      try {
+        return (await node.listLogs({ id })).map((log) => ({ ...log, host }));
+      } catch (error) {
+        this.#runtime.log.debug(`No list of logs from ${host}: ${getErrorMessage(error)}`);
+        unreachable.push(host);
+        return [];
+      }
+    });
+    const logs = (await Promise.all([this.#locator.list(id), ...remote])).flat();
+    return { logs: logs.filter(({ host }) => onlyHost === null || host === onlyHost), unreachable: unreachable.sort() };
+  }
+
+  /** Returns null if no node has the log. Rejects with `UnreachableNodeError` if it may be on a silent node. */
+  async find(name: string, isDaemon: boolean, onlyHost: string | null): Promise<FoundLog | null> {
+    const own = await this.#locator.find(name, isDaemon, onlyHost);
+    if (own !== null) return { ...own, name, open: () => this.#runtime.fs.open(own.path, "read") };
+    let failure: UnreachableNodeError | null = null;
+    for (const [host, node] of await this.#selectNodes(onlyHost)) {
+      const read = (position: number, length: number) => node.readLog({ name, isDaemon, position, length });
+      try {
+        const { size } = await read(0, 0);
+        if (size !== undefined) return { host, name, size, open: () => Promise.resolve(openRemoteLog(size, read)) };
+      } catch (error) {
+        failure ??= new UnreachableNodeError(host, error);
+      }
+    }
+    if (failure !== null) throw failure;
+    return null;
+  }
+
+  async #selectNodes(onlyHost: string | null): Promise<[string, NodeLogs][]> {
+    const nodes = [...((await this.#sources.listRemoteNodes?.()) ?? [])];
+    return nodes.filter(([host]) => onlyHost === null || host === onlyHost);
+  }
+}
+
+function openRemoteLog(
+  size: number,
+  read: (position: number, length: number) => ReturnType<NodeLogs["readLog"]>,
+): LogHandle {
+  return {
+    size: () => Promise.resolve(size),
+    close: () => Promise.resolve(),
+    read: async (into, position) => {
+      if (position >= size) return 0;
+      const { bytes } = await read(position, into.length);
+      into.set(bytes);
+      return bytes.length;
+    },
+  };
+}

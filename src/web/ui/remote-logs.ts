@@ -1,0 +1,38 @@
+/** Reaches the logs of other machines through their supervisors. */
+import { connectThrift } from "../../network/rpc/index.ts";
+import { Supervisor } from "../../platform/wire/thrift/index.ts";
+import { isLoopback, type Runtime } from "../../runtime/index.ts";
+import type { LogFolders, NodeLogs } from "../logviewer/index.ts";
+import type { ClusterSnapshot } from "./events/cluster-snapshot.ts";
+
+const limits = { connectTimeoutMs: 2000, timeoutMs: 4000 } as const;
+
+/**
+ * Returns the hosts that have a supervisor or a worker, and no folder here. A worker outlives its supervisor, and
+ * the calls to such a host reject. `port` is `supervisor.thrift.port`, which is the same on all machines of a cluster.
+ */
+export function listRemoteNodes(
+  runtime: Runtime,
+  { supervisors, topologies }: ClusterSnapshot,
+  folders: LogFolders,
+  port: number,
+): Map<string, NodeLogs> {
+  const slots = [...topologies.values()].flatMap((topology) => [...topology.slots.values()]);
+  const hosts = [...supervisors.values(), ...slots].map(({ host }) => host);
+  const remote = hosts.filter((host) => !Object.hasOwn(folders, host) && !isLoopback(host)).sort();
+  return new Map(remote.map((host) => [host, createLogClient(runtime, host, port)]));
+}
+
+function createLogClient(runtime: Runtime, host: string, port: number): NodeLogs {
+  const connect = () => connectThrift({ runtime, host, port, service: Supervisor, ...limits });
+  return {
+    listLogs: async ({ id }) => {
+      await using client = await connect();
+      return await client.calls.listLogs(id === undefined ? {} : { id });
+    },
+    readLog: async (request) => {
+      await using client = await connect();
+      return await client.calls.readLog(request);
+    },
+  };
+}
