@@ -3,10 +3,11 @@
  * a cluster, the dashboard leads through labs 1, 2 and 6, and the one-key scripts stop and start the cluster.
  */
 import assert from "node:assert/strict";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { LabLanguage } from "../../src/teaching/lab-engine/index.ts";
-import { timeouts, waitForOutput } from "../kit/index.ts";
+import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import type { TestTerminal } from "../tui/terminal.ts";
 import { program } from "./control-machine.ts";
 import { doLab } from "./dashboard-student.ts";
@@ -70,6 +71,16 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
       assert.doesNotMatch(stopped, /running/);
       await run(join(folder, "start-all.sh"));
       assert.match(await run(program, "status", "--exit-code"), /supervisors: 2 of 2/);
+    });
+
+    it("runs the topology of the README, with the output that is printed there", async () => {
+      const readme = await readFile(join(repositoryRoot, "README.md"), "utf8");
+      const [, code = "", submit = "", call = "", output] =
+        /```js\n(.*?)```.*?\$ storm-lab (.*?)\n.*?\$ storm-lab (.*?)\n(.*?\n)/s.exec(readme) ?? [];
+      await writeFile(join(machine.home, "words.mjs"), code);
+      await run(program, ...submit.split(" "));
+      const isAnswered = async () => (await run(program, ...call.split(" "))) === output || undefined;
+      await eventually(isAnswered, timeouts.cluster, `the answer ${output}`);
     });
   });
 }

@@ -10,7 +10,7 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
     await using lab = await createClusterHome();
     await lab.up();
     await using terminal = openDashboard(lab);
-    // The view may show what a command did before it has ended. Until then, the dashboard runs no other.
+    // The view may show what a command did before it has ended. Until then, the dashboard runs no other of a lab.
     const waitForEnd = (command: string) => terminal.waitFor(new RegExp(`\\$ storm-lab ${command}.* ended with 0`));
     await terminal.waitFor(/● live/);
     terminal.type("7");
@@ -18,7 +18,7 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
     terminal.type("\r");
     await waitForEnd("lab start");
     await terminal.waitFor(/step 1 of 6[\s\S]*Done\./);
-    terminal.type("\r");
+    terminal.type("n");
     await terminal.waitFor(/▸ {5}storm-lab submit topology\.ts[\s\S]*no topology five-minutes runs/);
     await waitForEnd("lab next");
     terminal.type("h");

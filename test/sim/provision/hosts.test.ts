@@ -20,6 +20,7 @@ import {
 } from "../../../provision/index.ts";
 // A plan loads this module when it needs it, and virtual time would not wait for that.
 import "../../../src/storm/cluster-state/index.ts";
+import { LabCluster } from "../../../src/teaching/lab-engine/index.ts";
 import { createHosts, SimulatedHost } from "./simulated-hosts.ts";
 import { SimulatedMachine } from "./simulated-machine.ts";
 
@@ -189,4 +190,16 @@ describe("a cluster on hosts", () => {
       await runDown({ forget });
       assert.deepEqual([third.program, await finish(listClusterNames(context))], [forget ? "version 1" : null, []]);
     });
+});
+
+describe("a lab's check on hosts", () => {
+  it("names a host that is off, and does not take it for one without workers", async () => {
+    const { context, layout, third, finish } = await setUp();
+    const cluster = new LabCluster(context, layout, new AbortController().signal);
+    assert.equal((await finish(cluster.listProcesses())).length, 4);
+    third.isLost = true;
+    await assert.rejects(finish(cluster.listProcesses()), { code: "SL-LAB-UNREACHABLE", message: /reach h3/ });
+    await assert.rejects(finish(cluster.readPublished("t-1-1")), { code: "SL-HOST-LOST" });
+    await assert.rejects(finish(cluster.readWorkerLogs({ id: "t-1-1", workers: [] })), /h3|node3/);
+  });
 });

@@ -27,10 +27,22 @@ const terms = ["kill", "kill -9"];
 /** These are typed in the shell of `storm-lab zk`, which is the same on every system. */
 const ofZooKeeper = ["ls /lock", "ls -w /lock"];
 
+/** Returns the text for each target. */
+function selectForDashboards(text: string, family: ShellFamily): string[] {
+  const values = { "drpc.host": "node1", "drpc.port": 3772, "drpc.http.port": 3774 };
+  return (["processes", "containers", "ssh"] as const).map((target) =>
+    selectLabText(text, family, "typescript", { screen: "dashboard", target, values }),
+  );
+}
+
 /** Returns each line of a block, and each text in backticks. */
 function listCode(family: ShellFamily): string[] {
   return texts
-    .flatMap((text) => [selectLabText(text, family, "typescript"), selectLabText(text, family, "java")])
+    .flatMap((text) => [
+      selectLabText(text, family, "typescript"),
+      selectLabText(text, family, "java"),
+      ...selectForDashboards(text, family),
+    ])
     .flatMap((text) => [...text.matchAll(/^ {4,}(.+)$|`([^`]+)`/gm)])
     .map(([, line, inline = ""]) => line ?? inline.replaceAll("\n", " "))
     .filter((code) => !terms.includes(code) && !ofZooKeeper.includes(code));
@@ -41,6 +53,15 @@ describe("the texts of the labs", () => {
     const findPosix = (family: ShellFamily) => listCode(family).filter((code) => posixPrograms.test(code));
     assert.deepEqual(findPosix("windows"), []);
     assert.ok(findPosix("posix").includes("cp zoo_sample.cfg zoo.cfg"));
+  });
+
+  it("ask for no other terminal in the dashboard, in labs 1, 2 and 6", () => {
+    for (const lab of ["01-five-minutes", "02-word-count", "06-drpc"])
+      for (const language of ["en", "zh"])
+        assert.doesNotMatch(
+          selectForDashboards(readFileSync(`${repositoryRoot}/labs/${lab}/${language}.md`, "utf8"), "posix").join(),
+          /(second|other|more|one) terminal|一个终端/,
+        );
   });
 
   it("name no program of Windows elsewhere", () => {
@@ -70,6 +91,10 @@ describe("the texts of the labs", () => {
       const java = selectLabText(text, "posix", "java");
       assert.deepEqual([outline(windows), outline(java)], [outline(posix), outline(posix)]);
       assert.doesNotMatch(posix + windows + java, /<!--|\{\{/);
+      for (const other of selectForDashboards(text, "posix")) {
+        assert.deepEqual(outline(other), outline(posix));
+        assert.doesNotMatch(other, /<!--|\{\{/);
+      }
     }
   });
 });

@@ -28,9 +28,9 @@ describe("the lab view", () => {
       [/✓ ✓ ▸ · · · {3}step 3 of 6/, { steps: [true, true, false, false, false, false], step: 3 }],
       [/Count them again/, { stepTitle: "Count them again" }],
       [/other text/, { body: "other text" }],
-      [/Hint 1 of 3\n▸ Look at the top\./, { hints: ["Look at the top."] }],
-      [/Why it matters\n▸ nimbus took your code/, { isDone: true }],
-      [/Done\. n or enter goes on/, { isDone: true }],
+      [/Hint 1 of 3\n {2}Look at the top\./, { hints: ["Look at the top."] }],
+      [/Why it matters\n▸ nimbus took your code/, { isDone: true, body: "" }],
+      [/Done\. n goes on/, { isDone: true }],
       [/✓ seen +2 workers/, { isDone: true, evidence: { met: true, expected: "", seen: "2 workers", where: "" } }],
       [/expected +3 workers/, { evidence: { met: false, expected: "3 workers", seen: "", where: "" } }],
       [/look +storm-lab ps/, { evidence: { met: false, expected: "", seen: "", where: "storm-lab ps" } }],
@@ -51,7 +51,7 @@ describe("the lab view", () => {
     assert.deepEqual(pressKeys(["2"], opened, asks).effects, run("lab", "predict", "2"));
     assert.equal(pressKeys(["3"], opened, asks).state.view, "graph", "a digit that is no answer opens a view");
     assert.equal(pressKeys(["2"], opened).state.view, "topologies", "nor is one where nothing is asked");
-    assert.deepEqual(pressKeys(["enter"], opened, withStep({ isDone: true })).effects, run("lab", "next"));
+    assert.deepEqual(pressKeys(["enter"], opened, withStep({ isDone: true, body: "" })).effects, run("lab", "next"));
     assert.deepEqual(pressKeys(["!"], opened).effects, [{ kind: "shell" }]);
     assert.deepEqual(pressKeys(["!"], { ...opened, isReadOnly: true }).effects, []);
   });
@@ -60,6 +60,24 @@ describe("the lab view", () => {
     const model = { ...recordedModel, lab: { ...recorded, activeLab: null } };
     assert.match(renderScreen(model, opened), /▸ 1 {2}Five minutes +5 {2}◐ begun\n {2}2 {2}The word count/);
     assert.deepEqual(pressKeys(["down", "enter"], opened, model).effects, run("lab", "start", "2", "--manual"));
+  });
+
+  it("asks for the programming language if the student has chosen none", () => {
+    const labs = recorded.labs.map((lab) => ({ ...lab, asksLanguage: lab.number === 2 }));
+    const model = { ...recordedModel, lab: { labs, activeLab: null } };
+    const { state, effects } = pressKeys(["down", "enter"], opened, model);
+    assert.deepEqual(effects, []);
+    assert.match(renderScreen(model, state), /In which language.*Java.*TypeScript/s);
+    assert.deepEqual(pressKeys(["enter"], state, model).effects, run("lab", "start", "2", "--manual", "--in", "java"));
+  });
+
+  it("shows the output of this step's commands, and proposes the next command or a new hint", () => {
+    const step = withStep({ body: "    storm-lab list\n    storm-lab ps", hints: ["Look at the top."] });
+    const renderAfter = (text: string, atMs: number) =>
+      renderScreen({ ...step, commands: [{ text, atMs, endedMs: atMs, exitCode: 0, output: ["uno", "due"] }] }, opened);
+    assert.match(renderAfter("storm-lab list --cluster c", 1000), /▸ +storm-lab ps.*uno/s);
+    assert.match(renderAfter("storm-lab list", 999), /▸ +storm-lab list(?!.*uno)/s);
+    assert.match(renderAfter("storm-lab lab hint", 1000), /▸ Look at the top(?!.*uno)/s);
   });
 
   it("gets a check mark on its tab when the step is done", () => {

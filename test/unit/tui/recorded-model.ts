@@ -249,6 +249,8 @@ export const recordedModel = {
       folder: "lab-1-five-minutes",
       steps: [true, false, false, false, false, false],
       step: 2,
+      stepBegunMs: 1000,
+      topologies: ["five-minutes"],
       stepTitle: "Count words on it",
       body: [
         "A topology is a program for the cluster: a spout (the source) and bolts (the",

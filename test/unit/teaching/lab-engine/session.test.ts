@@ -37,6 +37,19 @@ describe("a lab's session", () => {
     assert.equal((await session.check())?.seen.en, "better");
   });
 
+  it("takes a baseline later if it could not be taken when the step began, and only once", async () => {
+    await using folder = await createTemporaryDirectory();
+    let looks = 0;
+    const baseline = async () => (++looks === 1 ? assert.fail("the cluster is away") : looks);
+    const check = async ({ baselines }: { readonly baselines: ReadonlyMap<string, unknown> }) => {
+      const seen = { en: String(baselines.get("one")), zh: "" };
+      return { met: false, expected: seen, seen, where: "" };
+    };
+    const lab: FolderLab = { ...plainLab, steps: [{ id: "one", kind: "do", baseline, check }] };
+    const session = await start(await ProgressFile.open(runtime, folder.path), lab, folder.path);
+    assert.deepEqual([(await session.check())?.seen.en, (await session.check())?.seen.en], ["2", "2"]);
+  });
+
   it("remembers a language only if the student has chosen it", async () => {
     await using folder = await createTemporaryDirectory();
     const file = await ProgressFile.open(runtime, folder.path);
