@@ -64,7 +64,8 @@ rows of the view as text or JSON, in the folder where you started the dashboard.
 \`o\` shows the [results](topologies/03-results.md#results) of the selected topology: what its tasks publish, as tables or bars,
 and the last lines that they have printed.
 
-View 7 lists the [labs](labs.md), or shows your current one. The wizard of \`storm-lab init\` goes on to it. It checks the step every two seconds.
+View 7 lists the [labs](labs.md), or shows your current one. The wizard of \`storm-lab init\` goes on to it.
+It checks the step every two seconds. In other views, \`7✓\` shows that the step is done.
 The step's next command is marked: \`enter\` puts it on the command line, and a second \`enter\` runs it in the lab's folder. Its output
 appears below the step. Up to four commands run at once. From 110 columns on, the lab's topology is drawn beside the step.
 \`h\` shows a hint, \`n\` goes on, and a digit makes a prediction. \`:lab start 6\` changes to another lab.

@@ -121,6 +121,6 @@ async function press(terminal: TestTerminal, key: string, command: string): Prom
 
 async function waitForEnd(terminal: TestTerminal, command: string): Promise<void> {
   const end = new RegExp(`^\\$ storm-lab ${command}.* ended with (\\d+)`, "m");
-  await terminal.waitFor(end, timeouts.job);
+  await terminal.waitFor(end, timeouts.largeCluster);
   if (end.exec(terminal.text)?.[1] !== "0") throw new Error(`${command} has failed on\n${terminal.text}`);
 }

@@ -215,7 +215,7 @@ function createLabSubcommand<const Arg extends ArgumentSpec = never, const Optio
       const input = parsed as Input<Arg, Option> & ClusterInput;
       const { openLabContext } = await import("./lab/lab-context.ts");
       const run = await load();
-      const labContext = await openLabContext(context, input);
+      const labContext = await openLabContext(context, input.options.cluster);
       try {
         const exitCode = await run(labContext, input);
         return typeof exitCode === "number" ? exitCode : undefined;

@@ -272,6 +272,7 @@ export type ErrorCode =
   | "SL-LAB-NONE"
   | "SL-LAB-SOLUTION"
   | "SL-LAB-UNKNOWN"
+  | "SL-LAB-UNREACHABLE"
   | "SL-LAB-VERIFY"
   | "SL-LINKS-ABSENT"
   | "SL-MAP-FULL"

@@ -1,7 +1,7 @@
 /** Asks questions of one line on a terminal. */
 
 import { createInterface } from "node:readline/promises";
-import { Writable } from "node:stream";
+import { PassThrough, Writable } from "node:stream";
 import type { StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { raiseSignal } from "../../../runtime/index.ts";
@@ -40,7 +40,11 @@ async function readAnswer(
   question: string,
   output: Writable = process.stdout,
 ): Promise<string | null> {
-  const terminal = createInterface({ input: process.stdin, output, terminal: true });
+  // readline leaves its decoder on a stream. On stdin itself, a dashboard would later get each key twice.
+  const { stdin } = process;
+  const input = Object.assign(new PassThrough(), { setRawMode: (isRaw: boolean) => stdin.isTTY && stdin.setRawMode(isRaw) });
+  stdin.pipe(input);
+  const terminal = createInterface({ input, output, terminal: true });
   // The terminal gives Ctrl-C to whoever asks, and it is meant for the whole command.
   terminal.on("SIGINT", () => raiseSignal("SIGINT"));
   try {
@@ -49,6 +53,7 @@ async function readAnswer(
     return null;
   } finally {
     terminal.close();
+    stdin.unpipe(input).pause();
   }
 }
 

@@ -43,18 +43,19 @@ const pollIntervalMs = 2000;
 
 async function run(context: CommandContext, input: CommandInput<typeof dashboardCommand>): Promise<void> {
   if (context.globals.output !== "text") throw unsupportedFormatError(context.globals.output);
-  await showDashboard(context, input.options, "overview");
+  const provisionContext = openProvisionContext(context, "dashboard", { isReadOnly: true });
+  const layout = await resolveLayout(provisionContext, input);
+  await showDashboard(context, provisionContext, layout, { ...input.options, view: "overview" });
 }
 
 /** Fills the terminal until the person leaves. `view` is open at first. */
 export async function showDashboard(
   context: CommandContext,
-  options: CommandInput<typeof dashboardCommand>["options"],
-  view: "overview" | "lab",
+  provisionContext: ProvisionContext,
+  layout: ClusterLayout,
+  options: { readonly view: "overview" | "lab"; readonly theme: "dark" | "light" | "plain"; readonly readOnly: boolean },
 ): Promise<void> {
   const { listClusterNames, toInternalLayout } = await import("../../../../provision/index.ts");
-  const provisionContext = openProvisionContext(context, "dashboard", { isReadOnly: true });
-  const layout = await resolveLayout(provisionContext, { options });
   if (!canUseFullScreen(context)) return runPlainDashboard(context, provisionContext, layout);
   const url = await findUiUrl(provisionContext, layout);
   // Questions of a login must come first, since the dashboard would overwrite them.
@@ -76,7 +77,7 @@ export async function showDashboard(
       zooKeeperPorts: listNodePorts(layout, name),
     })),
     language: context.globals.language,
-    view,
+    view: options.view,
     theme: resolveTheme(options.theme),
     isReadOnly: options.readOnly,
     onlyAscii: context.globals.ascii,
@@ -84,7 +85,7 @@ export async function showDashboard(
     shell: buildShellArgv(null, process.env)[0],
     alias: buildAlias(getProgramFile()),
     openLabs: async () =>
-      (await import("../lab/lab-source.ts")).openLabSource(context, { options: { cluster: layout.spec.name } }),
+      (await import("../lab/lab-source.ts")).openLabSource(context, layout.spec.name),
     readClass: await createClassReader(provisionContext.runtime, context.globals.language),
     commands: commandTable.filter(({ hidden }) => hidden !== true).map(({ name }) => name),
     environment: (await import("./open-hosts.ts")).getSshPasswordEnv(),

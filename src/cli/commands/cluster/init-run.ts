@@ -8,6 +8,7 @@ import {
   getClusterFilePath,
   getTraits,
   listClusterNames,
+  loadCluster,
   loadClusterJsonSchema,
   type ProvisionContext,
   parseClusterFile,
@@ -100,8 +101,10 @@ async function create(
 async function offerLabs(context: CommandContext, cluster: string): Promise<void> {
   const t = getWizardTranslator(context.globals.language, context.globals.ascii);
   printText(context, "\n");
-  if (await confirm(context, t("offerLabs"), true))
-    await showDashboard(context, { cluster, theme: "dark", readOnly: false }, "lab");
+  if (!(await confirm(context, t("offerLabs"), true))) return;
+  const provisionContext = openProvisionContext(context, "dashboard", { isReadOnly: true });
+  const layout = await loadCluster(provisionContext, cluster);
+  await showDashboard(context, provisionContext, layout, { view: "lab", theme: "dark", readOnly: false });
 }
 
 async function edit(

@@ -33,7 +33,6 @@ import {
 import { requireProgram } from "../../../tools/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { buildAlias, getProgramFile } from "../../shell.ts";
-import type { ClusterInput } from "../cluster/provision-context.ts";
 import { openProvisionContext, resolveCluster, resolveClusterName } from "../cluster/provision-context.ts";
 import { printResult } from "../texts.ts";
 import { getLabsRoot, openLabCatalog } from "./open-catalog.ts";
@@ -53,7 +52,7 @@ export interface LabContext {
   readonly file: ProgressFile;
 }
 
-export async function openLabContext(context: CommandContext, input?: ClusterInput): Promise<LabContext> {
+export async function openLabContext(context: CommandContext, cluster?: string): Promise<LabContext> {
   const { createZeromqLinks } = await import("../../../storm/transport/index.ts");
   const provisionContext = openProvisionContext(context, "lab", { links: createZeromqLinks(), sharesFiles: true });
   const { runtime } = provisionContext;
@@ -61,7 +60,7 @@ export async function openLabContext(context: CommandContext, input?: ClusterInp
   const t = createTranslator(labMessages, context.globals.language);
   return {
     context,
-    namedCluster: resolveClusterName(input?.options.cluster),
+    namedCluster: resolveClusterName(cluster),
     provisionContext,
     runtime,
     t,

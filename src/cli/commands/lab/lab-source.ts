@@ -3,11 +3,10 @@
 import { type LabText, ProgressFile } from "../../../teaching/lab-engine/index.ts";
 import type { LabSource } from "../../../tui/dashboard/index.ts";
 import type { CommandContext } from "../../command.ts";
-import type { ClusterInput } from "../cluster/provision-context.ts";
 import { createSession, loadLabTexts, openLabContext } from "./lab-context.ts";
 
-export async function openLabSource(context: CommandContext, input: ClusterInput): Promise<LabSource> {
-  const labContext = await openLabContext(context, input);
+export async function openLabSource(context: CommandContext, cluster: string): Promise<LabSource> {
+  const labContext = await openLabContext(context, cluster);
   const texts = new Map<string, Promise<LabText>>();
   return {
     labs: labContext.catalog.labs,
