@@ -1,6 +1,5 @@
 /** Writes the storm.yaml of each node and the one for clients, like a person would, with a reason for each line. This code is pure. */
 
-import { getTraits } from "./target-traits.ts";
 import { clusterIdKey } from "../../src/network/rpc/index.ts";
 import { writeJson } from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
@@ -8,6 +7,7 @@ import { classroomTimeouts, findSchedulerFile, javaStartSecs, shortBlacklist } f
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { type ClusterLayout, getWorkerMetricsOffset, type Node, toInternalLayout } from "./layout.ts";
 import { buildAuthConf, computeClusterId } from "./secret.ts";
+import { getTraits } from "./target-traits.ts";
 
 /** Returns the text for the daemons of a node. */
 export function buildNodeStormYaml(layout: ClusterLayout, node: Node): string {

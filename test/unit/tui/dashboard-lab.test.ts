@@ -9,7 +9,11 @@ import { recordedModel } from "./recorded-model.ts";
 const recorded = recordedModel.lab as LabSnapshot;
 
 function withStep(change: Partial<ActiveLab>): ClusterModel {
-  return { ...recordedModel, commands: [], lab: { ...recorded, activeLab: { ...(recorded.activeLab as ActiveLab), ...change } } };
+  return {
+    ...recordedModel,
+    commands: [],
+    lab: { ...recorded, activeLab: { ...(recorded.activeLab as ActiveLab), ...change } },
+  };
 }
 
 const run = (...args: string[]) => [{ kind: "run", args }];

@@ -42,7 +42,9 @@ async function readAnswer(
 ): Promise<string | null> {
   // readline leaves its decoder on a stream. On stdin itself, a dashboard would later get each key twice.
   const { stdin } = process;
-  const input = Object.assign(new PassThrough(), { setRawMode: (isRaw: boolean) => stdin.isTTY && stdin.setRawMode(isRaw) });
+  const input = Object.assign(new PassThrough(), {
+    setRawMode: (isRaw: boolean) => stdin.isTTY && stdin.setRawMode(isRaw),
+  });
   stdin.pipe(input);
   const terminal = createInterface({ input, output, terminal: true });
   // The terminal gives Ctrl-C to whoever asks, and it is meant for the whole command.

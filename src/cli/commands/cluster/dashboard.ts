@@ -53,7 +53,11 @@ export async function showDashboard(
   context: CommandContext,
   provisionContext: ProvisionContext,
   layout: ClusterLayout,
-  options: { readonly view: "overview" | "lab"; readonly theme: "dark" | "light" | "plain"; readonly readOnly: boolean },
+  options: {
+    readonly view: "overview" | "lab";
+    readonly theme: "dark" | "light" | "plain";
+    readonly readOnly: boolean;
+  },
 ): Promise<void> {
   const { listClusterNames, toInternalLayout } = await import("../../../../provision/index.ts");
   if (!canUseFullScreen(context)) return runPlainDashboard(context, provisionContext, layout);
@@ -84,8 +88,7 @@ export async function showDashboard(
     folder: resolve(),
     shell: buildShellArgv(null, process.env)[0],
     alias: buildAlias(getProgramFile()),
-    openLabs: async () =>
-      (await import("../lab/lab-source.ts")).openLabSource(context, layout.spec.name),
+    openLabs: async () => (await import("../lab/lab-source.ts")).openLabSource(context, layout.spec.name),
     readClass: await createClassReader(provisionContext.runtime, context.globals.language),
     commands: commandTable.filter(({ hidden }) => hidden !== true).map(({ name }) => name),
     environment: (await import("./open-hosts.ts")).getSshPasswordEnv(),
