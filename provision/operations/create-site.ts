@@ -1,4 +1,6 @@
 /** Decides where a cluster lives. */
+
+import { FsError, ignoreMissing } from "../../src/runtime/index.ts";
 import { defaultSpec } from "../cluster/cluster-spec.ts";
 import { type ClusterLayout, layoutCluster } from "../cluster/layout.ts";
 import { HostSite } from "../hosts/host-site.ts";
@@ -14,8 +16,13 @@ export async function loadSiteForRemoval(context: ProvisionContext, name: string
   return createSite(context, await loadLayoutForRemoval(context, name));
 }
 
-/** For `down`. When the cluster's file is unreadable, only this machine's part is known. */
+/** For `down`. When the cluster's file is missing or invalid, only this machine's part is known. */
 export async function loadLayoutForRemoval(context: ProvisionContext, name: string): Promise<ClusterLayout> {
-  const layout = await loadCluster(context, name).catch(() => null);
+  const layout = await loadCluster(context, name).catch(ignoreBrokenCluster);
   return layout ?? layoutCluster({ ...defaultSpec, name }, getClusterFolder(context, name), true);
+}
+
+/** A broken cluster can still be removed. But a failed read is thrown, since that file may name hosts that run. */
+export function ignoreBrokenCluster(error: unknown): null {
+  return error instanceof FsError ? ignoreMissing(error, null) : null;
 }

@@ -6,7 +6,7 @@ import type { Plan, PlanStep } from "../plan/actions.ts";
 import { requireConsent } from "../plan/loss.ts";
 import { loadCluster, type ProvisionContext, requireCluster } from "../site/provision-context.ts";
 import { adoptBeforeDown } from "./adopt-from-file.ts";
-import { loadSiteForRemoval } from "./create-site.ts";
+import { ignoreBrokenCluster, loadSiteForRemoval } from "./create-site.ts";
 import { withClusterLock } from "./lock.ts";
 import { withDownLosses } from "./plan-losses.ts";
 import { prepareClient, withClusterState } from "./stored-state.ts";
@@ -75,7 +75,7 @@ async function prepareRootRemoval(
   name: string,
   { openClientContext, onWarning }: DownCallbacks,
 ): Promise<(() => Promise<void>) | null> {
-  const layout = await loadCluster(context, name).catch(() => null);
+  const layout = await loadCluster(context, name).catch(ignoreBrokenCluster);
   if (layout === null || layout.spec.zookeeper.existing.length === 0) return null;
   const client = openClientContext();
   const conf = await prepareClient(client, await loadCluster(client, name), onWarning);

@@ -9,7 +9,7 @@ import { listDestructiveSteps, listSteps, type Plan } from "../plan/actions.ts";
 import { type Loss, needsConsent } from "../plan/loss.ts";
 import { type ClusterChange, findLosses } from "../plan/losses.ts";
 import { loadCluster, type ProvisionContext, resolveClusterLayout } from "../site/provision-context.ts";
-import { loadLayoutForRemoval } from "./create-site.ts";
+import { ignoreBrokenCluster, loadLayoutForRemoval } from "./create-site.ts";
 import { findRemovedDatabases } from "./removed-databases.ts";
 import { fetchStateFacts } from "./state-facts.ts";
 import { queryClusterTransactional } from "./stored-state.ts";
@@ -86,11 +86,11 @@ function hasStops(plan: Plan): boolean {
   return listSteps(plan).some(({ action }) => action.kind === "stop");
 }
 
-/** The cluster's file may be edited already, but a cluster on hosts records what they got last. Null means that nothing can be read. */
+/** The cluster's file may be edited already, but a cluster on hosts records what they got last. Null means that the files are invalid. */
 function loadDeployedLayout(context: ProvisionContext, name: string): Promise<ClusterLayout | null> {
   const load = async () => {
     const last = (await readFormerSpecs(context, name)).at(-1);
     return last === undefined ? loadCluster(context, name) : resolveClusterLayout(context, last);
   };
-  return load().catch(() => null);
+  return load().catch(ignoreBrokenCluster);
 }

@@ -1,8 +1,16 @@
 /** Tests `up`, `createScale` and `down` on the simulated Runtime, so no process starts. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type ClusterRequest, createScale, down, ensureUp, type UpOptions, up } from "../../../provision/index.ts";
-import { readTextIfExists } from "../../../src/runtime/index.ts";
+import {
+  type ClusterRequest,
+  createScale,
+  down,
+  ensureUp,
+  loadSiteForRemoval,
+  type UpOptions,
+  up,
+} from "../../../provision/index.ts";
+import { FsError, readTextIfExists } from "../../../src/runtime/index.ts";
 // A plan loads this module when it needs it, and virtual time would not wait for that.
 import "../../../src/storm/cluster-state/index.ts";
 import { SimulatedMachine } from "./simulated-machine.ts";
@@ -101,6 +109,13 @@ describe("scale", () => {
 });
 
 describe("down", () => {
+  it("does not take a cluster whose files cannot be read for one on this machine", async ({ mock }) => {
+    const { machine, runUp } = await setUp();
+    await runUp();
+    mock.method(machine.context.runtime.fs, "readFile", (path: string) => Promise.reject(new FsError("EIO", path, "")));
+    await assert.rejects(machine.finish(loadSiteForRemoval(machine.context, "c")), { code: "EIO" });
+  });
+
   it("removes the folder and the processes only after the user has agreed", async () => {
     const { machine, runUp, listClusters } = await setUp();
     await runUp();
