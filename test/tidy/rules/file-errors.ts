@@ -10,10 +10,7 @@ const advice = 'use readTextIfExists, listFolderIfExists or ignoreMissing, or sa
 export const fileErrorRules: readonly Rule[] = [
   {
     name: "takes a default for a file only if it is not found",
-    check: (file) =>
-      /^(src|provision|labs)\//.test(file.path) && file.path !== "provision/operations/log-reader.ts"
-        ? findSwallowedErrors(file)
-        : [],
+    check: (file) => (/^(src|provision|labs)\//.test(file.path) ? findSwallowedErrors(file) : []),
     bad: [
       ["src/a.ts", "await fs.stat(path).catch(() => null);"],
       ["src/a.ts", "await this.#fs.list(path).then(count, () => 0);"],
