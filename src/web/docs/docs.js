@@ -1,4 +1,4 @@
-/** Runs in the browser, before the page is drawn. It adds the switch for dark colours, the copy buttons, and the search while typing. */
+/** Runs in the browser, before the page is drawn. It adds a colour switch, copy buttons, and live search. */
 
 const root = document.documentElement;
 const systemIsDark = matchMedia("(prefers-color-scheme: dark)");
