@@ -15,9 +15,12 @@ export function createVerticalGraphPane(topology: TopologySummary, rowsMax: numb
   return { pane: createPane({ title: topology.title, footer }, () => lines), rows: Math.min(rows, rowsMax) };
 }
 
-/** Draws the busiest stream from each source. An arrow names its source unless that stands right above it. */
+/**
+ * Draws one stream from each source: that with the shortest label, since the default stream has no name in it.
+ * An arrow names its source unless that stands right above it.
+ */
 function drawInputs({ components, streams }: TopologySummary, index: number): Line[] {
-  const inputs = streams.filter(({ to }) => to === components[index]?.id).sort((a, b) => (a.rate ?? 0) - (b.rate ?? 0));
+  const inputs = streams.filter(({ to }) => to === components[index]?.id).sort((a, b) => b.label.length - a.label.length);
   return [...new Map(inputs.map((stream) => [stream.from, stream])).values()].map(({ from, label, rateText }) => [
     span(from === components[index - 1]?.id ? "   ▼ " : `   ${escapeControls(from)} ▶ `, "accent"),
     span(rateText, "bold"),
