@@ -183,17 +183,27 @@ export class LabCluster {
     }
   }
 
+  /** Kills a topology without a wait. It asks nimbus, since the ui daemon of hosts changes nothing without a token. */
+  async killTopology(name: string): Promise<void> {
+    await using client = await this.#openNimbusClient();
+    await client.calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } });
+  }
+
   async #findTopologyId(name: string): Promise<string | undefined> {
     const { topologies } = await this.ui.get("topology/summary", { signal: this.#signal });
     return topologies.find((each) => each.name === name && each.status !== "KILLED")?.id;
   }
 
-  async #fetchUserTopology(id: string): Promise<StormTopology> {
+  async #openNimbusClient(): Promise<NimbusClient> {
     const { runtime } = this.context;
     const { clientYaml } = this.layout;
     const yaml = new TextDecoder().decode(await runtime.fs.readFile(clientYaml));
     const conf = new StormConf(parseStormYaml(yaml, clientYaml).values);
-    await using client = new NimbusClient({ runtime, conf, signal: this.#signal });
+    return new NimbusClient({ runtime, conf, signal: this.#signal });
+  }
+
+  async #fetchUserTopology(id: string): Promise<StormTopology> {
+    await using client = await this.#openNimbusClient();
     try {
       return await client.calls.getUserTopology({ id });
     } catch (error) {

@@ -57,7 +57,7 @@ export async function killTopologies({ topologies }: ClusterLab, cluster: LabClu
   for (const name of topologies) {
     const running = await cluster.findTopology(name);
     if (running === null) continue;
-    await cluster.ui.post(`topology/${encodeURIComponent(running.id)}/kill/0`);
+    await cluster.killTopology(name);
     killed.push(name);
   }
   return killed;
