@@ -43,7 +43,6 @@ export { HostPool, toSshEntry } from "./hosts/host-pool.ts";
 export { type HostFacts, type HostInspection, inspectHosts, parseHostFacts } from "./hosts/preflight/host-facts.ts";
 export { serveNode } from "./hosts/serve-node.ts";
 export type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
-export { askAgain } from "./machine/ask-again.ts";
 export { launchDaemon, probePort } from "./machine/launch-daemon.ts";
 export { writePidFile } from "./machine/managed-process.ts";
 export {

@@ -15,7 +15,7 @@ import {
 import { getConnectString, getZooKeeperSettings, type StormConf } from "../../../src/storm/conf/index.ts";
 import { listAllSqliteFiles, type SqliteFileRecord } from "../../../src/storm/topology/states.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
-import { askAgain, queryTransactional } from "../../index.ts";
+import { queryTransactional } from "../../index.ts";
 import { gatherTopologyFacts, type TopologyFacts } from "./topology-facts.ts";
 
 export interface ServiceFacts {
@@ -135,10 +135,7 @@ type NimbusFacts = Pick<ServiceFacts, "leader" | "supervisors" | "topologies">;
 async function gatherNimbusFacts(runtime: Runtime, conf: StormConf): Promise<NimbusFacts> {
   const port = conf.getNumber("nimbus.thrift.port");
   for (const seed of conf.getStrings("nimbus.seeds")) {
-    const leading = await askAgain(
-      () => queryNimbus(runtime, seed, port, (calls) => calls.getLeader({})),
-      async (answer) => answer === null && (await probePort(runtime, seed, port)) === null,
-    );
+    const leading = await queryNimbus(runtime, seed, port, (calls) => calls.getLeader({}));
     if (leading === null) continue;
     const { host, port: leaderPort } = leading;
     const known = conf.get("storm-lab.client.hosts") as Readonly<Record<string, unknown>>;

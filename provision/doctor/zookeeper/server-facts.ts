@@ -2,7 +2,6 @@
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { ignoreDenied, listFolderIfExists, NetError, type Runtime } from "../../../src/runtime/index.ts";
 import { loadZooKeeperServer, sendFourLetterWord, type ZooConfig } from "../../../src/zookeeper/index.ts";
-import { askAgain } from "../../index.ts";
 import { parseLateClients } from "../daemon-log.ts";
 import { readTail } from "../file-tail.ts";
 import { type Problem, toProblem } from "../finding.ts";
@@ -84,12 +83,7 @@ export async function gatherServerFacts(
   const [dataBytes, lateClients, answer] = await Promise.all([
     measureData(runtime, [...new Set([config.dataDir, config.dataLogDir])]),
     countLateClients(runtime, target.configFile).catch((error: unknown) => ignoreDenied(error, 0)),
-    clientPort === null
-      ? null
-      : askAgain(
-          () => queryServer(runtime, { host, port: clientPort }),
-          ({ state }) => state === "silent",
-        ),
+    clientPort === null ? null : queryServer(runtime, { host, port: clientPort }),
   ]);
   return {
     ...target,
