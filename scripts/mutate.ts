@@ -106,18 +106,19 @@ async function tryFault(fault: Fault, workspace: Workspace): Promise<void> {
   const source = readFileSync(path, "utf8");
   writeFileSync(path, applyMutant(source, fault));
   let verdict = "SURVIVED";
+  let caughtBy = "";
   for (const { files, durationMs } of suites.filter(({ module }) => module === fault.module)) {
     const outcome = await workspace.runTests(files, slowdownMax * durationMs + slackMs);
     if (outcome === "passed") continue;
     verdict = outcome === "timeout" ? "hangs" : "caught";
+    caughtBy = `  (${isUnit(files) ? "unit tests" : files[0]})`;
     caught.add(fault);
     break;
   }
   writeFileSync(path, source);
   const original = source.slice(fault.start, fault.end).replaceAll(/\s+/g, " ").slice(0, 70);
-  print(
-    `${String(fault.number).padStart(3)} ${verdict.padEnd(9)}${fault.file}:${fault.line}  ${original} → ${fault.replacement}`,
-  );
+  const change = `${fault.file}:${fault.line}  ${original} → ${fault.replacement}`;
+  print(`${String(fault.number).padStart(3)} ${verdict.padEnd(9)}${change}${caughtBy}`);
 }
 
 async function forEachInWorkspaces<T>(
