@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { exitCodes, must } from "../../src/platform/base/index.ts";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
-import { startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
+import { preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 
@@ -29,6 +29,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
 
   before(async () => {
     lab = await startKnownHosts({}, 4);
+    await preinstallProgram(lab);
     other = { ...lab, localHome: join(lab.localHome, "other") };
     await mkdir(other.localHome);
     await symlink(join(lab.localHome, ".ssh"), join(other.localHome, ".ssh"));

@@ -5,7 +5,7 @@ import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../provision/index.ts";
 import { exitCodes, must } from "../../src/platform/base/index.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
-import { hostsHome, type NamedHosts, startNamedHosts, startStormLab } from "./control-machine.ts";
+import { hostsHome, type NamedHosts, preinstallProgram, startNamedHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { CountedFile, statefulTopology } from "./second-day/counted-file.ts";
 
@@ -46,6 +46,7 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
 
   before(async () => {
     lab = await startNamedHosts({}, "pace: classroom\n");
+    await preinstallProgram(lab);
     await run("up", "--yes");
     const input = join(lab.shared, "input.txt");
     const totals = join(lab.shared, "totals");

@@ -4,7 +4,7 @@ import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
-import { type NamedHosts, program, startNamedHosts, startStormLab } from "./control-machine.ts";
+import { type NamedHosts, preinstallProgram, program, startNamedHosts, startStormLab } from "./control-machine.ts";
 import { startAtHome } from "./home-override.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 
@@ -22,6 +22,7 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
   let lab: NamedHosts;
   before(async () => {
     lab = await startNamedHosts({}, "pace: classroom\n");
+    await preinstallProgram(lab);
     await copyFile(program, join(lab.shared, "storm-lab"));
   });
   after(() => lab?.[Symbol.asyncDispose]());

@@ -4,7 +4,13 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
-import { changeProgram, type NamedHosts, startNamedHosts, startStormLab } from "./control-machine.ts";
+import {
+  changeProgram,
+  type NamedHosts,
+  preinstallProgram,
+  startNamedHosts,
+  startStormLab,
+} from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { CountedFile, statefulTopology } from "./second-day/counted-file.ts";
 
@@ -56,6 +62,7 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
 
   before(async () => {
     lab = await startNamedHosts({}, "pace: classroom\n");
+    await preinstallProgram(lab);
     await run("up", "--yes");
   });
   after(() => lab?.[Symbol.asyncDispose]());

@@ -7,7 +7,7 @@ import { must } from "../../src/platform/base/index.ts";
 import { buildRecordedWordCountJar } from "../interop/word-count-jar.ts";
 import { createTemporaryDirectory, eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
-import { type NamedHosts, startNamedHosts, startStormLab } from "./control-machine.ts";
+import { type NamedHosts, preinstallProgram, startNamedHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
@@ -21,6 +21,7 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
 
   before(async () => {
     lab = await startNamedHosts({}, "pace: classroom\n");
+    await preinstallProgram(lab);
     await run("up", "--yes");
   });
   after(() => lab?.[Symbol.asyncDispose]());

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { timeouts, waitForOutput } from "../kit/index.ts";
-import { startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
+import { preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 
@@ -31,6 +31,7 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
 
   before(async () => {
     first = await startKnownHosts();
+    await preinstallProgram(first);
     second = { ...first, localHome: join(first.localHome, "second") };
     await cp(join(first.localHome, ".ssh"), join(second.localHome, ".ssh"), { recursive: true });
     await run(first, "up", "--yes");

@@ -1,7 +1,13 @@
 import { after, before, describe } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { timeouts } from "../kit/index.ts";
-import { changeProgram, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
+import {
+  changeProgram,
+  preinstallProgram,
+  startKnownHosts,
+  startStormLab,
+  writeClusterFile,
+} from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { describeOutagesContract } from "./outages-contract.ts";
 import type { SshHostMachine, SshHosts } from "./ssh-hosts.ts";
@@ -10,6 +16,7 @@ describe("a word count on SSH hosts with outages", { skip: hostsSkipped }, () =>
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts();
+    await preinstallProgram(lab);
     await writeClusterFile(lab, "pace: classroom\n");
     await using up = startStormLab(lab, "up", "--yes");
     await up.assertExit(0, timeouts.largeCluster);

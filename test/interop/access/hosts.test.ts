@@ -4,7 +4,7 @@ import { delimiter, join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { runZooKeeperMain } from "../../../scripts/interop/zoo-keeper-main.ts";
-import { startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/control-machine.ts";
+import { preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/control-machine.ts";
 import type { SshHosts } from "../../hosts/ssh-hosts.ts";
 import { startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 import { quickHosts } from "../engines/engine.ts";
@@ -29,6 +29,7 @@ describe("a cluster on three hosts", { skip: interopSkipped }, () => {
 
   before(async () => {
     lab = await startKnownHosts(quickHosts);
+    await preinstallProgram(lab);
     await writeClusterFile(lab, "pace: storm\n");
     jar = await buildWordCountJar(lab.localHome);
     await run("up", "--yes");

@@ -2,13 +2,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { must } from "../../../src/platform/base/index.ts";
-import { startNamedHosts, startStormLab } from "../../hosts/control-machine.ts";
+import { preinstallProgram, startNamedHosts, startStormLab } from "../../hosts/control-machine.ts";
 import { timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { quickHosts } from "./engine.ts";
 
 test("up restarts the Apache ZooKeeper of a host with a new address", { skip: interopSkipped }, async () => {
   await using lab = await startNamedHosts(quickHosts, 'zookeeper: apache\napache: { zookeeper: "3.9.7" }\n');
+  await preinstallProgram(lab);
   const run = (...args: string[]) => waitForOutput(startStormLab(lab, ...args), timeouts.job);
   await run("up", "--yes");
   must(lab.hosts[1], "node2").changeAddress();

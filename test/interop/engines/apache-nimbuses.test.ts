@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/control-machine.ts";
+import { preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/control-machine.ts";
 import type { SshHosts } from "../../hosts/ssh-hosts.ts";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
@@ -24,6 +24,7 @@ describe("two Apache Storm nimbuses", { skip: interopSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts(quickHosts);
+    await preinstallProgram(lab);
     await writeClusterFile(lab, plan);
   });
   after(() => lab?.[Symbol.asyncDispose]());

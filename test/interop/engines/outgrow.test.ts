@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../../provision/index.ts";
 import { exitCodes, must } from "../../../src/platform/base/index.ts";
-import { startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/control-machine.ts";
+import { preinstallProgram, startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/control-machine.ts";
 import type { SshHosts } from "../../hosts/ssh-hosts.ts";
 import { eventually, findFreePort, timeouts, waitForOutput } from "../../kit/index.ts";
 import { readAccount } from "../../kit/recorded-word-count/account.ts";
@@ -42,6 +42,7 @@ async function listWorkers(): Promise<ProcessRow[]> {
 
 async function startCluster(): Promise<void> {
   lab = await startKnownHosts(quickHosts);
+  await preinstallProgram(lab);
   await writeClusterFile(lab, plan);
   const folder = join(lab.localHome, "redis");
   await mkdir(folder);
