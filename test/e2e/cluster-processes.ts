@@ -10,6 +10,7 @@ import {
   type ListeningSocket,
   type RunningProcess,
   readTextOrEmpty,
+  repositoryRoot,
   reserveBlock,
   startProcess,
   startStormLab,
@@ -34,6 +35,7 @@ export class ClusterHome implements AsyncDisposable {
   /** All processes that `listProcesses` has ever returned, with their starts. None may be left in the end. */
   readonly #seen = new Map<number, string>();
   readonly #blocks = new DisposableStack();
+  #executable = process.env.STORM_LAB_EXECUTABLE;
 
   constructor(directory: TemporaryDirectory) {
     this.directory = directory;
@@ -47,10 +49,17 @@ export class ClusterHome implements AsyncDisposable {
     return `${this.home}/clusters/${name}`;
   }
 
+  /** Lets `submit` send Apache Storm a script that starts this checkout. Packing the executable takes seconds. */
+  useStartScript(): void {
+    // `submit` falls back on the script if this file is no Linux program.
+    this.#executable = `${repositoryRoot}/bin/storm-lab.mjs`;
+  }
+
   protected get env(): Record<string, string | undefined> {
     return {
       STORM_LAB_HOME: this.home,
       STORM_LAB_CLUSTER: undefined,
+      STORM_LAB_EXECUTABLE: this.#executable,
       STORM_CONF_DIR: undefined,
       HOME: this.directory.path,
       NO_COLOR: "1",

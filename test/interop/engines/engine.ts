@@ -46,6 +46,7 @@ export class Engine {
   /** `plan` is the text of the cluster.yaml. `getsStorm`: storm-lab downloads Apache Storm, and makes its own archive of the classes. */
   static async start(plan: string, { getsStorm = false } = {}): Promise<Engine> {
     const lab = await createClusterHome();
+    lab.useStartScript();
     const engine = new Engine(lab, plan.includes("engine: apache-storm"));
     try {
       if (!getsStorm) await shareStorm(lab.home);
