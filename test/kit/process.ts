@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { isWindows } from "../../src/platform/base/index.ts";
 import { join } from "../../src/platform/base/paths.ts";
-import { createRealRuntime, type Signal } from "../../src/runtime/index.ts";
+import { isWindows } from "../../src/platform/base/shell.ts";
+import type { Signal } from "../../src/runtime/index.ts";
 import { timeouts } from "./timeouts.ts";
 import { withDeadline } from "./waiting.ts";
 
@@ -26,6 +26,9 @@ export interface Ended {
 
 /** The maximum output of one process. More is an error. */
 const outputLimit = 64 * 1024 * 1024;
+
+/** Only signals on Windows need the Runtime, which has a hundred files. */
+const windowsRuntime = isWindows ? await import("../../src/runtime/index.ts") : undefined;
 
 export const repositoryRoot = join(import.meta.dirname, "..", "..");
 
@@ -116,9 +119,11 @@ export class RunningProcess implements AsyncDisposable {
   /** Sends the signal only to this process, by its id. On Windows it takes the way of storm-lab's own signals. */
   signal(signal: NodeJS.Signals): void {
     const isRunning = this.#child.exitCode === null && this.#child.signalCode === null;
-    if (!isWindows) this.#child.kill(signal);
+    if (windowsRuntime === undefined) this.#child.kill(signal);
     else if (isRunning)
-      createRealRuntime({ name: "test", self: { command: [] } }).processes.signal(this.pid, signal as Signal);
+      windowsRuntime
+        .createRealRuntime({ name: "test", self: { command: [] } })
+        .processes.signal(this.pid, signal as Signal);
   }
 
   async kill(): Promise<Ended> {

@@ -1,7 +1,7 @@
 /** Skips tests that another system cannot run, and says why. Each function returns a value for the option `skip`. */
 import { spawnSync } from "node:child_process";
-import { isWindows } from "../../src/platform/base/index.ts";
-import { platform } from "../../src/runtime/index.ts";
+import { isWindows } from "../../src/platform/base/shell.ts";
+import { platform } from "../../src/runtime/real/platform.ts";
 
 /** `need`: what Windows lacks, such as "symbolic links". */
 export function posixOnly(need: string): string | false {
