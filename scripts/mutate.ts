@@ -56,15 +56,12 @@ process.once("exit", () => {
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
 
 // Tests that fail without a fault would catch every fault.
-const suites: { readonly module: string; readonly files: readonly string[]; readonly durationMs: number }[] = [];
+const suites: { readonly module: string; readonly files: readonly string[]; durationMs: number }[] = [];
 const groups = [...new Set(faults.map(({ module }) => module))].flatMap((module) =>
   listSuites(module).map((files) => ({ module, files })),
 );
 await forEachInWorkspaces(groups, async (group, workspace) => {
-  const startMs = performance.now();
-  if ((await workspace.runTests(group.files, timeouts.test)) !== "passed")
-    throw new Error(`these tests fail without a fault: ${group.files.join(" ")}`);
-  suites.push({ ...group, durationMs: performance.now() - startMs });
+  suites.push({ ...group, durationMs: await timeSuite(group.files, workspace) });
 });
 const isUnit = (files: readonly string[]) => Number(files[0]?.startsWith("test/unit/"));
 suites.sort((a, b) => isUnit(b.files) - isUnit(a.files) || a.durationMs - b.durationMs);
@@ -101,21 +98,37 @@ function isModuleTest(file: string, module: string): boolean {
   );
 }
 
+/** Returns the milliseconds that the tests take without a fault. */
+async function timeSuite(files: readonly string[], workspace: Workspace): Promise<number> {
+  const startMs = performance.now();
+  if ((await workspace.runTests(files, timeouts.test)) !== "passed")
+    throw new Error(`these tests fail without a fault: ${files.join(" ")}`);
+  return performance.now() - startMs;
+}
+
 async function tryFault(fault: Fault, workspace: Workspace): Promise<void> {
   const path = join(workspace.folder, fault.file);
   const source = readFileSync(path, "utf8");
-  writeFileSync(path, applyMutant(source, fault));
+  const runWithFault = (files: readonly string[], durationMs: number) => {
+    writeFileSync(path, applyMutant(source, fault));
+    return workspace.runTests(files, slowdownMax * durationMs + slackMs).finally(() => writeFileSync(path, source));
+  };
   let verdict = "SURVIVED";
   let caughtBy = "";
-  for (const { files, durationMs } of suites.filter(({ module }) => module === fault.module)) {
-    const outcome = await workspace.runTests(files, slowdownMax * durationMs + slackMs);
+  for (const suite of suites.filter(({ module }) => module === fault.module)) {
+    const { files } = suite;
+    let outcome = await runWithFault(files, suite.durationMs);
+    if (outcome === "timeout") {
+      // The machine may have become busier since the suite was timed. That must not count as a caught fault.
+      suite.durationMs = await timeSuite(files, workspace);
+      outcome = await runWithFault(files, suite.durationMs);
+    }
     if (outcome === "passed") continue;
     verdict = outcome === "timeout" ? "hangs" : "caught";
     caughtBy = `  (${isUnit(files) ? "unit tests" : files[0]})`;
     caught.add(fault);
     break;
   }
-  writeFileSync(path, source);
   const original = source.slice(fault.start, fault.end).replaceAll(/\s+/g, " ").slice(0, 70);
   const change = `${fault.file}:${fault.line}  ${original} → ${fault.replacement}`;
   print(`${String(fault.number).padStart(3)} ${verdict.padEnd(9)}${change}${caughtBy}`);
