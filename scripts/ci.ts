@@ -2,14 +2,15 @@
  * Runs the checks of the whole repository. No test may be skipped, and missing programs are installed with apt-get. The last line is
  * `N passed, N failed`.
  *
- *   .ci/run, npm run ok            the gate: npm test, lint, and one short real run of each other kind
- *   npm run ci:full                the gate, every other test, and the check for lost speed; writes its result into docs/soak.md
- *   npm run ci:full -- --resume    goes on with a stopped or failed run although the sources have changed
- *   npm run ci:platforms           the repetitions on other platforms, which ci:full leaves out
+ *   .ci/run, npm run ok                 the gate: npm test, lint, slower tests, and a short real run of each kind
+ *   npm run ci:full                     the gate, the check for lost speed, and other tests until 45 minutes are over
+ *   npm run ci:release                  every test and check
+ *   npm run ci:release -- --shard 2/6   the second of six parts; the first also has the checks that are no test files
  *
- * On the same commit, ci:full goes on by itself: it keeps what has passed.
+ * ci:full writes its result into docs/soak.md. It updates test/durations.json, and so does a whole ci:release.
+ * After a stop or a failure, both go on and keep what has passed. If the sources have changed, that needs --resume.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -17,8 +18,11 @@ import { FullRun, recordResult } from "./ci/full-run.ts";
 import { installMissing } from "./ci/packages.ts";
 import { runStep, type Step } from "./ci/steps.ts";
 import { describeCommit } from "./commit.ts";
+import { planTests } from "./test-plan.ts";
 import { formatDurations, readResults } from "./test-results.ts";
 
+/** The rotation ends at this time. The rest of 45 minutes is for the installation before, and the clean-up after. */
+const rotationEndMinutes = 43;
 /** A run that is killed loses this much of its measured time at most. */
 const saveEveryMs = 5000;
 /** The summary names so many files. */
@@ -29,7 +33,8 @@ const write = (text: string) => void process.stdout.write(text);
 const { values } = parseArgs({
   options: {
     full: { type: "boolean", default: false },
-    platforms: { type: "boolean", default: false },
+    release: { type: "boolean", default: false },
+    shard: { type: "string" },
     resume: { type: "boolean", default: false },
   },
 });
@@ -37,23 +42,34 @@ const { values } = parseArgs({
 const gate: readonly Step[] = [
   createTestStep("npm test"),
   { title: "npm run lint", command: ["npm", "run", "lint"], runsTestFiles: false },
-  createTestStep("one short run of each other kind", "--gate"),
+  createTestStep("slower tests, and one short run of each other kind", "--gate"),
 ];
-const full: readonly Step[] = [
-  ...gate,
-  createTestStep("all other tests", "--all"),
-  { title: "npm run bench -- --check", command: ["npm", "run", "bench", "--", "--check"], runsTestFiles: false },
-];
-const platforms: readonly Step[] = [createTestStep("the repetitions on other platforms", "--platforms")];
+const speedCheck: Step = {
+  title: "npm run bench -- --check",
+  command: ["npm", "run", "bench", "--", "--check"],
+  runsTestFiles: false,
+};
 
+if (values.shard !== undefined && !values.release) throw new Error("only ci:release has shards");
 installMissing();
-const total = values.full ? await runFull() : await runOnce(values.platforms ? platforms : gate);
+const total = await runChosen();
 write(`\n${total.passed} passed, ${total.failed} failed\n`);
 process.exitCode = total.failed === 0 && total.passed > 0 ? 0 : 1;
 
 interface Counts {
   readonly passed: number;
   readonly failed: number;
+}
+
+function runChosen(): Promise<Counts> {
+  if (values.full) return runResumable("full", runFull);
+  if (!values.release) return runOnce(gate);
+  const checks = [...gate.filter(({ runsTestFiles }) => !runsTestFiles), speedCheck];
+  const tests = createTestStep("all tests", "--all", "--shard", values.shard ?? "1/1");
+  if (values.shard === undefined)
+    return runResumable("release", (run) => runSteps([...checks, withRecording(tests)], run.resultsFile));
+  // A shard records nothing, because all shards must divide the files by the same table.
+  return runOnce(values.shard.startsWith("1/") ? [...checks, tests] : [tests]);
 }
 
 async function runOnce(steps: readonly Step[]): Promise<Counts> {
@@ -65,23 +81,46 @@ async function runOnce(steps: readonly Step[]): Promise<Counts> {
   }
 }
 
-async function runFull(): Promise<Counts> {
-  const folder = join("node_modules", ".cache", "ci-full");
+async function runResumable(name: string, runAll: (run: FullRun) => Promise<Counts>): Promise<Counts> {
+  const folder = join("node_modules", ".cache", `ci-${name}`);
   const run = new FullRun(join(root, folder), describeCommit(), values.resume);
   const kept = readResults(run.resultsFile).length;
   if (kept > 0) write(`== going on after ${kept} files and steps that have passed; to begin anew, remove ${folder}\n`);
   const saving = setInterval(() => run.save(), saveEveryMs);
-  const counts = await runSteps(full, run.resultsFile).finally(() => clearInterval(saving));
-  const page = join(root, "docs", "soak.md");
-  const where = { date: new Date().toISOString().slice(0, 10), machine: `${cpus().length} × ${cpus()[0]?.model}` };
-  writeFileSync(page, recordResult(readFileSync(page, "utf8"), { ...run.save(), ...counts, ...where }));
-  write("\nThe result is in docs/soak.md.\n");
+  const counts = await runAll(run).finally(() => clearInterval(saving));
   if (counts.failed === 0) run.remove();
-  else write("To run only what has failed: npm run ci:full -- --resume\n");
+  else write(`To run only what has failed: npm run ci:${name} -- --resume\n`);
   return counts;
 }
 
-async function runSteps(steps: readonly Step[], resultsFile: string): Promise<Counts> {
+async function runFull(run: FullRun): Promise<Counts> {
+  const counts = await runSteps(generateFullSteps(run), run.resultsFile);
+  const page = join(root, "docs", "soak.md");
+  const where = { date: new Date().toISOString().slice(0, 10), machine: `${cpus().length} × ${cpus()[0]?.model}` };
+  const leftOut = listLeftOut(run.resultsFile).length;
+  writeFileSync(page, recordResult(readFileSync(page, "utf8"), { ...run.save(), ...counts, ...where, leftOut }));
+  write("\nCommit docs/soak.md with the result, and test/durations.json, from which the rotation goes on.\n");
+  return counts;
+}
+
+/** The last step is made when the others have ended, so that it gets the time that is really left. */
+function* generateFullSteps(run: FullRun): Generator<Step> {
+  yield* [...gate.map(withRecording), speedCheck];
+  const { elapsedMs, repeated } = run.save();
+  const minutes = Math.max(rotationEndMinutes - elapsedMs / 60_000, 0).toFixed(2);
+  // A file that has failed must pass, also if the time is up.
+  const required = repeated.map((name) => `--require=${name}`);
+  yield withRecording(createTestStep("the other tests", "--full", "--within", minutes, ...required));
+  write(`\n== left out this time; npm run ci:release runs everything\n${listLeftOut(run.resultsFile).join("\n")}\n`);
+}
+
+function listLeftOut(resultsFile: string): string[] {
+  const done = new Set(readResults(resultsFile).map(({ name }) => name));
+  const { files } = planTests(globSync("test/**/*.test.ts", { cwd: root }), { set: "all", filters: [] });
+  return files.filter((file) => !done.has(file));
+}
+
+async function runSteps(steps: Iterable<Step>, resultsFile: string): Promise<Counts> {
   const failures: string[] = [];
   for (const step of steps) failures.push(...(await runStep(step, { cwd: root, resultsFile, write })));
   const results = readResults(resultsFile);
@@ -94,4 +133,8 @@ async function runSteps(steps: readonly Step[], resultsFile: string): Promise<Co
 
 function createTestStep(title: string, ...options: string[]): Step {
   return { title, command: ["npm", "test", "--", "--forbid-skips", ...options], runsTestFiles: true };
+}
+
+function withRecording(step: Step): Step {
+  return step.runsTestFiles ? { ...step, command: [...step.command, "--record"] } : step;
 }

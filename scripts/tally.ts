@@ -44,10 +44,12 @@ export class Tally {
     this.#awaitSilence();
   }
 
-  /** Returns the file's counts. */
-  end(path: string): { readonly passed: number; readonly failed: number } {
+  end(path: string): void {
     this.#running.delete(this.#toDisplayPath(path));
     if (this.#running.size === 0) clearTimeout(this.#silence);
+  }
+
+  getCounts(path: string): { readonly passed: number; readonly failed: number } {
     const { passed, failed } = this.#getFile(path);
     return { passed, failed };
   }

@@ -51,19 +51,27 @@ export async function runGroup(
   let isComplete = false;
   let hasFailed = false;
   const add = (event: object) => onEvent(event as TestEvent);
+  const close = (file: string) => {
+    if (!closed.has(file)) add({ type: "test:summary", data: { file, duration_ms: durations.get(file) ?? 0 } });
+    closed.add(file);
+  };
   child.on("message", ({ type, data }: { type: string; data: TestData }) => {
     if (type === "test:summary") isComplete = true;
     if (type === "test:diagnostic") add({ type, data });
     if (type !== "test:pass" && type !== "test:fail") return;
     hasFailed ||= type === "test:fail";
-    if (data.file !== undefined && files.includes(data.file)) current = data.file;
+    if (data.file !== undefined && data.file !== current && files.includes(data.file)) {
+      // The files run one after the other.
+      if (durations.has(current)) close(current);
+      current = data.file;
+    }
     // A failed suite is not reported itself, so its tests must show that the file has some.
     durations.set(current, (durations.get(current) ?? 0) + (data.nesting === 0 ? data.details.duration_ms : 0));
     // Node reports a file that throws as a test with the file's path.
     const hasThrown = current.endsWith(data.name);
     if (hasThrown) closed.add(current);
     const isLeak = data.name === data.file && files.length > 1;
-    const name = isLeak ? `one of ${files.length} files that ran in one process` : data.name;
+    const name = isLeak ? `one of ${files.length} files that ran in one process; --isolate shows which` : data.name;
     add({ type, data: hasThrown ? data : { ...data, name, entryFile: current } });
   });
   for (const stream of [child.stdout, child.stderr])
@@ -76,6 +84,6 @@ export async function runGroup(
     const error = new Error(`its process ended with code ${code} before the last test`);
     const data = { name: file, file, nesting: 0, details: { duration_ms: 0, ...(isCut ? { error } : {}) } };
     if (isCut || durationMs === undefined) add({ type: isCut ? "test:fail" : "test:pass", data });
-    if (!isCut) add({ type: "test:summary", data: { file, duration_ms: durationMs ?? 0 } });
+    if (!isCut) close(file);
   }
 }

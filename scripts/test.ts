@@ -3,9 +3,12 @@
  *
  *   npm test                                   the quick files that need nothing but Node
  *   npm test -- --long                         the other files that need nothing but Node
- *   npm test -- --gate                         one short real run of each other kind, as in .ci/run
- *   npm test -- --all                          every file but those of --platforms
- *   npm test -- --platforms                    the repetitions under Wine, and with the executable, Podman and Storm 2.6
+ *   npm test -- --gate                         what .ci/run adds: slower files, and a real run of each other kind
+ *   npm test -- --full --within 20             the files of ci:full; those in rotation must end within 20 minutes
+ *   npm test -- --full --require FILE …        runs FILE to its end, although it is in rotation
+ *   npm test -- --all --shard 2/6              every file; here only the second of six parts
+ *   npm test -- --isolate …                    each file in a process of its own, which shows whose leak it is
+ *   npm test -- --record …                     writes the times of what passes into test/durations.json
  *   npm test -- zookeeper/client               the files whose path contains these words
  *   npm test -- --kinds unit,sim               some kinds only
  *   npm test -- --kinds sim --seed 7           one seed of the simulations
@@ -19,18 +22,23 @@
 
 import { execFileSync } from "node:child_process";
 import { globSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { run } from "node:test";
 import { parseArgs } from "node:util";
 import { toSlashes } from "../src/platform/base/paths.ts";
 import { detectLanguage } from "../src/platform/i18n/index.ts";
+import { describeCommit, listChanges } from "./commit.ts";
 import { measureTimeoutFactor } from "./machine-speed.ts";
 import { startReaper } from "./reaper.ts";
-import { runInParallel } from "./run-in-parallel.ts";
 import { Tally } from "./tally.ts";
-import { runGroup, testExecArgv } from "./test-group.ts";
-import { groupFiles, planTests, startsJavaClusters } from "./test-plan.ts";
+import { getJobName, planTests } from "./test-plan.ts";
 import { appendResults, readResults } from "./test-results.ts";
+import { readDurations, recordDuration } from "./testing/durations.ts";
+import { createJobs, type Job, selectShard } from "./testing/jobs.ts";
+import { appendRotation, orderRotation } from "./testing/rotation.ts";
+import { runInParallel } from "./testing/run-in-parallel.ts";
+import type { JobResult } from "./testing/run-job.ts";
+import { getTier } from "./testing/tiers.ts";
 
 const root = join(import.meta.dirname, "..");
 const { values, positionals } = parseArgs({
@@ -45,7 +53,12 @@ const { values, positionals } = parseArgs({
     long: { type: "boolean", default: false },
     gate: { type: "boolean", default: false },
     all: { type: "boolean", default: false },
-    platforms: { type: "boolean", default: false },
+    full: { type: "boolean", default: false },
+    within: { type: "string" },
+    require: { type: "string", multiple: true, default: [] },
+    shard: { type: "string", default: "1/1" },
+    isolate: { type: "boolean", default: false },
+    record: { type: "boolean", default: false },
     "forbid-skips": { type: "boolean", default: false },
     notes: { type: "boolean", default: false },
   },
@@ -64,24 +77,30 @@ if (detectLanguage(undefined, process.env) !== "en") {
 if (values.seed !== undefined) process.env.STORM_LAB_SEED = values.seed;
 if (values.rewrite) process.env.STORM_LAB_REWRITE = "1";
 if (values.minutes !== undefined) process.env.STORM_LAB_MINUTES = values.minutes;
-if (values.gate || values.all) process.env.STORM_LAB_INSTALL = "1";
+if (values.gate || values.full || values.all) process.env.STORM_LAB_INSTALL = "1";
 process.env.STORM_LAB_TIMEOUT_FACTOR ||= String(measureTimeoutFactor());
 // The table reads the factor when it is loaded.
 const { timeoutFactor, timeouts } = await import("../test/kit/timeouts.ts");
+const { runJob } = await import("./testing/run-job.ts");
 write(
   `Time limits are multiplied by ${timeoutFactor}. On a slow or busy machine, set STORM_LAB_TIMEOUT_FACTOR higher.\n`,
 );
 
-const set = (["all", "platforms", "gate", "long"] as const).find((name) => values[name]) ?? "quick";
-const plan = planTests(globSync("test/**/*.test.ts", { cwd: root }).map(toSlashes), {
-  set,
-  kinds: values.kinds,
-  filters: positionals,
-});
+const withinMs = Number(values.within ?? 0) * 60_000;
+if (!(withinMs >= 0)) throw new Error(`--within is "${values.within}", but must be a number of minutes`);
+const set = (["all", "full", "gate", "long"] as const).find((name) => values[name]) ?? "quick";
+const allFiles = globSync("test/**/*.test.ts", { cwd: root }).map(toSlashes);
+const plan = planTests(allFiles, { set, kinds: values.kinds, filters: positionals });
+const durationsFile = join(root, "test", "durations.json");
+const durations = readDurations(durationsFile);
+const commit = values.record ? describeCommit() : "";
 const done = new Set(values.results === undefined ? [] : readResults(values.results).map(({ name }) => name));
-const files = plan.files.filter((file) => !done.has(file));
+const jobs = selectShard(createJobs(plan.files, durations, values.isolate ? (file) => file : getJobName), values.shard)
+  .map((job): Job => ({ ...job, files: job.files.filter((file) => !done.has(file)) }))
+  .filter((job) => job.files.length > 0);
+const files = jobs.flatMap((job) => job.files);
 if (files.length === 0 && plan.files.length > 0) {
-  write(`All ${plan.files.length} files have run before.\n`);
+  write(`None of the ${plan.files.length} files is left to run.\n`);
   process.exit(0);
 }
 for (const kind of plan.enabledKinds) process.env[`STORM_LAB_${kind.toUpperCase()}`] = "1";
@@ -92,17 +111,44 @@ if (plan.enabledKinds.some((kind) => ["binary", "hosts", "interop"].includes(kin
 startReaper();
 const tally = new Tally({ write, root, files: files.length, forbidSkips: values["forbid-skips"], notes: values.notes });
 const timeoutMs = timeouts.test + (Number(values.minutes ?? 0) + Number(values["extra-minutes"] ?? 0)) * 60_000;
-await runInParallel(groupFiles(files), runFiles, ([file = ""]) => startsJavaClusters(file));
+const required = jobs.filter((job) => !isOptional(job));
+const optional = orderRotation(jobs.filter(isOptional), durations, listChanges);
+const unfinished = new Set(jobs);
+await runInParallel(appendRotation(required, optional), runAndReport, {
+  // The jobs seldom add up to a whole number of cores. A tenth more keeps the cores busy.
+  cores: 1.1 * availableParallelism(),
+  optional,
+  // The time counts from the start of this process.
+  withinMs: withinMs - performance.now(),
+});
 if (plan.leftOut > 0) write(`\n${plan.leftOut} longer files are left out: npm run long\n`);
-process.exitCode = tally.finish() ? 0 : 1;
+if (unfinished.size > 0) write(`\nThere was no time for ${unfinished.size} files of the rotation.\n`);
+// A run that goes on after its time is up may have nothing left to do.
+const isIdle = done.size > 0 && jobs.length > 0 && unfinished.size === jobs.length;
+process.exitCode = isIdle || tally.finish() ? 0 : 1;
 
-async function runFiles(group: readonly string[]): Promise<void> {
-  const startMs = performance.now();
-  for (const file of group) tally.begin(file);
-  const options = { files: group.map((file) => join(root, file)), cwd: root, execArgv: testExecArgv };
-  if (group.length > 1) await runGroup({ ...options, timeoutMs }, (event) => tally.add(event));
-  else for await (const event of run({ ...options, timeout: timeoutMs })) tally.add(event);
-  const durationMs = Math.round((performance.now() - startMs) / group.length);
-  const results = group.map((name) => ({ name, ...tally.end(name), durationMs }));
-  if (values.results !== undefined) appendResults(values.results, results);
+function isOptional({ name, files: own }: Job): boolean {
+  const isInRotation = own.every((file) => getTier(file) === "rotation");
+  return isInRotation && values.within !== undefined && !values.require.includes(name);
+}
+
+async function runAndReport(job: Job, signal?: AbortSignal): Promise<void> {
+  tally.begin(job.name);
+  const result = await runJob(job.files, { root, tally, timeoutMs, measuresCpu: values.record, signal });
+  tally.end(job.name);
+  if (result.outcome === "stopped") write(`- stopped  ${job.name}: the time is up\n`);
+  else unfinished.delete(job);
+  if (values.results !== undefined) appendResults(values.results, result.results);
+  if (values.record) record(job, result);
+}
+
+function record({ name, files: own }: Job, { outcome, measurement }: JobResult): void {
+  const wholeJobs = Map.groupBy(allFiles, getJobName);
+  // The time of a failure, or of some files of a shared process, says nothing about the next run.
+  if (outcome === "failed" || own.length !== wholeJobs.get(name)?.length) return;
+  const duration =
+    outcome === "passed"
+      ? { ...measurement, passedAt: new Date().toISOString(), commit }
+      : { ...durations[name], stoppedAfterSecs: measurement.clockSecs };
+  recordDuration(durationsFile, name, duration, new Set(wholeJobs.keys()));
 }

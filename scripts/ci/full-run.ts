@@ -1,4 +1,4 @@
-/** The state of `npm run ci:full` on disk, from which a stopped run goes on, and the record of its result in docs/soak.md. */
+/** The state on disk from which a stopped `ci:full` or `ci:release` goes on, and the result in docs/soak.md. */
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { appendResults, readResults } from "../test-results.ts";
@@ -65,13 +65,15 @@ export interface FullRunResult extends FullRunState {
   readonly machine: string;
   readonly passed: number;
   readonly failed: number;
+  /** How many test files did not run. */
+  readonly leftOut: number;
 }
 
 /** Returns docs/soak.md with `result` in the last two cells of the row of `ci:full`. Throws if there is no such row. */
 export function recordResult(page: string, result: FullRunResult): string {
-  const { date, commits, machine, passed, failed, elapsedMs, repeated } = result;
+  const { date, commits, machine, passed, failed, leftOut, elapsedMs, repeated } = result;
   const tried = `${date}, commit ${commits.join(", then ")}, ${machine}`;
-  const counts = `${passed} passed, ${failed} failed, ${(elapsedMs / 60_000).toFixed(1)} minutes`;
+  const counts = `${passed} passed, ${failed} failed, ${leftOut} files left out, ${(elapsedMs / 60_000).toFixed(1)} minutes`;
   const again = repeated.length === 0 ? "" : `; ran again after a failure: ${repeated.join(", ")}`;
   const row = /^(\| `npm run ci:full` \|[^|]+\|).*$/m;
   if (!row.test(page)) throw new Error("docs/soak.md has no row for npm run ci:full");

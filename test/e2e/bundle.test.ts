@@ -68,7 +68,7 @@ describe("a bundle for a classroom without a network", () => {
   });
 
   const skip =
-    process.env.STORM_LAB_INSTALL === "1" ? false : "downloads a Node: npm run ci:full, or set STORM_LAB_INSTALL=1";
+    process.env.STORM_LAB_INSTALL === "1" ? false : "downloads a Node: npm run ci:release, or set STORM_LAB_INSTALL=1";
   it("contains only the target platform's Node when it is exported with --for", { skip }, async () => {
     await using directory = await createTemporaryDirectory();
     const spawnOptions = { cwd: directory.path, env: { STORM_LAB_HOME: directory.join("home") } };

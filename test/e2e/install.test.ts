@@ -18,7 +18,7 @@ import {
 import { writeTopologyFile } from "./local-runs.ts";
 
 const skip =
-  process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run ci:full, or set STORM_LAB_INSTALL=1";
+  process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run ci:release, or set STORM_LAB_INSTALL=1";
 
 describe("a fresh clone", { skip }, () => {
   it("builds the same without the tools, and adds them at the first test without replacing a package", async () => {

@@ -7,6 +7,11 @@ import { eventually } from "../kit/index.ts";
 const cgroups = "/sys/fs/cgroup";
 const burialMs = 2000;
 
+/** Returns the path for a new group. It lies in the one with which the runner measures this test, if there is one. */
+export function getCgroupPath(name: string): string {
+  return join(process.env.STORM_LAB_TEST_CGROUP ?? "", `storm-lab-test-${process.pid}-${name}`);
+}
+
 /** Removes the group of each controller, since some machines have separate ones. The kernel permits it once the last process is gone. */
 export async function removeCgroup(name: string): Promise<void> {
   const folders = ["", ...(await readdir(cgroups))].map((folder) => join(cgroups, folder, name));

@@ -11,7 +11,7 @@ import {
   timeouts,
   waitForOutput,
 } from "../kit/index.ts";
-import { removeCgroup } from "./cgroups.ts";
+import { getCgroupPath, removeCgroup } from "./cgroups.ts";
 
 export interface ContainerEngine extends AsyncDisposable {
   /** The environment for a process that uses the engine. */
@@ -48,7 +48,7 @@ export type EngineKind = "Docker" | "Podman";
 export async function startContainerEngine(engine: EngineKind = "Docker"): Promise<ContainerEngine> {
   const folder = await createTemporaryDirectory();
   // Podman's group has a fixed name. A group that is in use cannot be removed.
-  const cgroup = engine === "Docker" ? `storm-lab-test-${process.pid}` : "libpod_parent";
+  const cgroup = engine === "Docker" ? getCgroupPath("docker") : "libpod_parent";
   const host = `unix://${folder.join("docker.sock")}`;
   const daemon = startProcess(
     "setpriv",

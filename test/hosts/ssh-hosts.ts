@@ -8,7 +8,7 @@ import { chownSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileSync }
 import { networkInterfaces } from "node:os";
 import { join } from "node:path";
 import { createTemporaryDirectory, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
-import { removeCgroup } from "./cgroups.ts";
+import { getCgroupPath, removeCgroup } from "./cgroups.ts";
 
 export interface SshHosts extends AsyncDisposable {
   readonly hosts: readonly SshHostMachine[];
@@ -190,7 +190,7 @@ done 2>/dev/null
 shift && exec "$@"`;
 
 function getCgroup(number: number): string {
-  return `storm-lab-test-${process.pid}-node${number}`;
+  return getCgroupPath(`node${number}`);
 }
 
 function startSwitch(net: string): RunningProcess {

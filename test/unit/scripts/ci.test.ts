@@ -82,11 +82,11 @@ describe("a stopped run of ci:full", () => {
 
 it("the result of ci:full replaces its own row in docs/soak.md, and nothing else", () => {
   const page = readFileSync(join(repositoryRoot, "docs", "soak.md"), "utf8");
-  const state = { commits: ["a1", "b2"], elapsedMs: 90_000, repeated: ["b.test.ts"] };
+  const state = { commits: ["a1", "b2"], elapsedMs: 90_000, leftOut: 3, repeated: ["b.test.ts"] };
   const recorded = recordResult(page, { ...state, date: "2026-01-02", machine: "2 × CPU", passed: 7, failed: 0 });
   const row =
-    "| `npm run ci:full` | Every test and check passes. | 2026-01-02, commit a1, then b2, 2 × CPU | " +
-    "7 passed, 0 failed, 1.5 minutes; ran again after a failure: b.test.ts |";
+    "| `npm run ci:full` | Every test and check that it runs passes, within 45 minutes. | 2026-01-02, commit a1, then b2, 2 × CPU | " +
+    "7 passed, 0 failed, 3 files left out, 1.5 minutes; ran again after a failure: b.test.ts |";
   assert.equal(recorded, page.replace(/^.*`npm run ci:full`.*$/m, row));
 });
 

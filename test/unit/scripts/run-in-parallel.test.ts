@@ -1,17 +1,54 @@
-/** Checks that the test runner runs all jobs, with as many at once as there are cores. */
+/** Tests how many jobs the test runner starts at once, and what it does when the time is up. */
 import assert from "node:assert/strict";
-import { availableParallelism } from "node:os";
-import { it } from "node:test";
-import { runInParallel } from "../../../scripts/run-in-parallel.ts";
+import { once } from "node:events";
+import { describe, it } from "node:test";
+import type { Job } from "../../../scripts/testing/jobs.ts";
+import { runInParallel } from "../../../scripts/testing/run-in-parallel.ts";
+import { timeouts } from "../../kit/index.ts";
 
-it("parallel jobs each run once, as many at a time as there are cores", async () => {
-  const cores = availableParallelism();
-  const jobs = Array.from({ length: 3 * cores }, (_, job) => job);
-  const begun: number[] = [];
-  const together = Promise.withResolvers<void>();
-  await runInParallel(jobs, async (job) => {
-    if (begun.push(job) === cores) together.resolve();
-    await together.promise;
+const createJob = (name: string, cores = 1, seconds = 0): Job => ({ name, files: [name], cores, seconds });
+
+describe("parallel jobs", () => {
+  it("start in their order, while their cores fit", async () => {
+    const jobs = [createJob("a"), createJob("b", 0.5), createJob("c", 0.5), createJob("d")];
+    const events: string[] = [];
+    const run = async ({ name }: Job) => {
+      events.push(`+${name}`);
+      await new Promise(setImmediate);
+      events.push(`-${name}`);
+    };
+    await runInParallel(jobs, run, { cores: 2 });
+    assert.equal(events.join(" "), "+a +b +c -a +d -b -c -d");
   });
-  assert.deepEqual(begun, jobs);
+
+  it("are left out if they are optional and would not end in time", async () => {
+    const optional = [createJob("long", 1, 1e6), createJob("short")];
+    const started: string[] = [];
+    const options = { cores: 1, optional, withinMs: timeouts.response };
+    await runInParallel(
+      [createJob("required", 1, 1e6), ...optional],
+      async ({ name }) => void started.push(name),
+      options,
+    );
+    assert.deepEqual(started, ["required", "short"]);
+  });
+
+  it("are stopped at the deadline only if they are optional", async (context) => {
+    context.mock.timers.enable({ apis: ["setTimeout"] });
+    const slow = createJob("slower than expected");
+    const stopped: string[] = [];
+    const run = async ({ name }: Job, signal?: AbortSignal) => {
+      if (signal === undefined) return;
+      await once(signal, "abort");
+      stopped.push(name);
+    };
+    const ended = runInParallel([createJob("required"), slow], run, {
+      cores: 2,
+      optional: [slow],
+      withinMs: timeouts.response,
+    });
+    context.mock.timers.tick(timeouts.response);
+    await ended;
+    assert.deepEqual(stopped, [slow.name]);
+  });
 });

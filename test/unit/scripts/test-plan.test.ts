@@ -3,21 +3,43 @@
 import assert from "node:assert/strict";
 import { globSync } from "node:fs";
 import { describe, it } from "node:test";
-import { planTests, type Selection } from "../../../scripts/test-plan.ts";
+import { getJobName, planTests, type Selection } from "../../../scripts/test-plan.ts";
+import { getTier } from "../../../scripts/testing/tiers.ts";
 import { toSlashes } from "../../../src/platform/base/paths.ts";
-import { repositoryRoot } from "../../kit/index.ts";
+import { assertEvery, repositoryRoot } from "../../kit/index.ts";
 
 const allFiles = globSync("test/**/*.test.ts", { cwd: repositoryRoot }).map(toSlashes).sort();
 const plan = (selection: Partial<Selection>) => planTests(allFiles, { set: "quick", filters: [], ...selection });
 const listKinds = (files: readonly string[]) => [...new Set(files.map((file) => file.split("/")[1]))].sort();
 
 describe("the plan of a test run", () => {
-  it("has every test file once in ci:full or in ci:platforms, with every kind enabled", () => {
+  it("has every test file in ci:release, with every kind enabled", () => {
     const { files, enabledKinds } = plan({ set: "all" });
-    const repeated = plan({ set: "platforms" }).files;
-    assert.deepEqual([...files, ...repeated].sort(), allFiles);
-    assert.deepEqual(listKinds(repeated), ["binary", "hosts", "interop", "windows"]);
+    assert.deepEqual(files, allFiles);
     assert.deepEqual(enabledKinds, ["binary", "interop", "hosts", "windows", "web", "tui"]);
+  });
+
+  it("gives a new file a tier by its path, and never npm test if its kind starts processes", () => {
+    const expected = {
+      "unit/access/new": "quick",
+      "sim/new": "quick",
+      "contract/runtime/new": "gate",
+      "hosts/wizard-to-labs": "gate",
+      "hosts/wizard-to-labs-containers-java": "full",
+      "interop/access/new": "full",
+      "hosts/new-state-loss": "full",
+      "hosts/wizard-to-labs-new": "rotation",
+      "e2e/new": "rotation",
+      "windows/new": "release",
+    };
+    for (const [name, tier] of Object.entries(expected)) assert.equal(getTier(`test/${name}.test.ts`), tier, name);
+  });
+
+  it("runs the quick unit tests and simulations in five processes, and each file of the rotation alone", () => {
+    const quick = plan({}).files.filter((file) => /^test\/(unit|sim)\//.test(file));
+    assert.equal(new Set(quick.map(getJobName)).size, 5);
+    const rotation = allFiles.filter((file) => getTier(file) === "rotation");
+    assertEvery(rotation, (file) => getJobName(file) === file);
   });
 
   it("has every kind in npm test or in the gate", () => {

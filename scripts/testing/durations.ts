@@ -1,0 +1,35 @@
+/** Reads and writes test/durations.json. It holds only what was measured; scripts/testing/jobs.ts has the defaults. */
+import { readFileSync, renameSync, writeFileSync } from "node:fs";
+
+export interface Measurement {
+  readonly clockSecs: number;
+  /** The processor time of all its processes, also of daemons and containers. Absent without a cgroup. */
+  readonly cpuSecs?: number;
+  /** At least this part of `clockSecs` it only waited for a free core. Absent if the kernel does not tell. */
+  readonly stalledSecs?: number;
+}
+
+/** The last run in which a job has passed. It has no times if that run did not keep them. */
+export interface Duration extends Partial<Measurement> {
+  /** In ISO 8601. */
+  readonly passedAt?: string;
+  readonly commit?: string;
+  /** A later run was stopped at a deadline after this long. So the job needs longer. */
+  readonly stoppedAfterSecs?: number;
+}
+
+/** By the name of a job: a test file, or a folder whose files share a process. */
+export type Durations = Readonly<Record<string, Duration>>;
+
+export function readDurations(file: string): Durations {
+  return JSON.parse(readFileSync(file, "utf8")) as Durations;
+}
+
+/** Sets the row of the job `name`, and drops the rows that are not in `jobNames`. Each row is a line, for git. */
+export function recordDuration(file: string, name: string, duration: Duration, jobNames: ReadonlySet<string>): void {
+  const rows = Object.entries({ ...readDurations(file), [name]: duration }).filter(([job]) => jobNames.has(job));
+  const round = (_: string, value: unknown) => (typeof value === "number" ? Number(value.toFixed(1)) : value);
+  const lines = rows.map(([job, row]) => `  "${job}": ${JSON.stringify(row, round)}`).sort();
+  writeFileSync(`${file}.new`, `{\n${lines.join(",\n")}\n}\n`);
+  renameSync(`${file}.new`, file);
+}

@@ -1,0 +1,65 @@
+/** Decides whose turn it is among the test files that `npm run ci:full` runs only if there is time. */
+import type { Durations } from "./durations.ts";
+import type { Job } from "./jobs.ts";
+
+/**
+ * A test belongs to each feature that its path names. A feature is a folder of the sources, such as `nimbus` or
+ * `migrate`. These tests call their folders by other words.
+ */
+const aliases: readonly (readonly [test: RegExp, folders: readonly string[]])[] = [
+  [/\blab\b|labs/, ["labs", "lab-engine"]],
+  [/check/, ["topology-check"]],
+  [/\bclass\b/, ["classroom"]],
+  [/kafka|redis/, ["connectors", "services"]],
+  [/outgrow|real-thing|sequences|apache-(hosts|containers)/, ["migrate"]],
+  [/interop\/(client|book)/, ["java"]],
+  [/bridge|engines/, ["multilang", "submit"]],
+  [/kills|hangs|threads/, ["supervisor", "worker", "executor"]],
+  [/savepoints|event-time|keys/, ["savepoint", "stateful", "trident"]],
+  [/simulate|stepping|playground/, ["simulation"]],
+  [/ensemble/, ["zookeeper", "zookeeper-ensemble"]],
+  [/yaml/, ["flux"]],
+];
+
+/**
+ * Orders the jobs: first new or changed test files, then those of a changed feature, then the others. Within each, the
+ * one that passed longest ago is first, then the one with most changes, then the shortest.
+ * `listChanges` returns the paths that differ from a commit, or undefined if it cannot tell. That counts as a change.
+ */
+export function orderRotation(
+  jobs: readonly Job[],
+  durations: Durations,
+  listChanges: (commit: string) => readonly string[] | undefined,
+): Job[] {
+  const ranked = jobs.map((job) => {
+    const { commit, passedAt = "" } = durations[job.name] ?? {};
+    const paths = commit === undefined ? undefined : listChanges(commit);
+    const changes = countFeatureChanges(job.name, paths ?? []);
+    const isChanged = paths?.includes(job.name) ?? true;
+    return { job, passedAt, changes, rank: [isChanged, changes > 0, true].indexOf(true) };
+  });
+  ranked.sort(
+    (a, b) =>
+      a.rank - b.rank || a.passedAt.localeCompare(b.passedAt) || b.changes - a.changes || a.job.seconds - b.job.seconds,
+  );
+  return ranked.map(({ job }) => job);
+}
+
+/**
+ * Returns the order in which the jobs start. The rotation follows the required jobs. But its first job starts before
+ * them if it is longer than they all: at the end, there would never be enough time for it.
+ */
+export function appendRotation(required: readonly Job[], rotation: readonly Job[]): Job[] {
+  const [first, ...others] = rotation;
+  const isLongest = first !== undefined && required.every(({ seconds }) => seconds < first.seconds);
+  return isLongest ? [first, ...required, ...others] : [...required, ...rotation];
+}
+
+function countFeatureChanges(test: string, paths: readonly string[]): number {
+  const aliased = aliases.flatMap(([pattern, folders]) => (pattern.test(test) ? folders : []));
+  const features = new Set([...test.split("/"), ...test.split(/\W/), ...aliased]);
+  // Half of the sources lie below src/storm, and Maven's layout has a folder `test`.
+  for (const word of ["storm", "test"]) features.delete(word);
+  const sources = paths.filter((path) => !/^(test|docs|bench|scripts)\//.test(path));
+  return sources.filter((path) => path.split("/").some((folder) => features.has(folder))).length;
+}

@@ -1,0 +1,83 @@
+/**
+ * Says how often each test file runs. A name is a path below test/ without `.test.ts`. A new file needs no entry: the
+ * last rows go by its kind, and a file that no row matches rotates.
+ */
+
+/**
+ * - `quick`: in `npm test`, and so in all of the following.
+ * - `gate`: in `.ci/run`.
+ * - `full`: in each `npm run ci:full`.
+ * - `rotation`: in `npm run ci:full` when its turn comes.
+ * - `release`: only in `npm run ci:release`.
+ */
+export type Tier = "quick" | "gate" | "full" | "rotation" | "release";
+
+type Pattern = string | RegExp;
+
+/** The first row with a matching pattern decides. */
+const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
+  ["quick", inFolder("e2e", "cli conf-value first-error local-conf run-program")],
+  ["quick", inFolder("contract/runtime", "databases file-system links lost-reader net processes requests timers")],
+  ["quick", inFolder("contract/storm/transport", "inprocess rings simulated-links zeromq-tcp")],
+  ["quick", ["contract/zookeeper/standalone"]],
+
+  // One short real run of each kind that needs more than Node, and the wizard's whole path.
+  ["gate", inFolder("interop", "client/java-project engines/apache-up")],
+  ["gate", [...inFolder("hosts", "containers-cluster ssh-cluster"), /^hosts\/wizard-to-labs$/]],
+  ["gate", ["windows/first-day", "web/page", "binary/single-file", "tui/dashboard"]],
+  // These need only Node, but are too slow for `npm test`.
+  ["gate", [/^tidy\//, "scenarios/teaching/scenarios/golden-runs", "differential/windows/model"]],
+  ["gate", inFolder("unit/extensions/trident", "changelog event-time-properties kafka window-store windows")],
+  ["gate", inFolder("unit/storm", "flux/read-flux savepoint/file scheduler/resource-aware-scheduler")],
+  ["gate", inFolder("unit", "kit/sequences labs/word-count-run storm/stateful/checkpointed-states")],
+  ["gate", ["unit/web/logviewer/compressed-logs", "unit/scripts/tally", "e2e/run-job"]],
+  ["gate", inFolder("sim", "extensions/trident/files platform/wire/hostile-decoders provision/zookeeper-purge")],
+  ["gate", inFolder("sim/storm", "multilang/shell-bolt shutdown/every-step transport/link-faults")],
+  ["gate", inFolder("sim/storm/worker", "cluster-worker threads")],
+  ["gate", inFolder("sim/teaching/simulation", "full-disk recovery stepping")],
+  ["gate", inFolder("e2e", "code-cache component-command dev docs-site drpc-daemon init-home launcher licences")],
+  ["gate", inFolder("e2e", "local-windows log-cleaner multilang-resources new-project path-command reaper roles")],
+  ["gate", inFolder("e2e", "simulate-step submit-jar submit-to-apache worker-processes zookeeper-admin-hostile")],
+
+  // Access, lost states and the wizard's whole path never rotate.
+  ["full", [/^(e2e|hosts|interop)\/.*(access|allow-list|lost-state|state-loss)/]],
+  ["full", ["e2e/cluster-identity", "e2e/state-identity", "hosts/two-users", "hosts/ssh-login"]],
+  ["full", [/^hosts\/wizard-to-labs-containers-java$/, "interop/storm/java/local-mode"]],
+  // One file for each other main behaviour. First migration, outages and kills.
+  ["full", ["interop/engines/migrate-states", "hosts/ssh-outages", "e2e/cluster-kills", "interop/kafka/pipeline"]],
+  // Labs, classes and `check`.
+  ["full", ["interop/labs/java-forms", ...inFolder("e2e", "part-labs class check-command")]],
+  // Local runs, the doctor and the daemons.
+  ["full", inFolder("e2e", "local-word-count doctor-topologies nimbus ui-daemon drpc-calls zookeeper-leader-kill")],
+
+  ["rotation", inFolder("sim/teaching/simulation", "cluster-seeds planted-bugs playground")],
+  ["rotation", inFolder("sim/zookeeper", "ensemble-seeds planted-bugs")],
+  ["rotation", inFolder("sim/extensions", "trident/exactly-once trident/event-time connectors/file-spout")],
+  ["rotation", inFolder("sim/storm", "drpc/topology-seeds drpc/calls-seeds cluster-state/leader-latch")],
+  ["rotation", inFolder("sim/storm/stateful", "checkpoints changelog")],
+  ["rotation", inFolder("contract", "zookeeper/ensemble storm/transport/zeromq-ipc")],
+  ["rotation", ["scenarios/teaching/scenarios/exercises"]],
+
+  // These repeat on another platform what the others have shown.
+  ["release", [/^(binary|windows)\//, "hosts/podman", "interop/engines/older-storm"]],
+
+  ["gate", [/^contract\//]],
+  ["quick", [/^(unit|sim|scenarios|differential)\//]],
+];
+
+/** The files that the table names one by one. A name must not outlive its file. */
+export const namedFiles: readonly string[] = tiers.flatMap(([, patterns]) =>
+  patterns.filter((pattern) => typeof pattern === "string").map((name) => `test/${name}.test.ts`),
+);
+
+/** `file` is relative to the repository, such as `test/e2e/cli.test.ts`. */
+export function getTier(file: string): Tier {
+  const name = file.replace(/^test\/|\.test\.ts$/g, "");
+  const matches = (pattern: Pattern) => (typeof pattern === "string" ? pattern === name : pattern.test(name));
+  return tiers.find(([, patterns]) => patterns.some(matches))?.[0] ?? "rotation";
+}
+
+/** `names` are separated by spaces. */
+function inFolder(folder: string, names: string): string[] {
+  return names.split(" ").map((name) => `${folder}/${name}`);
+}
