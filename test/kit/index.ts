@@ -1,4 +1,4 @@
-/** The code that tests share. Nearly every test process loads it, so it loads only three small files of src/. */
+/** The code that tests share. Nearly every test process loads it, so it loads only two small files of src/. */
 export { assertEvery } from "./assert-every.ts";
 export { findLeaks } from "./leaked-resources.ts";
 export { findListeningSockets, type ListeningSocket, readTextOrEmpty } from "./listening-sockets.ts";

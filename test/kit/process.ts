@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "../../src/platform/base/paths.ts";
-import { isWindows } from "../../src/platform/base/shell.ts";
 import type { Signal } from "../../src/runtime/index.ts";
+import { isWindows } from "./systems.ts";
 import { timeouts } from "./timeouts.ts";
 import { withDeadline } from "./waiting.ts";
 

@@ -1,7 +1,9 @@
 /** Skips tests that another system cannot run, and says why. Each function returns a value for the option `skip`. */
 import { spawnSync } from "node:child_process";
-import { isWindows } from "../../src/platform/base/shell.ts";
-import { platform } from "../../src/runtime/real/platform.ts";
+
+export const isWindows = process.platform === "win32";
+/** With STORM_LAB_PLATFORM, Linux takes the ways of macOS. */
+const isLinux = process.platform === "linux" && process.env.STORM_LAB_PLATFORM !== "darwin";
 
 /** `need`: what Windows lacks, such as "symbolic links". */
 export function posixOnly(need: string): string | false {
@@ -15,5 +17,5 @@ export function onlyWithProgram(program: string): string | false {
 
 /** `need`: what only Linux has, such as "/proc". */
 export function linuxOnly(need: string): string | false {
-  return platform !== "linux" && `it needs ${need}, which only Linux has`;
+  return !isLinux && `it needs ${need}, which only Linux has`;
 }
