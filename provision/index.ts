@@ -34,7 +34,7 @@ export {
 } from "./cluster/layout.ts";
 export { describeUncheckedPorts, listUncheckedDaemons, openPortLines, toPortRanges } from "./cluster/open-ports.ts";
 export { parseClusterFile, readClusterFile, readClusterFileText } from "./cluster/read-cluster-file.ts";
-export { getClusterServices } from "./cluster/service-daemons.ts";
+export { describeServiceAddress, getClusterServices } from "./cluster/service-daemons.ts";
 export { getTraits } from "./cluster/target-traits.ts";
 export { formatClusterFile } from "./cluster/template.ts";
 export { chooseDefaultHome } from "./hosts/default-home.ts";
@@ -157,5 +157,6 @@ export { hostLeftError } from "./hosts/errors.ts";
 export { javaFrame } from "./machine/exit-reason.ts";
 export { listLaxHosts } from "./operations/change-allow-list.ts";
 export { findCodeCopies, forgetTopology, restoreCode } from "./operations/restore-code.ts";
+export { openKafkaServices } from "./operations/services.ts";
 export { findLostCode, lostCodeError } from "./processes/lost-code.ts";
 export type { WorkerReport } from "./site/site.ts";

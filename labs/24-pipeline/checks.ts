@@ -16,21 +16,22 @@ interface Pipeline extends Stored {
 
 interface Baseline {
   readonly topologyId: string | undefined;
-  readonly beganMs: number;
+  /** See `readFirstOrders`. */
+  readonly firstOrders: readonly string[];
 }
 
 const fail = (seen: Text): Verdict => ({ met: false, seen });
 const noOrders = { en: `the topic ${topic} has no orders`, zh: `topic ${topic} 里没有订单` };
 
-export async function checkServices({ runtime }: CheckContext): Promise<Evidence> {
+export async function checkServices({ cluster }: CheckContext): Promise<Evidence> {
   const expected = { en: "Kafka and Redis answer", zh: "Kafka 和 Redis 都有响应" };
-  const silent = await listSilentServices(runtime);
+  const silent = await listSilentServices(cluster);
   const missing = { en: `no answer from ${silent.join(" and ")}`, zh: `${silent.join(" 和 ")} 没有响应` };
   return { met: silent.length === 0, expected, seen: silent.length === 0 ? expected : missing, where: "storm-lab ps" };
 }
 
-export async function checkSent({ runtime }: CheckContext): Promise<Evidence> {
-  const totals = sumOrders(await readOrders(runtime));
+export async function checkSent({ cluster }: CheckContext): Promise<Evidence> {
+  const totals = sumOrders(await readOrders(cluster));
   const cups = sum(totals);
   return {
     met: cups > 0,
@@ -102,10 +103,10 @@ export const checkChart = createCheck(
 );
 
 export function createBaseline(name: string): (context: CheckContext) => Promise<Baseline> {
-  return async ({ cluster, runtime }) => ({
-    topologyId: (await cluster.findTopology(name))?.id,
-    beganMs: runtime.clock.nowMs(),
-  });
+  return async ({ cluster }) => {
+    const running = await cluster.findTopology(name);
+    return { topologyId: running?.id, firstOrders: running === null ? [] : await readFirstOrders(cluster, running) };
+  };
 }
 
 function createCheck(
@@ -114,16 +115,16 @@ function createCheck(
   judge: (context: CheckContext, pipeline: Pipeline) => Promise<Verdict>,
 ): Check {
   return async (context) => {
-    const { cluster, runtime } = context;
+    const { cluster } = context;
     const running = await cluster.findTopology(name);
     if (running === null) {
       const seen = { en: `no topology ${name} runs`, zh: `没有名为 ${name} 的 topology 在运行` };
       return { met: false, expected, seen, where: "storm-lab list" };
     }
     const key = String(running.configuration["lab.redis.key"]);
-    const stored = await readStored(runtime, key);
+    const stored = await readStored(cluster, key);
     // Kafka is read last, so that Redis cannot have an order that is missing here.
-    const lines = await readOrders(runtime);
+    const lines = await readOrders(cluster);
     const right = sumOrders(lines);
     const inRedis = { en: `${key} in Redis`, zh: `Redis 的 ${key} 里` };
     const difference = right.size === 0 ? noOrders : describeDifference(stored.totals, right, inRedis);
@@ -153,15 +154,19 @@ async function describeNoNewWorker(
   step: string,
   { running }: Pipeline,
 ): Promise<Text | null> {
-  const { topologyId, beganMs } = baselines.get(step) as Baseline;
+  const { topologyId, firstOrders } = baselines.get(step) as Baseline;
   const resubmit = describeResubmit(running.name, topologyId, running.id);
   if (resubmit !== null) return resubmit;
-  const firsts = [...(await cluster.readTopologyLog(running)).matchAll(/first order of this worker at (\d+)/g)];
-  if (firsts.some(([, atMs]) => Number(atMs) > beganMs)) return null;
+  if ((await readFirstOrders(cluster, running)).some((line) => !firstOrders.includes(line))) return null;
   return {
     en: "no new worker has got an order yet. Orders must come after the kill",
     zh: "还没有新的 worker 收到订单。杀掉 worker 之后必须还有订单发来",
   };
+}
+
+/** Returns a line for each worker that has got an order. Its time only tells it apart: a host has its own clock. */
+async function readFirstOrders(cluster: CheckContext["cluster"], running: UiTopology): Promise<string[]> {
+  return (await cluster.readTopologyLog(running)).match(/first order of this worker at \d+/g) ?? [];
 }
 
 async function readChart({ cluster }: CheckContext, running: UiTopology): Promise<Totals> {

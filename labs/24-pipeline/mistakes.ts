@@ -9,7 +9,9 @@ export const sendsWithoutKill: Mistake = {
 };
 
 export const mistakes: Mistakes = {
-  services: [{ name: "starts only Redis", actions: [["up", "--with", "redis"]], fails: /^no answer from kafka$/ }],
+  services: [
+    { name: "starts only Redis", actions: [["up", "--with", "redis", "--yes"]], fails: /^no answer from kafka$/ },
+  ],
   send: [{ name: "names another topic", actions: [["kafka", "send", "order", "monday.txt"]], fails: /has no orders/ }],
   count: [
     {

@@ -1,29 +1,23 @@
-/** Reads the orders from this machine's Kafka, and the totals from its Redis. */
+/** Reads the orders from the cluster's Kafka, and the totals from its Redis. */
 import type { CheckContext } from "storm-lab/lab";
 import { parseHash, parseState, type Stored } from "./totals.ts";
 
-type Runtime = CheckContext["runtime"];
+type Cluster = CheckContext["cluster"];
 
 export const topic = "orders";
 const readTimeoutMs = 30_000;
 
-/** Every command of the labs loads this file, and only this lab needs Kafka's client. */
-const loadServices = () => import("../../provision/services/index.ts");
-
-export async function listSilentServices(runtime: Runtime): Promise<string[]> {
-  const { isServing } = await loadServices();
-  const silent: string[] = [];
-  for (const service of ["kafka", "redis"] as const) if (!(await isServing(runtime, service))) silent.push(service);
-  return silent;
+export async function listSilentServices(cluster: Cluster): Promise<string[]> {
+  return (await cluster.openServices()).findSilent(["kafka", "redis"]);
 }
 
 /** Returns all records of the topic, and none if it is missing. Throws SL-KAFKA-AWAY. */
-export async function readOrders(runtime: Runtime): Promise<string[]> {
-  const { listTopics, readRecords } = await loadServices();
+export async function readOrders(cluster: Cluster): Promise<string[]> {
+  const services = await cluster.openServices();
   const lines: string[] = [];
-  if (!(await listTopics(runtime)).includes(topic)) return lines;
+  if (!(await services.listTopics()).includes(topic)) return lines;
   const signal = AbortSignal.timeout(readTimeoutMs);
-  await readRecords({ topic, follow: false, signal }, (records) => {
+  await services.readRecords({ topic, follow: false, signal }, (records) => {
     for (const { value } of records) lines.push(value ?? "");
   });
   signal.throwIfAborted();
@@ -31,16 +25,7 @@ export async function readOrders(runtime: Runtime): Promise<string[]> {
 }
 
 /** Throws SL-DATABASE-AWAY. */
-export async function readStored({ databases }: Runtime, key: string): Promise<Stored> {
-  const redis = await databases.open("redis://127.0.0.1:6379");
-  try {
-    const [cities, texts] = (await redis.run([
-      ["HKEYS", key],
-      ["HVALS", key],
-    ])) as [string[], string[]];
-    if (cities.length === 0) return parseState(key, await redis.scan(key));
-    return parseHash(Object.fromEntries(cities.map((city, index) => [city, texts[index] ?? ""])));
-  } finally {
-    await redis.close();
-  }
+export async function readStored(cluster: Cluster, key: string): Promise<Stored> {
+  const { isHash, entries } = await (await cluster.openServices()).readRedis(key);
+  return isHash ? parseHash(Object.fromEntries(entries)) : parseState(key, new Map(entries));
 }

@@ -1,19 +1,26 @@
-/** Lets programs of this machine, such as a browser, reach a port of a cluster the way storm-lab does: through SSH. */
-import { loopbackAddress, type Net, type Socket } from "../../src/runtime/index.ts";
+/**
+ * Passes the connections to a port of this machine on to another port. With a `Net` over SSH, a browser so reaches a
+ * cluster.
+ */
+import { type ListenOptions, loopbackAddress, type Net, type Socket } from "../../src/runtime/index.ts";
 
 export interface PortForward extends AsyncDisposable {
-  /** The port on this machine's loopback address. */
+  /** The port on this machine. */
   readonly port: number;
 }
 
 const connectTimeoutMs = 10_000;
 
-/** Uses the same port number here if it is free. `onError` gets the reason for each connection that could not be passed on. */
+/**
+ * `onError` gets the reason for each connection that could not be passed on. `from`: where to listen. Default: on
+ * loopback, at the same port number if it is free.
+ */
 export async function forwardPort(
   net: Net,
   host: string,
   port: number,
   onError: (error: unknown) => void,
+  from?: ListenOptions,
 ): Promise<PortForward> {
   const sockets = new Set<Socket>();
   const onConnection = (local: Socket): void => {
@@ -47,7 +54,7 @@ export async function forwardPort(
     );
   };
   const listen = (own: number) => net.listen({ host: loopbackAddress, port: own }, onConnection);
-  const listener = await listen(port).catch(() => listen(0));
+  const listener = await (from === undefined ? listen(port).catch(() => listen(0)) : net.listen(from, onConnection));
   return {
     port: listener.port,
     [Symbol.asyncDispose]: () => {

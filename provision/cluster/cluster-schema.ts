@@ -17,7 +17,6 @@ import {
   supervisorsMax,
 } from "./cluster-spec.ts";
 import { countNodes } from "./layout.ts";
-import { getTraits } from "./target-traits.ts";
 
 /** One mistake: its place, and a sentence. */
 export interface SchemaIssue {
@@ -211,7 +210,7 @@ const schema = z.strictObject(
     services: z
       .array(z.enum(allServices, servicesMessage), servicesMessage)
       .optional()
-      .describe("Servers that run beside the cluster, on this machine's loopback."),
+      .describe("Servers that run beside the cluster, on node1. Every node reaches them at 127.0.0.1."),
     apache: section({
       storm: softwareSource(defaultSpec.apache.storm).describe(
         "A version of Apache Storm, its archive, or its folder.",
@@ -241,21 +240,12 @@ export function checkClusterFile(value: unknown): ClusterSpec | readonly SchemaI
     const { target, hosts, supervisors } = result.data;
     const count = supervisors.count ?? getDefaultSupervisorCount({ target, hosts: hosts.length });
     const spec: ClusterSpec = { ...result.data, supervisors: { ...supervisors, count } };
-    return checkServices(spec) ?? checkHosts(spec) ?? checkNimbus(spec) ?? checkScheduler(spec) ?? spec;
+    return checkHosts(spec) ?? checkNimbus(spec) ?? checkScheduler(spec) ?? spec;
   }
   return result.error.issues.map((issue) => ({
     path: issue.path.filter((part): part is string | number => typeof part !== "symbol"),
     message: JSON.parse(issue.message) as Text,
   }));
-}
-
-function checkServices({ target, services = [] }: ClusterSpec): readonly SchemaIssue[] | null {
-  if (services.length === 0 || getTraits({ target }).sharesMachine) return null;
-  const message = {
-    en: "needs target: processes. Kafka, Redis and MySQL listen on this machine's loopback, which hosts and containers cannot reach",
-    zh: "只能用于 target: processes。Kafka、Redis 和 MySQL 只监听本机的回环地址，其他主机和容器连不上",
-  };
-  return [{ path: ["services"], message }];
 }
 
 function checkNimbus(spec: ClusterSpec): readonly SchemaIssue[] | null {

@@ -44,7 +44,7 @@ export function buildClusterFiles(
     ...buildAccessFiles(layout),
     ...buildEnsembleFiles(layout.ensemble, program, part.ensemble.servers, isKept),
     ...part.nodes.flatMap((each) => buildStormFiles(layout, each)),
-    ...buildServiceFiles(part),
+    ...buildServiceFiles(layout, part.daemons),
     ...(part === layout ? buildMonitoringFiles(layout, folder) : []),
     { path: clientYaml, text: buildClientStormYaml({ ...layout, clientYaml }), isPrivate: true },
     { path: `${folder}/start-all.sh`, text: startAllScript(part, program, isKept), executable: true },

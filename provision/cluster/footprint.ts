@@ -11,6 +11,20 @@ const memoryMb = { shared: 50, zookeeper: 30, nimbus: 40, supervisor: 35, drpc: 
  * TypeScript.
  */
 const apacheMemoryMb = { ...memoryMb, zookeeper: 200, nimbus: 300, supervisor: 200, worker: 600 };
+/** The same for the services with little data, and for the proxy that each node then has. */
+const serviceMemoryMb = { kafka: 210, redis: 10, mysql: 120, proxy: 30 };
+
+export const countedRoles = [
+  "zookeeper",
+  "nimbus",
+  "supervisor",
+  "drpc",
+  "ui",
+  "kafka",
+  "redis",
+  "mysql",
+  "proxy",
+] as const;
 
 export interface Footprint {
   /** The number of processes without workers. */
@@ -23,17 +37,20 @@ export interface Footprint {
 
 /** `slots`: those of each supervisor. */
 export function estimateFootprint(
-  counts: Readonly<Record<Exclude<keyof typeof memoryMb, "shared" | "worker">, number>>,
+  counts: Readonly<Partial<Record<(typeof countedRoles)[number], number>>>,
   slots: number,
   { engine, zookeeper }: Pick<ClusterSpec, "engine" | "zookeeper">,
 ): Footprint {
   const ofStorm = engine === "apache-storm" ? apacheMemoryMb : memoryMb;
-  const mb = { ...ofStorm, zookeeper: (zookeeper.engine === "apache" ? apacheMemoryMb : memoryMb).zookeeper };
-  const roles = ["zookeeper", "nimbus", "supervisor", "drpc", "ui"] as const;
-  const idleMb = roles.reduce((sum, role) => sum + counts[role] * mb[role], mb.shared);
+  const mb = {
+    ...ofStorm,
+    ...serviceMemoryMb,
+    zookeeper: (zookeeper.engine === "apache" ? apacheMemoryMb : memoryMb).zookeeper,
+  };
+  const idleMb = countedRoles.reduce((sum, role) => sum + (counts[role] ?? 0) * mb[role], mb.shared);
   return {
-    processes: roles.reduce((sum, role) => sum + counts[role], 0),
+    processes: countedRoles.reduce((sum, role) => sum + (counts[role] ?? 0), 0),
     idleMb,
-    fullMb: idleMb + counts.supervisor * slots * mb.worker,
+    fullMb: idleMb + (counts.supervisor ?? 0) * slots * mb.worker,
   };
 }

@@ -20,10 +20,10 @@ import {
 } from "../zookeeper-ensemble/layout.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { describeUse, type PortUse } from "./port-uses.ts";
-import { createServiceDaemon } from "./service-daemons.ts";
+import { createProxyDaemon, createServiceDaemon } from "./service-daemons.ts";
 import { getTraits } from "./target-traits.ts";
 
-export type Role = "zookeeper" | "nimbus" | "supervisor" | "drpc" | "ui" | "prometheus" | Service;
+export type Role = "zookeeper" | "nimbus" | "supervisor" | "drpc" | "ui" | "prometheus" | "proxy" | Service;
 
 export interface PlannedPort {
   readonly host: string;
@@ -144,9 +144,11 @@ export function layoutCluster(
   });
   const zooKeepers = existing.length > 0 ? existing : ensemble.servers;
   const services = allServices.filter((service) => spec.services?.includes(service));
+  const proxied = services.length > 0 && !getTraits(spec).sharesMachine ? nodes : [];
   const daemons = [
     ...ensemble.servers.map((server) => createZooKeeperDaemon(folder, ensemble, server)),
     ...services.map((service) => createServiceDaemon(folder, service, kafka.home, zooKeepers)),
+    ...proxied.map((node) => createProxyDaemon(folder, node, services, buildFaultEnv(folder, node.name))),
     ...createDaemons(1, spec.nimbus.count, "nimbus", storm),
     ...createDaemons(firstSupervisorNode, spec.supervisors.count, "supervisor", storm),
     ...createDaemons(1, spec.drpc.count, "drpc"),
@@ -324,7 +326,7 @@ export function getWorkerMetricsOffset({ target, ports, supervisors }: ClusterSp
   return supervisors.slots <= portsPerNode / 2 ? portsPerNode / 2 : -1;
 }
 
-type StormRole = Exclude<Role, "zookeeper" | "prometheus" | Service>;
+type StormRole = Exclude<Role, "zookeeper" | "prometheus" | "proxy" | Service>;
 
 /** The role is the daemon's command, too. `storm`: Apache Storm, when it runs this daemon. */
 function createStormDaemon(

@@ -1,15 +1,23 @@
-/** Lays out Kafka, Redis and MySQL as daemons of a cluster. Each has its files and its data in `node1/NAME`. This code is pure. */
+/**
+ * Lays out Kafka, Redis and MySQL as daemons of a cluster. Each has its files and its data in `node1/NAME`. Nodes with
+ * machines of their own reach them through proxies. This code is pure.
+ */
+
 import {
+  getServiceAddress,
   isService,
+  must,
   type Service,
   serviceHost,
   servicePorts,
   serviceTitles,
   verbatim,
 } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import type { DesiredFile } from "../../src/tools/index.ts";
 import { formatKafkaConfig, kafkaConfigName } from "../services/kafka-config.ts";
-import type { ClusterLayout, Daemon } from "./layout.ts";
+import type { ClusterLayout, Daemon, Node, PlannedPort } from "./layout.ts";
+import { getTraits } from "./target-traits.ts";
 
 type ZooKeepers = ClusterLayout["zooKeepers"];
 
@@ -22,6 +30,13 @@ export interface ClusterServices {
 /** Returns the services that the cluster's file names, whether they run at the moment or not. */
 export function getClusterServices({ daemons, zooKeepers }: ClusterLayout): ClusterServices {
   return { services: listServiceDaemons(daemons).map(({ role }) => role), zooKeeper: formatServers(zooKeepers) };
+}
+
+/** Says where programs find a service. */
+export function describeServiceAddress({ spec }: ClusterLayout, service: Service): Text {
+  const address = getServiceAddress(service);
+  if (getTraits(spec).sharesMachine) return verbatim(address);
+  return { en: `${address} on every node; it runs on node1`, zh: `每个节点上的 ${address}；它运行在 node1 上` };
 }
 
 export function listServiceDaemons(daemons: readonly Daemon[]): Array<Daemon & { readonly role: Service }> {
@@ -47,13 +62,59 @@ export function createServiceDaemon(
     pidFile: `${folder}/run/${service}1.pid`,
     configFiles: isKafka ? [`${own}/${kafkaConfigName}`] : [],
     env: {},
-    ports: [{ host: serviceHost, port: servicePorts[service], use: verbatim(serviceTitles[service]) }],
+    ports: [planPort(serviceHost, service)],
   };
 }
 
-export function buildServiceFiles({ daemons, zooKeepers }: ClusterLayout): DesiredFile[] {
-  const paths = daemons.flatMap(({ role, configFiles }) => (role === "kafka" ? configFiles : []));
-  return paths.map((path) => ({ path, text: formatKafkaConfig(formatServers(zooKeepers)) }));
+/** The content of a node's proxy.json. Each service has its usual port on both sides. */
+export interface ProxyConfig {
+  readonly listenHost: string;
+  readonly targetHost: string;
+  readonly services: readonly Service[];
+}
+
+/** node1's proxy listens for the other nodes. Theirs listen on loopback, for the programs there. */
+export function createProxyDaemon(
+  folder: string,
+  node: Node,
+  services: readonly Service[],
+  env: Daemon["env"],
+): Daemon {
+  const id = node.name.replace("node", "proxy");
+  const config = `${node.folder}/conf/proxy.json`;
+  return {
+    id,
+    role: "proxy",
+    node: node.name,
+    args: ["service", "proxy", "--config", config],
+    folder: node.folder,
+    outputFile: `${node.folder}/logs/proxy.log`,
+    pidFile: `${folder}/run/${id}.pid`,
+    configFiles: [config],
+    env,
+    ports: services.map((service) => planPort(node.name === "node1" ? node.address : serviceHost, service)),
+  };
+}
+
+/** Returns the files of the services and proxies among `daemons`. `layout`: the whole cluster, as its nodes see it. */
+export function buildServiceFiles(layout: ClusterLayout, daemons: readonly Daemon[]): DesiredFile[] {
+  return daemons.flatMap(({ role, node, configFiles }) => {
+    if (role !== "kafka" && role !== "proxy") return [];
+    const text =
+      role === "kafka" ? formatKafkaConfig(formatServers(layout.zooKeepers)) : formatProxyConfig(layout, node);
+    return configFiles.map((path) => ({ path, text }));
+  });
+}
+
+function formatProxyConfig(layout: ClusterLayout, node: string): string {
+  const { name, address } = must(layout.nodes[0], "node1");
+  const [listenHost, targetHost] = node === name ? [address, serviceHost] : [serviceHost, address];
+  const config: ProxyConfig = { listenHost, targetHost, services: getClusterServices(layout).services };
+  return `${JSON.stringify(config, null, 2)}\n`;
+}
+
+function planPort(host: string, service: Service): PlannedPort {
+  return { host, port: servicePorts[service], use: verbatim(serviceTitles[service]), isInner: true };
 }
 
 function formatServers(zooKeepers: ZooKeepers): string {

@@ -1,13 +1,16 @@
 /** Calls `storm-lab node` on a host. */
+
 import { fromErrorData, readJson, type StormLabError, suggest, writeJson } from "../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";
+import type { TopicRecord } from "../services/index.ts";
 import type { Host } from "../site/host.ts";
 import { hostProgramError } from "./errors.ts";
 import type { NodeLine, NodeRequest, NodeResponses } from "./node-messages.ts";
 
 export interface CallOptions {
   readonly onStep?: (step: PlanStep) => void;
+  readonly onRecord?: (record: TopicRecord) => void;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -17,7 +20,7 @@ export interface CallOptions {
 export async function callNode<R extends NodeRequest>(
   host: Host,
   request: R,
-  { onStep, signal }: CallOptions = {},
+  { onStep, onRecord, signal }: CallOptions = {},
 ): Promise<NodeResponses[R["do"]]> {
   let last: NodeLine | null = null;
   const { code, stderr } = await host.run(withProgram(host, request.layout, 'exec "$program" node'), {
@@ -27,6 +30,7 @@ export async function callNode<R extends NodeRequest>(
     onLine: (text) => {
       const line = readJson(text) as NodeLine;
       if ("step" in line) onStep?.(line.step);
+      else if ("record" in line) onRecord?.(line.record);
       else last = line;
     },
   });

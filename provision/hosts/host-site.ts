@@ -10,6 +10,7 @@ import { type ClusterPart, getHostName, listClusterParts } from "../cluster/node
 import { getTraits } from "../cluster/target-traits.ts";
 import type { Plan } from "../plan/actions.ts";
 import { formatFaultFile, readNetworkFaults, writeFaults } from "../processes/fault-file.ts";
+import type { ServiceClient } from "../services/index.ts";
 import type { Host, RunOptions } from "../site/host.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type {
@@ -134,6 +135,10 @@ export class HostSite implements Site {
       if (!part.layout.daemons.some(({ role }) => role === "supervisor")) return [];
       return callNode(await openPartHost(this.#context, part), { do: "results", topologyId, layout: part.layout });
     });
+  }
+
+  async openServices(): Promise<ServiceClient> {
+    return (await import("./host-services.ts")).createHostServices(this.#context, this.#layout);
   }
 
   async start(rows: readonly ProcessRow[]): Promise<string[]> {

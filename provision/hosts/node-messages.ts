@@ -1,7 +1,8 @@
 /**
  * The messages between the machine that controls a cluster and `storm-lab node` on each host. The request is JSON on standard input. The
- * answer is on standard output, one JSON text in each line: finished steps, then a result or an error.
+ * answer is on standard output, one JSON text in each line: finished steps or records, then a result or an error.
  */
+
 import type { ErrorData } from "../../src/platform/base/index.ts";
 import type { Signal } from "../../src/runtime/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
@@ -10,6 +11,7 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
 import type { Observed } from "../plan/make-plan.ts";
+import type { ServiceCalls, TopicRecord } from "../services/index.ts";
 import type { ProcessRow, WorkerReport } from "../site/site.ts";
 
 /** `layout`: the node's part of the cluster; for `verify`, the whole cluster. */
@@ -21,6 +23,9 @@ export type NodeRequest = { readonly layout: ClusterLayout } & (
   | { readonly do: "results"; readonly topologyId: string }
   | { readonly do: "examine"; readonly withFiles: boolean }
   | { readonly do: "probe"; readonly address: string; readonly request: ProbeRequest }
+  | { readonly do: "service"; readonly method: keyof ServiceCalls; readonly args: readonly unknown[] }
+  | { readonly do: "send"; readonly topic: string; readonly rate: number | null; readonly lines: readonly string[] }
+  | { readonly do: "read"; readonly topic: string; readonly follow: boolean }
   | { readonly do: "engine"; readonly engine: ClusterSpec["engine"] }
   | { readonly do: "start" | "stop"; readonly rows: readonly ProcessRow[] }
   | { readonly do: "signal"; readonly rows: readonly ProcessRow[]; readonly signal: Signal }
@@ -36,6 +41,10 @@ export interface NodeResponses {
   /** The doctor's request; only the doctor reads it. */
   examine: unknown;
   probe: ProbeResponse;
+  /** The result of the method. */
+  service: unknown;
+  send: number;
+  read: null;
   engine: null;
   start: readonly string[];
   stop: readonly string[];
@@ -44,6 +53,7 @@ export interface NodeResponses {
 
 export type NodeLine =
   | { readonly step: PlanStep }
+  | { readonly record: TopicRecord }
   | { readonly answer: NodeResponses[keyof NodeResponses] }
   | { readonly error: ErrorData };
 

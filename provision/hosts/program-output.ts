@@ -56,7 +56,7 @@ class Collector {
   #text = "";
 
   constructor(onLine?: (line: string) => void) {
-    this.#lines = onLine === undefined ? undefined : createLineSplitter(onLine);
+    this.#lines = onLine === undefined ? undefined : createLineSplitter(onLine, keptChars);
   }
 
   write(bytes: Uint8Array): void {

@@ -54,6 +54,15 @@ async function handleRequest(
       return options.examine(layout, request.withFiles);
     case "probe":
       return site.probeData(request.address, request.request);
+    case "service":
+      return (await Reflect.apply((await site.openServices())[request.method], null, request.args)) ?? null;
+    case "send":
+      return (await site.openServices()).sendLines([request.lines], { ...request, signal: interrupted });
+    case "read":
+      await (await site.openServices()).readRecords({ ...request, signal: interrupted }, (records) => {
+        for (const record of records) write({ record });
+      });
+      return null;
     case "engine":
       await site.changeEngine(request.engine);
       return null;

@@ -70,6 +70,8 @@ export async function planUpOnHosts(
         : planMachine(part, machine, desiredFiles);
     }),
   );
+  if (layout.spec.services?.length)
+    await (await import("./preflight/require-services.ts")).requireServices(context, layout, planned);
   const { allowLists, parts } = separateAllowLists(planned);
   const program = await getProgram();
   const verify: Action = { kind: "verify", what: verifyText(layout) };

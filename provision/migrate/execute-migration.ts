@@ -118,7 +118,9 @@ async function changeHands(migration: Migration): Promise<void> {
   const { to } = migration;
   const { site } = migration.operations;
   const rows = await site.list();
-  const ofStorm = rows.filter(({ role }) => !["zookeeper", "drpc", "prometheus", ...allServices].includes(role));
+  const ofStorm = rows.filter(
+    ({ role }) => !["zookeeper", "drpc", "prometheus", "proxy", ...allServices].includes(role),
+  );
   await site.stop(ofStorm);
   await requireNoLeftovers(migration);
   await using cluster = await migration.operations.connect();

@@ -15,7 +15,7 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ClusterSummary } from "../../src/platform/wire/thrift/index.ts";
 import { diskFullPrefix } from "../../src/runtime/index.ts";
 import { type ClusterLayout, listUiUrls } from "../cluster/layout.ts";
-import { listServiceDaemons } from "../cluster/service-daemons.ts";
+import { describeServiceAddress, listServiceDaemons } from "../cluster/service-daemons.ts";
 import type { ProcessRow } from "../site/site.ts";
 import type { ServerRole } from "../zookeeper-ensemble/servers.ts";
 
@@ -39,8 +39,8 @@ export interface DaemonFacts {
   /** `host:port` of those that do not answer. */
   readonly silentDrpc: readonly string[];
   readonly silentUi: readonly string[];
-  /** The services that do not answer. Default: none. */
-  readonly silentServices?: readonly Service[];
+  /** The services that do not answer. Null means that node1 could not be asked. Default: none. */
+  readonly silentServices?: readonly Service[] | null;
 }
 
 export function describeDaemons(layout: ClusterLayout, facts: DaemonFacts): StatusPart[] {
@@ -52,7 +52,7 @@ export function describeDaemons(layout: ClusterLayout, facts: DaemonFacts): Stat
     ...listSupervisorProblems(facts.summary),
     ...checkDrpc(layout, facts),
     ...checkUi(layout, facts),
-    ...listServiceDaemons(layout.daemons).map(({ role }) => checkService(role, facts)),
+    ...listServiceDaemons(layout.daemons).map(({ role }) => checkService(layout, role, facts)),
   ];
   const processes = checkProcesses(facts.rows);
   if (!parts.some(({ well }) => well === null)) return [...parts, processes];
@@ -180,20 +180,38 @@ function checkUi(layout: ClusterLayout, { silentUi, rows }: DaemonFacts): Status
   return [{ well: silentUi.length > countIdle(rows, "ui") ? null : silentUi.length === 0, text }];
 }
 
-/** A service is on this machine, so its silence is certain. Another server may answer at the port of a stopped one. */
-function checkService(service: Service, { silentServices = [], rows }: DaemonFacts): StatusPart {
+/**
+ * A service is asked on its own machine, so its silence is certain. Another server may answer at the port of a stopped
+ * one.
+ */
+function checkService(layout: ClusterLayout, service: Service, { silentServices = [], rows }: DaemonFacts): StatusPart {
   const title = serviceTitles[service];
   const address = getServiceAddress(service);
   if (rows.some(({ role, state }) => role === service && state === "stopped")) {
     const hints = [suggest({ en: "{0}   starts it", zh: "{0}   启动它" }, `storm-lab start ${service}`)];
     return { well: false, text: { en: `${title}: does not run`, zh: `${title}：没有在运行` }, hints };
   }
+  if (silentServices === null)
+    return {
+      well: null,
+      text: { en: `${title}: not known, since node1 cannot be asked`, zh: `${title}：状态未知，无法询问 node1` },
+    };
   if (silentServices.includes(service))
     return {
       well: false,
       text: { en: `${title}: does not answer at ${address}`, zh: `${title}：${address} 没有应答` },
     };
-  return { well: true, text: { en: `${title}: ${address}`, zh: `${title}：${address}` } };
+  const cutOff = rows.filter(({ role, state }) => role === "proxy" && (state === "stopped" || state === "paused"));
+  if (cutOff.length > 0) {
+    const ids = cutOff.map(({ id }) => id).join(", ");
+    const text = {
+      en: `${title}: not every node reaches it without ${ids}`,
+      zh: `${title}：没有 ${ids}，有的节点连不上它`,
+    };
+    return { well: false, text };
+  }
+  const { en, zh } = describeServiceAddress(layout, service);
+  return { well: true, text: { en: `${title}: ${en}`, zh: `${title}：${zh}` } };
 }
 
 export function checkProcesses(rows: readonly ProcessRow[]): StatusPart {

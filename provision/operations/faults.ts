@@ -41,7 +41,7 @@ export async function addNetworkFault(
 
 /** Network faults cannot act inside Apache's programs. Only a firewall between hosts can cut them, and nothing can slow them. */
 function requireFaultSupport({ software }: ClusterLayout, { hasFirewalls }: Site, kind: NetworkFault["kind"]): void {
-  // Kafka is beside the nodes, so no fault lies between it and them.
+  // Kafka is beside the nodes, or behind their proxies, in which faults act.
   if (software.every(({ program }) => program === "apache-kafka") || (hasFirewalls && kind === "partition")) return;
   throw faultApacheError();
 }

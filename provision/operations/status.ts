@@ -22,7 +22,6 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import { askAgain } from "../machine/ask-again.ts";
 import { callEachNimbus, fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
 import { describeLostCode, findLostCode, suggestCodeRepair } from "../processes/lost-code.ts";
-import { findSilentServices } from "../processes/service-checks.ts";
 import { findSilentDaemons } from "../processes/silent-daemons.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type { ProcessRow } from "../site/site.ts";
@@ -31,6 +30,7 @@ import { createSite } from "./create-site.ts";
 import { checkProcesses, type DaemonFacts, describeDaemons, isServing, type StatusPart } from "./daemon-status.ts";
 import { fetchMissingStates } from "./missing-states.ts";
 import { describeOtherCluster, findOtherNimbus, suggestFreePorts } from "./other-cluster.ts";
+import { fetchSilentServices } from "./services.ts";
 import { findSlotWorker, listInnerHosts } from "./slot-workers.ts";
 
 export interface ClusterStatus {
@@ -117,10 +117,11 @@ export async function fetchClusterStatus(context: ProvisionContext, layout: Clus
 
 /** A silent daemon is asked again, if its process runs. */
 async function askDaemons(
-  { runtime, hosts }: ProvisionContext,
+  context: ProvisionContext,
   layout: ClusterLayout,
   listing: Promise<readonly ProcessRow[]>,
 ): Promise<Omit<DaemonFacts, "rows"> & { readonly otherNimbus: string | null }> {
+  const { runtime, hosts } = context;
   // The daemons get little time to answer, and a login must not use it up.
   await hosts.enter(layout.spec).catch(() => false);
   const countRunning = async (...names: readonly string[]) =>
@@ -148,8 +149,8 @@ async function askDaemons(
     findSilent("drpc"),
     findSilent("ui"),
     askAgain(
-      () => findSilentServices(runtime, layout.daemons),
-      async (silent) => (await countRunning(...silent)) > 0,
+      () => fetchSilentServices(context, layout),
+      async (silent) => silent !== null && (await countRunning(...silent)) > 0,
     ),
     findOtherNimbus(runtime, layout),
   ]);

@@ -171,6 +171,7 @@ export const stopOrder = [
   "drpc",
   "supervisor",
   "worker",
+  "proxy",
   ...allServices,
   "zookeeper",
 ] as const;

@@ -3,6 +3,7 @@
  * (`src/runtime/faults`), since there is no cable to pull between two processes.
  */
 
+import { isService } from "../../src/platform/base/index.ts";
 import { dirname } from "../../src/platform/base/paths.ts";
 import {
   type FaultPlan,
@@ -12,6 +13,7 @@ import {
   replaceFile,
 } from "../../src/runtime/index.ts";
 import { type ClusterLayout, getFaultFilePath, toInternalLayout } from "../cluster/layout.ts";
+import { getTraits } from "../cluster/target-traits.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 
 /** Returns the present network faults. */
@@ -48,7 +50,7 @@ export async function writeFaults(
 }
 
 /** ZooKeeper's servers share an address, so their ports identify them. A node with its own address is identified by that. */
-function listFaultNodes({ nodes, daemons }: ClusterLayout): FaultPlan["nodes"] {
+function listFaultNodes({ spec, nodes, daemons }: ClusterLayout): FaultPlan["nodes"] {
   const shared = new Set(
     daemons.flatMap(({ role, ports }) => (role === "zookeeper" ? ports.map(({ host }) => host) : [])),
   );
@@ -58,7 +60,9 @@ function listFaultNodes({ nodes, daemons }: ClusterLayout): FaultPlan["nodes"] {
     name,
     hosts: isAlone(address) ? [address] : [],
     places: daemons
-      .filter(({ node }) => node === name)
+      // On its own machine, each node has the services' ports on loopback. Only node1's proxy is reached from others.
+      .filter(({ node, role }) => node === name && (role !== "proxy" || node === "node1"))
+      .filter(({ role }) => getTraits(spec).sharesMachine || !isService(role))
       .flatMap(({ ports }) => ports.map(({ host, port }) => `${host}:${port}`)),
   }));
 }

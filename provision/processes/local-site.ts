@@ -16,6 +16,7 @@ import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { Plan } from "../plan/actions.ts";
 import { deferNewServers } from "../plan/ensemble-growth.ts";
 import { planDown, planUp, planUpgrade, stopOrder } from "../plan/make-plan.ts";
+import type { ServiceClient } from "../services/index.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type {
   ApplyDownOptions,
@@ -34,7 +35,7 @@ import { listProcesses } from "./list-processes.ts";
 import { createLocalFiles } from "./local-files.ts";
 import { observe, observeProcesses } from "./observe.ts";
 import { recordComputer, refuseOtherComputer, releaseComputer } from "./other-computer.ts";
-import { requireStartableServices, waitForServices } from "./service-checks.ts";
+import { requireStartableServices, waitForProxy, waitForServices } from "./service-checks.ts";
 import { requireFreePorts, requireNewPorts, requireSurvival } from "./start-errors.ts";
 import { verifyCluster } from "./verify.ts";
 
@@ -137,6 +138,7 @@ export class LocalSite implements Site {
       },
       verify: () => verifyCluster(runtime, layout, { started, checkpoint }),
     });
+    await waitForProxy(runtime, starts, started);
     await updateFirewall(runtime, layout, false);
   }
 
@@ -196,6 +198,10 @@ export class LocalSite implements Site {
     return (await import("./results.ts")).readWorkerReports(this.#context, this.#layout, topologyId);
   }
 
+  async openServices(): Promise<ServiceClient> {
+    return (await import("../services/index.ts")).createServiceClient(this.#context.runtime);
+  }
+
   examineNodes(): Promise<never[]> {
     return Promise.resolve([]);
   }
@@ -214,6 +220,7 @@ export class LocalSite implements Site {
       const launched = await Promise.all(missing.map((daemon) => launchDaemon(runtime, daemon)));
       for (const { id } of daemons) await this.#kept.add(id);
       await requireSurvival(runtime, launched);
+      await waitForProxy(runtime, missing, launched);
       const servers = this.#layout.daemons.filter(({ role }) => role === "zookeeper");
       const stopped = servers.filter((server) => !running.has(server.id) && !missing.includes(server));
       // Kafka cannot serve before a majority of ZooKeeper runs.

@@ -8,6 +8,7 @@ import { daemonExitedError } from "./start-errors.ts";
 
 const loadServices = () => import("../services/index.ts");
 const startTimeoutMs = 60_000;
+const connectTimeoutMs = 2000;
 const pollMs = 100;
 
 /** Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING and SL-APACHE-JAVA for a service among these daemons. */
@@ -24,15 +25,39 @@ export async function findSilentServices(runtime: Runtime, daemons: readonly Dae
 }
 
 /** Waits until the services among `daemons` serve, since the user's next command needs them. Throws SL-DAEMON-ENDED. */
-export async function waitForServices(
+export function waitForServices(
   runtime: Runtime,
   daemons: readonly Daemon[],
   launched: readonly LaunchedDaemon[],
+): Promise<void> {
+  return waitUnlessEnded(runtime, launched, async () => (await findSilentServices(runtime, daemons)).length === 0);
+}
+
+/** The same for the proxy among `daemons`. Only its own node can tell whether it listens. */
+export async function waitForProxy(
+  runtime: Runtime,
+  daemons: readonly Daemon[],
+  launched: readonly LaunchedDaemon[],
+): Promise<void> {
+  const lastPort = daemons.find(({ role }) => role === "proxy")?.ports.at(-1);
+  if (lastPort === undefined) return;
+  await waitUnlessEnded(runtime, launched, async () => {
+    const socket = await runtime.net.connect({ ...lastPort, timeoutMs: connectTimeoutMs }).catch(() => null);
+    socket?.handle({ data: () => {}, close: () => {} });
+    socket?.destroy();
+    return socket !== null;
+  });
+}
+
+async function waitUnlessEnded(
+  runtime: Runtime,
+  launched: readonly LaunchedDaemon[],
+  isReady: () => Promise<boolean>,
 ): Promise<void> {
   const ended: LaunchedDaemon[] = [];
   for (const one of launched) void one.child.exited.then(() => ended.push(one));
   await waitFor(runtime, { what: "the services", intervalMs: pollMs, timeoutMs: startTimeoutMs }, async () => {
     if (ended[0] !== undefined) throw await daemonExitedError(runtime, ended[0], false);
-    return (await findSilentServices(runtime, daemons)).length === 0;
+    return isReady();
   });
 }

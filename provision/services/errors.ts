@@ -5,16 +5,20 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 export const serviceMissingError = defineError({
   code: "SL-SERVICE-MISSING",
   meaning: {
-    en: "storm-lab starts this machine's own Redis or MariaDB, and that is not installed.",
-    zh: "storm-lab 启动的是本机自己的 Redis 或 MariaDB，而它没有安装。",
+    en: "storm-lab starts a machine's own Redis, MariaDB or Java, and that is not installed.",
+    zh: "storm-lab 启动的是机器自己的 Redis、MariaDB 或 Java，而它没有安装。",
   },
   hint: { en: "Install it with the command that the error shows.", zh: "用错误里给出的命令安装它。" },
   exitCode: exitCodes.preflight,
-  describe: (product: string, program: string, hint: Text) => ({
-    what: { en: `${product} is not installed on this machine`, zh: `本机没有安装 ${product}` },
+  /** `host`: the machine. Default: this one. */
+  describe: (products: readonly string[], programs: readonly string[], hint: Text, host?: string) => ({
+    what: {
+      en: `${products.join(", ")} ${products.length > 1 ? "are" : "is"} not installed on ${host ?? "this machine"}`,
+      zh: `${host === undefined ? "本机" : `${host} 上`}没有安装 ${products.join("、")}`,
+    },
     why: {
-      en: `storm-lab needs its program ${program}, and neither PATH nor the usual folders have it`,
-      zh: `storm-lab 需要它的程序 ${program}，而 PATH 和常见的安装位置都没有`,
+      en: `storm-lab needs ${programs.join(", ")}, which neither PATH nor the usual folders have`,
+      zh: `storm-lab 需要程序 ${programs.join("、")}，而 PATH 和常见的安装位置都没有`,
     },
     hint,
   }),
@@ -44,6 +48,8 @@ export const servicePortError = defineError({
   }),
 });
 
+export const stopSystemRedis = "sudo systemctl disable --now redis-server";
+
 export const serviceRunsError = defineError({
   code: "SL-SERVICE-RUNS",
   meaning: {
@@ -55,7 +61,8 @@ export const serviceRunsError = defineError({
     zh: "结束那个程序。或者不把这个服务加入集群：topology 可以使用正在运行的那台服务器。",
   },
   exitCode: exitCodes.conflict,
-  describe: (title: string, address: string) => ({
+  /** `host`: the machine. Default: this one. */
+  describe: (title: string, address: string, host?: string) => ({
     what: {
       en: `the cluster cannot start ${title}, because a program already listens at ${address}`,
       zh: `集群无法启动 ${title}，因为已经有程序在监听 ${address}`,
@@ -64,15 +71,30 @@ export const serviceRunsError = defineError({
       en: `it may be the ${title} of the system, of another cluster, or of a local or dev that still runs`,
       zh: `它可能是系统自己的 ${title}，也可能属于另一个集群，或仍在运行的 local 或 dev`,
     },
-    hint: suggest(
-      {
-        en: "{0}   shows which program it is. End it; or leave the service out of the cluster, and let topologies use that server",
-        zh: "{0}   显示是哪个程序。结束它；或者不把这个服务加入集群，让 topology 使用那台服务器",
-      },
-      listPortsCommand,
-    ),
+    hint:
+      host !== undefined
+        ? describeEndOnHost(title, host)
+        : suggest(
+            {
+              en: "{0}   shows which program it is. End it; or leave the service out of the cluster, and let topologies use that server",
+              zh: "{0}   显示是哪个程序。结束它；或者不把这个服务加入集群，让 topology 使用那台服务器",
+            },
+            listPortsCommand,
+          ),
   }),
 });
+
+function describeEndOnHost(title: string, host: string): Text {
+  const find = {
+    en: `end it on ${host}; there, sudo ss -ltnp   names it`,
+    zh: `在 ${host} 上结束它；在那里用 sudo ss -ltnp   查看是哪个程序`,
+  };
+  if (title !== "Redis") return find;
+  return {
+    en: `${find.en}. For the Redis of Debian or Ubuntu: ${stopSystemRedis}`,
+    zh: `${find.zh}。如果是 Debian 或 Ubuntu 自带的 Redis：${stopSystemRedis}`,
+  };
+}
 
 export const serviceStartError = defineError({
   code: "SL-SERVICE-START",
@@ -134,7 +156,10 @@ export const sqlError = defineError({
 
 export const noKafkaError = defineError({
   code: "SL-KAFKA-NONE",
-  meaning: { en: "No Kafka runs on this machine.", zh: "本机没有 Kafka 在运行。" },
+  meaning: {
+    en: "No Kafka runs on this machine, or on node1 of the cluster.",
+    zh: "本机或集群的 node1 上没有 Kafka 在运行。",
+  },
   hint: suggest(
     {
       en: "add --with kafka to local or dev, and keep that running in another terminal; or: {0}",

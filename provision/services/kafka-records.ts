@@ -12,6 +12,9 @@ import { getServiceAddress, isStormLabError } from "../../src/platform/base/inde
 import { pause, type Runtime } from "../../src/runtime/index.ts";
 import { splitIntoBatches } from "./line-batches.ts";
 
+/** Lines in the groups in which they come. */
+export type Lines = AsyncIterable<readonly string[]> | Iterable<readonly string[]>;
+
 export interface SendOptions {
   readonly topic: string;
   /** Lines a second. Null means as fast as Kafka takes them. */
@@ -45,7 +48,7 @@ export interface TopicSummary {
  */
 export async function sendLines(
   { clock, timers }: Runtime,
-  input: AsyncIterable<readonly string[]> | Iterable<readonly string[]>,
+  input: Lines,
   { topic, rate, signal }: SendOptions,
 ): Promise<number> {
   const address = getServiceAddress("kafka");

@@ -2,12 +2,14 @@
  * The site of a cluster: the machines that its nodes are on, and what can be done there. One kind has all nodes as processes of this
  * machine, the other has them on hosts. `createSite` chooses, so nothing else needs to know where a cluster lives.
  */
+
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout, Node, Role } from "../cluster/layout.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
+import type { ServiceClient } from "../services/index.ts";
 import type { RunOptions, RunResult, UserTerminal } from "./host.ts";
 
 export interface Site {
@@ -49,6 +51,8 @@ export interface Site {
    * Rejects when a node with slots cannot be reached.
    */
   readResults(topologyId: string): Promise<WorkerReport[]>;
+  /** Gives access to Kafka, Redis and MySQL on node1. It connects only when they are used. */
+  openServices(): Promise<ServiceClient>;
   /** Starts the stopped daemons among `rows`, and returns their ids. Supervisors start their workers themselves. */
   start(rows: readonly ProcessRow[]): Promise<string[]>;
   /** Ends processes in good order, and returns their ids. Data is kept. */

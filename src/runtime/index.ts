@@ -74,6 +74,7 @@ export {
   FsError,
   type Links,
   type Listener,
+  type ListenOptions,
   type Log,
   type LogLevel,
   type Net,

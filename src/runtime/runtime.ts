@@ -81,6 +81,8 @@ export interface ListenOptions {
   readonly isBackground?: boolean;
   /** The service that the port belongs to in a cluster's allow list. Default: none, so only entries for all ports open it. */
   readonly service?: ServiceName | undefined;
+  /** True means that no entry of the allow list opens the port: only the cluster's hosts connect. Default: false. */
+  readonly isForHostsOnly?: boolean;
   /**
    * Returns the answer for a client that is not on the allow list, from its request's first bytes. Null means that more bytes are needed.
    * It must not throw. Default: the connection is closed without an answer.

@@ -6,7 +6,7 @@ export { addStormLabToPath } from "./add-to-path.ts";
 export { type ArtifactRequest, getAvailableArtifacts } from "./apache/available-artifacts.ts";
 export { getArtifacts } from "./apache/get-artifacts.ts";
 export { getSoftware, install, isSoftwareInstalled, softwareMissingError } from "./apache/get-software.ts";
-export { describeJdkInstall } from "./apache/install-java.ts";
+export { describeJdkInstall, formatJdkInstall } from "./apache/install-java.ts";
 export {
   buildJavaProbeScript,
   findLocalJava,

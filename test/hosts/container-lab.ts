@@ -15,6 +15,8 @@ import { type ContainerEngine, startContainerEngine } from "./container-engine.t
 export interface ContainerLab extends AsyncDisposable {
   readonly engine: ContainerEngine;
   readonly folder: TemporaryDirectory;
+  /** Runs a program there, in the folder. */
+  start(argv: readonly string[]): RunningProcess;
   /** Runs the executable there. Nobody is there to answer questions. */
   stormLab(...args: readonly string[]): RunningProcess;
   /** Returns the lines that the command `docker` prints. */
@@ -42,15 +44,17 @@ export async function startContainerLab(): Promise<ContainerLab> {
     await command.assertExit(0, timeouts.command);
     return command.stdout.split("\n").filter((line) => line !== "");
   };
+  const start: ContainerLab["start"] = (argv) => {
+    const envArgs = [`HOME=${folder.path}`, `DOCKER_HOST=${DOCKER_HOST}`, "NO_COLOR=1"];
+    const clean = ["-u", "STORM_LAB_HOME", "-u", "STORM_LAB_CLUSTER", "-C", folder.path, ...envArgs];
+    return engine.startInside("env", [...clean, ...argv]);
+  };
   return {
     engine,
     folder,
     docker,
-    stormLab: (...args) => {
-      const envArgs = [`HOME=${folder.path}`, `DOCKER_HOST=${DOCKER_HOST}`, "NO_COLOR=1"];
-      const clean = ["-u", "STORM_LAB_HOME", "-u", "STORM_LAB_CLUSTER", "-C", folder.path, ...envArgs];
-      return engine.startInside("env", [...clean, join(repositoryRoot, "dist", "storm-lab"), ...args]);
-    },
+    start,
+    stormLab: (...args) => start([join(repositoryRoot, "dist", "storm-lab"), ...args]),
     changeProgram: async (node) => {
       await docker("exec", `storm-lab-three-${node}`, "sh", "-c", changeScript);
     },

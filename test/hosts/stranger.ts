@@ -21,6 +21,11 @@ const electionHello = Buffer.concat([
   Buffer.from("127.0.0.1:3888"),
 ]);
 
+/** ApiVersions, version 0, from a client without a name. Source: Kafka's protocol guide. */
+const apiVersions = Buffer.from("0000000a00120000000000010000", "hex");
+/** Kafka, Redis and MySQL keep a connection open, so their first answer is enough. */
+const servicePorts = [9092, 6379, 3306];
+
 /** A framed call without arguments, in Thrift's binary protocol. */
 function encodeCall(method: string): Buffer {
   const call = Buffer.concat([
@@ -33,6 +38,10 @@ function encodeCall(method: string): Buffer {
 
 function getRequest(port: number, isJava: boolean): Buffer {
   if (port === 2181) return Buffer.from("ruok");
+  if (port === 9092) return apiVersions;
+  if (port === 6379) return Buffer.from("PING\r\n");
+  // MySQL speaks first.
+  if (port === 3306) return Buffer.alloc(0);
   if (port === 6627) return encodeCall("getLeader");
   if (port === 6628) return encodeCall("getLocalAssignmentForStorm");
   if (port === 3772) return encodeCall("execute");
@@ -50,7 +59,10 @@ function ask(localAddress: string, host: string, port: number, isJava: boolean):
     const socket = connect({ host, port, localAddress, timeout: timeouts.process }, () =>
       socket.write(getRequest(port, isJava)),
     );
-    socket.on("data", (bytes: Buffer) => chunks.push(bytes));
+    socket.on("data", (bytes: Buffer) => {
+      chunks.push(bytes);
+      if (servicePorts.includes(port)) socket.destroy();
+    });
     socket.on("timeout", () => {
       resolve(null);
       socket.destroy();

@@ -299,7 +299,7 @@ export const modules: readonly Module[] = [
     path: "provision/services",
     job: "Kafka, Redis and MySQL on this machine: starts them for a run or as daemons of a cluster, and reads and writes topics",
     mayImport: ["base", "runtime", "i18n", "tools", "zookeeper", "java", "connectors"],
-    entryPoints: ["index.ts", "kafka-config.ts"],
+    entryPoints: ["index.ts", "kafka-config.ts", "programs.ts"],
   },
   {
     path: "provision/doctor",
@@ -317,7 +317,7 @@ export const modules: readonly Module[] = [
       "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "tools", "stateful",
       "connectors", "services",
     ],
-    entryPoints: ["index.ts", "machine/managed-process.ts", "processes/probe-data.ts"],
+    entryPoints: ["index.ts", "access/service-proxy.ts", "machine/managed-process.ts", "processes/probe-data.ts"],
   },
   {
     path: "src/teaching/simulation",
@@ -379,7 +379,7 @@ export const modules: readonly Module[] = [
   {
     path: "labs",
     job: "labs for students: texts, checks, and topologies that import the published package and nothing else of ours",
-    mayImport: ["index.ts", "trident", "conf", "client", "scheduler", "simulation", "zookeeper", "services", "lab.ts", "checker"],
+    mayImport: ["index.ts", "trident", "conf", "client", "scheduler", "simulation", "zookeeper", "lab.ts", "checker"],
     entryPoints: ["lab-table.ts", "part-table.ts"],
   },
   {

@@ -30,6 +30,8 @@ export interface DesiredContainer {
   readonly needsJava: boolean;
   /** Absent means that any Java will do. */
   readonly javaVersion?: number | undefined;
+  /** The programs of services that storm-lab's image must have, such as `redis-server`. Default: none. */
+  readonly servers?: readonly string[];
   /** The user's image. Absent means that storm-lab makes one. */
   readonly userImage?: ImageFacts | undefined;
   /** Folders of this machine, each as `SOURCE:TARGET` or `SOURCE:TARGET:ro`, with absolute paths. Default: none. */
@@ -52,6 +54,8 @@ export function getContainerName(cluster: string, node: string): string {
 
 /** This label says that the image contains Java. */
 const javaLabel = "storm-lab.java";
+/** The programs of services in the image, with blanks between them. */
+const serversLabel = "storm-lab.servers";
 /** The id of the user's image. */
 const userImageLabel = "storm-lab.user-image";
 /** Engines report mounts in different forms, so this label has them as they were asked for. */
@@ -62,7 +66,7 @@ export const stopSeconds = 20;
 const logFiles = { "max-size": "10m", "max-file": "2" };
 
 export function buildContainerConfig(desired: DesiredContainer, image: string): ContainerConfig {
-  const { cluster, node, home, needsJava, javaVersion = "yes", userImage, mounts = [] } = desired;
+  const { cluster, node, home, needsJava, javaVersion = "yes", userImage, mounts = [], servers = [] } = desired;
   const keepRunning = getKeepRunningPath(`${home}/clusters/${cluster}`);
   const path = userImage?.path ?? "/usr/local/bin:/usr/bin:/bin";
   const name = getContainerName(cluster, node.name);
@@ -80,6 +84,7 @@ export function buildContainerConfig(desired: DesiredContainer, image: string): 
       ...buildLabels(cluster, node.name),
       [userImageLabel]: userImage?.id ?? "",
       [mountsLabel]: mounts.join("\n"),
+      ...(servers.length > 0 ? { [serversLabel]: servers.join(" ") } : {}),
       ...(needsJava ? { [javaLabel]: `${javaVersion}` } : {}),
     },
     ExposedPorts: Object.fromEntries(node.ports.map((port) => [`${port}/tcp`, {}])),
@@ -111,8 +116,8 @@ function buildHostConfig({ cluster, node, home, limits, mounts = [] }: DesiredCo
 }
 
 /**
- * Returns the names of the differences; empty: the container is right. In storm-lab's own image only Java matters, since the program
- * itself is in the volume.
+ * Returns the names of the differences; empty: the container is right. In storm-lab's own image only Java and the
+ * servers matter, since the program itself is in the volume.
  */
 export function listConfigDifferences(
   desired: DesiredContainer,
@@ -120,6 +125,7 @@ export function listConfigDifferences(
 ): Text[] {
   const config = buildHostConfig(desired);
   const java = Config.Labels[javaLabel];
+  const servers = Config.Labels[serversLabel]?.split(" ") ?? [];
   const compared: readonly [what: Text, is: string | number | boolean, shall: string | number | boolean][] = [
     [{ en: "ports", zh: "端口" }, formatPortBindings(HostConfig), formatPortBindings(config)],
     [{ en: "memory", zh: "内存" }, HostConfig.Memory ?? 0, config.Memory ?? 0],
@@ -129,6 +135,7 @@ export function listConfigDifferences(
       desired.needsJava && (java === undefined || `${desired.javaVersion ?? java}` !== java),
       false,
     ],
+    [{ en: "servers", zh: "服务器程序" }, (desired.servers ?? []).every((name) => servers.includes(name)), true],
     [{ en: "image", zh: "镜像" }, Config.Labels[userImageLabel] ?? "", desired.userImage?.id ?? ""],
     [{ en: "mounts", zh: "挂载" }, Config.Labels[mountsLabel] ?? "", (desired.mounts ?? []).join("\n")],
     [{ en: "network", zh: "网络" }, getNetworkName(desired.cluster) in NetworkSettings.Networks, true],

@@ -2,12 +2,14 @@
  * Runs the nodes of a cluster as containers on one machine. Each has a container and a volume, and they find each other by name on a
  * network. Nothing is stored here: the engine's labels show what belongs to a cluster.
  */
+
 import { createHash } from "node:crypto";
-import { getErrorMessage, isStormLabError } from "../../../src/platform/base/index.ts";
+import { getErrorMessage, isStormLabError, type Service } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { type Runtime, waitFor } from "../../../src/runtime/index.ts";
 import { findLocalJava, type Java, javaMin, readLocalJavaFacts } from "../../../src/tools/index.ts";
 import type { ClusterLayout } from "../../cluster/layout.ts";
+import { findServerPrograms, listServerPrograms } from "../../services/programs.ts";
 import type { Host, MissingMachine, ProgramFile } from "../../site/host.ts";
 import {
   buildContainerConfig,
@@ -44,6 +46,8 @@ export interface ContainersOptions extends EngineAccess {
   readonly needsJava?: boolean;
   /** They get this one instead of the usual one. */
   readonly newerJava?: Java | undefined;
+  /** The services of node1, whose programs the image must have. Default: none. */
+  readonly services?: readonly Service[] | undefined;
   /** The name of an image that the engine has. Default: storm-lab makes one. */
   readonly image?: string | undefined;
   /** See `DesiredContainer`. */
@@ -69,6 +73,7 @@ export async function buildContainersOptions(access: EngineAccess, layout: Clust
     limits: { memoryBytes: memory === undefined ? undefined : Number.parseInt(memory, 10) * unit, cpus },
     image,
     mounts,
+    services: spec.services,
     needsJava: image === undefined && (software.length > 0 || (typeof java !== "string" && java.version >= javaMin)),
     newerJava: javaNeeded > javaMin && typeof java !== "string" ? java : undefined,
     nodes: nodes.map(({ name, address }) => ({
@@ -108,7 +113,11 @@ async function findUserImage(engine: Engine, { image }: ContainersOptions): Prom
 }
 
 /** Tries the image in a container of its own, before a node that works is replaced. Rejects with SL-CONTAINER-IMAGE. */
-async function requireTools(engine: Engine, { runtime, cluster }: ContainersOptions, image: string): Promise<void> {
+async function requireTools(
+  engine: Engine,
+  { runtime, cluster, services = [] }: ContainersOptions,
+  image: string,
+): Promise<void> {
   const name = getContainerName(cluster, "trial");
   await engine.removeContainer(name);
   // The shell waits for input, so the container runs until it is removed.
@@ -126,7 +135,8 @@ async function requireTools(engine: Engine, { runtime, cluster }: ContainersOpti
     });
     const script = 'for tool; do command -v "$tool" >/dev/null || echo "$tool"; done';
     const host = new ContainerHost(runtime, engine, { name, home: "/" }, name);
-    const { stdout } = await host.run(["/bin/sh", "-c", script, "sh", ...neededTools]);
+    const servers = [...listServerPrograms(services), ...(services.includes("kafka") ? ["java"] : [])];
+    const { stdout } = await host.run(["/bin/sh", "-c", script, "sh", ...neededTools, ...servers]);
     if (stdout !== "") throw imageUnsuitableError(image, stdout.trim().split("\n"));
   } finally {
     await engine.removeContainer(name);
@@ -195,22 +205,29 @@ export async function makeContainers(
 }
 
 function buildDesiredContainer(
-  { cluster, home, limits = {}, needsJava = false, newerJava, mounts }: ContainersOptions,
+  { cluster, home, limits = {}, needsJava = false, newerJava, mounts, services = [] }: ContainersOptions,
   node: ContainerNode,
   userImage: ImageFacts | undefined,
 ): DesiredContainer {
-  return { cluster, home, limits, needsJava, javaVersion: newerJava?.version, node, userImage, mounts };
+  const servers = node.name === "node1" && userImage === undefined ? listServerPrograms(services) : [];
+  return { cluster, home, limits, servers, needsJava, javaVersion: newerJava?.version, node, userImage, mounts };
 }
 
 async function ensureImage(
   runtime: Runtime,
   engine: Engine,
   program: ProgramFile,
-  { needsJava, newerJava }: ContainersOptions,
+  { needsJava, newerJava, services = [] }: ContainersOptions,
 ): Promise<string> {
   const java = newerJava ?? (needsJava ? await findLocalJava(runtime) : "unneeded");
   if (java === "missing") throw programUnsuitableError(program.path, "this machine has no Java to copy into the image");
-  const { hash, streamArchive } = await buildNodeImage(runtime, program, java === "unneeded" ? null : java.home);
+  const servers = await findServerPrograms(runtime, services);
+  const { hash, streamArchive } = await buildNodeImage(
+    runtime,
+    program,
+    java === "unneeded" ? null : java.home,
+    servers,
+  );
   const tag = hash.slice(0, 16);
   if (!(await engine.hasImage(imageName, tag))) await engine.importImage(imageName, tag, streamArchive());
   return `${imageName}:${tag}`;

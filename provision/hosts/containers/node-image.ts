@@ -34,13 +34,17 @@ const lookupLibraries = ["libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2
 /** Libraries in jars need these parts of the C library, for instance RocksDB's, which nimbus loads. */
 const jarLibraries = ["libdl.so.2", "libm.so.6", "libpthread.so.0", "librt.so.1", "libutil.so.1"];
 
-/** `javaHome`: this machine's Java, for nodes that need it. Null means that they do not. */
+/**
+ * `javaHome`: this machine's Java, for nodes that need it. Null means that they do not. `servers`: the paths of further
+ * programs, by their names.
+ */
 export async function buildNodeImage(
   runtime: Runtime,
   { path: program, checksum }: ProgramFile,
   javaHome: string | null,
+  servers: ReadonlyMap<string, string> = new Map(),
 ): Promise<NodeImage> {
-  const tools = await findTools(runtime);
+  const tools = new Map([...(await findTools(runtime)), ...servers]);
   const missing = neededTools.find((name) => !tools.has(name));
   if (missing !== undefined)
     throw programUnsuitableError(program, `this machine has no ${missing} to copy into the image`);

@@ -3,10 +3,10 @@
  * limited time.
  */
 
-import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
+import { isService, isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../../src/tools/index.ts";
-import { estimateFootprint, type Footprint } from "../../cluster/footprint.ts";
+import { countedRoles, estimateFootprint, type Footprint } from "../../cluster/footprint.ts";
 import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "../../cluster/layout.ts";
 import { getNodeHostName } from "../../cluster/node-part.ts";
 import type { Host } from "../../site/host.ts";
@@ -87,10 +87,7 @@ export function inspectHosts(
 
 function estimateNeeds({ spec }: ClusterLayout, daemons: readonly Daemon[]): Footprint {
   const count = (targetRole: Daemon["role"]) => daemons.filter(({ role }) => role === targetRole).length;
-  const zookeeper = count("zookeeper");
-  const nimbus = count("nimbus");
-  const supervisor = count("supervisor");
-  const counts = { zookeeper, nimbus, supervisor, drpc: count("drpc"), ui: count("ui") };
+  const counts = Object.fromEntries(countedRoles.map((role) => [role, count(role)]));
   return estimateFootprint(counts, spec.supervisors.slots, spec);
 }
 
@@ -101,7 +98,8 @@ async function probeHost(
   daemons: readonly Daemon[],
   address: string,
 ): Promise<HostFacts> {
-  const ports = daemons.flatMap((daemon) => daemon.ports);
+  // The services can have no other ports, so require-services.ts has advice of its own for them.
+  const ports = daemons.flatMap(({ role, ports }) => (role === "proxy" || isService(role) ? [] : ports));
   const peers = layout.daemons.flatMap(({ node, role, ports: [first] }) =>
     node === host.name || first === undefined || !talkative.includes(role)
       ? []

@@ -1,20 +1,13 @@
 /** Runs the subcommands of `storm-lab kafka`. Standard output has only records and results. */
 import { addAbortSignal } from "node:stream";
-import {
-  createTopics,
-  isTopicName,
-  listTopics,
-  readRecords,
-  requireTopic,
-  sendLines,
-  summarizeTopics,
-  type TopicRecord,
-} from "../../../provision/services/index.ts";
+import { openKafkaServices } from "../../../provision/index.ts";
+import { isTopicName, type TopicRecord } from "../../../provision/services/index.ts";
 import { decodeText, escapeControls, splitLines } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
 import { type Runtime, readBytesIfExists } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { SubcommandInput } from "../define-command.ts";
+import { openProvisionContext, resolveClusterName } from "./cluster/provision-context.ts";
 import type { kafkaCommand } from "./kafka.ts";
 import { badOptionError } from "./option-values.ts";
 import { formatTextTable, printResult } from "./texts.ts";
@@ -38,7 +31,7 @@ const texts = {
 
 export async function runSend(context: CommandContext, { args, options }: KafkaInput<"send">): Promise<void> {
   const { stderr, interrupted: signal } = context;
-  const { runtime, t } = open(context);
+  const { runtime, client, t } = await open(context, options.cluster);
   const { topic, file } = args;
   if (!isTopicName(topic))
     throw badOptionError("topic", topic, {
@@ -46,43 +39,44 @@ export async function runSend(context: CommandContext, { args, options }: KafkaI
       zh: "由英文字母、数字、点、连字符和下划线组成的名字",
     });
   const input = file === undefined ? readInput(signal) : [await readFileLines(runtime, file)];
-  const known = await listTopics(runtime);
+  const known = await client.listTopics();
   if (!known.includes(topic)) {
-    await createTopics(runtime, [topic]);
+    await client.createTopics([topic]);
     // The other names show a typing mistake.
     const others = known.length === 0 ? "" : ` ${t("others", { topics: known.join(", ") })}`;
     stderr.write(`${t("created", { topic })}${others}\n`);
   }
   if (file === undefined && process.stdin.isTTY) stderr.write(`${t("type", { topic })}\n`);
-  const records = await sendLines(runtime, input, { topic, rate: options.rate ?? null, signal });
+  const records = await client.sendLines(input, { topic, rate: options.rate ?? null, signal });
   printResult(context, { topic, records }, `${t("sent", { topic, records })}\n`);
 }
 
 export async function runRead(context: CommandContext, { args, options }: KafkaInput<"read">): Promise<void> {
-  const { runtime, t } = open(context);
+  const { client, t } = await open(context, options.cluster);
   const { topic } = args;
-  await requireTopic(runtime, topic);
+  await client.requireTopic(topic);
   if (options.follow) context.stderr.write(`${t("follows", { topic })}\n`);
   let count = 0;
-  await readRecords({ topic, follow: options.follow, signal: context.interrupted }, (records) => {
+  await client.readRecords({ topic, follow: options.follow, signal: context.interrupted }, (records) => {
     count += records.length;
     context.stdout.write(records.map((record) => `${formatRecord(context, record)}\n`).join(""));
   });
   if (count === 0 && !options.follow) context.stderr.write(`${t("empty", { topic })}\n`);
 }
 
-export async function runTopics(context: CommandContext): Promise<void> {
-  const { runtime, t } = open(context);
-  const topics = await summarizeTopics(await listTopics(runtime));
+export async function runTopics(context: CommandContext, { options }: KafkaInput<"topics">): Promise<void> {
+  const { client, t } = await open(context, options.cluster);
+  const topics = await client.summarizeTopics();
   const rows = topics.map(({ topic, partitions, records }) => [topic, String(partitions), String(records)]);
   const none = `${t("noTopics", { command: context.formatCommand("storm-lab kafka send lines") })}\n`;
   const table = formatTextTable([["topic", t("partitions"), t("records")], ...rows]);
   printResult(context, topics, topics.length === 0 ? none : table);
 }
 
-function open(context: CommandContext) {
-  const runtime = context.openRuntime({ name: "kafka", level: "error" });
-  return { runtime, t: createTranslator(texts, context.globals.language) };
+async function open(context: CommandContext, cluster: string | undefined) {
+  const provisionContext = openProvisionContext(context, "kafka");
+  const client = await openKafkaServices(provisionContext, resolveClusterName(cluster));
+  return { runtime: provisionContext.runtime, client, t: createTranslator(texts, context.globals.language) };
 }
 
 /** A key stands before its value, with a tab between them. Kafka's own console consumer does the same. */

@@ -1,4 +1,4 @@
-/** Tells which topics of a topology in TypeScript lie in the Kafka of this machine, and lets a submit create them. */
+/** Tells which topics of a topology in TypeScript lie in the Kafka on loopback, and lets a submit create them. */
 import { servicePorts } from "../../platform/base/index.ts";
 import { isLoopback } from "../../runtime/index.ts";
 import type { KafkaSource } from "../../storm/topology/index.ts";

@@ -1,6 +1,8 @@
-/** `storm-lab kafka` writes and reads the topics of the Kafka on this machine. */
+/** `storm-lab kafka` writes and reads the topics of the Kafka on this machine, or of a cluster. */
+
 import type { ArgumentSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
+import { clusterOption } from "./cluster/provision-context.ts";
 import { positiveNumber } from "./option-values.ts";
 
 const topicArg = {
@@ -15,8 +17,12 @@ export const kafkaCommand = defineCommand({
     zh: "向 --with kafka 的 Kafka 发送数据，并读取它的 topic",
   },
   description: {
-    en: "These commands talk to Kafka at 127.0.0.1:9092. local, dev and up start one with --with kafka (storm-lab docs services).",
-    zh: "这些命令连接 127.0.0.1:9092 上的 Kafka。local、dev 和 up 加上 --with kafka 就会启动它（storm-lab docs services）。",
+    en:
+      "These commands talk to Kafka at 127.0.0.1:9092, or else on node1 of your cluster. " +
+      "local, dev and up start one with --with kafka (storm-lab docs services).",
+    zh:
+      "这些命令连接 127.0.0.1:9092 上的 Kafka；如果没有，就连接集群 node1 上的。" +
+      "local、dev 和 up 加上 --with kafka 就会启动它（storm-lab docs services）。",
   },
   subcommands: [
     defineCommand({
@@ -43,6 +49,7 @@ export const kafkaCommand = defineCommand({
           type: positiveNumber,
           summary: { en: "so many lines a second", zh: "每秒发送的行数" },
         },
+        clusterOption,
       ],
       run: async (context, input): Promise<void> => (await import("./kafka-run.ts")).runSend(context, input),
     }),
@@ -54,14 +61,15 @@ export const kafkaCommand = defineCommand({
       ],
       summary: { en: "print the records of a topic, from the first one on", zh: "从第一条开始，打印一个 topic 的记录" },
       args: [topicArg],
-      options: [{ flags: "-f, --follow", summary: { en: "wait for new records", zh: "等待新的记录" } }],
+      options: [{ flags: "-f, --follow", summary: { en: "wait for new records", zh: "等待新的记录" } }, clusterOption],
       run: async (context, input): Promise<void> => (await import("./kafka-run.ts")).runRead(context, input),
     }),
     defineCommand({
       name: "topics",
       examples: [["kafka topics", { en: "which topics are there?", zh: "有哪些 topic？" }]],
       summary: { en: "list the topics, with their partitions and records", zh: "列出 topic，以及它们的分区数和记录数" },
-      run: async (context): Promise<void> => (await import("./kafka-run.ts")).runTopics(context),
+      options: [clusterOption],
+      run: async (context, input): Promise<void> => (await import("./kafka-run.ts")).runTopics(context, input),
     }),
   ],
 });

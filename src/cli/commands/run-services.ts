@@ -1,10 +1,9 @@
 /** Starts the services of `--with` for `local` and `dev`, and says what becomes of them. */
 import {
   chooseDatabase,
-  createDatabases,
-  hasDatabase,
-  loadSql,
+  createServiceClient,
   readSqlFiles,
+  type ServiceClient,
   type ServiceEvent,
   type SqlFile,
   startServices,
@@ -42,7 +41,7 @@ export async function startRunServices(
   await scope.start(async () => {
     const onEvent = (event: ServiceEvent) => printServiceEvent(context, event);
     await startServices({ runtime, labHome: getLabHome(), onEvent }, scope, services, context.interrupted);
-    if (services.includes("mysql")) await prepareDatabases(context, runtime, files, databases);
+    if (services.includes("mysql")) await prepareDatabases(context, createServiceClient(runtime), files, databases);
   });
   return scope;
 }
@@ -53,13 +52,13 @@ export async function startRunServices(
  */
 export async function prepareDatabases(
   context: CommandContext,
-  runtime: Runtime,
+  client: ServiceClient,
   files: readonly SqlFile[],
   databases: readonly string[],
 ): Promise<void> {
-  if (databases.length > 0) await createDatabases(runtime, databases);
+  if (databases.length > 0) await client.createDatabases(databases);
   for (const file of files) {
-    const errors = await loadSql(runtime, file, databases[0] ?? null);
+    const errors = await client.loadSql(file, databases[0] ?? null);
     for (const error of errors) warn(context, escapeControls(`${file.path}: ${error}`));
     context.stderr.write(`${createTranslator(texts, context.globals.language)("loaded", { file: file.path })}\n`);
   }
@@ -72,9 +71,10 @@ export async function prepareDatabasesOnce(
   paths: readonly string[],
   databases: readonly string[],
 ): Promise<void> {
+  const client = createServiceClient(runtime);
   const [first] = paths;
-  const isLoaded = first === undefined || (await hasDatabase(runtime, chooseDatabase(first, databases[0] ?? null)));
-  await prepareDatabases(context, runtime, isLoaded ? [] : await readSqlFiles(runtime, paths), databases);
+  const isLoaded = first === undefined || (await client.hasDatabase(chooseDatabase(first, databases[0] ?? null)));
+  await prepareDatabases(context, client, isLoaded ? [] : await readSqlFiles(runtime, paths), databases);
 }
 
 function printServiceEvent(context: CommandContext, event: ServiceEvent): void {

@@ -1,9 +1,12 @@
-/** `up` starts Kafka, Redis and MySQL with this command. The process becomes the server and keeps its id, so its pid file stays right. */
-import { allServices, must } from "../../platform/base/index.ts";
+/**
+ * `up` starts Kafka, Redis, MySQL and their proxies with this command. A server replaces the process and keeps its id,
+ * so its pid file stays right.
+ */
+import { allServices, exitCodes, must } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
-import { replaceProcess } from "../../runtime/index.ts";
+import { getAllowListPath, replaceProcess } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
-import { pidFileOption } from "./pid-file.ts";
+import { pidFileOption, withPidFile } from "./pid-file.ts";
 import { choiceList } from "./service-options.ts";
 
 export const serviceCommand = defineCommand({
@@ -13,8 +16,8 @@ export const serviceCommand = defineCommand({
   args: [
     {
       name: "<service>",
-      type: choiceList(allServices),
-      summary: { en: "kafka, redis or mysql", zh: "kafka、redis 或 mysql" },
+      type: choiceList([...allServices, "proxy"]),
+      summary: { en: "kafka, redis, mysql or proxy", zh: "kafka、redis、mysql 或 proxy" },
     },
   ],
   options: [
@@ -24,14 +27,25 @@ export const serviceCommand = defineCommand({
       summary: { en: "the folder of Kafka's jars", zh: "Kafka 的 jar 所在的文件夹" },
     },
     { flags: "--zookeeper <servers>", default: "", summary: { en: "Kafka's ZooKeeper", zh: "Kafka 使用的 ZooKeeper" } },
+    { flags: "--config <file>", default: "", summary: { en: "the proxy's settings", zh: "代理的设置" } },
     pidFileOption,
   ],
-  run: async (context, { args, options }) => {
+  run: async (context, input) => {
+    const { args, options } = input;
+    const service = must(args.service[0], "a service");
+    if (service === "proxy") {
+      // The file is in nodeN/conf. If there is no list, the proxy refuses all other machines.
+      const allowList = getAllowListPath(resolve(options.config, "../../.."));
+      const guarded = context.openRuntime({ name: service, keepsFilesPrivate: true, allowList });
+      const { runServiceProxy } = await import("../../../provision/access/service-proxy.ts");
+      await withPidFile(guarded, input, () => runServiceProxy(guarded, options.config, context.interrupted));
+      return exitCodes.done;
+    }
     const runtime = context.openRuntime({ name: "service", keepsFilesPrivate: true });
     const { writePidFile } = await import("../../../provision/machine/managed-process.ts");
     if (options.pidFile !== undefined) await writePidFile(runtime, resolve(options.pidFile));
     const { prepareServiceDaemon } = await import("../../../provision/services/index.ts");
-    const command = await prepareServiceDaemon(runtime, must(args.service[0], "a service"), {
+    const command = await prepareServiceDaemon(runtime, service, {
       folder: resolve("."),
       kafkaHome: options.home,
       zooKeeper: options.zookeeper,

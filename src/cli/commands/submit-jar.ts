@@ -80,9 +80,8 @@ export async function submitJavaProgram(
   const isOwn = (await listClusterNames(provisionContext)).includes(cluster);
   const layout = isOwn ? await loadCluster(provisionContext, cluster) : null;
   const site = layout && createSite(provisionContext, layout);
-  const local = site?.sharesDownloads === true ? layout : null;
   const { sqlFiles = [] } = submission;
-  requireMysql(local, sqlFiles);
+  requireMysql(layout, sqlFiles);
   const result = await submitJar(
     {
       ...{ runtime, client, signal: context.interrupted, labHome: provisionContext.home, confFile: file, isForwarded },
@@ -95,9 +94,10 @@ export async function submitJavaProgram(
       ...program,
       stormHome,
       provide:
-        local === null
+        layout === null || site === null
           ? undefined
-          : (needs) => provideForJava(context, runtime, local, { needs, folder: program.workingFolder, sqlFiles }),
+          : (needs) =>
+              provideForJava(context, runtime, { layout, site }, { needs, folder: program.workingFolder, sqlFiles }),
       jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
       // With JSON, standard output is only for the list of submitted topologies.
       inheritStdout: context.globals.output === "text",

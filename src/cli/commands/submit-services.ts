@@ -1,10 +1,20 @@
-/** Says what a submitted topology needs, and prepares the services of a cluster on this machine for it. */
-import { type ClusterLayout, createSite, getClusterServices, loadCluster } from "../../../provision/index.ts";
+/** Says what a submitted topology needs, and prepares the services of its cluster for it. */
+import {
+  type ClusterLayout,
+  createSite,
+  getClusterServices,
+  loadCluster,
+  type Site,
+} from "../../../provision/index.ts";
 import {
   allServices,
   escapeControls,
+  getServiceAddress,
+  isService,
   quoteTypedArg,
   type Service,
+  servicePorts,
+  serviceTitles,
   suggestCommand,
   wrongUsageError,
 } from "../../platform/base/index.ts";
@@ -23,7 +33,21 @@ const texts = {
     en: "To give the cluster what is missing, run {command}; then submit again with --replace.",
     zh: "要给集群加上缺少的服务，请运行 {command}，再加上 --replace 重新提交。",
   },
+  absent: {
+    en: "The program needs {title} at {addresses}, and the cluster has none.",
+    zh: "程序需要 {addresses} 上的 {title}，而集群没有这个服务。",
+  },
+  elsewhere: {
+    en: "The program looks for {title} at {addresses}. To use that of the cluster, write {address} there.",
+    zh: "程序到 {addresses} 找 {title}。要使用集群自己的，请改写成 {address}。",
+  },
 } as const satisfies Catalogue;
+
+/** A cluster that `up` has made. */
+interface OwnCluster {
+  readonly layout: ClusterLayout;
+  readonly site: Site;
+}
 
 export interface JavaNeeds {
   readonly needs: Needs;
@@ -36,13 +60,19 @@ export interface JavaNeeds {
 export async function provideForJava(
   context: CommandContext,
   runtime: Runtime,
-  layout: ClusterLayout,
+  { layout, site }: OwnCluster,
   { needs, folder, sqlFiles }: JavaNeeds,
 ): Promise<Mapping> {
+  const own = getClusterServices(layout).services;
+  // The agent's jar is only on this machine.
+  if (!site.sharesDownloads) {
+    warnOfAddresses(context, layout, needs);
+    if (own.includes("mysql")) await loadFiles(context, runtime, site, sqlFiles, needs.databases);
+    return { services: [] };
+  }
   const { checkNeeds, describeMapping } = await import("../../storm/java/program/index.ts");
   const { language } = context.globals;
   const print = (line: string) => context.stderr.write(`${escapeControls(line)}\n`);
-  const own = getClusterServices(layout).services;
   // Apache's supervisors do not start the agent.
   const canMap = layout.spec.engine === "storm-lab";
   const services = canMap ? own : [];
@@ -56,12 +86,12 @@ export async function provideForJava(
   }
   const [database] = needs.databases;
   if (own.includes("mysql") && (database !== undefined || sqlFiles.length > 0)) {
-    const { hasDatabase } = await import("../../../provision/services/index.ts");
+    const client = await site.openServices();
     const unloaded = sqlFiles.length === 0 ? report.sqlFiles : [];
-    if (unloaded.length > 0 && database !== undefined && !(await hasDatabase(runtime, database)))
+    if (unloaded.length > 0 && database !== undefined && !(await client.hasDatabase(database)))
       for (const path of unloaded)
         print(getCommandTranslator(context)("hasSqlFile", { file: quoteTypedArg(relative(".", path)) }));
-    await loadFiles(context, runtime, sqlFiles, needs.databases);
+    await loadFiles(context, runtime, site, sqlFiles, needs.databases);
   }
   const zooKeeperPorts = layout.zooKeepers.filter(({ host }) => isLoopback(host)).map(({ clientPort }) => clientPort);
   const mapping = { services, zooKeeperPorts };
@@ -70,7 +100,34 @@ export async function provideForJava(
   return mapping;
 }
 
-/** Prepares the cluster for a topology in TypeScript. `topics`: those that its spouts read from the Kafka of this machine. */
+/** For a cluster on hosts or in containers, where a program's addresses stay as they are. */
+function warnOfAddresses(context: CommandContext, layout: ClusterLayout, needs: Needs): void {
+  const t = createTranslator(texts, context.globals.language);
+  const own = getClusterServices(layout).services;
+  const firstHosts = [layout.spec.hosts[0]?.host ?? "node1", layout.nodes[0]?.address];
+  const wanted: Service[] = [];
+  for (const { service, addresses } of needs.services) {
+    if (!isService(service) || addresses.length === 0) continue;
+    const hosts = addresses.filter(({ port }) => port === servicePorts[service]).map(({ host }) => host);
+    const values = {
+      title: serviceTitles[service],
+      addresses: escapeControls(addresses.map(({ host, port }) => `${host}:${port}`).join(", ")),
+      address: getServiceAddress(service),
+    };
+    if (own.includes(service)) {
+      if (!hosts.some((host) => isLoopback(host) || firstHosts.includes(host))) warn(context, t("elsewhere", values));
+    } else if (hosts.some(isLoopback)) {
+      warn(context, t("absent", values));
+      wanted.push(service);
+    }
+  }
+  const command = context.formatCommand(`storm-lab ${formatUp([...own, ...wanted])}`);
+  if (wanted.length > 0) context.stderr.write(`${t("add", { command })}\n`);
+}
+
+/**
+ * Prepares the cluster for a topology in TypeScript. `topics`: those that its spouts read from the Kafka on loopback.
+ */
 export async function provideForTypeScript(
   context: CommandContext,
   opened: ClientContext,
@@ -78,14 +135,17 @@ export async function provideForTypeScript(
   sqlFiles: readonly string[],
 ): Promise<void> {
   const { runtime } = opened;
-  const layout = await findLocalCluster(context, opened);
-  requireMysql(layout, sqlFiles);
-  await loadFiles(context, runtime, sqlFiles, []);
-  if (layout !== null && getClusterServices(layout).services.includes("kafka"))
-    await (await import("../../../provision/services/index.ts")).createTopics(runtime, topics);
+  const cluster = await findOwnCluster(context, opened);
+  requireMysql(cluster?.layout ?? null, sqlFiles);
+  if (cluster === null) return;
+  const { layout, site } = cluster;
+  await loadFiles(context, runtime, site, sqlFiles, []);
+  if (getClusterServices(layout).services.includes("kafka")) await (await site.openServices()).createTopics(topics);
 }
 
-/** Throws SL-USAGE if there are files, and the cluster has no MySQL. `layout` is null unless the cluster is on this machine. */
+/**
+ * Throws SL-USAGE if there are files, and the cluster has no MySQL. `layout` is null unless `up` has made the cluster.
+ */
 export function requireMysql(layout: ClusterLayout | null, sqlFiles: readonly string[]): void {
   const services = layout === null ? [] : getClusterServices(layout).services;
   if (sqlFiles.length === 0 || services.includes("mysql")) return;
@@ -95,8 +155,8 @@ export function requireMysql(layout: ClusterLayout | null, sqlFiles: readonly st
       zh: "--sql 需要带 MySQL 的集群，而这个集群没有",
     },
     why: {
-      en: "only a cluster on this machine has services, and only those that up has got with --with",
-      zh: "只有本机的集群才能带服务，而且只带 up 的 --with 指定的那些",
+      en: "a cluster has only the services that up has got with --with",
+      zh: "集群只带 up 的 --with 指定的那些服务",
     },
     hint:
       layout === null
@@ -108,26 +168,24 @@ export function requireMysql(layout: ClusterLayout | null, sqlFiles: readonly st
   });
 }
 
-async function findLocalCluster(
-  context: CommandContext,
-  { runtime, file }: ClientContext,
-): Promise<ClusterLayout | null> {
+async function findOwnCluster(context: CommandContext, { runtime, file }: ClientContext): Promise<OwnCluster | null> {
   const name = file === null ? null : findClusterByFile(file);
   if (name === null) return null;
   const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
   const layout = await loadCluster(provisionContext, name);
-  return createSite(provisionContext, layout).sharesDownloads ? layout : null;
+  return { layout, site: createSite(provisionContext, layout) };
 }
 
 async function loadFiles(
   context: CommandContext,
   runtime: Runtime,
+  site: Site,
   paths: readonly string[],
   databases: readonly string[],
 ): Promise<void> {
   const { readSqlFiles } = await import("../../../provision/services/index.ts");
   const { prepareDatabases } = await import("./run-services.ts");
-  await prepareDatabases(context, runtime, await readSqlFiles(runtime, paths), databases);
+  await prepareDatabases(context, await site.openServices(), await readSqlFiles(runtime, paths), databases);
 }
 
 function formatUp(services: readonly Service[]): string {

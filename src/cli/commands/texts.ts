@@ -195,6 +195,10 @@ const texts = {
     en: "This MySQL is MariaDB. It takes any user and password, from everybody on this machine.",
     zh: "这个 MySQL 是 MariaDB。它接受任何用户名和密码，本机的所有人都能连接。",
   },
+  anyPasswordOnNodes: {
+    en: "This MySQL is MariaDB. It takes any user and password, from everybody on the cluster's machines.",
+    zh: "这个 MySQL 是 MariaDB。它接受任何用户名和密码，集群各台机器上的所有人都能连接。",
+  },
   hasSqlFile: {
     en: "The project has {file}. To create its tables, add --sql {file}",
     zh: "项目里有 {file}。要创建其中的表，请加上 --sql {file}",

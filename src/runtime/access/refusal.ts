@@ -74,3 +74,8 @@ export function formatRefusalLine(address: string, port: number, service: Servic
   const target = service === undefined ? `port ${port}` : `port ${port} (${service})`;
   return `Refused a connection from ${address} to ${target}: the address is not on the cluster's allow list`;
 }
+
+/** The doctor does not read this line, since its advice, `storm-lab allow`, would not help. */
+export function formatHostsOnlyLine(address: string, port: number): string {
+  return `Closed a connection from ${address} to port ${port}: only the cluster's own hosts may use it`;
+}

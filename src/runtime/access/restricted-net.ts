@@ -5,7 +5,7 @@
 import { isLoopback, normalizeAddress } from "../addresses.ts";
 import type { ListenOptions, Net, Runtime, Socket } from "../runtime.ts";
 import { AccessCheck, type AllowListSource } from "./access-check.ts";
-import { formatRefusalLine } from "./refusal.ts";
+import { formatHostsOnlyLine, formatRefusalLine } from "./refusal.ts";
 
 type RestrictedRuntime = Pick<Runtime, "clock" | "log" | "net" | "timers">;
 
@@ -60,7 +60,8 @@ class ConnectionFilter {
     // A program of this machine that calls one of its addresses comes from that address.
     const isOwn = isLoopback(address) || address === toPlainAddress(socket.localAddress);
     // A socket that was reset before it was accepted has no address.
-    const decision = address === "" ? null : isOwn || this.#access.isAllowed(address, options.service);
+    const decision =
+      address === "" ? null : isOwn || this.#access.isAllowed(address, options.service, options.isForHostsOnly);
     const finish = (isAllowed: boolean) => (isAllowed ? accept(socket) : this.#refuse(socket, address, options));
     if (typeof decision === "boolean") finish(decision);
     else if (decision === null || this.#waitingCount >= heldSocketsMax) drop(socket);
@@ -73,8 +74,9 @@ class ConnectionFilter {
     }
   }
 
-  #refuse(socket: Socket, address: string, { service, explainRefusal }: ListenOptions): void {
-    this.#log(formatRefusalLine(address, socket.localPort, service));
+  #refuse(socket: Socket, address: string, { service, isForHostsOnly, explainRefusal }: ListenOptions): void {
+    const port = socket.localPort;
+    this.#log(isForHostsOnly === true ? formatHostsOnlyLine(address, port) : formatRefusalLine(address, port, service));
     if (explainRefusal === undefined || this.#explainingCount >= heldSocketsMax) {
       drop(socket);
       return;

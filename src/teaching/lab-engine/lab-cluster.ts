@@ -12,6 +12,7 @@ import {
   type ProcessRow,
   type ProvisionContext,
   readLogs,
+  type Site,
   toInternalLayout,
   type WorkerReport,
 } from "../../../provision/index.ts";
@@ -72,6 +73,11 @@ export class LabCluster {
 
   get name(): string {
     return this.layout.spec.name;
+  }
+
+  /** Gives access to the Kafka, Redis and MySQL that the cluster's workers reach. */
+  openServices(): ReturnType<Site["openServices"]> {
+    return createSite(this.context, this.layout).openServices();
   }
 
   /** Throws SL-LAB-NEEDS when the cluster has no ui daemon. */

@@ -14,6 +14,11 @@ const installers: readonly (readonly [program: string, formatCommand: (version: 
   ["conda", (version) => `conda create -n jdk${version} -c conda-forge openjdk=${version}`],
 ];
 
+/** Returns the command for a package manager such as `apt-get`. Undefined means that it is not known. */
+export function formatJdkInstall(manager: string, version: number): string | undefined {
+  return installers.find(([program]) => program === manager)?.[1](version);
+}
+
 /** Each way puts the JDK where storm-lab looks for one, so the user sets no variable. */
 export async function describeJdkInstall(runtime: Runtime, version: number): Promise<Text> {
   const isMac = (await runtime.fs.stat("/Library/Java")) !== null;

@@ -1,4 +1,4 @@
-/** The key `services` of cluster.yaml adds daemons to a cluster of processes, and to no other. */
+/** The key `services` of cluster.yaml adds daemons to a cluster. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { layoutCluster } from "../../../provision/cluster/layout.ts";
@@ -16,11 +16,6 @@ it("services keep their usual ports, and Kafka gets the cluster's ZooKeeper and 
   );
 });
 
-it("containers and hosts refuse services, and so does an unknown name", async () => {
-  for (const target of ["containers", "ssh"])
-    await assert.rejects(
-      parseClusterFile(`target: ${target}\nservices: [kafka]`, null),
-      /services needs target: processes/,
-    );
+it("an unknown service is refused", async () => {
   await assert.rejects(parseClusterFile("services: [hbase]", null), /a list of kafka, redis and mysql/);
 });

@@ -4,9 +4,11 @@ import { createPreflight } from "../../../../provision/doctor/preflight.ts";
 import {
   type ClusterLayout,
   checkFirewall,
+  describeServiceAddress,
   describeUncheckedPorts,
   getClusterServices,
   getFirewallScriptPath,
+  getTraits,
   listUiUrls,
   openPortLines,
   opensPorts,
@@ -135,7 +137,10 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
     ["supervisor", [t("supervisors", { count: spec.supervisors.count, slots })]],
     ["DRPC", drpc],
     ["UI", ui],
-    ...services.map((service) => [serviceTitles[service], [getServiceAddress(service)]] as const),
+    ...services.map(
+      (service) =>
+        [serviceTitles[service], [describeServiceAddress(layout, service)[context.globals.language]]] as const,
+    ),
     ["Prometheus", spec.prometheus === undefined ? [] : [...prometheus, "conf/prometheus.yml"]],
     ["Grafana", spec.prometheus === undefined ? [] : ["conf/storm-cluster.json", "conf/storm-topology.json"]],
     [t("folder"), [folder]],
@@ -148,7 +153,8 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
     event,
     `\n${t("isUp", { name: spec.name, seconds: seconds.toFixed(1) })}\n${lines.join("\n")}\n`,
   );
-  if (services.includes("mysql")) printText(context, `${t("anyPassword")}\n`);
+  if (services.includes("mysql"))
+    printText(context, `${t(getTraits(spec).sharesMachine ? "anyPassword" : "anyPasswordOnNodes")}\n`);
 }
 
 /** Tells people which ports other machines can reach, when that is news. Ports that are open to everybody are named each time. */

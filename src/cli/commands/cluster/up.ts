@@ -84,7 +84,7 @@ export const upCommand = defineCommand({
 });
 
 async function run(context: CommandContext, input: CommandInput<typeof upCommand>): Promise<void> {
-  const { up } = await import("../../../../provision/index.ts");
+  const { createSite, up } = await import("../../../../provision/index.ts");
   const { createUpCallbacks, nextCommands, offerFirewall, printUpResult } = await import("./up-output.ts");
   const provisionContext = openProvisionContext(context, "up");
   const { runtime } = provisionContext;
@@ -99,7 +99,10 @@ async function run(context: CommandContext, input: CommandInput<typeof upCommand
   );
   printUpResult(context, result);
   if (result.outcome !== "up") return;
-  if (sqlFiles.length > 0) await (await import("../run-services.ts")).prepareDatabases(context, runtime, sqlFiles, []);
+  if (sqlFiles.length > 0) {
+    const client = await createSite(provisionContext, result.layout).openServices();
+    await (await import("../run-services.ts")).prepareDatabases(context, client, sqlFiles, []);
+  }
   await offerFirewall(context, provisionContext, result.layout);
   printText(context, await nextCommands(context, provisionContext, result.layout.spec.name));
 }

@@ -1,0 +1,65 @@
+/**
+ * Reaches the services of a cluster on hosts or in containers. `storm-lab node` on node1 makes each call, so this
+ * machine needs no open port there, and no client of MariaDB.
+ */
+import { PassThrough, pipeline, Readable } from "node:stream";
+import type { ClusterLayout } from "../cluster/layout.ts";
+import { extractNodeLayout } from "../cluster/node-part.ts";
+import type { Lines, ServiceCalls, ServiceClient } from "../services/index.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
+import { callNode } from "./call-node.ts";
+
+/** About so many lines go to node1 in one call, and so many groups of them may wait for it. */
+const linesPerCall = 50_000;
+const waitingGroupsMax = 256;
+
+/** Each call also rejects with the errors of the host. */
+export function createHostServices({ hosts }: ProvisionContext, cluster: ClusterLayout): ServiceClient {
+  const { spec } = cluster;
+  const layout = extractNodeLayout(cluster, "node1");
+  const getHost = () => hosts.getHost(spec, 1);
+  const bind = <Method extends keyof ServiceCalls>(method: Method) =>
+    (async (...args: unknown[]) =>
+      callNode(await getHost(), { do: "service", layout, method, args })) as ServiceCalls[Method];
+  return {
+    // A server that somebody else has started on node1 has no proxies, so it serves no worker.
+    findSilent: async (services) => {
+      const own = services.filter((service) => spec.services?.includes(service));
+      const silent = own.length === 0 ? [] : await bind("findSilent")(own);
+      return services.filter((service) => !own.includes(service) || silent.includes(service));
+    },
+    listTopics: bind("listTopics"),
+    requireTopic: bind("requireTopic"),
+    createTopics: bind("createTopics"),
+    summarizeTopics: bind("summarizeTopics"),
+    createDatabases: bind("createDatabases"),
+    hasDatabase: bind("hasDatabase"),
+    loadSql: bind("loadSql"),
+    readRedis: bind("readRedis"),
+    sendLines: async (input, { signal, ...options }) => {
+      let sent = 0;
+      for await (const lines of regroup(input))
+        sent += await callNode(await getHost(), { do: "send", layout, lines, ...options }, { signal });
+      return sent;
+    },
+    readRecords: async ({ signal, ...options }, onRecords) => {
+      await callNode(
+        await getHost(),
+        { do: "read", layout, ...options },
+        { signal, onRecord: (record) => onRecords([record]) },
+      );
+    },
+  };
+}
+
+/** A call starts a process on node1, so the lines that have come during one call go together in the next. */
+async function* regroup(input: Lines): AsyncGenerator<readonly string[]> {
+  const waiting = new PassThrough({ objectMode: true, highWaterMark: waitingGroupsMax });
+  // An error of the input ends the loop below.
+  pipeline(Readable.from(input), waiting, () => {});
+  let lines: string[] = [];
+  for await (const group of waiting) {
+    lines = lines.concat(group as string[]);
+    while (lines.length >= (waiting.readableLength > 0 ? linesPerCall : 1)) yield lines.splice(0, linesPerCall);
+  }
+}

@@ -1,0 +1,57 @@
+/** Checks, before anything changes, that node1 has the programs of the services, and that their ports are free. */
+import { isService, type Service, servicePorts, serviceTitles } from "../../../src/platform/base/index.ts";
+import { runTool } from "../../../src/tools/index.ts";
+import type { ClusterLayout } from "../../cluster/layout.ts";
+import { getHostName } from "../../cluster/node-part.ts";
+import { getClusterServices } from "../../cluster/service-daemons.ts";
+import type { HostPart } from "../../plan/actions.ts";
+import { inventoryScript, requireInventory, serviceRunsError } from "../../services/index.ts";
+import type { ProvisionContext } from "../../site/provision-context.ts";
+import { openPartHost } from "../cluster-parts.ts";
+
+/**
+ * Throws SL-SERVICE-MISSING, SL-SERVICE-RUNS and the errors of hosts. A user's image is tried when it is first used.
+ */
+export async function requireServices(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  parts: readonly HostPart[],
+): Promise<void> {
+  const { services } = getClusterServices(layout);
+  const running = parts.filter(({ actions }) => !actions.some(({ kind }) => kind === "machine"));
+  // New containers get the programs of this machine.
+  if (running.length < parts.length && layout.spec.containers.image === undefined) {
+    const lines: string[] = [];
+    await runTool(context.runtime, "sh", ["-c", inventoryScript], (line) => lines.push(line));
+    requireInventory(lines.join("\n"), services);
+  }
+  for (const part of running) {
+    await requirePrograms(context, part);
+    await requireFreePorts(context, part, services);
+  }
+}
+
+async function requirePrograms(context: ProvisionContext, part: HostPart): Promise<void> {
+  const started = part.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
+  const services = started.map(({ role }) => role).filter(isService);
+  if (services.length === 0) return;
+  const { stdout } = await (await openPartHost(context, part)).run(["sh", "-c", inventoryScript]);
+  requireInventory(stdout, services, getHostName(part));
+}
+
+/** The ports of the services that the node's proxy already knows are the cluster's own. Source: proc_net_tcp(5). */
+async function requireFreePorts(
+  context: ProvisionContext,
+  part: HostPart,
+  services: readonly Service[],
+): Promise<void> {
+  const config = part.layout.daemons.find(({ role }) => role === "proxy")?.configFiles[0];
+  const write = part.actions.filter((action) => action.kind === "file").find(({ path }) => path === config);
+  if (write === undefined) return;
+  const { stdout } = await (await openPartHost(context, part)).run(["cat", "/proc/net/tcp", "/proc/net/tcp6"]);
+  const taken = [...stdout.matchAll(/:([\dA-F]{4}) \S+ 0A /g)].map(([, port = ""]) => Number.parseInt(port, 16));
+  const added = services.filter((service) => !write.before?.includes(`"${service}"`));
+  const blocked = added.find((service) => taken.includes(servicePorts[service]));
+  const host = getHostName(part);
+  if (blocked !== undefined) throw serviceRunsError(serviceTitles[blocked], `${host}:${servicePorts[blocked]}`, host);
+}

@@ -1,0 +1,34 @@
+/** Finds and asks the services of a cluster, wherever it runs. */
+import { isStormLabError, type Service } from "../../src/platform/base/index.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
+import { getClusterServices } from "../cluster/service-daemons.ts";
+import { findSilentServices } from "../processes/service-checks.ts";
+import type { ServiceClient } from "../services/index.ts";
+import { listClusterNames, loadCluster, type ProvisionContext, requireOnlyCluster } from "../site/provision-context.ts";
+import { createSite } from "./create-site.ts";
+
+/** Returns the cluster's services that do not serve. Null means that node1 could not be asked. */
+export async function fetchSilentServices(context: ProvisionContext, layout: ClusterLayout): Promise<Service[] | null> {
+  const site = createSite(context, layout);
+  if (site.localLayout !== null) return findSilentServices(context.runtime, layout.daemons);
+  try {
+    return await (await site.openServices()).findSilent(getClusterServices(layout).services);
+  } catch (error) {
+    if (!isStormLabError(error)) throw error;
+    return null;
+  }
+}
+
+/**
+ * Returns the services whose Kafka a command means: those of the `named` cluster, else this machine's if a Kafka runs
+ * here, else those of the only cluster with Kafka. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
+ */
+export async function openKafkaServices(context: ProvisionContext, named: string | null): Promise<ServiceClient> {
+  if (named !== null) return createSite(context, await loadCluster(context, named)).openServices();
+  const { createServiceClient, isListening } = await import("../services/index.ts");
+  const names = (await isListening(context.runtime, "kafka")) ? [] : await listClusterNames(context);
+  const layouts = await Promise.all(names.map((name) => loadCluster(context, name)));
+  const [first, ...others] = layouts.filter(({ spec }) => spec.services?.includes("kafka"));
+  if (others.length > 0) await requireOnlyCluster(context);
+  return first === undefined ? createServiceClient(context.runtime) : createSite(context, first).openServices();
+}

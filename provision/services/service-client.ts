@@ -1,0 +1,77 @@
+/** What commands and labs do with the services, wherever these run. Arguments and results can be sent as JSON. */
+import { getServiceAddress, type Service } from "../../src/platform/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
+import {
+  type Lines,
+  type ReadOptions,
+  readRecords,
+  type SendOptions,
+  sendLines,
+  summarizeTopics,
+  type TopicRecord,
+  type TopicSummary,
+} from "./kafka-records.ts";
+import { createTopics, listTopics, requireTopic } from "./kafka-topics.ts";
+import { createDatabases, hasDatabase, loadSql } from "./mysql-client.ts";
+import { isServing } from "./probe.ts";
+import type { SqlFile } from "./sql-text.ts";
+
+/** The calls with one answer. The functions of the same names say what they do and throw. */
+export interface ServiceCalls {
+  /** Returns those that do not serve. */
+  findSilent(services: readonly Service[]): Promise<Service[]>;
+  listTopics(): Promise<readonly string[]>;
+  requireTopic(topic: string): Promise<void>;
+  createTopics(topics: readonly string[]): Promise<string[]>;
+  summarizeTopics(): Promise<TopicSummary[]>;
+  createDatabases(names: readonly string[]): Promise<void>;
+  hasDatabase(name: string): Promise<boolean>;
+  loadSql(file: SqlFile, database: string | null): Promise<readonly string[]>;
+  /** Throws SL-DATABASE-AWAY. */
+  readRedis(key: string): Promise<RedisEntries>;
+}
+
+export interface RedisEntries {
+  /** True means that the entries are the fields of the hash at the key. False: the keys that begin with it. */
+  readonly isHash: boolean;
+  readonly entries: readonly (readonly [name: string, value: string])[];
+}
+
+export interface ServiceClient extends ServiceCalls {
+  sendLines(input: Lines, options: SendOptions): Promise<number>;
+  readRecords(options: ReadOptions, onRecords: (records: readonly TopicRecord[]) => void): Promise<void>;
+}
+
+/** Returns the client of the services on this machine's loopback. It keeps no connection open. */
+export function createServiceClient(runtime: Runtime): ServiceClient {
+  return {
+    findSilent: async (services) => {
+      const serving = await Promise.all(services.map((service) => isServing(runtime, service)));
+      return services.filter((_, index) => !serving[index]);
+    },
+    listTopics: () => listTopics(runtime),
+    requireTopic: (topic) => requireTopic(runtime, topic),
+    createTopics: (topics) => createTopics(runtime, topics),
+    summarizeTopics: async () => summarizeTopics(await listTopics(runtime)),
+    createDatabases: (names) => createDatabases(runtime, names),
+    hasDatabase: (name) => hasDatabase(runtime, name),
+    loadSql: (file, database) => loadSql(runtime, file, database),
+    readRedis: (key) => readRedis(runtime, key),
+    sendLines: (input, options) => sendLines(runtime, input, options),
+    readRecords,
+  };
+}
+
+async function readRedis({ databases }: Runtime, key: string): Promise<RedisEntries> {
+  const redis = await databases.open(`redis://${getServiceAddress("redis")}`);
+  try {
+    const [fields, values] = (await redis.run([
+      ["HKEYS", key],
+      ["HVALS", key],
+    ])) as [string[], string[]];
+    if (fields.length === 0) return { isHash: false, entries: [...(await redis.scan(key))] };
+    return { isHash: true, entries: fields.map((field, index) => [field, values[index] ?? ""]) };
+  } finally {
+    await redis.close();
+  }
+}

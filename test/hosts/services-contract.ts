@@ -1,0 +1,73 @@
+/** The contract of Kafka, Redis and MySQL on node1, for hosts and for containers. */
+import assert from "node:assert/strict";
+import { cp, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { it } from "node:test";
+import { fetchKafka } from "../../scripts/interop/apache-kafka-jars.ts";
+import { resolveKafka } from "../../src/tools/index.ts";
+import { eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { program } from "./control-machine.ts";
+
+export interface ServicesMachine {
+  /** The user's home folder, with the cluster.yaml of the cluster `three`. */
+  readonly home: string;
+  /** Runs a program in that folder. */
+  start(argv: readonly string[]): RunningProcess;
+}
+
+/** Lines of cluster.yaml that leave out what the services do not need. */
+export const fewDaemons = "zookeeper: { servers: 1 }\ndrpc: { count: 0 }\nui: { count: 0 }\n";
+
+/** Gives a user Kafka's jars, so that `up` downloads nothing. */
+async function shareKafka(home: string): Promise<void> {
+  await cp(await fetchKafka(), resolveKafka(join(home, ".storm-lab")).home, { recursive: true });
+}
+
+/** The cluster runs afterwards, with all three services. */
+export function describeServicesContract(getMachine: () => ServicesMachine): void {
+  const start = (...argv: string[]) => waitForOutput(getMachine().start(argv), timeouts.largeCluster);
+  const run = (...args: string[]) => start(program, ...args);
+  const pipe = (text: string, ...args: string[]) => start("sh", "-c", 'printf %s "$0" | "$@"', text, program, ...args);
+  const waitForCount = (count: number) => {
+    const read = () => pipe(`get 'counts:["茶"]'\n`, "ssh", "node2", "redis-cli");
+    return eventually(
+      async () => (await read()) === `${count}\n` || undefined,
+      timeouts.largeCluster,
+      `the count ${count}`,
+    );
+  };
+
+  it("are started by up", async () => {
+    await shareKafka(getMachine().home);
+    assert.match(await run("up", "--with", "kafka,redis,mysql"), /Kafka +127.0.0.1:9092 on every node/);
+  });
+
+  it("get the topics and tables of submit, and serve the other nodes at localhost", async () => {
+    await writeFile(join(getMachine().home, "shop.sql"), "CREATE TABLE tea (cups INT); INSERT INTO tea VALUES (7);");
+    await run("submit", join(import.meta.dirname, "services-topology.ts"), "--sql", "shop.sql");
+    assert.match(await run("kafka", "topics"), /^words +1 +0$/m);
+    assert.equal(await pipe("茶\nmilk\n茶\n", "kafka", "send", "words"), "Sent 3 records to words.\n");
+    await waitForCount(2);
+    assert.equal(
+      await pipe("SELECT cups FROM shop.tea", "ssh", "node3", "mariadb --no-defaults -N -h 127.0.0.1"),
+      "7\n",
+    );
+  });
+
+  it("are shown by status, also after a fault", async () => {
+    await run("fault", "kill", "redis");
+    assert.match(await run("status"), /^✓ Kafka: .+\n✗ Redis: does not run$/m);
+  });
+
+  it("keep their data over stop-all.sh and start-all.sh", async () => {
+    const folder = join(getMachine().home, ".storm-lab", "clusters", "three");
+    await start(join(folder, "stop-all.sh"));
+    assert.doesNotMatch(await run("ps"), /running/);
+    await start(join(folder, "start-all.sh"));
+    assert.match(await readFile(join(folder, "cluster.yaml"), "utf8"), /^# A copy/);
+    assert.match(await run("up"), /nothing to do/);
+    await pipe("茶\n", "kafka", "send", "words");
+    assert.equal(await run("kafka", "read", "words"), "茶\nmilk\n茶\n茶\n");
+    await waitForCount(3);
+  });
+}

@@ -1,0 +1,77 @@
+import assert from "node:assert/strict";
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { must } from "../../src/platform/base/index.ts";
+import { timeouts, waitForOutput } from "../kit/index.ts";
+import { hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
+import { startAtHome } from "./home-override.ts";
+import { hostsSkipped } from "./hosts-skipped.ts";
+import { describeServicesContract, fewDaemons } from "./services-contract.ts";
+import type { SshHosts } from "./ssh-hosts.ts";
+
+const setUp = `if [ "$1" = node4 ]; then
+  mount -t tmpfs none /usr/lib/jvm
+  for file in /usr/bin/redis-server /usr/sbin/mariadbd; do mount --bind /dev/null $file; done
+fi`;
+
+describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
+  let lab: SshHosts;
+  before(async () => {
+    lab = await startKnownHosts({ setUp }, 4);
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  const getHost = (number: number) => must(lab.hosts[number - 1], `host ${number}`);
+  const useHosts = (...numbers: number[]) =>
+    writeClusterFile(
+      lab,
+      fewDaemons,
+      numbers.map((number) => getHost(number).address),
+    );
+  const run = (...args: string[]) => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
+  const assertRefused = async (expected: RegExp) => {
+    await using up = startStormLab(lab, "up", "--with", "kafka,redis,mysql");
+    await up.waitForLine(expected, timeouts.command);
+    assert.match(await run("clusters"), /^no clusters/);
+    assert.deepEqual(await readdir(join(getHost(2).disk, hostsHome)), []);
+  };
+  /** Returns what Kafka, Redis and MySQL at one host answer another. */
+  const ask = async (from: number, to: number): Promise<string[]> => {
+    const targets = [9092, 6379, 3306].map((port) => `${getHost(to).address} ${port}`);
+    const args = [join(import.meta.dirname, "stranger.ts"), getHost(from).address, ...targets];
+    return JSON.parse(await waitForOutput(getHost(from).startInside(process.execPath, args), timeouts.command));
+  };
+  const noListeners = ["ECONNREFUSED", "ECONNREFUSED", "ECONNREFUSED"];
+
+  it("are refused before any change if node1 lacks programs, or a node has a port taken", async () => {
+    await useHosts(4, 2, 3);
+    await assertRefused(/Java, Redis, MariaDB are not installed on node1/);
+    await useHosts(1, 2, 3);
+    await using other = getHost(3).startInside("redis-server", ["--bind", "127.0.0.1", "--save", ""]);
+    await other.waitForLine(/Ready to accept/, timeouts.process);
+    await assertRefused(/a program already listens at node3:6379/);
+  });
+
+  describeServicesContract(() => ({ home: lab.localHome, start: (argv) => startAtHome(lab.localHome, argv) }));
+
+  it("answer the cluster's hosts, and no fourth machine, even if it is on the allow list", async () => {
+    const [kafka = "", redis, mysql = ""] = await ask(2, 1);
+    assert.ok(kafka.includes("\0\0\0\x01\0\0"), "Kafka repeats the number of the request, without an error");
+    assert.equal(redis, "+PONG\r\n");
+    assert.match(mysql, /MariaDB/);
+    assert.deepEqual(await ask(4, 1), ["", "", ""]);
+    assert.deepEqual(await ask(4, 2), noListeners);
+    await run("allow", getHost(4).address, "--yes");
+    assert.deepEqual(await ask(4, 1), ["", "", ""]);
+  });
+
+  it("end with down", async () => {
+    await run("down", "--yes", "--accept-state-loss");
+    for (const host of lab.hosts)
+      assert.doesNotMatch(
+        await waitForOutput(host.startInside("ss", ["-ltn"]), timeouts.process),
+        /:(9092|6379|3306) /,
+      );
+  });
+});
