@@ -1,11 +1,14 @@
 /** The wizard's answers: a cluster, and what to do with it. They can be turned into a spec, and into flags of `init`. This code is pure. */
+
 import {
   type ClusterSpec,
+  countNodes,
   defaultSpec,
   estimateFootprint,
   type Footprint,
   formatClusterFile,
 } from "../../../provision/index.ts";
+import { isService, type Service } from "../../platform/base/index.ts";
 import { parseHosts } from "./host-names.ts";
 import { nobody, withViewers } from "./viewers.ts";
 
@@ -27,9 +30,22 @@ export interface Answers {
   readonly ports: ClusterSpec["ports"];
   readonly drpc: number;
   readonly ui: number;
+  /** The services, in the form of `formatServices`. */
+  readonly with: string;
   /** Who may look, in the form of `formatViewers`. */
   readonly allow: string;
   readonly ending: FinalAction;
+}
+
+export const noServices = "none";
+
+/** Returns a text such as `kafka,redis`, or `none`. */
+export function formatServices(services: readonly string[] = []): string {
+  return [...new Set(services)].join(",") || noServices;
+}
+
+export function parseServices(text: string): Service[] {
+  return text.split(",").filter(isService);
 }
 
 /** The answers for flags that are not given. */
@@ -47,6 +63,7 @@ export const defaultAnswers: Answers = {
   ports: defaultSpec.ports,
   drpc: defaultSpec.drpc.count,
   ui: defaultSpec.ui.count,
+  with: noServices,
   allow: nobody,
   ending: "save",
 };
@@ -69,6 +86,7 @@ export function toClusterSpec(answers: Answers, known: ClusterSpec["hosts"] = []
     supervisors: { count: supervisors, slots },
     drpc: { count: drpc },
     ui: { count: ui },
+    ...(answers.with === noServices ? {} : { services: parseServices(answers.with) }),
   };
 }
 
@@ -108,7 +126,7 @@ export function toFlags(answers: Answers, start: Answers): string[] {
   // The number of hosts already decides the sizes, so these need no flags.
   const usual = { ...mergeAnswers(start, { target, hosts }), target: start.target, hosts: start.hosts };
   const locationKeys = listLocationKeys(target);
-  const rest = ["name", "zookeeper", "nimbus", "supervisors", "slots", "pace", "ports", "drpc", "ui"] as const;
+  const rest = ["name", "zookeeper", "nimbus", "supervisors", "slots", "pace", "ports", "drpc", "ui", "with"] as const;
   // Without --home, the users of the hosts would decide the folder.
   const needsHome = target === "ssh" && start.target !== "ssh";
   const flags = (["target", "engine", ...locationKeys, ...rest] as const)
@@ -124,5 +142,9 @@ function listLocationKeys(target: Answers["target"]): readonly ("hosts" | "home"
 
 export function computeFootprint(answers: Answers): Footprint {
   const { zookeeper, nimbus, supervisors, slots, drpc, ui } = answers;
-  return estimateFootprint({ zookeeper, nimbus, supervisor: supervisors, drpc, ui }, slots, toClusterSpec(answers));
+  const spec = toClusterSpec(answers);
+  const { services = [] } = spec;
+  const proxy = services.length === 0 || answers.target === "processes" ? 0 : countNodes(spec);
+  const counts = { zookeeper, nimbus, supervisor: supervisors, drpc, ui, proxy };
+  return estimateFootprint({ ...counts, ...Object.fromEntries(services.map((service) => [service, 1])) }, slots, spec);
 }

@@ -14,7 +14,9 @@ import { parseYaml } from "../../storm/conf/index.ts";
 import {
   type Answers,
   defaultAnswers,
+  formatServices,
   getZooKeeperEngine,
+  parseServices,
   toClusterFileText,
   toClusterSpec,
   toCommandLine,
@@ -72,6 +74,9 @@ export function createDraft(text: string, spec: ClusterSpec, file: string): Draf
       storm,
       containers,
       apache,
+      ...(spec.services === undefined
+        ? {}
+        : { services: answers.with === start.with ? spec.services : parseServices(answers.with) }),
       zookeeper: {
         ...spec.zookeeper,
         servers: answers.zookeeper,
@@ -103,6 +108,7 @@ function isRelevant(key: keyof typeof yamlPaths, { target }: Answers): boolean {
 
 function resolveValue(key: keyof typeof yamlPaths, answers: Answers, spec: ClusterSpec): unknown {
   if (key === "allow") return toAllowValue(withViewers(spec.allow, answers.allow));
+  if (key === "with") return parseServices(answers.with);
   return key === "hosts" ? resolveHosts(answers, spec) : answers[key];
 }
 
@@ -127,6 +133,7 @@ export async function canEditInPlace({ start, toFileText: write, toSpec: meant }
     ports: start.ports === "classic" ? 20_000 : "classic",
     drpc: start.drpc === 1 ? 0 : 1,
     ui: start.ui === 1 ? 0 : 1,
+    with: start.with === "redis" ? "kafka" : "redis",
     allow: start.allow === "all" ? nobody : "all",
   };
   const kept = keys.map(async (key) => {
@@ -153,6 +160,7 @@ const yamlPaths = {
   ports: ["ports"],
   drpc: ["drpc", "count"],
   ui: ["ui", "count"],
+  with: ["services"],
   allow: ["allow"],
 } as const satisfies Readonly<Record<Exclude<keyof Answers, "ending">, readonly string[]>>;
 const keys = Object.keys(yamlPaths) as (keyof typeof yamlPaths)[];
@@ -173,6 +181,7 @@ function toAnswers(spec: ClusterSpec): Answers {
     ports,
     drpc: drpc.count,
     ui: ui.count,
+    with: formatServices(spec.services),
     allow: formatViewers(spec.allow),
     ending: "save",
   };

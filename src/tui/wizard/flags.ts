@@ -1,9 +1,15 @@
 /** Reads the wizard's answers from flags. */
 
 import { allowSourceRule, findFreePortBlock } from "../../../provision/index.ts";
-import { commandValueError, padLatinStart, type StormLabError, wrongUsageError } from "../../platform/base/index.ts";
+import {
+  commandValueError,
+  isService,
+  padLatinStart,
+  type StormLabError,
+  wrongUsageError,
+} from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import type { Answers } from "./answers.ts";
+import { type Answers, formatServices, noServices } from "./answers.ts";
 import { formatHosts, parseHosts } from "./host-names.ts";
 import { parseViewers } from "./viewers.ts";
 
@@ -32,6 +38,7 @@ export async function parseAnswerFlags(runtime: Runtime, options: Flags): Promis
     ...(options.engine === undefined ? {} : { engine: options.engine as Answers["engine"] }),
     ...(options.home === undefined ? {} : { home: String(options.home) }),
     ...(options.allow === undefined ? {} : { allow: parseAllowFlag(String(options.allow)) }),
+    ...(options.with === undefined ? {} : { with: parseWithFlag(String(options.with)) }),
     ...(options.name === undefined ? {} : { name: String(options.name) }),
     ...(options.pace === undefined ? {} : { pace: options.pace === "storm" ? "storm" : "classroom" }),
     ...(options.ports === undefined ? {} : { ports: await parsePorts(runtime, String(options.ports)) }),
@@ -67,6 +74,23 @@ function parseAllowFlag(text: string): string {
     what: { en: `--allow cannot be ${text}`, zh: `--allow 不能是 ${text}` },
     why: { en: `each part must be ${allowSourceRule.en}`, zh: `每一项都必须是${padLatinStart(allowSourceRule.zh)}` },
     hint: { en: "run the command again with a value such as --allow all", zh: "换一个值再运行，例如 --allow all" },
+  });
+}
+
+/** PowerShell passes such a list to a script with blanks instead of commas. */
+function parseWithFlag(text: string): string {
+  const names = text.toLowerCase().split(/[, ]+/);
+  if (text === noServices || names.every(isService)) return formatServices(names);
+  throw commandValueError({
+    what: { en: `--with cannot be ${text}`, zh: `--with 不能是 ${text}` },
+    why: {
+      en: "it must be none, or some of kafka, redis and mysql",
+      zh: "它必须是 none，或者 kafka、redis、mysql 中的几个",
+    },
+    hint: {
+      en: "run the command again with a value such as --with kafka,redis",
+      zh: "换一个值再运行，例如 --with kafka,redis",
+    },
   });
 }
 

@@ -2,8 +2,17 @@
  * The wizard's questions: the possible answers, what each answer changes, and the flags that do the same. This code is pure, and knows no
  * terminal.
  */
+
 import { countNodes, needsMoreMachines } from "../../../provision/index.ts";
-import { type Answers, computeFootprint, mergeAnswers, toClusterSpec } from "./answers.ts";
+import { isService, serviceTitles } from "../../platform/base/index.ts";
+import {
+  type Answers,
+  computeFootprint,
+  formatServices,
+  mergeAnswers,
+  parseServices,
+  toClusterSpec,
+} from "./answers.ts";
 import { formatHosts, parseHosts } from "./host-names.ts";
 import type { WizardTranslator } from "./texts.ts";
 import { nobody, parseViewers } from "./viewers.ts";
@@ -207,36 +216,43 @@ const portsQuestion: Question = {
   },
 };
 
-const extras: Readonly<Record<string, Pick<Answers, "drpc" | "ui">>> = {
-  "drpc ui": { drpc: 1, ui: 1 },
-  ui: { drpc: 0, ui: 1 },
-  drpc: { drpc: 1, ui: 0 },
-  none: { drpc: 0, ui: 0 },
-};
+/** Each is a list of what runs, or `none`. */
+const extras = ["drpc ui", "ui", "drpc", "none", "drpc ui kafka redis", "drpc ui kafka redis mysql"];
+const extraTitles: Readonly<Record<string, string>> = { drpc: "DRPC", ui: "UI", ...serviceTitles };
 
 const extrasQuestion: Question = {
   key: "extras",
   flags: ["drpc", "ui"],
-  yamlKeys: ["drpc", "ui"],
+  yamlKeys: ["drpc", "ui", "services"],
   choices: (_, answers, t) =>
-    Object.entries(extras).map(([text, counts]) => ({
+    [...new Set([...extras, formatExtras(answers)])].map((text) => ({
       text,
-      label: t(extrasLabels[text] ?? "extrasNone"),
-      note: formatFootprint({ ...answers, ...counts }, t),
+      label: formatExtrasLabel(text, t),
+      note: formatFootprint(withExtras(text, answers), t),
     })),
   open: false,
-  getText: ({ drpc, ui }) => [...(drpc > 0 ? ["drpc"] : []), ...(ui > 0 ? ["ui"] : [])].join(" ") || "none",
-  read: (text, answers, t) => {
-    const counts = Object.hasOwn(extras, text) ? extras[text] : undefined;
-    return counts === undefined ? { fault: t("choiceFault", { text }) } : { ...answers, ...counts };
-  },
+  getText: formatExtras,
+  read: (text, answers, t) =>
+    [...extras, formatExtras(answers)].includes(text)
+      ? withExtras(text, answers)
+      : { fault: t("choiceFault", { text }) },
 };
 
-const extrasLabels = {
-  "drpc ui": "extrasBoth",
-  ui: "extrasUi",
-  drpc: "extrasDrpc",
-} as Readonly<Record<string, "extrasBoth" | "extrasUi" | "extrasDrpc">>;
+function formatExtras({ drpc, ui, with: services }: Answers): string {
+  return [...(drpc > 0 ? ["drpc"] : []), ...(ui > 0 ? ["ui"] : []), ...parseServices(services)].join(" ") || "none";
+}
+
+function withExtras(text: string, answers: Answers): Answers {
+  const names = text.split(" ");
+  const count = (name: string) => (names.includes(name) ? 1 : 0);
+  return { ...answers, drpc: count("drpc"), ui: count("ui"), with: formatServices(names.filter(isService)) };
+}
+
+function formatExtrasLabel(text: string, t: WizardTranslator): string {
+  const titles = text.split(" ").flatMap((name) => extraTitles[name] ?? []);
+  const last = titles.pop() ?? t("extrasNone");
+  return titles.length === 0 ? last : t("extrasSeveral", { others: titles.join(t("extrasComma")), last });
+}
 
 const allowQuestion: Question = {
   key: "allow",
@@ -296,7 +312,7 @@ export function getQuestion(key: QuestionKey): Question {
 export function formatAnswer(key: QuestionKey, answers: Answers, t: WizardTranslator): string {
   if (key === "target") return t(targetLabels[answers.target]);
   if (key === "sizes") return formatSizesLabel(answers, t);
-  if (key === "extras") return t(extrasLabels[extrasQuestion.getText(answers)] ?? "extrasNone");
+  if (key === "extras") return formatExtrasLabel(formatExtras(answers), t);
   return getQuestion(key).getText(answers);
 }
 

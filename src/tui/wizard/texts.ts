@@ -258,13 +258,12 @@ const texts = {
 
   extrasAsk: { en: "What else should run?", zh: "还要运行什么？" },
   extrasShort: { en: "besides", zh: "附加" },
-  extrasBoth: { en: "DRPC and UI", zh: "DRPC 和 UI" },
-  extrasUi: { en: "UI", zh: "UI" },
-  extrasDrpc: { en: "DRPC", zh: "DRPC" },
+  extrasSeveral: { en: "{others} and {last}", zh: "{others} 和 {last}" },
+  extrasComma: { en: ", ", zh: "、" },
   extrasNone: { en: "neither", zh: "都不要" },
   extrasHelp: {
-    en: "The UI shows the cluster in a browser and answers Storm's REST API. DRPC passes function calls to a topology, which answers them.",
-    zh: "UI 在浏览器里显示集群，并提供 Storm 的 REST API。DRPC 接收函数调用，由 topology 来回答。",
+    en: "The UI shows the cluster in a browser. DRPC passes function calls to a topology. Kafka, Redis and MySQL run on node1.",
+    zh: "UI 在浏览器里显示集群。DRPC 把函数调用交给 topology。Kafka、Redis 和 MySQL 运行在 node1 上。",
   },
 
   allowAsk: { en: "Who else may see the web page?", zh: "还有谁可以看网页？" },

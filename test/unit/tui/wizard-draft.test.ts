@@ -60,6 +60,7 @@ describe("a cluster.yaml that is edited in the wizard", () => {
       ports: fc.constantFrom<Answers["ports"]>("classic", 20_000),
       drpc: fc.nat(5),
       ui: fc.nat(5),
+      with: fc.constantFrom("none", "redis", "mysql,kafka"),
       allow: fc.constantFrom("nobody", "all", "10.0.0.0/8,teacher"),
       ending: fc.constant(start.ending),
     });

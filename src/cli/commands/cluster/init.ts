@@ -100,6 +100,13 @@ export const initCommand = defineCommand({
       summary: { en: "the number of DRPC servers; it may be 0", zh: "DRPC 服务器数；0 表示没有" },
     },
     {
+      flags: "--with <services>",
+      summary: {
+        en: "kafka, redis or mysql on node1, with commas between several; or none",
+        zh: "在 node1 上运行 kafka、redis 或 mysql，多个之间用逗号分隔；none 表示都不要",
+      },
+    },
+    {
       flags: "--ui <count>",
       summary: {
         en: "the number of UI servers; it may be 0",
