@@ -80,7 +80,7 @@ function readPackageFiles(): [string, Uint8Array][] {
   const names = globSync(
     [
       "labs/**/*",
-      "src/**/*.java",
+      "src/jvm/src/main/**/*.java",
       "dist/java/*.jar",
       "dist/page.*",
       "dist/playground.html",

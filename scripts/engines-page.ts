@@ -97,7 +97,7 @@ web page mark such workers with \`(Java)\`.
   Supervisors compute it from the cluster's password ([security](security.md)).
 - A slow bolt holds its spout back, also from another worker: that is Storm's own back-pressure.
 - The first worker on a machine leaves an archive of Storm's classes (54 MB) beside Storm's jars. Later workers start sooner with it.
-  An archive that \`JAVA_TOOL_OPTIONS\` names is used instead.
+  It is not used if \`JAVA_TOOL_OPTIONS\` has an option \`-XX:\`, such as an archive of your own.
 - \`submit\` refuses a jar if any class needs a newer Java than the nodes have. It skips \`META-INF/versions\` and \`module-info\`.
 - Most old jars run unchanged. \`submit\` and \`local\` name what does not link ([list](java-programs.md#jars-for-older-storms)).
 - Nimbus deletes the jar of a topology that it refuses. Storm's client leaves the blobs of \`--jars\` if the topology was too large.

@@ -5,7 +5,7 @@
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "../src/platform/base/paths.ts";
 import { createRealRuntime, getPackageFolder } from "../src/runtime/index.ts";
-import { compileSupportJar, findSupportSources, type SupportJar, supportFolders } from "../src/storm/java/index.ts";
+import { compileSupportJar, findSupportSources, type SupportJar, supportJars } from "../src/storm/java/index.ts";
 import { findLocalJava, javaMin } from "../src/tools/index.ts";
 import { fetchStormJars } from "./interop/apache-storm-jars.ts";
 
@@ -19,7 +19,7 @@ const classPath = readdirSync(storm)
 const output = join(getPackageFolder(), "dist", "java");
 rmSync(output, { recursive: true, force: true });
 mkdirSync(output, { recursive: true });
-for (const jar of Object.keys(supportFolders) as SupportJar[]) {
+for (const jar of Object.keys(supportJars) as SupportJar[]) {
   const { paths, releasedJar } = await findSupportSources(runtime.fs, jar);
   writeFileSync(releasedJar, await compileSupportJar(runtime, `${java.home}/bin/java`, paths, classPath));
   process.stdout.write(`${releasedJar}\n`);

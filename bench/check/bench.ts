@@ -73,8 +73,13 @@ async function measure(row: Row): Promise<void> {
 /** A first run compiles, and leaves a list from which Java makes an archive of classes in the background. */
 async function warmUp(build: Build, folder: string, args: readonly string[]): Promise<void> {
   await run(build, folder, args);
-  const listFiles = () => readdir(directory.join(build, "java", "local")).catch(() => []);
-  const isDone = async () => ((await listFiles()).some((name) => name.endsWith(".list")) ? undefined : true);
+  const isDone = async () => {
+    const paths = await readdir(directory.join(build), { recursive: true });
+    // Earlier commits have a file `.list` while Java works.
+    const isDumping = (path: string) =>
+      path.endsWith(".jsa.list") || (path.endsWith(".work/list") && !paths.includes(path.replace(/list$/, "dump")));
+    return paths.some(isDumping) ? undefined : true;
+  };
   await eventually(isDone, timeouts.job, "the archive of classes");
 }
 

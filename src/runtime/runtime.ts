@@ -402,8 +402,8 @@ export interface SpawnOptions {
   /** Only with output `terminal`: `onOutput` gets standard error. Default false. */
   readonly pipesErrors?: boolean;
   /**
-   * Only with output `talk`: the child stays in this process's session. Set it only where that session has no terminal. Most kernels
-   * compare priorities only within a session. Default false.
+   * Only with output `talk`: the child stays in this process's session. Set it only where that session has no
+   * terminal, or the child ignores Ctrl-C. Most kernels compare priorities only within a session. Default false.
    */
   readonly inSession?: boolean;
 }

@@ -2,12 +2,35 @@
 import { mkdir, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { apacheStormVersion, fetchStormJars } from "../../scripts/interop/apache-storm-jars.ts";
-import { prepareClassArchive } from "../../scripts/interop/class-archive.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
+import { openClassArchive } from "../../src/storm/java/index.ts";
+import { findLocalJava } from "../../src/tools/index.ts";
+import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
 
 /** Each Java process that this test file starts from now on uses the archive, if its class path begins with `fetchStormJars()`. */
 export async function useClassArchive(): Promise<void> {
-  const options = await prepareClassArchive(await fetchStormJars(), [join(import.meta.dirname, "warm-up.java")]);
-  process.env.JAVA_TOOL_OPTIONS = [process.env.JAVA_TOOL_OPTIONS, ...options].join(" ");
+  const real = createRealRuntime({ name: "class-archive", self: { command: [] } });
+  const java = await findLocalJava(real);
+  if (typeof java === "string") throw new Error("these tests need a JDK");
+  // With the JAVA_TOOL_OPTIONS of interop.ts, storm-lab would make no archive.
+  const runtime = { ...real, processes: { ...real.processes, environment: {} } };
+  const jars = await fetchStormJars();
+  const options = { javaHome: java.home, prefix: jars, classPath: [`${jars}/*`], isDetached: false };
+  let archive = await openClassArchive(runtime, options);
+  if (archive.isListing) {
+    await using folder = await createTemporaryDirectory();
+    const args = [
+      ...archive.flags,
+      `-Djava.io.tmpdir=${folder.path}`,
+      "-cp",
+      `${jars}/*`,
+      join(import.meta.dirname, "warm-up.java"),
+    ];
+    await waitForOutput(startProcess(`${java.home}/bin/java`, args, { cwd: folder.path }), timeouts.job);
+    await archive.finish();
+    archive = await openClassArchive(runtime, options);
+  }
+  if (!archive.isListing) process.env.JAVA_TOOL_OPTIONS = [process.env.JAVA_TOOL_OPTIONS, ...archive.flags].join(" ");
 }
 
 /** Puts Apache Storm where storm-lab would download it to. `home`: STORM_LAB_HOME. */

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { fetchStormCommandJars, fetchStormJars } from "../../scripts/interop/apache-storm-jars.ts";
@@ -17,6 +18,7 @@ import {
 import {
   createNetworkNamespace,
   createTemporaryDirectory,
+  eventually,
   type RunningProcess,
   repositoryRoot,
   startProcess,
@@ -43,6 +45,8 @@ export interface Windows extends AsyncDisposable {
   stormLab(...args: string[]): Promise<string>;
   /** Starts storm-lab in Wine's console. That counts escape sequences as letters, so a full screen is torn. */
   openTerminal(...args: string[]): TestTerminal;
+  /** Waits for the Java processes that dump a class archive. They outlive their command, and end by themselves. */
+  waitForClassArchives(): Promise<void>;
   /** Returns the names of the running Node and Java processes, and the files of storm-lab in the temporary folder. */
   listLeftovers(): Promise<string[]>;
 }
@@ -111,10 +115,14 @@ export async function startWindows({
     ...{ drive, home, start, run },
     stormLab: (...args) => run([...stormLabCommand, ...args]),
     openTerminal: (...args) => new TestTerminal([...inTerminal, ...args], env, { columns: 200, rows: 60 }, home),
-    listLeftovers: async () => [
-      ...((await run(["tasklist"])).match(/^(node|java)\.exe/gm) ?? []),
-      ...readdirSync(join(home, "AppData/Local/Temp")).filter((name) => name.startsWith("storm-lab")),
-    ],
+    waitForClassArchives: () => waitForClassArchives(prefix),
+    listLeftovers: async () => {
+      await waitForClassArchives(prefix);
+      return [
+        ...((await run(["tasklist"])).match(/^(node|java)\.exe/gm) ?? []),
+        ...readdirSync(join(home, "AppData/Local/Temp")).filter((name) => name.startsWith("storm-lab")),
+      ];
+    },
     [Symbol.asyncDispose]: async () => {
       await using _folder = folder;
       await using _network = network;
@@ -128,6 +136,18 @@ export async function startWindows({
 export async function interrupt(terminal: TestTerminal): Promise<void> {
   terminal.type("\u0003");
   assert.ok([0, 130].includes(await terminal.exit()), terminal.text);
+}
+
+async function waitForClassArchives(prefix: string): Promise<void> {
+  // A process may end while it is read.
+  const has = async (file: string, text: string) =>
+    (await readFile(`/proc/${file}`, "utf8").catch(() => "")).includes(text);
+  const isDone = async () => {
+    for (const pid of readdirSync("/proc"))
+      if ((await has(`${pid}/cmdline`, "-Xshare:dump")) && (await has(`${pid}/environ`, prefix))) return undefined;
+    return true;
+  };
+  await eventually(isDone, timeouts.job, "the end of the dumps of classes");
 }
 
 function copyClone(clone: string): void {

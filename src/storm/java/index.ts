@@ -14,6 +14,8 @@
  * decides who reaches the ports of workers and of the local mode. `stand-ins/` lets Storm's worker run without daemons.
  * `needs/` finds the services and files that a program needs, and leads it to the services of this machine.
  *
+ * The classes that run inside the JVM are in `src/jvm`. `support/` compiles them, and `java-channel.ts` talks to them.
+ *
  * Some code about Java is a format or an algorithm of another module, and stays there:
  *
  * - `src/platform/wire/thrift/java-topology.ts` decides whether a topology is in Java.
@@ -27,6 +29,7 @@
  * - `provision/hosts/containers/java-files.ts` brings this machine's Java into containers.
  */
 export { requireBytecode } from "./bytecode.ts";
+export { openClassArchive } from "./class-archive.ts";
 export type { BuildEvent, JavaEvent, StormInstallEvent } from "./context.ts";
 export { listJarClasses } from "./jar-classes.ts";
 export { parseJavaOptions } from "./jvm.ts";
@@ -37,4 +40,4 @@ export { runJavaClient } from "./submit/run-client.ts";
 export { type SubmitJarOptions, submitJar } from "./submit/submit-jar.ts";
 export { compileSupportJar } from "./support/compile-support.ts";
 export { cacheClassesForChecks, loadSupportClasses } from "./support/support-classes.ts";
-export { findSupportSources, type SupportJar, supportFolders } from "./support/support-sources.ts";
+export { findSupportSources, type SupportJar, supportJars } from "./support/support-sources.ts";

@@ -40,7 +40,7 @@ const refusedNames = [
 const stormMember = /(^|[' ])org[./]apache[./]storm[\w$./]+\(|(interface|class|Class) org\.apache\.storm\./;
 const localCluster = /org[./]apache[./]storm[./]LocalCluster\b/;
 /** Frames of Java itself, of Storm and its Kryo, of the launcher, of the bridge and of a check. */
-const foreignFrame = /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLab[\w$]+)\./;
+const foreignFrame = /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab)\./;
 
 /** Keeps a part of Java's standard error: the exception of `main` if there is one, otherwise the last lines. */
 export class ErrorOutput {
@@ -147,7 +147,7 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   // The stand-in for LocalCluster can only submit and kill, and a client gets none.
   const isOfLocalCluster = isLinkError
     ? localCluster.test(message)
-    : frames[0]?.startsWith("StormLabSubmitter.openCluster(") === true;
+    : frames[0]?.startsWith("stormlab.submit.Submitter.openCluster(") === true;
   if (isOfLocalCluster && (run.command === "submit" || run.command === "run")) return adviseLocal(run);
   if (isLinkError && !isMissingClass && stormMember.test(message)) return adviseVersion(run.stormVersion);
   if (isMissingClass && !message.startsWith("Could not initialize"))

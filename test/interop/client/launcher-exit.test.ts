@@ -10,7 +10,7 @@ const program = `public class SlowExit {
     public static void main(String[] args) throws Exception {
         if (args.length > 0) return;
         for (int i = 0; i < 200000; i++) new java.io.File("none" + i).deleteOnExit();
-        StormLabLauncher.main(new String[] {"SlowExit", "return"});
+        stormlab.launcher.Launcher.main(new String[] {"SlowExit", "return"});
     }
 }`;
 
@@ -20,7 +20,7 @@ describe("the launcher with a stop file", { skip: interopSkipped }, () => {
     await writeFile(folder.join("SlowExit.java"), program);
     const options = { cwd: folder.path, env: { STORM_LAB_STOP_FILE: folder.join("stop-") } };
     const run = (tool: string, ...args: string[]) => waitForOutput(startProcess(tool, args, options), timeouts.command);
-    const sources = `${repositoryRoot}/src/storm/java/jar-launcher`;
+    const sources = `${repositoryRoot}/src/jvm/src/main/java`;
     const storm = `${await fetchStormJars()}/*`;
     await run("javac", "-proc:none", "-cp", storm, "-sourcepath", sources, "-d", ".", "SlowExit.java");
     // The launcher must win a race to fail, which it did in three of four runs.

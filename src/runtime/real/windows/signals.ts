@@ -10,7 +10,7 @@ import { join } from "../../../platform/base/paths.ts";
 import type { ExitStatus, Signal } from "../../runtime.ts";
 import { readProcess, resumeProcess, suspendProcess, terminateProcess } from "./kernel.ts";
 
-/** Tells a Java worker the start of its file's path, to which it adds its process id. StormLabLauncher.java reads it. */
+/** Tells a Java worker the start of its file's path, to which it adds its process id. StopFile.java reads it. */
 export const stopFileEnvironment = { STORM_LAB_STOP_FILE: join(tmpdir(), "storm-lab-java-") };
 
 /** A process that a signal ends gets this plus the signal's number as its exit code. Programs that end by themselves stay below it. */

@@ -20,7 +20,7 @@ import {
 } from "../../../tools/index.ts";
 import { launcherClass, writeExtension, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
 import type { Toolchain } from "../support/support-classes.ts";
-import { createClassArchive } from "./class-archive.ts";
+import { createWorkerArchive } from "./worker-archive.ts";
 
 /** Writes a blob of the cluster into a file. */
 type Download = (key: string, path: string) => Promise<void>;
@@ -31,7 +31,7 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
   /** Several slots may need these at the same time. */
   let coming: Promise<void> | null = null;
   let writing: ReturnType<typeof writeSupport> | null = null;
-  const archiveOptions = createClassArchive(runtime, storm.home);
+  const archiveOptions = createWorkerArchive(runtime, storm.home);
   const find = async (): Promise<Java | null> => {
     const java = await findLocalJava(runtime);
     return typeof java === "string" ? null : java;

@@ -13,19 +13,18 @@ export function writeWorkerLogging(runtime: Runtime, storm: string): Promise<str
 }
 
 /** Returns the file's path. `base`: STORM_LAB_HOME. */
-export async function writeSubmitterLogging(runtime: Runtime, base: string): Promise<string> {
-  await runtime.fs.makeDirectory(base);
+export function writeSubmitterLogging(runtime: Runtime, base: string): Promise<string> {
   return keep(runtime, `${base}/submitter-log4j2.xml`, Buffer.from(submitterLogging));
 }
 
-/** The class that runs the program in a jar; see StormLabLauncher.java. It takes the program's class and arguments. */
-export const launcherClass = "StormLabLauncher";
+/** The class that runs the program in a jar; see Launcher.java. It takes the program's class and arguments. */
+export const launcherClass = "stormlab.launcher.Launcher";
 
 /** Returns the folder that must be on the class path. */
 export async function writeLauncher(toolchain: Toolchain): Promise<string> {
   const { runtime, labHome } = toolchain;
   const folder = `${labHome}/launcher`;
-  await runtime.fs.makeDirectory(folder);
+
   for (const [path, bytes] of await loadSupportClasses(toolchain, "launcher"))
     await keep(runtime, `${folder}/${path}`, bytes);
   return folder;
@@ -40,15 +39,14 @@ export async function writeExtension(toolchain: Toolchain): Promise<string> {
   const files = await loadExtensionFiles(toolchain);
   const hash = createHash("sha256").update(Buffer.concat([...files.values()]));
   const folder = `${stormHome}/storm-lab-extension-${hash.digest("hex").slice(0, 8)}`;
-  for (const [path, bytes] of files) {
-    await runtime.fs.makeDirectory(dirname(`${folder}/${path}`));
-    await keep(runtime, `${folder}/${path}`, bytes);
-  }
+  for (const [path, bytes] of files) await keep(runtime, `${folder}/${path}`, bytes);
   return folder;
 }
 
 /** Other processes may read or write the file right now. Workers forget their log levels when it changes. */
 async function keep({ fs, random }: Runtime, path: string, bytes: Buffer): Promise<string> {
-  if (!(await readBytesIfExists(fs, path))?.equals(bytes)) await replaceFile(fs, path, bytes, `.${random.uint32()}`);
+  if ((await readBytesIfExists(fs, path))?.equals(bytes)) return path;
+  await fs.makeDirectory(dirname(path));
+  await replaceFile(fs, path, bytes, `.${random.uint32()}`);
   return path;
 }

@@ -108,7 +108,7 @@ function needsRewrite(file: ClassFile, redirects: CallRedirects): boolean {
   return hasOldNames(file) || hasCall(file, redirects);
 }
 
-/** `needsRegister`: the jar gets StormLabKryoRegister.java as a service. */
+/** `needsRegister`: the jar gets CheckpointKryoRegister.java as a service. */
 function collectChanges(
   { jar, classes }: ProgramJar,
   rewritten: readonly ClassFile[],
@@ -119,7 +119,8 @@ function collectChanges(
   const added = rewritten.length > 0 || needsRegister ? [...rewritten, ...bridge] : [];
   const changes = new Map<string, Buffer | null>(added.map(({ name, bytes }) => [`${name}.class`, bytes]));
   const services = `META-INF/services/${kryoService}`;
-  if (needsRegister) changes.set(services, Buffer.from(`${jar.read(services) ?? ""}\nStormLabKryoRegister\n`));
+  if (needsRegister)
+    changes.set(services, Buffer.from(`${jar.read(services) ?? ""}\nstormlab.bridge.CheckpointKryoRegister\n`));
   const isBundled = (name: string) =>
     belongsToStorm(name, jar, storm) || bundledWithStorm.some((pattern) => pattern.test(name));
   for (const name of hasStorm(jar) ? jar.names : []) if (isBundled(name)) changes.set(name, null);

@@ -1,4 +1,4 @@
-/** Says which calls of Storm 0.x and 1.x go to the classes in `bridge/`, and which classes get an adapter. This code is pure. */
+/** Says which calls of Storm 0.x and 1.x go to the package `stormlab.bridge`, and which classes get an adapter. This code is pure. */
 import { type CallRedirects, formatCall } from "../rewriter/rewrite-classes.ts";
 import { accessFlags, type ClassFile, type Member, type Reference } from "./class-file.ts";
 import type { ClassPath } from "./class-path.ts";
@@ -6,7 +6,7 @@ import { findNewName } from "./storm-0-names.ts";
 
 type Redirect = readonly [call: Reference, target: Reference];
 
-const oldStorm = "StormLabOldStorm";
+const oldStorm = "stormlab/bridge/OldBehavior";
 
 /** JStorm has a constructor for strings. Storm's own takes the same array. */
 const values = { owner: "org/apache/storm/tuple/Values", name: "<init>" };
@@ -25,9 +25,9 @@ export const misreadMethods = [
   "org/apache/storm/kafka/trident/TridentKafkaEmitter$1.getPartitionsForTask:(IILjava/util/List;)Ljava/util/List;",
 ];
 
-/** Returns the calls that StormLabBridge.java has, and that the Storm of `classPath` lacks. */
+/** Returns the calls that RemovedMethods.java has, and that the Storm of `classPath` lacks. */
 export function listBridgeRedirects(classPath: ClassPath, bridge: readonly ClassFile[]): CallRedirects {
-  const missing = listRedirects("StormLabBridge", classPath, bridge).filter(
+  const missing = listRedirects("stormlab/bridge/RemovedMethods", classPath, bridge).filter(
     ([call]) => classPath.findMember(call) === null,
   );
   return new Map([...constructors, ...missing.map(([call, target]) => [formatCall(call), target] as const)]);
@@ -45,7 +45,7 @@ export function listOldStormRedirects(classPath: ClassPath, bridge: readonly Cla
   return new Map([...calls, ...casts].map(([call, target]) => [formatCall(call), target]));
 }
 
-/** Returns the interface of StormLabAdapters.java that a class needs, by the name of that class. `classPath` has the program's jars. */
+/** Returns the interface of Adapters.java that a class needs, by the name of that class. `classPath` has the program's jars. */
 export function listAdapters(
   classPath: ClassPath,
   bridge: readonly ClassFile[],
@@ -54,7 +54,7 @@ export function listAdapters(
   // The classes still have the packages of Storm 0.x.
   const simplify = ({ name, descriptor }: Member) => name + descriptor.replaceAll(/L[\w/]*\//g, "L");
   const adapters = new Map<string, string>();
-  for (const adapter of bridge.filter(({ name }) => name.startsWith("StormLabAdapters$"))) {
+  for (const adapter of bridge.filter(({ name }) => name.startsWith("stormlab/bridge/Adapters$"))) {
     const [owner = ""] = adapter.interfaces;
     const gone = [...adapter.members.values()].filter(
       (method) => (method.flags & accessFlags.abstract) !== 0 && classPath.findMember({ ...method, owner }) === null,

@@ -123,7 +123,7 @@ function isCertain(problem: LinkProblem, mainClass: string): boolean {
 export function isLibrary(className: string, mainClass: string): boolean {
   const getGroup = (name: string) =>
     /^(org\/apache\/storm\/\w+|org\/apache\/\w+|(com|org|net|io|storm)\/\w+)\//.exec(name)?.[1];
-  return className.startsWith("StormLab") || ![undefined, getGroup(mainClass)].includes(getGroup(className));
+  return className.startsWith("stormlab/") || ![undefined, getGroup(mainClass)].includes(getGroup(className));
 }
 
 async function writeCopies(

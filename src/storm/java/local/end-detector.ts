@@ -4,7 +4,7 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import type { Activity } from "./activity.ts";
 import { type BoltOutline, TickEmits } from "./tick-emits.ts";
 
-/** `hurry` and `ticks` are orders for StormLabLauncher.java. */
+/** `hurry` and `ticks` are requests to LocalLauncher.java. */
 export type Step = { readonly kind: "wait" | "hurry" | "ticks" } | Ending;
 
 export interface Ending {

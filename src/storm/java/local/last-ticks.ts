@@ -1,25 +1,29 @@
-/** Plans the last ticks of a Java program's local run. StormLabLauncher.java sends them. */
+/** Plans the last ticks of a Java program's local run. LastTicks.java sends them. */
 import type { ComponentCommon, StormTopology } from "../../../platform/wire/thrift/index.ts";
 import type { BoltOutline } from "./tick-emits.ts";
 
+export interface LastTick {
+  /** The id of a bolt. */
+  readonly id: string;
+  /** The seconds between its ticks. 0 means that it gets none, and only empties its queue. */
+  readonly tickSecs: number;
+}
+
 const tickKey = "topology.tick.tuple.freq.secs";
 
-/**
- * Returns the plan for the launcher: each bolt's id and its seconds between ticks (0: none), with a NUL between all fields. A bolt
- * comes after the bolts that it reads from.
- */
-export function planLastTicks({ bolts }: StormTopology, conf: Readonly<Record<string, unknown>>): string {
+/** A bolt comes after the bolts that it reads from. */
+export function planLastTicks({ bolts }: StormTopology, conf: Readonly<Record<string, unknown>>): LastTick[] {
   const seen = new Set<string>();
-  const steps: (readonly [id: string, seconds: number])[] = [];
+  const steps: LastTick[] = [];
   const visit = (id: string): void => {
     const common = bolts.get(id)?.common;
     if (common === undefined || seen.has(id)) return;
     seen.add(id);
     for (const [{ componentId }] of common.inputs) visit(componentId);
-    steps.push([id, getTickSeconds(common, conf)]);
+    steps.push({ id, tickSecs: getTickSeconds(common, conf) });
   };
   for (const id of bolts.keys()) visit(id);
-  return steps.flat().join("\0");
+  return steps;
 }
 
 /** Lists the bolts for `TickEmits`. */

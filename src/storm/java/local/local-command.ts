@@ -1,12 +1,11 @@
 /** Makes the command of Apache Storm's local mode, with all that lets it start sooner. */
 import { buildJarProcess, listStormJars } from "../../../tools/index.ts";
 import type { Conf } from "../../topology/index.ts";
-import { launcherClass, writeLauncher } from "../jar-launcher/shared-files.ts";
+import { writeLauncher } from "../jar-launcher/shared-files.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
 import { findRewriter } from "../rewriter/rewrite-classes.ts";
 import { writeStandInJar } from "../stand-ins/stand-in-classes.ts";
 import type { Toolchain } from "../support/support-classes.ts";
-import { emptyCallsMin } from "./end-detector.ts";
 import { openLocalArchive } from "./local-archive.ts";
 import { localAddress, writeLoopbackJar } from "./loopback-jar.ts";
 import { writeShortSleeps } from "./short-sleeps.ts";
@@ -70,10 +69,6 @@ export async function prepareLocalCommand(
   const replacements = [shortSleeps, cluster].filter((jar) => jar !== null);
   const forced = { ...conf, ...exactCounts };
   const given = Object.entries(forced).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
-  const properties = [
-    `-Dstorm-lab.conf.keys=${Object.keys(forced).join(",")}`,
-    `-Dstorm-lab.hurry.calls=${emptyCallsMin}`,
-  ];
   const overrides = [
     ...(hasDaemons ? [promptCounts] : []),
     ownName,
@@ -91,14 +86,14 @@ export async function prepareLocalCommand(
         front,
         flags: [
           noUploads,
-          ...properties,
+          `-Dstorm-lab.conf.keys=${Object.keys(forced).join(",")}`,
           ...quickStart,
           ...listListenOptions(localAddress),
           ...archive.flags,
           ...flags,
         ],
-        mainClass: hasDaemons ? "org.apache.storm.LocalCluster" : "StormLabLocalNimbus",
-        args: hasDaemons ? [launcherClass, ...argv] : argv,
+        mainClass: hasDaemons ? "org.apache.storm.LocalCluster" : "stormlab.localcluster.LocalNimbus",
+        args: hasDaemons ? ["stormlab.local.LocalLauncher", ...argv] : argv,
       }).args,
     finish: archive.finish,
   };

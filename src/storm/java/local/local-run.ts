@@ -1,7 +1,15 @@
 /** Runs a Java program in Apache Storm's own workers, in one Java process, and follows its counts until it has done its work. */
 import { must, type Service, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { type Child, type Runtime, replaceFile, Scope, stretchTimeout, waitFor } from "../../../runtime/index.ts";
+import { StormTopology } from "../../../platform/wire/thrift/index.ts";
+import {
+  type ChildChannel,
+  type Runtime,
+  Scope,
+  stretchTimeout,
+  waitForAbort,
+  withTimeout,
+} from "../../../runtime/index.ts";
 import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../tools/index.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
 import { closeTimeoutError, type LocalRun, sortByFlow } from "../../local/index.ts";
@@ -10,14 +18,22 @@ import { findNamesake } from "../failure/namesake.ts";
 import { formatNeedWarning } from "../failure/need-advice.ts";
 import { TraceFolder } from "../failure/trace-folder.ts";
 import { addressesInExceptions, type UnmetNeed } from "../failure/unmet-need.ts";
+import { spawnJava } from "../java-channel.ts";
 import { ErrorOutput, hasFailedToClose } from "../program-failure.ts";
 import { countActivity } from "./activity.ts";
-import { EndDetector, type Ending, idleMs, sourceMs } from "./end-detector.ts";
+import { EndDetector, type Ending, emptyCallsMin, idleMs, sourceMs } from "./end-detector.ts";
 import { outlineBolts, planLastTicks } from "./last-ticks.ts";
 import type { LocalProgram } from "./local-command.ts";
 import { LocalLog, logging, mark } from "./local-log.ts";
 import { describeNoTopology, noTuplesError } from "./no-tuples.ts";
-import { buildReport, type RunStatus, readCode, readStatus, type TopologyCode } from "./run-status.ts";
+import {
+  buildReport,
+  decodeStatus,
+  type LocalJvm,
+  type LocalListener,
+  type RunStatus,
+  type TopologyCode,
+} from "./run-status.ts";
 import type { Staying } from "./staying.ts";
 
 export interface JavaRunOptions {
@@ -64,11 +80,13 @@ export class JavaProgram {
   readonly #log: LocalLog;
   readonly #options: JavaRunOptions;
   readonly #scope: Scope;
-  /** StormLabLauncher.java takes its orders from this folder. */
+  /** It has the temporary files of the run. */
   readonly #folder: string;
   /** In the order of the status. */
   readonly #topologies: (TopologyCode & { readonly detector: EndDetector })[] = [];
-  #child: Child | null = null;
+  #java: ChildChannel<LocalJvm, LocalListener> | null = null;
+  /** Resolves at a new status, and when the run is over. */
+  #changed = Promise.withResolvers<void>();
   #exitCode: number | null | undefined;
   #status: RunStatus | null = null;
   #orderedTickRounds = 0;
@@ -82,15 +100,19 @@ export class JavaProgram {
     this.#folder = `${fs.temporaryDirectory}/storm-lab-${random.uint32().toString(16)}`;
     this.#scope = new Scope(options.runtime);
     this.#scope.defer(options.onStopped);
+    this.#scope.signal.addEventListener("abort", () => this.#changed.resolve());
   }
 
   /** Resolves when a topology has a worker. Returns null after `stop`, or if the program submits none. Throws SL-JAR-FAILED. */
   async run(): Promise<LocalRun | null> {
-    if (this.#child === null) await this.start(() => this.#serveComponents());
+    if (this.#java === null) {
+      await this.start();
+      await this.startProgram(null);
+    }
     await this.#waitForTopology();
     if (this.#scope.signal.aborted) return null;
     const [code] = this.#topologies;
-    if (code === undefined) {
+    if (code === undefined || this.#status?.topologies[0] === undefined) {
       const reason = describeNoTopology(this.#options.describeProgram().mainClass);
       this.#options.onEnding({ kind: "end", isComplete: false, reason });
       return null;
@@ -132,22 +154,20 @@ export class JavaProgram {
     };
   }
 
-  /** Gives the program to a Java that was started without one. */
-  async sendProgram({ jars, front, argv }: LocalProgram): Promise<void> {
-    await this.#scope.start(() => this.#serveComponents());
-    const classPath = [...front, ...jars];
-    await this.#order("program", [jars[0], classPath.length, ...classPath, ...argv].join("\0"));
+  /** Lets Java call `main`. `program` is null unless Java was started without one. */
+  async startProgram(program: LocalProgram | null): Promise<void> {
+    const zooKeeperPort = await this.#scope.start(() => this.#serveComponents());
+    this.#java?.channel.notify.start(zooKeeperPort, program);
   }
 
-  /** Starts Java before `run`. `prepare` is called when the folder exists. */
-  start(prepare = async () => {}): Promise<void> {
+  /** Starts Java, which then waits for `startProgram`. */
+  start(): Promise<void> {
     const { runtime, java, argsWith, hasDaemons, workingFolder } = this.#options;
     const folder = this.#folder;
     return this.#scope.start(async () => {
       await runtime.fs.makeDirectory(`${folder}/tmp`);
       this.#scope.defer(() => runtime.fs.remove(folder));
       await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));
-      await prepare();
       const flags = [
         ...listUtf8Options(),
         addressesInExceptions,
@@ -159,17 +179,25 @@ export class JavaProgram {
         ...(hasDaemons ? [`-Dstorm.local.zookeeper=127.0.0.1:${await this.#serveZooKeeper()}`] : []),
       ];
       const env = { PATH: await addStormLabToPath(runtime, `${folder}/bin`) };
-      const child = await runtime.processes.spawn({
+      this.#java = await spawnJava<LocalJvm, LocalListener>(runtime, this.#scope, {
         program: java,
         args: argsWith(flags),
         env,
         cwd: workingFolder ?? ".",
-        output: "pipe",
+        output: "talk",
+        inSession: true,
+        handlers: {
+          onTopology: (encoded, conf) => this.#addTopology(StormTopology.decode(Buffer.from(encoded, "base64")), conf),
+          onStatus: (status) => {
+            this.#status = decodeStatus(status);
+            this.#changed.resolve();
+          },
+        },
+        onOutput: (stream, line) => this.#handleOutput(stream, line),
       });
-      this.#child = child;
-      child.onOutput((stream, line) => this.#handleOutput(stream, line));
-      void child.exited.then(({ code }) => {
+      void this.#java.child.exited.then(({ code }) => {
         this.#exitCode = code;
+        this.#changed.resolve();
         for (const line of this.#traces.end()) this.#options.onOutput("stderr", line);
       });
       this.#scope.defer(() => this.#endJava());
@@ -188,7 +216,7 @@ export class JavaProgram {
     const threadMs = describeProgram().isSelfContained ? 0 : idleMs;
     const lateMs = hasDaemons ? stretchTimeout(runtime.timers, sourceMs) : threadMs;
     let returnedMs: number | undefined;
-    await this.#watch("the program's topology", ({ topologies, hasReturned, timeMs }) => {
+    await this.#watch(({ topologies, hasReturned, timeMs }) => {
       if (hasReturned) returnedMs ??= timeMs;
       return topologies.length > 0 || (returnedMs !== undefined && timeMs - returnedMs >= lateMs);
     });
@@ -197,9 +225,9 @@ export class JavaProgram {
   /** Rejects with SL-JAR-FAILED if the program or a worker has failed, and with SL-JAR-NO-TUPLES if no spout has emitted. */
   async #waitForCompletion(): Promise<void> {
     let endings = null as Ending[] | null;
-    await this.#watch("the end of the topology", async (status) => {
+    await this.#watch((status) => {
       const stays = this.#options.staying?.observe(status) === true;
-      endings = status.hasReturned && !stays ? await this.#advance(status) : null;
+      endings = status.hasReturned && !stays ? this.#advance(status) : null;
       return endings !== null;
     });
     if (this.#scope.signal.aborted) return;
@@ -209,7 +237,7 @@ export class JavaProgram {
   }
 
   /** Takes the next step of each topology. Returns null while one of them goes on. */
-  async #advance({ topologies, timeMs, tickRounds }: RunStatus): Promise<Ending[] | null> {
+  #advance({ topologies, timeMs, tickRounds }: RunStatus): Ending[] | null {
     const running = topologies.filter(({ isKilled, hasWorkers }) => hasWorkers || !isKilled);
     const endings: Ending[] = [];
     for (const status of running) {
@@ -218,33 +246,39 @@ export class JavaProgram {
       const activity = { ...countActivity(status), ...(status.isKilled ? { emptyCalls: [] } : {}) };
       const step = detector.observe(activity, timeMs, tickRounds < this.#orderedTickRounds);
       if (step.kind === "end") endings.push(step);
-      if (step.kind === "hurry") await this.#order("hurry");
+      if (step.kind === "hurry") this.#java?.channel.notify.hurry(emptyCallsMin);
       if (step.kind !== "ticks") continue;
       this.#orderedTickRounds++;
-      await this.#order("ticks", `${status.id}\0${planLastTicks(topology, conf)}`);
+      this.#java?.channel.notify.sendLastTicks(status.id, planLastTicks(topology, conf));
     }
     if (endings.length < running.length) return null;
     return endings.filter(({ isComplete }, index) => !isComplete || running[index]?.isKilled === false);
   }
 
   /** Gives each new status to `isDone`, until that says so, Java ends, or the user stops the run. Throws SL-JAR-FAILED. */
-  async #watch(what: string, isDone: (status: RunStatus) => boolean | Promise<boolean>): Promise<void> {
+  async #watch(isDone: (status: RunStatus) => boolean): Promise<void> {
     const { runtime, failed } = this.#options;
     const { signal } = this.#scope;
-    const intervalMs = (waitedMs: number) => (waitedMs < 3000 ? 20 : 100);
-    await waitFor(runtime, { what, intervalMs, timeoutMs: Number.POSITIVE_INFINITY, signal }, async () => {
-      // Java writes its last status before it ends.
-      const isOver = this.hasEnded || this.#log.isHalting;
-      const status = await this.#readNewStatus();
-      if (!isOver) await this.#warnOfNeed();
-      return isOver || (status !== null && !status.isExiting && isDone(status));
-    });
-    if (this.#log.isHalting)
-      await waitFor(runtime, { what: "the end of Java", intervalMs, timeoutMs: haltMs, signal }, () => this.hasEnded);
+    while (!signal.aborted && !this.#isOver) {
+      await this.#changed.promise;
+      this.#changed = Promise.withResolvers();
+      if (signal.aborted || this.#isOver) break;
+      const status = must(this.#status, "the new status");
+      await this.#warnOfNeed();
+      if (!status.isExiting && isDone(status)) break;
+    }
+    if (this.#log.isHalting) {
+      const ended = Promise.race([this.#java?.child.exited, waitForAbort(signal)]);
+      await withTimeout(runtime.timers, stretchTimeout(runtime.timers, haltMs), ended, () => {});
+    }
     if (signal.aborted) return;
     const code = this.#exitCode === 0 ? undefined : this.#exitCode;
     if (code !== undefined || this.#log.isHalting)
       throw failed(code === undefined ? 1 : code, this.#errors.text, await this.#findUnmetNeed());
+  }
+
+  get #isOver(): boolean {
+    return this.hasEnded || this.#log.isHalting;
   }
 
   async #findUnmetNeed(): Promise<UnmetNeed | null> {
@@ -263,43 +297,27 @@ export class JavaProgram {
     this.#options.onWarning(formatNeedWarning(need, "local"));
   }
 
-  async #readNewStatus(): Promise<RunStatus | null> {
-    const { fs } = this.#options.runtime;
-    const status = await readStatus(fs, this.#folder, this.#status?.timeMs);
-    if (status === null) return null;
-    while (this.#topologies.length < status.topologies.length) {
-      const { topology, conf } = await readCode(fs, this.#folder, this.#topologies.length);
-      const detector = new EndDetector(outlineBolts(topology, conf), this.#options.describeProgram().isSelfContained);
-      this.#topologies.push({ topology, conf, detector });
-    }
-    this.#status = status;
-    return status;
-  }
-
-  async #order(name: "program" | "hurry" | "ticks" | "stop", text = ""): Promise<void> {
-    await replaceFile(this.#options.runtime.fs, `${this.#folder}/${name}`, Buffer.from(text));
+  #addTopology(topology: StormTopology, conf: TopologyCode["conf"]): void {
+    const detector = new EndDetector(outlineBolts(topology, conf), this.#options.describeProgram().isSelfContained);
+    this.#topologies.push({ topology, conf, detector });
   }
 
   async #endJava(): Promise<void> {
     const { runtime, failed } = this.#options;
+    const { child, channel } = must(this.#java, "the Java of a run");
     try {
-      // A worker may have started since the last status.
-      if (this.hasEnded || (await runtime.fs.stat(`${this.#folder}/code-0`)) === null) return;
+      if (this.hasEnded || this.#topologies.length === 0) return;
       this.#log.isClosing = true;
-      await this.#order("stop");
-      const wait = { what: "close and cleanup", intervalMs: 10, timeoutMs: closeMs };
-      const isClosed = await waitFor(
-        runtime,
-        wait,
-        async () => this.hasEnded || !(await runtime.fs.list(this.#folder)).includes("stop"),
-      );
-      if (isClosed === undefined)
+      // The call rejects if Java ends, whose output then says why.
+      const settled = Promise.allSettled([channel.call.closeWorkers()]).then(() => true);
+      const isInTime = await withTimeout(runtime.timers, stretchTimeout(runtime.timers, closeMs), settled, () => false);
+      if (!isInTime)
         this.#closeError = closeTimeoutError({ en: "a Java spout or bolt", zh: "一个 Java 组件" }, closeMs);
       else if (this.hasEnded && hasFailedToClose(this.#errors.text))
         this.#closeError = failed(1, this.#errors.text, await this.#findUnmetNeed());
     } finally {
-      this.#child?.signal("SIGKILL");
-      await this.#child?.exited;
+      child.signal("SIGKILL");
+      await child.exited;
     }
   }
 
@@ -318,15 +336,17 @@ export class JavaProgram {
       if (this.#traces.hasFolded && !hadFolded) onWarning(foldedTraces);
       for (const each of shown) onOutput(stream, each);
     }
+    if (this.#log.isHalting) this.#changed.resolve();
   }
 
-  /** Trident and some spouts keep their positions in the cluster's ZooKeeper. */
-  async #serveComponents(): Promise<void> {
-    const { runtime, hasDaemons, describeProgram } = this.#options;
-    if (hasDaemons || describeProgram().isSelfContained) return;
-    await runtime.fs.writeFile(`${this.#folder}/zookeeper-port`, Buffer.from(String(await this.#serveZooKeeper())));
-    // The components must close before their server, even if Java has started first.
+  /** Trident and some spouts keep their positions in the cluster's ZooKeeper. Returns its port, if they get one. */
+  async #serveComponents(): Promise<number | null> {
+    const { hasDaemons, describeProgram } = this.#options;
+    if (hasDaemons || describeProgram().isSelfContained) return null;
+    const port = await this.#serveZooKeeper();
+    // The components must close before their server, although Java has started first.
     this.#scope.defer(() => this.#endJava());
+    return port;
   }
 
   /** Storm's local mode can use a ZooKeeper server that only this machine reaches. */

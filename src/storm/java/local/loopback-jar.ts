@@ -1,7 +1,7 @@
 /**
  * A LocalCluster that a program makes by itself opens a ZooKeeper server on every address, and on request a nimbus and Netty, too. No key
  * changes that. This makes a jar with copies of Storm's classes in which one name is another, so that they listen on loopback.
- * The copy of LocalCluster also calls StormLabLocalMode.java in place of its nimbus and its supervisors.
+ * The copy of LocalCluster also calls DaemonCalls.java in place of its nimbus and its supervisors.
  */
 import { createHash } from "node:crypto";
 import { must } from "../../../platform/base/index.ts";
@@ -14,10 +14,10 @@ import { findStormJars } from "../storm-home.ts";
 import { loadSupportClasses } from "../support/support-classes.ts";
 import { findSupportSources } from "../support/support-sources.ts";
 
-/** The address on which StormLabLoopback.java listens. */
+/** The address on which LoopbackAddress.java listens. */
 export const localAddress = "127.0.0.1";
 
-const socketAddress = { from: "java/net/InetSocketAddress", to: "StormLabLoopback" } as const;
+const socketAddress = { from: "java/net/InetSocketAddress", to: "stormlab/localcluster/LoopbackAddress" } as const;
 /** Source: JVM specification, 6.5. */
 const newOpcode = 0xbb;
 const daemons = ["org/apache/storm/daemon/nimbus/Nimbus", "org/apache/storm/daemon/supervisor/Supervisor"];
@@ -49,8 +49,10 @@ export async function writeLoopbackJar(
     loadExtensionFiles(rewriter),
     loadSupportClasses(rewriter, "local-mode"),
   ]);
-  const files = new Map([...extension, ...[...own].filter(([path]) => path.startsWith("StormLab"))]);
-  const localMode = new ClassFile(must(own.get("StormLabLocalMode.class"), "the class for the local mode"));
+  const files = new Map([...extension, ...[...own].filter(([path]) => path.startsWith("stormlab/"))]);
+  const localMode = new ClassFile(
+    must(own.get("stormlab/localcluster/DaemonCalls.class"), "the class for the local mode"),
+  );
   const redirects = new Map(daemons.flatMap((owner) => listRedirects(localMode, owner)));
   const jobs: RewriteJob[] = [];
   for (const jar of await Promise.all(jars.map((path) => fs.readFile(path))))
@@ -81,7 +83,7 @@ function toPath(name: string): string {
   return `org/apache/storm/${name}.class`;
 }
 
-/** The user may name any Storm. StormLabLoopback can stand in only where a class uses nothing but the constructor with a port. */
+/** The user may name any Storm. LoopbackAddress can stand in only where a class uses nothing but the constructor with a port. */
 function fitsLoopback(file: ClassFile): boolean {
   const uses = [...file.members.values()]
     .flatMap((member) => file.listInstructions(member))

@@ -4,7 +4,7 @@ import type { ProgramCode } from "../program/program-code.ts";
 type Code = Pick<ProgramCode, "calls" | "ownClassNames">;
 
 const clusterCall = /^org\/apache\/storm\/I?LocalCluster[.$]/;
-/** What stand-ins/LocalCluster.java can do. */
+/** What our LocalCluster.java can do. */
 const standInCalls = [
   /Cluster\.(<init>:\(\)|killTopology|shutdown:|close:)/,
   /Cluster\.submitTopology\w*:\(Ljava\/lang\/String;Ljava\/util\/Map;Lorg\/apache\/storm\/generated\//,
@@ -20,7 +20,7 @@ const reflectiveCall = /^java\/lang\/reflect\/Method\.invoke/;
 
 /** Whatever is not listed here may have a clock, a thread or a source that gets more data. */
 const plainCalls = [
-  /^(\[|StormLab|org\/slf4j\/|org\/apache\/(log4j|logging)\/|org\/apache\/commons\/lang3?\/StringUtils\.)/,
+  /^(\[|stormlab\/|org\/slf4j\/|org\/apache\/(log4j|logging)\/|org\/apache\/commons\/lang3?\/StringUtils\.)/,
   /^java\/(lang|lang\/invoke|io|math|text|nio\/(file|charset)|util|util\/(function|regex|stream|logging|concurrent\/atomic))\/[\w$]+\./,
   /^java\/util\/concurrent\/(Concurrent\w+|\w+Queue|TimeUnit|ThreadLocalRandom)\./,
   /^org\/apache\/storm\/(Config\.|StormSubmitter\.|I?LocalCluster|(tuple|generated|grouping)\/|utils\/(Utils\.sleep|TupleUtils\.))/,

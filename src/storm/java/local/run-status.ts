@@ -1,11 +1,34 @@
-/** Reads the files that StormLabMonitor.java writes into the folder of a local run. */
-import { gunzipSync } from "node:zlib";
-import { type ComponentAggregateStats, ExecutorStats, StormTopology } from "../../../platform/wire/thrift/index.ts";
-import { type FileSystem, FsError } from "../../../runtime/index.ts";
+/** What storm-lab and the JVM of a local run tell each other. */
+import {
+  type ComponentAggregateStats,
+  ExecutorStats,
+  type StormTopology,
+} from "../../../platform/wire/thrift/index.ts";
 import type { TopologyReport } from "../../local/index.ts";
 import { aggregateTopologyStats } from "../../nimbus/index.ts";
+import type { LastTick } from "./last-ticks.ts";
+import type { LocalProgram } from "./local-command.ts";
 
-/** The file `status` has this as JSON with gzip, and the stats as Thrift in base64. */
+/** The methods of LocalLauncher.java. */
+export interface LocalJvm {
+  /** Comes first. The port is null if no component needs ZooKeeper, and `program` if Java's command line has it. */
+  start(zooKeeperPort: number | null, program: LocalProgram | null): void;
+  /** Each spout's next so many calls of `nextTuple` come without a pause. */
+  hurry(calls: number): void;
+  /** The first status with the effects of these ticks has a greater `tickRounds`. */
+  sendLastTicks(topologyId: string, plan: readonly LastTick[]): void;
+  /** Returns when all spouts and bolts have closed. If one throws, the JVM ends. */
+  closeWorkers(): void;
+}
+
+/** The events of Monitor.java. Thrift's structs are in base64. */
+export interface LocalListener {
+  /** Comes before the first status that has this topology. Its components have no code. */
+  onTopology(topology: string, conf: TopologyCode["conf"]): void;
+  /** Comes several times a second, and when Java's shutdown hooks run. */
+  onStatus(status: RunStatus<string>): void;
+}
+
 export interface RunStatus<Stats = ExecutorStats> {
   /** Java's own monotonic clock, so that old counts never look like a rest. */
   readonly timeMs: number;
@@ -49,15 +72,7 @@ export interface TopologyCode {
 /** Storm's name for the counts since the start. */
 export const allTime = ":all-time";
 
-/** Returns null if there is none yet, if it still has the time `knownMs`, or if Windows is replacing it just now. */
-export async function readStatus(fs: FileSystem, folder: string, knownMs?: number): Promise<RunStatus | null> {
-  const bytes = await fs.readFile(`${folder}/status`).catch((error: unknown) => {
-    if (error instanceof FsError) return null;
-    throw error;
-  });
-  if (bytes === null) return null;
-  const status = JSON.parse(gunzipSync(bytes).toString()) as RunStatus<string>;
-  if (status.timeMs === knownMs) return null;
+export function decodeStatus(status: RunStatus<string>): RunStatus {
   const topologies = status.topologies.map((topology) => ({
     ...topology,
     executors: topology.executors.map((each) => ({
@@ -66,14 +81,6 @@ export async function readStatus(fs: FileSystem, folder: string, knownMs?: numbe
     })),
   }));
   return { ...status, topologies };
-}
-
-/** `index`: the topology's place in a status. */
-export async function readCode(fs: FileSystem, folder: string, index: number): Promise<TopologyCode> {
-  return {
-    topology: StormTopology.decode(await fs.readFile(`${folder}/code-${index}`)),
-    conf: JSON.parse(gunzipSync(await fs.readFile(`${folder}/conf-${index}`)).toString()) as TopologyCode["conf"],
-  };
 }
 
 /** Returns the numbers that Storm's UI would show. */

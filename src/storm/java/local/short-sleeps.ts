@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
-import { launcherClass } from "../jar-launcher/shared-files.ts";
+
 import { parseClass } from "../link/class-file.ts";
 import { type RewriteJob, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 
@@ -16,10 +16,11 @@ interface Sleep {
   readonly path: string;
   /** The class whose `sleep` it calls. */
   readonly owner: string;
-  /** The method of StormLabLauncher.java that is called instead. */
+  /** The method of ShortSleeps.java that is called instead. */
   readonly method: string;
 }
 
+const shortSleepsClass = "stormlab/local/ShortSleeps";
 const version = "2.8.3";
 const time = "org/apache/storm/utils/Time";
 const sleeps: readonly Sleep[] = [
@@ -45,7 +46,7 @@ export async function writeShortSleeps(
   const stats = await Promise.all(sleeps.map(({ jar }) => fs.stat(`${home}/lib/${jar}-${version}.jar`)));
   if (stats.includes(null)) return null;
   const key = createHash("sha256")
-    .update(JSON.stringify([sleeps, home, stats]))
+    .update(JSON.stringify([shortSleepsClass, sleeps, home, stats]))
     .digest("hex")
     .slice(0, 8);
   const file = `${labHome}/java/local/short-sleeps-${key}.jar`;
@@ -57,7 +58,7 @@ export async function writeShortSleeps(
     const bytes = archive && (await readZipEntry(archive, `org/apache/storm/${path}.class`).catch(() => null));
     const original = parseClass(bytes && Buffer.from(bytes));
     if (original === null) return null;
-    const target = { owner: launcherClass, name: method, descriptor: "(J)V" };
+    const target = { owner: shortSleepsClass, name: method, descriptor: "(J)V" };
     jobs.push({ classes: [original], redirects: new Map([[`${owner}.sleep:(J)V`, target]]) });
   }
   const copies = (await rewriteClasses(rewriter, jobs)).flat();

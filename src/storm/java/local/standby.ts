@@ -61,7 +61,7 @@ export async function startLocalStandby(
       if (!isSame || waiting.hasEnded) return stop().then(() => null);
       taker = options;
       for (const output of earlyOutput) options.onOutput(...output);
-      await waiting.sendProgram(program);
+      await waiting.startProgram(program);
       return waiting;
     },
     [Symbol.asyncDispose]: stop,

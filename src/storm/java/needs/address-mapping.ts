@@ -1,4 +1,4 @@
-/** Says how a program's addresses lead to the services of this machine. StormLabAgent.java reads the properties. This code is pure. */
+/** Says how a program's addresses lead to the services of this machine. ServicesAgent.java reads the properties. This code is pure. */
 import { type Service, serviceHost, servicePorts } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { isLoopback } from "../../../runtime/index.ts";

@@ -1,4 +1,4 @@
-/** Makes the options with which Java starts StormLabAgent.java. */
+/** Makes the options with which Java starts ServicesAgent.java. */
 import { dirname } from "../../../platform/base/paths.ts";
 import { replaceFile } from "../../../runtime/index.ts";
 import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
@@ -6,7 +6,8 @@ import { findSupportSources } from "../support/support-sources.ts";
 import { listMappingOptions, type Mapping } from "./address-mapping.ts";
 import type { Needs } from "./find-needs.ts";
 
-const manifest = "Manifest-Version: 1.0\nPremain-Class: StormLabAgent\nCan-Retransform-Classes: true\n";
+const manifest =
+  "Manifest-Version: 1.0\nPremain-Class: stormlab.services.ServicesAgent\nCan-Retransform-Classes: true\n";
 
 /** Writes the agent's jar if it is missing. That stays, since a worker may start again at any time. */
 export async function listAgentOptions(toolchain: Toolchain, needs: Needs, mapping: Mapping): Promise<string[]> {

@@ -1,10 +1,10 @@
 /**
- * The one way in which storm-lab changes bytecode. StormLabRewriter.java does the work with ASM, which is among Apache Storm's own
+ * The one way in which storm-lab changes bytecode. Rewriter.java does the work with ASM, which is among Apache Storm's own
  * libraries. Decision 075 says why.
  */
 
 import { exitCodes, type StormLabError, verbatim } from "../../../platform/base/index.ts";
-import { basename, delimiter } from "../../../platform/base/paths.ts";
+import { basename, delimiter, dirname } from "../../../platform/base/paths.ts";
 import { createTemporaryFolder } from "../../../runtime/index.ts";
 import { runTool } from "../../../tools/index.ts";
 import { jarError } from "../jar-errors.ts";
@@ -55,12 +55,14 @@ export async function rewriteClasses(rewriter: Rewriter, jobs: readonly RewriteJ
   const { runtime, java, asm } = rewriter;
   const { fs } = runtime;
   await using work = await createTemporaryFolder(runtime, "storm-lab-rewrite-");
-  for (const [path, bytes] of await loadSupportClasses(rewriter, "rewriter"))
+  for (const [path, bytes] of await loadSupportClasses(rewriter, "rewriter")) {
+    await fs.makeDirectory(dirname(`${work.path}/${path}`));
     await fs.writeFile(`${work.path}/${path}`, bytes);
+  }
   const input = `${work.path}/input`;
   const output = `${work.path}/output`;
   await fs.writeFile(input, encodeList(jobs, encodeJob));
-  const args = [...quickStart, "-cp", [work.path, asm].join(delimiter), "StormLabRewriter", input, output];
+  const args = [...quickStart, "-cp", [work.path, asm].join(delimiter), "stormlab.rewriter.Rewriter", input, output];
   const run = await runTool(runtime, java, args);
   if (run?.code !== 0) throw rewriteFailedError(run?.output ?? `${java} does not start`);
   const bytes = Buffer.from(await fs.readFile(output));

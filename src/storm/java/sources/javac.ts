@@ -1,9 +1,9 @@
 /** Compiles a user's sources, and reads the compiler's errors. */
 
 import { dirname, join, toSlashes } from "../../../platform/base/paths.ts";
-import { createTemporaryFolder, type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
+import { createTemporaryFolder } from "../../../runtime/index.ts";
 import type { Java } from "../../../tools/index.ts";
-import { identifyJava } from "../class-sharing.ts";
+import { openClassArchive } from "../class-archive.ts";
 import type { JavaContext } from "../context.ts";
 import { runJavac } from "../run-javac.ts";
 import type { SourceFile } from "./source-file.ts";
@@ -33,7 +33,8 @@ export interface Compilation {
   readonly errors: readonly CompileError[];
 }
 
-const noArchive = { flags: [] as string[], keep: async (_isComplete: boolean) => {} };
+/** javac loads this class when it writes its first method, so not for sources with errors. */
+const generatorClass = "com/sun/tools/javac/jvm/Code$State";
 
 /** Compiles copies in UTF-8, under the names that javac demands. Throws SL-APACHE-JAVA if this Java has no compiler. */
 export async function compile(
@@ -47,7 +48,14 @@ export async function compile(
     await fs.makeDirectory(dirname(copy));
     await fs.writeFile(copy, Buffer.from(sources[at]?.text ?? ""));
   }
-  const archive = lombok === null ? await chooseArchive(runtime, labHome, java) : noArchive;
+  const archiveOptions = {
+    javaHome: java.home,
+    prefix: `${labHome}/java/javac`,
+    classPath: [],
+    requiredClass: generatorClass,
+    isDetached: true,
+  };
+  const archive = lombok === null ? await openClassArchive(runtime, archiveOptions) : null;
   const { classes, lines } = await runJavac(runtime, java, {
     sources: copies,
     classPath: lombok === null ? classPath : [...classPath, lombok],
@@ -59,31 +67,10 @@ export async function compile(
       "-Xmaxerrs",
       "1000",
     ],
-    jvmOptions: lombok === null ? archive.flags : ["--add-modules=ALL-SYSTEM"],
-  });
-  await archive.keep(classes !== null);
+    jvmOptions: archive?.flags ?? ["--add-modules=ALL-SYSTEM"],
+  }).finally(() => archive?.finish());
   if (classes !== null) return { classes, errors: [] };
   return { classes: new Map(), errors: parseErrors(lines, (copy) => sources[copies.indexOf(toSlashes(copy))]) };
-}
-
-/** The first compilation that succeeds leaves an archive of javac's classes, from which later ones start sooner. */
-async function chooseArchive({ fs, processes, random }: Runtime, labHome: string, java: Java) {
-  const isTuned = processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:") === true;
-  const key = isTuned ? null : await identifyJava(fs, java.home);
-  const archive = `${labHome}/java/javac-${key}.jsa`;
-  if (key === null) return noArchive;
-  if ((await fs.stat(archive)) !== null)
-    return { ...noArchive, flags: [`-XX:SharedArchiveFile=${archive}`, "-Xlog:disable"] };
-  const suffix = `.${random.uint32()}`;
-  const work = archive + suffix;
-  await fs.makeDirectory(dirname(archive));
-  const keep = async (isComplete: boolean) => {
-    const bytes = isComplete ? await readBytesIfExists(fs, work) : null;
-    await fs.remove(work);
-    // Java trusts the archive's content, so a power failure must not leave half of it. Windows cannot sync Java's read-only file.
-    if (bytes !== null) await replaceFile(fs, archive, bytes, suffix);
-  };
-  return { flags: [`-XX:ArchiveClassesAtExit=${work}`, "-Xlog:disable"], keep };
 }
 
 /** Returns at least one error. */

@@ -1,4 +1,4 @@
-/** The Java classes of this folder let Storm's own worker run without daemons, for `local` and `check`. `submit` uses two of them. */
+/** Loads the classes that take the place of Storm's daemons, for `local`, `check` and `submit`. */
 import { must } from "../../../platform/base/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
 import { replaceFile } from "../../../runtime/index.ts";

@@ -10,7 +10,7 @@ export interface ClientOptions extends JarOptions {
   readonly confFile: string | null;
 }
 
-/** StormLabSubmitter.java then refuses a LocalCluster, since nobody has asked to submit. */
+/** Submitter.java then refuses a LocalCluster, since nobody has asked to submit. */
 const clientOnly = "-Dstorm-lab.client.only=true";
 
 /** Returns the program's own exit code, or null after an interruption. Throws like `prepareProgram`, and SL-JAR-FAILED. */

@@ -1,5 +1,5 @@
-/** Runs a program that talks to a cluster, like `storm jar`. Its LocalCluster is a stand-in: see StormLabSubmitter.java. */
-import type { SpawnOptions } from "../../../runtime/index.ts";
+/** Runs a program that talks to a cluster, like `storm jar`. Its LocalCluster is a stand-in: see Submitter.java. */
+import { Scope } from "../../../runtime/index.ts";
 import {
   buildJarProcess,
   formatLoggingFile,
@@ -10,6 +10,7 @@ import {
 import type { JarOptions, JavaContext, ProgramEvent } from "../context.ts";
 import { addressesInExceptions, NeedReader, type UnmetNeed } from "../failure/unmet-need.ts";
 import { writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
+import { spawnJava } from "../java-channel.ts";
 import { ErrorOutput } from "../program-failure.ts";
 import { writeStandInJar } from "../stand-ins/stand-in-classes.ts";
 import type { Toolchain } from "../support/support-classes.ts";
@@ -35,12 +36,16 @@ export interface ProgramResult {
   readonly need: UnmetNeed | null;
 }
 
+/** The events of Submitter.java. */
+interface SubmitterListener {
+  /** A LocalCluster of the program has submitted its first topology to the cluster. */
+  onLocalClusterRedirected(): void;
+  /** The program is ended, since it has not submitted for a while. */
+  onIdle(): void;
+}
+
 /** Most programs end within seconds, before Java's better compiler pays. */
 const quickStart = "-XX:TieredStopAtLevel=1";
-/** StormLabSubmitter.java prints this when a LocalCluster has submitted. */
-const localClusterMark = "storm-lab: LocalCluster";
-/** It prints this when it ends a program that has not submitted for a while. */
-const idleMark = "storm-lab: idle";
 
 export async function runProgram(context: ProgramContext, options: ProgramOptions): Promise<ProgramResult> {
   const { runtime, labHome, signal, onEvent } = context;
@@ -53,24 +58,30 @@ export async function runProgram(context: ProgramContext, options: ProgramOption
     library: workerLibrary,
     launcher: await writeLauncher(toolchain),
     replacements: [await writeStandInJar(toolchain, "submitter")],
-    mainClass: "StormLabSubmitter",
+    mainClass: "stormlab.submit.Submitter",
     args: options.argv,
     flags: [quickStart, logging, addressesInExceptions, ...listUtf8Options(inheritStdout), ...jvmOptions],
   });
-  const output: SpawnOptions["output"] = inheritStdout ? "terminal" : "pipe";
-  const cwd = options.workingFolder ?? ".";
-  const child = await runtime.processes.spawn({ program: java, args, output, cwd, pipesErrors: true });
+
   const errors = new ErrorOutput();
   const needs = new NeedReader();
-  child.onOutput((stream, line) => {
-    // The program may have left a line unfinished.
-    if (line.endsWith(localClusterMark)) return onEvent({ type: "localClusterRedirected" });
-    if (line.endsWith(idleMark)) return onEvent({ type: "idleProgramEnded" });
-    onEvent({ type: "output", stream, line });
-    errors.add(line);
-    needs.add(line);
+  await using scope = new Scope(runtime);
+  const { child } = await spawnJava<object, SubmitterListener>(runtime, scope, {
+    program: java,
+    args,
+    cwd: options.workingFolder ?? ".",
+    output: inheritStdout ? "terminal" : "pipe",
+    handlers: {
+      onLocalClusterRedirected: () => onEvent({ type: "localClusterRedirected" }),
+      onIdle: () => onEvent({ type: "idleProgramEnded" }),
+    },
+    onOutput: (stream, line) => {
+      onEvent({ type: "output", stream, line });
+      errors.add(line);
+      needs.add(line);
+    },
   });
-  signal.addEventListener("abort", () => child.signal("SIGTERM"));
+  signal.addEventListener("abort", () => child.signal("SIGTERM"), { signal: scope.signal });
   const { code } = await child.exited;
   return { code, errors: errors.text, need: needs.first };
 }

@@ -1,27 +1,39 @@
-/** The Java sources that belong to storm-lab itself. Each support jar has a folder of them, and some also have shared ones. */
+/** The Java sources that belong to storm-lab itself. They are one tree, from which each jar takes some packages. */
 import { createHash } from "node:crypto";
 import { type FileSystem, getPackageFolder } from "../../../runtime/index.ts";
 
-export const supportFolders = {
-  launcher: "src/storm/java/jar-launcher",
-  bridge: "src/storm/java/link/bridge",
-  rewriter: "src/storm/java/rewriter",
-  extension: "src/storm/java/listening/extension",
-  "local-mode": "src/storm/java/local",
-  submitter: "src/storm/java/submit",
-  "services-agent": "src/storm/java/needs/agent",
-  "check-agent": "src/teaching/topology-check/java/agent",
+const supportSourceFolder = "src/jvm/src/main/java";
+
+const launcher = ["stormlab/reflect", "stormlab/channel", "stormlab/launcher"];
+const localCluster = "org/apache/storm/LocalCluster.java";
+const transactionalState = "org/apache/storm/trident/topology/state/TransactionalState.java";
+
+/** The packages and single files of each jar, below `supportSourceFolder`. */
+export const supportJars = {
+  launcher: ["stormlab/local", ...launcher],
+  bridge: ["stormlab/bridge"],
+  rewriter: ["stormlab/rewriter", "stormlab/bytecode"],
+  extension: ["stormlab/listening"],
+  "local-mode": ["stormlab/localcluster", "stormlab/local", "stormlab/standins", localCluster, ...launcher],
+  submitter: [
+    "stormlab/submit",
+    "stormlab/standins/NimbusStandIn.java",
+    "org/apache/storm/LocalDRPC.java",
+    localCluster,
+    ...launcher,
+  ],
+  "services-agent": ["stormlab/services", "stormlab/bytecode"],
+  "check-agent": [
+    "stormlab/check",
+    "stormlab/bytecode",
+    "stormlab/standins",
+    localCluster,
+    transactionalState,
+    ...launcher,
+  ],
 } as const;
 
-export type SupportJar = keyof typeof supportFolders;
-
-const standIns = "src/storm/java/stand-ins";
-/** Each is a folder or a file. */
-const sharedSources: Partial<Record<SupportJar, readonly string[]>> = {
-  "local-mode": [standIns, supportFolders.launcher],
-  submitter: [`${standIns}/LocalCluster.java`, `${standIns}/NimbusStandIn.java`, supportFolders.launcher],
-  "check-agent": [standIns],
-};
+export type SupportJar = keyof typeof supportJars;
 
 export interface SupportSources {
   readonly paths: readonly string[];
@@ -33,8 +45,8 @@ export interface SupportSources {
 
 export async function findSupportSources(fs: FileSystem, jar: SupportJar): Promise<SupportSources> {
   const paths: string[] = [];
-  for (const each of [...(sharedSources[jar] ?? []), supportFolders[jar]]) {
-    const path = `${getPackageFolder()}/${each}`;
+  for (const each of supportJars[jar]) {
+    const path = `${getPackageFolder()}/${supportSourceFolder}/${each}`;
     const files = path.endsWith(".java") ? [path] : (await fs.list(path)).toSorted().map((name) => `${path}/${name}`);
     for (const file of files) if (file.endsWith(".java")) paths.push(file);
   }

@@ -1,68 +1,63 @@
-/** A Java process with the classes of `agent/`. It ends with its input, so it cannot outlive this process. */
-import { must } from "../../../platform/base/index.ts";
-import { type Child, createLineSplitter, type Runtime, type SpawnOptions } from "../../../runtime/index.ts";
-import { ErrorOutput } from "../../../storm/java/program/index.ts";
-import type { Message } from "./messages.ts";
+/** A JVM of a check. It serves several runs, so its listener changes. */
+import { type Calls, type Notifier, type Runtime, Scope, type SpawnOptions } from "../../../runtime/index.ts";
+import { ErrorOutput, spawnJava } from "../../../storm/java/program/index.ts";
+import type { CheckListener, CheckWorker, Command } from "./messages.ts";
 
-/** Java itself and the user's child processes may write to the same output. */
-const mark = "storm-lab:";
-/** A message holds a whole tuple, or all maps of a bolt. */
-const messageCharactersMax = 32_000_000;
-
-export class JavaProcess {
+export interface JavaProcess {
+  readonly call: Calls<CheckWorker>;
+  readonly notify: Notifier<CheckWorker>;
   /** Resolves with the exit code. Null means that a signal has ended it. */
   readonly exited: Promise<number | null>;
-  readonly errors = new ErrorOutput();
-  /** Gets each message, and the length of its line. */
-  onMessage: (message: Message, characters: number) => void = () => {};
-  readonly #child: Child;
-  #brokenLine: string | null = null;
+  readonly errors: ErrorOutput;
+  /** Replaces the listener. The events that it lacks are dropped. */
+  listen(listener: Partial<CheckListener>): void;
+  /** No event comes after this call. */
+  kill(): Promise<void>;
+}
 
-  static async start(
-    runtime: Runtime,
-    options: Pick<SpawnOptions, "program" | "args" | "env" | "cwd">,
-  ): Promise<JavaProcess> {
-    return new JavaProcess(await runtime.processes.spawn({ ...options, output: "talk" }));
-  }
+const ignore = () => {};
+const ignoreAll: CheckListener = {
+  onTopology: ignore,
+  onReady: ignore,
+  onStatus: ignore,
+  onEvent: ignore,
+  onTuple: ignore,
+  onState: ignore,
+  onPut: ignore,
+  onCheckpointFail: ignore,
+  onStruck: ignore,
+  onDying: ignore,
+};
 
-  constructor(child: Child) {
-    this.#child = child;
-    const lines = createLineSplitter((line) => this.#handleLine(line), messageCharactersMax);
-    must(child.pipe, "the pipe of Java").handle({ data: lines.write, close: () => {} });
-    child.onOutput((_, line) => this.errors.add(line));
-    this.exited = child.exited.then(({ code }) => {
-      if (this.#brokenLine !== null) this.errors.add(this.#brokenLine);
-      return code;
-    });
-  }
+export async function startJavaProcess(
+  runtime: Runtime,
+  options: Pick<SpawnOptions, "program" | "args" | "env" | "cwd">,
+): Promise<JavaProcess> {
+  const scope = new Scope(runtime);
+  const errors = new ErrorOutput();
+  const { child, channel } = await spawnJava<CheckWorker, CheckListener>(runtime, scope, {
+    ...options,
+    output: "talk",
+    handlers: ignoreAll,
+    onOutput: (_stream, line) => errors.add(line),
+  });
+  return {
+    call: channel.call,
+    notify: channel.notify,
+    exited: child.exited.then(({ code }) => code),
+    errors,
+    listen: (listener) => channel.listen({ ...ignoreAll, ...listener }),
+    kill: () => {
+      channel.listen(ignoreAll);
+      return scope.close();
+    },
+  };
+}
 
-  send(line: string): void {
-    this.#child.pipe?.write(Buffer.from(`${line}\n`));
-  }
-
-  /** No message comes after this call. */
-  async kill(): Promise<void> {
-    this.onMessage = () => {};
-    this.#child.signal("SIGKILL");
-    await this.exited;
-  }
-
-  #handleLine(line: string): void {
-    const start = line.indexOf(mark);
-    if (start < 0) this.errors.add(line);
-    else this.#handleMessage(line.slice(start + mark.length));
-  }
-
-  #handleMessage(line: string): void {
-    let message: Message;
-    try {
-      message = JSON.parse(line) as Message;
-    } catch {
-      // A record with a gap would give a wrong verdict.
-      this.#brokenLine = `storm-lab cannot read a message of ${line.length} characters: ${line.slice(0, 200)}`;
-      this.#child.signal("SIGKILL");
-      return;
-    }
-    this.onMessage(message, line.length);
-  }
+/** A command is a text, so that a run can compare it with those before. One with an argument has its own method. */
+export function sendCommand(worker: Notifier<CheckWorker>, command: Command): void {
+  const argument = command.slice(command.indexOf(" ") + 1);
+  if (command.startsWith("close-windows ")) worker.closeWindows(argument);
+  else if (command.startsWith("allow ")) worker.allowBatches(Number(argument));
+  else worker.execute(command);
 }

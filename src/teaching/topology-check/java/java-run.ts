@@ -16,11 +16,12 @@ import {
   type TaskEvent,
 } from "../runner.ts";
 import { workerLateError } from "./errors.ts";
-import type { JavaProcess } from "./java-process.ts";
+import { type JavaProcess, sendCommand } from "./java-process.ts";
 import type {
+  CheckListener,
   Command,
+  DeathCause,
   IdleCommand,
-  Message,
   StartCommand,
   StateMessage,
   TaskStatus,
@@ -52,11 +53,14 @@ export interface JavaRunOptions extends Pick<StartCommand, "overlay" | "readsClo
   readonly explainFailure: (code: number | null, errors: string) => Error;
 }
 
+/** Sends one message to a worker. */
+type Send = (worker: JavaProcess["notify"]) => void;
+
 interface Slot {
   java: JavaProcess | null;
   isReady: boolean;
-  /** The tuples that wait for the worker's start. */
-  inbox: string[];
+  /** The messages that wait for the worker's start. */
+  inbox: Send[];
   /** The answer to the last probe. Null means that it has not come yet. */
   status: WorkerStatus | null;
 }
@@ -198,7 +202,7 @@ export class JavaRun {
   /** A worker that is starting may have missed the command, so it gets it later. Returns false if there is none. */
   #tellTrident(command: Command | null = null): boolean {
     if (command === null) return false;
-    for (const worker of this.#slots.keys()) this.#deliver(worker, command);
+    for (const worker of this.#slots.keys()) this.#deliver(worker, (java) => sendCommand(java, command));
     return true;
   }
 
@@ -208,14 +212,14 @@ export class JavaRun {
     // Released tuples are new input, as those of a spout are.
     this.#sent = command === "release" ? [] : [...this.#sent, command];
     this.#commandMs = this.#now();
-    this.#broadcast(command);
+    this.#broadcast((java) => sendCommand(java, command));
   }
 
   /** A kill comes first. The run then comes to rest at the same pause again. */
   #endPause(): void {
     if (this.#killAtRest(this.#pauses[0] as number)) return;
     this.#pauses.shift();
-    this.#broadcast("resume");
+    this.#broadcast((java) => java.execute("resume"));
   }
 
   /** Returns false if no fault is left for this pause. */
@@ -238,7 +242,7 @@ export class JavaRun {
     const task = this.#findTask(first);
     const end = this.#replays.findIndex((each) => this.#findTask(each) !== task);
     const indexes = this.#replays.splice(0, end < 0 ? this.#replays.length : end).map(({ index }) => index);
-    if (task !== undefined) this.#broadcast(`replay ${task.id} ${indexes.join(" ")}`);
+    if (task !== undefined) this.#broadcast((java) => java.replay(task.id, indexes));
     return true;
   }
 
@@ -267,12 +271,12 @@ export class JavaRun {
     const statuses = this.#slots.flatMap(({ status }) => status ?? []);
     if (statuses.length < this.#slots.length) return null;
     for (const slot of this.#slots) slot.status = null;
-    this.#broadcast("probe");
+    this.#broadcast((java) => java.probe());
     return statuses;
   }
 
   async #close(signal: AbortSignal): Promise<void> {
-    this.#broadcast("close");
+    this.#broadcast((java) => java.execute("close"));
     const isClosed = (tasks: readonly TaskStatus[]) => tasks.every((task) => task.isClosed || task.isBlocked);
     for (
       const endMs = this.#now() + stretchTimeout(this.#options.runtime.timers, closeMsMax);
@@ -281,8 +285,8 @@ export class JavaRun {
       if ((await this.#probe(signal))?.every(({ tasks }) => isClosed(tasks)) === true) return;
   }
 
-  #broadcast(command: Command): void {
-    for (const { java, isReady } of this.#slots) if (isReady) java?.send(command);
+  #broadcast(send: Send): void {
+    for (const { java, isReady } of this.#slots) if (isReady && java !== null) send(java.notify);
   }
 
   /** Kills the worker if it runs, and starts a new one. */
@@ -302,11 +306,11 @@ export class JavaRun {
       if (this.#isOver) return;
       const java = await this.#options.takeProcess();
       slot.java = java;
-      java.onMessage = (message, characters) => this.#handle(worker, slot, message, characters);
+      java.listen(this.#createListener(worker, slot));
       void java.exited.then((code) => {
         if (slot.java === java) this.#fail(() => this.#options.explainFailure(code, java.errors.text));
       });
-      java.send(JSON.stringify(this.#createStartCommand(worker)));
+      java.notify.start(this.#createStartCommand(worker));
     };
     this.#restarts.push(restart().catch((error: unknown) => this.#fail(() => error)));
   }
@@ -326,27 +330,33 @@ export class JavaRun {
     };
   }
 
-  #handle(worker: number, slot: Slot, message: Message, characters: number): void {
-    if (message.type === "event") this.#record(message.event, characters);
-    else if (message.type === "tuple") this.#deliver(message.worker, `tuple ${message.task} ${message.base64}`);
-    else if (message.type === "checkpoint-fail") this.#counts.checkpointFails++;
-    else if (message.type === "state") this.states.push(message);
-    else if (message.type === "put") this.#put(message.key, message.text);
-    else if (message.type === "struck") this.#faults[message.fault] = null;
-    else if (message.type === "dying") this.#handleDeath(worker, message);
-    else if (message.type === "status") {
-      slot.status = message;
-      for (const { id, isLimited, hasPaused } of message.tasks) {
-        if (isLimited) this.#limited.add(id);
-        if (hasPaused) this.hasPaused = true;
-      }
-    } else if (message.type === "ready") {
-      this.#tasks = message.tasks;
-      for (const { id, component } of message.tasks) if (this.#options.spouts.includes(component)) this.#spouts.add(id);
-      slot.isReady = true;
-      this.#startedMs = this.#now();
-      for (const line of [...slot.inbox.splice(0), "probe"]) slot.java?.send(line);
-    }
+  #createListener(worker: number, slot: Slot): Omit<CheckListener, "onTopology"> {
+    return {
+      onEvent: (event) => this.#record(event),
+      onTuple: (target, task, base64) => this.#deliver(target, (java) => java.deliver(task, base64)),
+      onCheckpointFail: () => this.#counts.checkpointFails++,
+      onState: (task, id, isAsked, values) => this.states.push({ task, id, isAsked, values }),
+      onPut: (key, text) => this.#put(key, text),
+      onStruck: (fault) => {
+        this.#faults[fault] = null;
+      },
+      onDying: (cause) => this.#handleDeath(worker, cause),
+      onStatus: (status) => {
+        slot.status = status;
+        for (const { id, isLimited, hasPaused } of status.tasks) {
+          if (isLimited) this.#limited.add(id);
+          if (hasPaused) this.hasPaused = true;
+        }
+      },
+      onReady: (tasks) => {
+        this.#tasks = tasks;
+        for (const { id, component } of tasks) if (this.#options.spouts.includes(component)) this.#spouts.add(id);
+        slot.isReady = true;
+        this.#startedMs = this.#now();
+        for (const send of slot.inbox.splice(0)) this.#deliver(worker, send);
+        slot.java?.notify.probe();
+      },
+    };
   }
 
   #put(key: string, text: string | null): void {
@@ -354,14 +364,14 @@ export class JavaRun {
     else this.store.set(key, text);
   }
 
-  #deliver(worker: number, line: string): void {
+  #deliver(worker: number, send: Send): void {
     const slot = this.#slots[worker] as Slot;
-    if (slot.isReady) slot.java?.send(line);
-    else slot.inbox.push(line);
+    if (slot.isReady && slot.java !== null) send(slot.java.notify);
+    else slot.inbox.push(send);
   }
 
-  #record(event: TaskEvent, characters: number): void {
-    this.#counts.characters += characters;
+  #record(event: TaskEvent): void {
+    this.#counts.characters += JSON.stringify(event).length;
     if (this.#counts.characters > 2 * charactersMax) return;
     this.#events.push(event);
     if (event.kind === "fail") this.#hasBoltFailed = true;
@@ -375,7 +385,7 @@ export class JavaRun {
     if (event.batch?.attempt === 0) this.#counts.checkpointFails = 0;
   }
 
-  #handleDeath(worker: number, cause: Extract<Message, { type: "dying" }>): void {
+  #handleDeath(worker: number, cause: DeathCause): void {
     if ("fault" in cause) {
       const isRebalance = this.#faults[cause.fault]?.kind === "rebalance";
       this.#faults[cause.fault] = null;

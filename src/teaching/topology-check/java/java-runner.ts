@@ -260,7 +260,7 @@ async function captureTopology(
 ): Promise<CapturedTopology> {
   const java = await pool.startCapture();
   const captured = Promise.withResolvers<CapturedTopology>();
-  java.onMessage = (message) => message.type === "topology" && captured.resolve(message);
+  java.listen({ onTopology: (name, components, conf) => captured.resolve({ name, components, conf }) });
   const ended = Promise.race([captured.promise, java.exited, waitForAbort(signal).then(() => null)]);
   const topology = await withTimeout<Awaited<typeof ended> | "late">(
     context.runtime.timers,

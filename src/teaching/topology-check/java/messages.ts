@@ -1,10 +1,50 @@
-/** What storm-lab and the classes in `agent/` tell each other, one message a line. */
+/** What storm-lab and the Java package `stormlab.check` tell each other. */
 import type { ResultObject } from "../../../storm/results/values.ts";
 import type { RecordedPartition, TopicSource } from "../kafka/topic-recorder.ts";
 import type { limits } from "../limits.ts";
 import type { ComponentNode, DrpcCall, Fault, RunRecord, Scenario, TaskEvent } from "../runner.ts";
 
-/** The first line for a worker, as JSON. */
+/** The methods of CheckWorker.java and CommandLoop.java. */
+export interface CheckWorker {
+  /** Comes first, and again after each `kill`. */
+  start(command: StartCommand): void;
+  /** Asks for `onStatus`. */
+  probe(): void;
+  /** Passes on a tuple of another worker. */
+  deliver(task: number, base64: string): void;
+  /** Takes a command that has no argument. */
+  execute(command: Command): void;
+  closeWindows(component: string): void;
+  allowBatches(lastTxid: number): void;
+  /** The spout emits copies of these messages. */
+  replay(task: number, indexes: readonly number[]): void;
+  /** Ends the worker and its child processes. It returns only in a warm process, if nothing of the worker is left. */
+  kill(): void;
+}
+
+/** The events of a JVM. Capture.java sends only the first, and a worker all others. */
+export interface CheckListener {
+  onTopology(name: string, components: CapturedTopology["components"], conf: CapturedTopology["conf"]): void;
+  onReady(tasks: RunRecord["tasks"]): void;
+  onStatus(status: WorkerStatus): void;
+  onEvent(event: TaskEvent): void;
+  onTuple(worker: number, task: number, base64: string): void;
+  /** See `StateMessage`. */
+  onState(task: number, id: string, isAsked: boolean, values: ResultObject): void;
+  /** A text of RunStore.java. Null removes it. */
+  onPut(key: string, text: string | null): void;
+  /** A tuple of Storm's own spout has failed. */
+  onCheckpointFail(): void;
+  /** `fault` is a position in the scenario's list. */
+  onStruck(fault: number): void;
+  /** The worker has stopped between two steps, and waits for its kill. */
+  onDying(cause: DeathCause): void;
+}
+
+/** A fault of the scenario, or an exception of the user's code. */
+export type DeathCause = { readonly fault: number } | { readonly task: number; readonly trace: string };
+
+/** What a worker is to do. Scenario.java reads it. */
 export interface StartCommand
   extends Pick<Scenario, "placement" | "input" | "tuplesMax" | "omissions" | "recordedInput"> {
   /** The topology's name. */
@@ -35,30 +75,19 @@ export interface StartCommand
 }
 
 /**
- * The further lines, besides `tuple TASK BASE64`.
+ * What a running worker can be told.
  *
- * - `probe`: answer with a status.
  * - `tick`: each bolt that has asked for tick tuples gets one now.
  * - `expire`: all pending tuples time out. `expire-internal`: only those of Storm's own spouts.
  * - `release`: go on with the tuples of a reversed input, or with those that a fault has delayed.
  * - `resume`: the next pause is over.
- * - `replay TASK INDEX…`: the spout emits copies of these messages.
  * - `advance-watermarks`: as Storm's timer does. `advance-time`: besides, the time of a whole window passes for windows by arrival.
  * - `close-windows COMPONENT`: the input of this bolt has ended.
  * - `stop`: the spouts emit nothing more.
  * - `close`: take the last snapshots, and call `cleanup` and `close`.
  * - `allow TXID`: Trident may begin the batches up to this one. `call`: its DRPC streams get their calls.
- * - `kill`: end the worker and its child processes. Only a warm process may outlive that.
  */
-export type Command =
-  | IdleCommand
-  | "probe"
-  | "resume"
-  | `replay ${number} ${string}`
-  | "close"
-  | "kill"
-  | `allow ${number}`
-  | "call";
+export type Command = IdleCommand | "resume" | "close" | `allow ${number}` | "call";
 
 /** The commands that follow from the states of the tasks alone. */
 export type IdleCommand =
@@ -71,28 +100,8 @@ export type IdleCommand =
   | `close-windows ${string}`
   | "stop";
 
-export type Message =
-  | CapturedTopology
-  | WorkerStatus
-  | StateMessage
-  /** A text of RunStore.java. Null removes it. */
-  | { readonly type: "put"; readonly key: string; readonly text: string | null }
-  | { readonly type: "ready"; readonly tasks: RunRecord["tasks"] }
-  | { readonly type: "event"; readonly event: TaskEvent }
-  | { readonly type: "tuple"; readonly worker: number; readonly task: number; readonly base64: string }
-  /** A tuple of Storm's own spout has failed. */
-  | { readonly type: "checkpoint-fail" }
-  /** The answer to `kill`: nothing is left of the worker, and the process waits for the next `StartCommand`. */
-  | { readonly type: "killed" }
-  /** `fault` is a position in the scenario's list. */
-  | { readonly type: "struck"; readonly fault: number }
-  /** The worker has stopped between two steps, and waits for its kill: for a fault, or since the user's code has thrown. */
-  | { readonly type: "dying"; readonly fault: number }
-  | { readonly type: "dying"; readonly task: number; readonly trace: string };
-
 /** What the user's `main` has submitted. */
 export interface CapturedTopology {
-  readonly type: "topology";
   readonly name: string;
   readonly components: readonly CapturedComponent[];
   readonly conf: Readonly<Record<string, unknown>>;
@@ -132,7 +141,6 @@ export interface TridentOutline {
 
 /** What a state of Trident holds in one task, at the end of a run. */
 export interface StateMessage {
-  readonly type: "state";
   readonly task: number;
   readonly id: string;
   /** True means that the state has answered with these values. False means that they are its fields. */
@@ -141,7 +149,6 @@ export interface StateMessage {
 }
 
 export interface WorkerStatus {
-  readonly type: "status";
   /** Grows with all that the worker does. */
   readonly activity: number;
   /** True means that since the last activity, each executor has found its queue empty, and all tuples for other workers have left. */

@@ -10,7 +10,7 @@ import {
 } from "../../../storm/java/program/index.ts";
 import { zipFiles } from "../../../storm/user-code/index.ts";
 import { addStormLabToPath, formatLoggingFile, listStormJars, listUtf8Options } from "../../../tools/index.ts";
-import { JavaProcess } from "./java-process.ts";
+import { type JavaProcess, startJavaProcess } from "./java-process.ts";
 
 export interface PoolOptions {
   readonly runtime: Runtime;
@@ -59,7 +59,7 @@ export class WorkerPool implements AsyncDisposable {
   /** True at first, and after a warm process has had to end. */
   #needsWarmStandby = true;
   #started = 0;
-  #finished = Promise.resolve();
+  #archiveWork: Promise<unknown> = Promise.resolve();
 
   static async open(options: PoolOptions): Promise<WorkerPool> {
     const { runtime, folder } = options;
@@ -113,10 +113,11 @@ export class WorkerPool implements AsyncDisposable {
   /** Lets a process kill its worker. The process is kept only if it answers that nothing of the worker is left. */
   async release(java: JavaProcess): Promise<void> {
     const { timers } = this.#options.runtime;
-    const killed = Promise.withResolvers<boolean>();
-    java.onMessage = ({ type }) => type === "killed" && killed.resolve(true);
-    java.send("kill");
-    const answer = Promise.race([killed.promise, java.exited.then(() => false)]);
+    java.listen({});
+    const answer = java.call.kill().then(
+      () => true,
+      () => false,
+    );
     if (await withTimeout(timers, stretchTimeout(timers, killMsMax), answer, () => false))
       this.#standbys.warm.unshift(Promise.resolve(java));
     else {
@@ -134,20 +135,25 @@ export class WorkerPool implements AsyncDisposable {
     const { runtime, labHome, folder, program } = this.#options;
     const own = `${folder}/worker-${this.#started++}`;
     const storm = listStormJars(program.home, "lib");
-    const archive = await openLocalArchive(runtime, labHome, program.java, storm);
     // The archive fits only a class path that begins with Storm's jars.
-    const flags = [workerHeap, ...(isTrident ? [] : archive.flags), ...jvmOptions];
-    // Two workers that end together must not both begin the archive.
-    const finish = () => {
-      this.#finished = this.#finished.then(archive.finish);
-      return this.#finished;
-    };
+    const archive = isTrident
+      ? null
+      : await this.#serialize(() => openLocalArchive(runtime, labHome, program.java, storm));
+    const flags = [workerHeap, ...(archive?.flags ?? []), ...jvmOptions];
+    const finish = () => this.#serialize(async () => archive?.finish());
     return this.#start(
       flags,
       [...(isTrident ? [this.#agent.trident] : []), ...storm, this.#agent.worker, ...(kind === "new" ? jars : [])],
       ["stormlab.check.CheckWorker", folder, own, ...(kind === "warm" ? jars : [])],
       finish,
     );
+  }
+
+  /** Workers start and end together, and only one of them is to make the class archive. */
+  #serialize<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#archiveWork.then(work);
+    this.#archiveWork = result;
+    return result;
   }
 
   async #start(
@@ -164,7 +170,7 @@ export class WorkerPool implements AsyncDisposable {
       `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
     ];
     const options = [...quickStart, ...listUtf8Options(), ...properties, ...flags, ...jvmOptions];
-    const java = await JavaProcess.start(runtime, {
+    const java = await startJavaProcess(runtime, {
       program: program.java,
       args: [...options, "-cp", classPath.join(delimiter), ...args],
       env: this.#env,

@@ -16,7 +16,7 @@ it("JDK 8 compiles the classes of submit against Storm 2.3, without the default 
   await symlink(await fetchStormJars("2.3.0"), home.join("lib"));
   const runtime = createRealRuntime({ name: "test", self: { command: [] } });
   const toolchain = { runtime, labHome: home.path, stormHome: home.path, java: `${installJdk8()}/bin/java` };
-  assert.ok((await loadSupportClasses(toolchain, "launcher")).has("StormLabLauncher.class"));
-  assert.ok((await loadSupportClasses(toolchain, "bridge")).has("StormLabBridge.class"));
+  assert.ok((await loadSupportClasses(toolchain, "launcher")).has("stormlab/launcher/Launcher.class"));
+  assert.ok((await loadSupportClasses(toolchain, "bridge")).has("stormlab/bridge/RemovedMethods.class"));
   assert.deepEqual(await readdir(home.join("apache")), ["support"]);
 });

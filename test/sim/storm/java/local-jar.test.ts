@@ -2,8 +2,7 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { gzipSync } from "node:zlib";
-import { pause, replaceFile } from "../../../../src/runtime/index.ts";
+import { pause } from "../../../../src/runtime/index.ts";
 import { prepareLocalJar } from "../../../../src/storm/java/local/index.ts";
 import { posixOnly } from "../../../kit/index.ts";
 import { createMachine, failingJava, type Java, jarOptions, readProperty } from "./machine.ts";
@@ -36,17 +35,24 @@ describe("a jar in local mode", { skip: posixOnly("sh to find Java") }, () => {
     });
     assert.equal(await world.finish(program.run(), { what: "the run" }), null);
     const [args = []] = started;
-    assert.deepEqual(args.slice(-4), ["org.apache.storm.LocalCluster", "StormLabLauncher", "a.Main", "first"]);
+    assert.deepEqual(args.slice(-4), [
+      "org.apache.storm.LocalCluster",
+      "stormlab.local.LocalLauncher",
+      "a.Main",
+      "first",
+    ]);
     assert.match(args[1] ?? "", /:\/storm\/lib\/\*:/);
     assert.match(readProperty(args, "storm.local.zookeeper"), /^127\.0\.0\.1:[1-9]\d*$/);
     assert.deepEqual(lines, ["hello"]);
   });
 
   it("ends when main has returned without a topology, although Storm's local mode waits on", async () => {
-    const { world, program } = await setUp(async ({ fs, timers, clock }, args) => {
+    const { world, program } = await setUp(async ({ processes, timers, clock }) => {
+      const stdio = processes.openStdio();
+      stdio.handle({ data: () => {}, close: () => {} });
       for (;;) {
-        const status = JSON.stringify({ timeMs: clock.monotonicMs(), hasReturned: true, topologies: [] });
-        await replaceFile(fs, `${readProperty(args, "storm-lab.run.folder")}/status`, gzipSync(status));
+        const status = { timeMs: clock.monotonicMs(), hasReturned: true, topologies: [] };
+        stdio.write(Buffer.from(`${JSON.stringify({ stormLab: "event", method: "onStatus", args: [status] })}\n`));
         await pause(timers, 1000);
       }
     });

@@ -3,7 +3,7 @@
 import { dirname } from "../../../../src/platform/base/paths.ts";
 import { getPackageFolder, type Runtime } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
-import { supportFolders } from "../../../../src/storm/java/index.ts";
+import { supportJars } from "../../../../src/storm/java/index.ts";
 import { zipFiles } from "../../../../src/storm/user-code/index.ts";
 
 /** Resolves with the exit code. `runtime.log.info` prints a line to standard error. */
@@ -11,7 +11,8 @@ export type Java = (runtime: Runtime, args: readonly string[]) => Promise<number
 
 export const jarOptions = { jar: "/app.jar", argv: ["a.Main", "first"], stormHome: "/storm" };
 
-export const launcherSource = `${getPackageFolder()}/${supportFolders.launcher}/StormLabLauncher.java`;
+const sources = `${getPackageFolder()}/src/jvm/src/main/java`;
+export const launcherSource = `${sources}/stormlab/launcher/Launcher.java`;
 
 /** An abstract class `A` without members. */
 const emptyClass = Buffer.from(`cafebabe0000003400030100014107000104210002${"00".repeat(10)}`, "hex");
@@ -19,7 +20,8 @@ const emptyClass = Buffer.from(`cafebabe0000003400030100014107000104210002${"00"
 /** Writes the text of the launcher's source as its class, and an empty class for the stand-in of LocalCluster. */
 export const copyingJavac: Java = async ({ fs }, args) => {
   const folder = args[args.indexOf("-d") + 1];
-  await fs.writeFile(`${folder}/StormLabLauncher.class`, await fs.readFile(args.at(-1) ?? ""));
+  await fs.makeDirectory(`${folder}/stormlab/launcher`);
+  await fs.writeFile(`${folder}/stormlab/launcher/Launcher.class`, await fs.readFile(args.at(-1) ?? ""));
   if (!args.some((arg) => arg.endsWith("/LocalCluster.java"))) return 0;
   await fs.makeDirectory(`${folder}/org/apache/storm`);
   await fs.writeFile(`${folder}/org/apache/storm/LocalCluster.class`, emptyClass);
@@ -61,8 +63,8 @@ export async function createMachine(java: Java, compiledFor = 17, javac = copyin
     await runtime.fs.writeFile(jarOptions.jar, jar);
     await runtime.fs.makeDirectory(dirname(launcherSource));
     await runtime.fs.writeFile(launcherSource, Buffer.from("first"));
-    for (const name of ["stand-ins/LocalCluster", "stand-ins/NimbusStandIn", "submit/StormLabSubmitter"]) {
-      const path = `${getPackageFolder()}/src/storm/java/${name}.java`;
+    for (const name of [...supportJars.launcher, ...supportJars.submitter]) {
+      const path = name.endsWith(".java") ? `${sources}/${name}` : `${sources}/${name}/A.java`;
       await runtime.fs.makeDirectory(dirname(path));
       await runtime.fs.writeFile(path, Buffer.from(name));
     }

@@ -77,7 +77,7 @@ describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
         "/lab/java/local/submitter.jar:/storm/*:/storm/lib-common/*:/storm/lib-worker/*:/storm/extlib/*:/app.jar:/lab/launcher",
       ],
     );
-    assert.deepEqual(args.slice(-4), ["-Xmx1g", "StormLabSubmitter", "a.Main", "first"]);
+    assert.deepEqual(args.slice(-4), ["-Xmx1g", "stormlab.submit.Submitter", "a.Main", "first"]);
     assert.match(readProperty(args, "storm.options"), /^topology\.workers%3D2,storm-lab\.submit\.run%3Drun-\d+$/);
   });
 

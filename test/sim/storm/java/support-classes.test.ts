@@ -16,7 +16,8 @@ async function setUp(javac = copyingJavac) {
   const { fs } = runtime;
   const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "the classes" });
   const toolchain = { runtime, labHome: "/lab", java: "/jdk/bin/java", stormHome: "/storm" };
-  const load = async () => String((await loadSupportClasses(toolchain, "launcher")).get("StormLabLauncher.class"));
+  const load = async () =>
+    String((await loadSupportClasses(toolchain, "launcher")).get("stormlab/launcher/Launcher.class"));
   const write = (path: string, content: string | Uint8Array = "") =>
     finish(fs.makeDirectory(dirname(path)).then(() => fs.writeFile(path, Buffer.from(content))));
   return { fs, commands, finish, load, write };
@@ -53,7 +54,7 @@ describe("the support classes", { skip: posixOnly("the paths of the simulated ma
   it("need no compiler if the release has the jar of the same sources", async () => {
     const { fs, finish, load, write } = await setUp(noCompiler);
     const { releasedJar } = await finish(findSupportSources(fs, "launcher"));
-    await write(releasedJar, await zipFiles(new Map([["StormLabLauncher.class", Buffer.from("released")]])));
+    await write(releasedJar, await zipFiles(new Map([["stormlab/launcher/Launcher.class", Buffer.from("released")]])));
     assert.equal(await finish(load()), "released");
     await write(launcherSource, "second");
     await assert.rejects(finish(load()), { code: "SL-APACHE-JAVA" });

@@ -1,25 +1,80 @@
-/** Checks when a supervisor makes an archive of Storm's classes for its Java workers. */
-
+/** Tests the steps from a first JVM to a class archive, with a simulated `java`. */
 import assert from "node:assert/strict";
-import { it } from "node:test";
+import { describe, it } from "node:test";
+import type { Runtime } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
-import { createClassArchive } from "../../../../src/storm/java/daemon/class-archive.ts";
-import { posixOnly } from "../../../kit/index.ts";
+import { createWorkerArchive } from "../../../../src/storm/java/daemon/worker-archive.ts";
+import { openClassArchive } from "../../../../src/storm/java/index.ts";
 
-function getFirstOptions(env: Record<string, string>): Promise<string[]> {
+const executor = "org/apache/storm/executor/Executor\n";
+const readOption = (args: readonly string[], name: string) =>
+  args.find((arg) => arg.startsWith(`-XX:${name}=`))?.split("=")[1] ?? "";
+
+/** The dump of this `java` is a copy of the list. */
+async function setUp({ env = {}, jvmFolder = "lib", verifyCode = 0 } = {}) {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
-  const { runtime } = world.start({ host: "a", name: "supervisor", env });
-  const ask = async () => {
-    await runtime.fs.makeDirectory("/jdk/lib/server");
-    await runtime.fs.writeFile("/jdk/lib/server/classes.jsa", Buffer.from(""));
-    return createClassArchive(runtime, "/storm")("/jdk");
+  const java = async ({ fs }: Runtime, args: readonly string[]) => {
+    if (!args.includes("-Xshare:dump")) return verifyCode;
+    await fs.writeFile(
+      readOption(args, "SharedArchiveFile"),
+      await fs.readFile(readOption(args, "SharedClassListFile")),
+    );
+    return 0;
   };
-  return world.finish(ask(), { what: "the options" });
+  for (const program of ["nice", "/jdk/bin/java"]) world.registerProgram(program, java);
+  const { runtime } = world.start({ host: "a", env });
+  const { fs } = runtime;
+  const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "the archive" });
+  await finish(fs.makeDirectory(`/jdk/${jvmFolder}/server`));
+  await finish(fs.writeFile(`/jdk/${jvmFolder}/server/classes.jsa`, Buffer.alloc(0)));
+  const open = () =>
+    finish(openClassArchive(runtime, { javaHome: "/jdk", prefix: "/lab/a", classPath: [], isDetached: true }));
+  const load = (flags: readonly string[], classes: string) =>
+    finish(fs.writeFile(readOption(flags, "DumpLoadedClassList"), Buffer.from(classes)));
+  const runFirst = async (classes: string) => {
+    const archive = await open();
+    await load(archive.flags, classes);
+    await finish(archive.finish());
+    await world.run({ forMs: 1000 });
+  };
+  return { world, runtime, finish, open, load, runFirst };
 }
 
-it("the first Java worker dumps its class list, unless the user has set a shared class archive", {
-  skip: posixOnly("sh"),
-}, async () => {
-  assert.match(`${await getFirstOptions({ JAVA_TOOL_OPTIONS: "-Xss1m" })}`, /^-XX:DumpLoadedClassList=\/storm\//);
-  assert.deepEqual(await getFirstOptions({ JAVA_TOOL_OPTIONS: "-Xss1m -XX:SharedArchiveFile=/own.jsa" }), []);
+describe("a class archive", () => {
+  for (const jvmFolder of ["lib", "bin"])
+    it(`serves the second run of a JVM in ${jvmFolder}, and has the whole lines of the first`, async () => {
+      const { runtime, finish, open, runFirst } = await setUp({ jvmFolder });
+      await runFirst(`${executor}java/la`);
+      const archive = readOption((await open()).flags, "SharedArchiveFile");
+      assert.equal(Buffer.from(await finish(runtime.fs.readFile(archive))).toString(), executor);
+      assert.equal((await finish(runtime.fs.list("/lab"))).length, 1);
+    });
+
+  it("is not made from a run that has ended early", async () => {
+    const { open, runFirst } = await setUp();
+    await runFirst("java/lang/Object\n");
+    assert.equal((await open()).isListing, true);
+  });
+
+  it("is not used if Java refuses the dump, and is tried again after an hour", async () => {
+    const { world, open, runFirst } = await setUp({ verifyCode: 1 });
+    await runFirst(executor);
+    assert.deepEqual((await open()).flags, []);
+    await world.run({ forMs: 3_600_000 });
+    assert.equal((await open()).isListing, true);
+  });
+
+  it("does not override the user's own", async () => {
+    const { open } = await setUp({ env: { JAVA_TOOL_OPTIONS: "-Xss1m -XX:SharedArchiveFile=/own.jsa" } });
+    assert.deepEqual((await open()).flags, []);
+  });
+
+  it("is made from one worker while that runs", async () => {
+    const { world, runtime, finish, load } = await setUp({ env: { JAVA_TOOL_OPTIONS: "-Xss1m" } });
+    const listFlags = createWorkerArchive(runtime, "/storm");
+    await load(await finish(listFlags("/jdk")), executor);
+    assert.deepEqual(await finish(listFlags("/jdk")), []);
+    await world.run({ forMs: 10_000 });
+    assert.match(readOption(await finish(listFlags("/jdk")), "SharedArchiveFile"), /^\/storm\/classes-\w+\.jsa$/);
+  });
 });

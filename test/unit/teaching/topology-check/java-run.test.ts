@@ -3,24 +3,26 @@ import { it } from "node:test";
 import type { Runtime } from "../../../../src/runtime/index.ts";
 import type { JavaProcess } from "../../../../src/teaching/topology-check/java/java-process.ts";
 import { JavaRun } from "../../../../src/teaching/topology-check/java/java-run.ts";
-import type { Message } from "../../../../src/teaching/topology-check/java/messages.ts";
+import type { CheckListener } from "../../../../src/teaching/topology-check/java/messages.ts";
 
 /** An idle worker, whose spout has one pending tuple until that expires. */
 function createWorker(commands: string[]): JavaProcess {
-  const worker = {
-    onMessage: (_: Message) => {},
-    exited: new Promise(() => {}),
-    send: (line: string) => {
+  let listener: CheckListener;
+  const notify = {
+    start: () => listener.onReady([]),
+    execute: (command: string) => commands.push(command),
+    probe: () => {
       const pending = Number(!commands.includes("expire"));
       const isClosed = commands.includes("close");
       const flags = { isSpout: true, isInternal: false, hasThreads: false, hasTicks: false, isBlocked: false };
       const tasks = [{ id: 1, component: "orders", pending, held: 0, isClosed, ...flags }];
-      if (line.startsWith("{")) worker.onMessage({ type: "ready", tasks: [] });
-      else if (line === "probe") worker.onMessage({ type: "status", activity: commands.length, isIdle: true, tasks });
-      else commands.push(line);
+      listener.onStatus({ activity: commands.length, isIdle: true, tasks });
     },
   };
-  return worker as unknown as JavaProcess;
+  const listen = (given: CheckListener) => {
+    listener = given;
+  };
+  return { notify, listen, exited: new Promise(() => {}) } as unknown as JavaProcess;
 }
 
 it("a status from before a timeout causes no second one, which would fail the replay", async () => {

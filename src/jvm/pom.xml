@@ -1,0 +1,72 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!--
+  The classes that storm-lab runs inside a JVM. This file is for IDEs and for `npm run java`.
+  storm-lab itself compiles the sources without Maven, into the jars that support-sources.ts lists.
+-->
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+
+  <groupId>stormlab</groupId>
+  <artifactId>storm-lab-jvm</artifactId>
+  <version>0-SNAPSHOT</version>
+
+  <properties>
+    <!-- Clusters with an older Storm 2 still run Java 8. -->
+    <maven.compiler.release>8</maven.compiler.release>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <storm.version>2.8.3</storm.version>
+    <output.directory>${project.basedir}/target</output.directory>
+  </properties>
+
+  <dependencies>
+    <!-- It brings ASM, Kryo and Log4j. The classes may use nothing that is not among Storm's own jars. -->
+    <dependency>
+      <groupId>org.apache.storm</groupId>
+      <artifactId>storm-server</artifactId>
+      <version>${storm.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <version>5.11.4</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <directory>${output.directory}</directory>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <version>3.13.0</version>
+        <configuration>
+          <proc>none</proc>
+          <failOnWarning>true</failOnWarning>
+          <compilerArgs>
+            <!-- These three are about the age of Java 8 and about Storm's jars, and not about the sources. -->
+            <arg>-Xlint:all,-options,-path,-classfile</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>3.5.2</version>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>2.46.1</version>
+        <configuration>
+          <lineEndings>UNIX</lineEndings>
+          <java>
+            <palantirJavaFormat>
+              <version>2.71.0</version>
+              <formatJavadoc>true</formatJavadoc>
+            </palantirJavaFormat>
+          </java>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,38 @@
+package stormlab.channel;
+
+import java.util.List;
+import java.util.Map;
+import org.apache.storm.utils.Utils;
+
+/** An event or a call from storm-lab. Its form is that of the Runtime's channel.ts. */
+public final class Message {
+    private final Map<String, Object> fields;
+
+    Message(String line) {
+        fields = Utils.parseJson(line);
+    }
+
+    /** Returns the name of a method of the TypeScript interface that describes this JVM. */
+    public String getMethod() {
+        return (String) fields.get("method");
+    }
+
+    /** Returns an argument that is a String, a Boolean, a List, a Map or null. */
+    @SuppressWarnings("unchecked")
+    public <T> T getArgument(int index) {
+        return (T) ((List<?>) fields.get("args")).get(index);
+    }
+
+    /** Returns an argument that is a number. */
+    public int getInt(int index) {
+        return this.<Number>getArgument(index).intValue();
+    }
+
+    String formatResult() {
+        return Json.format(Json.object("stormLab", "result", "id", fields.get("id")));
+    }
+
+    static String formatEvent(String method, Object... args) {
+        return "{\"stormLab\":\"event\",\"method\":\"" + method + "\",\"args\":" + Json.format(args) + "}";
+    }
+}

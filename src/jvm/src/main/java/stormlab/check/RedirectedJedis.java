@@ -1,0 +1,67 @@
+package stormlab.check;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import stormlab.channel.Json;
+
+/**
+ * The classes of Jedis call these methods in place of Java's; see private-redis.ts. Each connection then goes to the
+ * check's own Redis.
+ */
+public final class RedirectedJedis {
+    private static final int PORT = Integer.getInteger("storm-lab.check.redis", 0);
+
+    /** Any other command counts as a write. */
+    private static final Pattern READS =
+            Pattern.compile("PING|QUIT|SELECT|CLIENT|HELLO|INFO|AUTH|TIME|DBSIZE|MULTI|(UN)?WATCH|KEYS|TYPE"
+                    + "|P?TTL|H?M?GET(ALL|BIT|RANGE)?|H?EXISTS|H(KEYS|VALS)|(H|L|STR)LEN|[HSZ]?SCAN"
+                    + "|L(RANGE|INDEX)|S(M?ISMEMBER|MEMBERS)|[SZ]CARD"
+                    + "|Z(SCORE|(REV)?RANK|(REV)?RANGE(BY\\w+)?)|(Z|PF|BIT)COUNT");
+
+    private RedirectedJedis() {}
+
+    public static InetAddress[] getAllByName(String host) {
+        return new InetAddress[] {InetAddress.getLoopbackAddress()};
+    }
+
+    public static void connect(Socket socket, SocketAddress named, int timeoutMs) throws IOException {
+        socket.connect(new InetSocketAddress("127.0.0.1", PORT), timeoutMs);
+    }
+
+    public static OutputStream getOutputStream(Socket socket) throws IOException {
+        return new RedisCommandStream(socket.getOutputStream(), RedirectedJedis::record);
+    }
+
+    /**
+     * A write is a step of its task, unless a state of Storm makes it. Such a state is asked for its values, so its
+     * keys are left out.
+     */
+    private static void record(List<String> words) {
+        WatchedTask task = WatchedTask.CURRENT.get();
+        if (task == null || READS.matcher(words.get(0).toUpperCase(Locale.ROOT)).matches()) {
+            return;
+        }
+        boolean isOfState = task.isInMapState
+                || Arrays.stream(new Throwable().getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().contains(".storm.redis.state."));
+        if (!isOfState) {
+            task.step("write", Json.object("text", "Redis"));
+            return;
+        }
+        // MSET has pairs of a key and a value. Any other command of a state has one key, which comes first.
+        int stride = words.get(0).equalsIgnoreCase("MSET") ? 2 : words.size();
+        for (int at = 1; at < words.size(); at += stride) {
+            if (RunStore.get("redis/" + words.get(at)) == null) {
+                RunStore.put("redis/" + words.get(at), "");
+            }
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package stormlab.check;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.apache.storm.daemon.worker.Worker;
+import org.apache.storm.utils.Utils;
+
+/**
+ * Lets one Java run worker after worker. The process ends whenever the end of a worker might differ from {@code kill
+ * -9}. See decision 121.
+ */
+final class WarmProcess {
+    /** The threads of a killed worker have so long to stop. */
+    private static final long STOP_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Storm and Java keep a little of each worker. */
+    private static final int WORKERS_MAX = 100;
+
+    /**
+     * All workers of a process share Storm's MetricStatTimer, and the threads in which Java waits for child processes.
+     * The timer of a JedisPool only closes idle connections.
+     */
+    private static final String SHARED_THREADS = "metric/stat timer|process reaper.*|commons-pool-.*";
+
+    private static Set<Thread> threadsBefore;
+    private static int workers;
+
+    private WarmProcess() {}
+
+    /**
+     * Gives this thread, and those that it starts, new copies of the classes in these jars. Their static fields begin
+     * empty.
+     */
+    static URLClassLoader loadClasses(List<String> jars) throws IOException {
+        URL[] urls = new URL[jars.size()];
+        for (int i = 0; i < urls.length; i++) {
+            urls[i] = new File(jars.get(i)).toURI().toURL();
+        }
+        URLClassLoader loader = new URLClassLoader(urls);
+        Utils.setClassLoaderForJavaDeSerialize(loader);
+        Thread.currentThread().setContextClassLoader(loader);
+        threadsBefore = Thread.getAllStackTraces().keySet();
+        return loader;
+    }
+
+    /**
+     * Returns only if nothing of the worker is left. It calls neither {@code close} nor {@code cleanup} of the user.
+     */
+    static void kill(Worker worker) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + STOP_NS;
+        for (WatchedTask task : WatchedTask.ALL) {
+            if (task.hasThreads || task.isBlocked()) {
+                halt();
+            }
+        }
+        workers++;
+        if (workers == WORKERS_MAX) {
+            halt();
+        }
+        Activity.markKilled();
+        // The user's code must not see the interruption.
+        for (WatchedTask task : WatchedTask.ALL) {
+            while (task.isInUserCode) {
+                if (System.nanoTime() > deadlineNs) {
+                    halt();
+                }
+                Thread.sleep(1);
+            }
+        }
+        // Storm would interrupt and await its threads one after the other.
+        for (Thread thread : listThreads()) {
+            thread.interrupt();
+        }
+        worker.shutdown();
+        for (Thread thread : listThreads()) {
+            TimeUnit.NANOSECONDS.timedJoin(thread, STOP_NS);
+            if (thread.isAlive()) {
+                halt();
+            }
+        }
+        if (!listThreads().isEmpty()) {
+            halt();
+        }
+        WatchedTask.ALL.clear();
+        Activity.reset();
+    }
+
+    /** Returns what a thread of a killed worker throws. Storm's loops end quietly when an interruption is the cause. */
+    static Error createKillError() {
+        Error error = new Error(new InterruptedException());
+        // A `finally` block might flush a file, which `kill -9` never does.
+        if (Scenario.current().reachesOutside()) {
+            for (StackTraceElement frame : error.getStackTrace()) {
+                if (Scenario.current().isOwnClass(frame.getClassName())) {
+                    halt();
+                }
+            }
+        }
+        return error;
+    }
+
+    static void halt() {
+        Runtime.getRuntime().halt(0);
+    }
+
+    private static List<Thread> listThreads() {
+        List<Thread> threads = new ArrayList<>(Thread.getAllStackTraces().keySet());
+        threads.removeIf(
+                thread -> threadsBefore.contains(thread) || thread.getName().matches(SHARED_THREADS));
+        return threads;
+    }
+}

@@ -1,0 +1,381 @@
+package stormlab.check;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.ConcurrentModificationException;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+import org.apache.storm.Config;
+import org.apache.storm.generated.ComponentObject;
+import org.apache.storm.generated.ShellComponent;
+import org.apache.storm.state.InMemoryKeyValueState;
+import org.apache.storm.task.IBolt;
+import org.apache.storm.task.OutputCollector;
+import org.apache.storm.task.ShellBolt;
+import org.apache.storm.task.TopologyContext;
+import org.apache.storm.topology.IComponent;
+import org.apache.storm.topology.StatefulBoltExecutor;
+import org.apache.storm.topology.WindowedBoltExecutor;
+import org.apache.storm.trident.topology.TridentBoltExecutor;
+import org.apache.storm.tuple.Tuple;
+import org.apache.storm.utils.ObjectReader;
+import org.apache.storm.utils.TupleUtils;
+import stormlab.channel.Channel;
+import stormlab.channel.Json;
+import stormlab.reflect.Reflection;
+
+/**
+ * Wraps a bolt of the user. It loses or holds back a tuple, as the scenario says, and takes snapshots of the bolt's
+ * maps.
+ */
+final class WatchedBolt extends WatchedTask implements IBolt {
+    private static final long serialVersionUID = 1L;
+
+    /** Another thread may change a map while it is copied. */
+    private static final int COPY_ATTEMPTS = 100;
+
+    /** A larger map is a table to look things up in. The tuples of one run make no such totals. */
+    private static final int ENTRIES_MAX = 100_000;
+
+    /** The number of each executed tuple. */
+    private final Map<Tuple, Integer> inputs = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    private final Set<Integer> pending = ConcurrentHashMap.newKeySet();
+    private final Queue<Tuple> held = new ConcurrentLinkedQueue<>();
+    private transient IBolt bolt;
+
+    /** Null means that the bolt has none. */
+    private transient Windows windows;
+
+    private transient List<WatchedState> states;
+    private int arrived;
+
+    WatchedBolt(ComponentObject code) {
+        super(code);
+    }
+
+    @Override
+    public void prepare(Map<String, Object> conf, TopologyContext context, OutputCollector collector) {
+        tickSecs = ObjectReader.getInt(conf.get(Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS), 0);
+        guard(() -> {
+            Object object = create(context);
+            bolt = object instanceof ShellComponent ? new ShellBolt((ShellComponent) object) : (IBolt) object;
+            // Trident's ticks only let it forget old batches.
+            if (bolt instanceof TridentBoltExecutor) {
+                tickSecs = 0;
+            }
+            for (Object layer : unwrap(bolt)) {
+                if (!(layer instanceof ShellBolt)) {
+                    continue;
+                }
+                Subprocess.prepareLaunch(layer, ShellBolt.class, this, context);
+                subprocess = new Subprocess((ShellBolt) layer, this);
+            }
+            WindowedBoltExecutor windowed = findWindowed(bolt);
+            bolt.prepare(windowed == null ? conf : Windows.configure(conf), context, new Collector(collector));
+            if (windowed != null) {
+                windows = new Windows(windowed, conf);
+            }
+            if (subprocess != null) {
+                subprocess.start();
+            }
+            states = WatchedState.watchAll(bolt, this, conf);
+            start();
+        });
+    }
+
+    @Override
+    public void execute(Tuple tuple) {
+        guard(() -> {
+            if (!isInternal(tuple.getSourceStreamId())) {
+                receive(tuple);
+            } else if (!(bolt instanceof TridentBoltExecutor)) {
+                call(tuple);
+            } else if (!TupleUtils.isTick(tuple)) {
+                // The end of a batch must not overtake its tuples.
+                if (held.isEmpty()) {
+                    process(tuple);
+                } else {
+                    held.add(tuple);
+                }
+            }
+        });
+    }
+
+    /** Loses the tuple, holds it back, or processes it. No tuple overtakes one that is held. */
+    private void receive(Tuple tuple) {
+        int fault = findFault("tuple", arrived++);
+        String kind = null;
+        if (fault != Scenario.NO_FAULT) {
+            kind = Scenario.current().getFaultKind(fault);
+            Channel.send("onStruck", fault);
+            record(kind, describeInput(tuple));
+        }
+        if ("loss".equals(kind)) {
+            return;
+        }
+        if ("timeout".equals(kind) || !held.isEmpty()) {
+            held.add(tuple);
+        } else {
+            process(tuple);
+        }
+    }
+
+    private static Map<String, Object> describeInput(Tuple tuple) {
+        return Json.object(
+                "source", tuple.getSourceTask(), "stream", tuple.getSourceStreamId(), "values", tuple.getValues());
+    }
+
+    private void call(Tuple tuple) {
+        bolt.execute(tuple);
+        if (subprocess != null) {
+            subprocess.awaitWork();
+        }
+    }
+
+    private void process(Tuple tuple) {
+        isWorking = true;
+        if (isInternal(tuple.getSourceStreamId())) {
+            Trident.seek(bolt, tuple);
+            call(tuple);
+            return;
+        }
+        int input = inputs.size();
+        // Snapshots become rarer: they come before the inputs 0, 1, 2, 4, 8 and so on.
+        boolean isSnapshotDue = Integer.bitCount(input) <= 1;
+        if (Scenario.current().isReference() && isSnapshotDue) {
+            takeSnapshot();
+        }
+        boolean isTracked = !tuple.getMessageId().getAnchors().isEmpty();
+        Map<String, Object> event = describeInput(tuple);
+        event.put("input", input);
+        event.put("isTracked", isTracked);
+        step(() -> inputs.put(tuple, input), "execute", event);
+        if (isTracked) {
+            pending.add(input);
+        }
+        call(tuple);
+        record("return", Json.object("input", input));
+    }
+
+    private void takeSnapshot() {
+        List<Object> layers = unwrap(bolt);
+        Object object = layers.get(layers.size() - 1);
+        Map<String, Object> fields = new LinkedHashMap<>();
+        String windowState = null;
+        for (Field field : Reflection.listFields(object)) {
+            if (Modifier.isStatic(field.getModifiers()) && !showsStatics()) {
+                continue;
+            }
+            Object value = Reflection.read(field, object);
+            Map<String, Object> numbers = copyNumbers(value);
+            if (numbers == null) {
+                continue;
+            }
+            fields.put(field.getName(), numbers);
+            if (!numbers.isEmpty() && windows != null && value instanceof InMemoryKeyValueState) {
+                windowState = field.getName();
+            }
+        }
+        record("snapshot", Json.object("published", Json.object(), "fields", fields, "windowState", windowState));
+    }
+
+    /** Returns null if the bolt has no windows. */
+    static WindowedBoltExecutor findWindowed(Object bolt) {
+        for (Object layer : unwrap(bolt)) {
+            if (layer instanceof WindowedBoltExecutor) {
+                return (WindowedBoltExecutor) layer;
+            }
+        }
+        return null;
+    }
+
+    /** Returns Storm's own wrappers, such as BasicBoltExecutor, and at last the user's object inside them. */
+    private static List<Object> unwrap(Object object) {
+        List<Object> layers = new ArrayList<>(Collections.singleton(object));
+        if (!object.getClass().getName().matches("org\\.apache\\.storm\\.(topology|coordination)\\..*")) {
+            return layers;
+        }
+        for (Field field : Reflection.listFields(object)) {
+            if (layers.size() == 1
+                    && IComponent.class.isAssignableFrom(field.getType())
+                    && Reflection.read(field, object) != null) {
+                layers.addAll(unwrap(Reflection.read(field, object)));
+            }
+        }
+        return layers;
+    }
+
+    /** Returns null if the value is no map of numbers. */
+    private static Map<String, Object> copyNumbers(Object value) {
+        if (!(value instanceof Map || value instanceof InMemoryKeyValueState)) {
+            return null;
+        }
+        if (value instanceof Map && ((Map<?, ?>) value).size() > ENTRIES_MAX) {
+            return null;
+        }
+        for (int attempt = 0; attempt < COPY_ATTEMPTS; attempt++) {
+            try {
+                Map<String, Object> numbers = new LinkedHashMap<>();
+                for (Object each : value instanceof Map ? ((Map<?, ?>) value).entrySet() : (Iterable<?>) value) {
+                    Map.Entry<?, ?> entry = (Map.Entry<?, ?>) each;
+                    if (!(entry.getValue() instanceof Number)
+                            || !Double.isFinite(((Number) entry.getValue()).doubleValue())) {
+                        return null;
+                    }
+                    numbers.put(Json.toText(entry.getKey()), ((Number) entry.getValue()).doubleValue());
+                }
+                return numbers;
+            } catch (ConcurrentModificationException changed) {
+                Thread.yield();
+            }
+        }
+        return null;
+    }
+
+    private List<Integer> emit(
+            String stream, Collection<Tuple> anchors, List<Object> values, Supplier<List<Integer>> send) {
+        if (isInternal(stream)) {
+            return send.get();
+        }
+        List<Integer> numbers = new ArrayList<>();
+        if (anchors != null) {
+            for (Tuple anchor : anchors) {
+                if (inputs.containsKey(anchor)) {
+                    numbers.add(inputs.get(anchor));
+                }
+            }
+        }
+        return step(
+                send, "emit", Json.object("stream", stream, "values", values, "messageId", null, "anchors", numbers));
+    }
+
+    private void settle(String kind, Tuple tuple, Runnable send) {
+        Integer input = inputs.get(tuple);
+        if (input == null) {
+            send.run();
+        } else {
+            step(
+                    () -> {
+                        send.run();
+                        return pending.remove(input);
+                    },
+                    kind,
+                    Json.object("input", input));
+        }
+    }
+
+    @Override
+    public void cleanup() {
+        if (windows != null) {
+            windows.stopTimer();
+        }
+    }
+
+    @Override
+    boolean isSpout() {
+        return false;
+    }
+
+    @Override
+    int countPending() {
+        return pending.size();
+    }
+
+    @Override
+    int countHeld() {
+        return held.size();
+    }
+
+    @Override
+    void obey(Command command) {
+        if (command == Command.RELEASE) {
+            for (Tuple tuple = held.poll(); tuple != null; tuple = held.poll()) {
+                process(tuple);
+            }
+        }
+        if (windows == null) {
+            return;
+        }
+        isWorking = true;
+        if (command == Command.ADVANCE_WATERMARKS || command == Command.ADVANCE_TIME) {
+            windows.advanceWatermark();
+        }
+        if (command == Command.ADVANCE_TIME) {
+            windows.advanceClock();
+        }
+        if (command == Command.CLOSE_WINDOWS) {
+            windows.close();
+        }
+    }
+
+    @Override
+    Map<String, Object> describe() {
+        Map<String, Object> status = super.describe();
+        if (!isStarted) {
+            return status;
+        }
+        // A program that holds tuples may have threads of its own.
+        if (subprocess != null && !pending.isEmpty()) {
+            status.put("hasThreads", true);
+        }
+        if (windows != null) {
+            status.put("inWindows", windows.countTuples());
+        }
+        if (bolt instanceof StatefulBoltExecutor) {
+            status.put("awaitsState", !(Boolean) Reflection.get(StatefulBoltExecutor.class, bolt, "boltInitialized"));
+        }
+        return status;
+    }
+
+    @Override
+    void finish() {
+        takeSnapshot();
+        for (WatchedState state : states) {
+            state.report();
+        }
+        bolt.cleanup();
+    }
+
+    private final class Collector extends OutputCollector {
+        private final OutputCollector storm;
+
+        Collector(OutputCollector storm) {
+            super(storm);
+            this.storm = storm;
+        }
+
+        @Override
+        public List<Integer> emit(String stream, Collection<Tuple> anchors, List<Object> values) {
+            return WatchedBolt.this.emit(stream, anchors, values, () -> storm.emit(stream, anchors, values));
+        }
+
+        @Override
+        public void emitDirect(int task, String stream, Collection<Tuple> anchors, List<Object> values) {
+            WatchedBolt.this.emit(stream, anchors, values, () -> {
+                storm.emitDirect(task, stream, anchors, values);
+                return null;
+            });
+        }
+
+        @Override
+        public void ack(Tuple input) {
+            settle("ack", input, () -> storm.ack(input));
+        }
+
+        @Override
+        public void fail(Tuple input) {
+            settle("fail", input, () -> storm.fail(input));
+        }
+    }
+}

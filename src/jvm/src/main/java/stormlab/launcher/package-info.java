@@ -1,0 +1,2 @@
+/** Runs a program's {@code main}, and ends the JVM when that fails or is told to stop. See decision 063. */
+package stormlab.launcher;

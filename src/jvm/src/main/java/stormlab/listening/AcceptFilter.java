@@ -1,0 +1,81 @@
+package stormlab.listening;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.apache.storm.shade.io.netty.channel.Channel;
+import org.apache.storm.shade.io.netty.channel.ChannelHandlerContext;
+import org.apache.storm.shade.io.netty.channel.ChannelInboundHandlerAdapter;
+
+/**
+ * Checks each accepted connection against the allow list. Netty reads from a connection only after this handler has
+ * passed it on. All of this runs in the one thread that accepts, which never waits for a name.
+ */
+final class AcceptFilter extends ChannelInboundHandlerAdapter {
+    /**
+     * An unknown address waits so long for names that are being looked up. A later answer counts for its next
+     * connection.
+     */
+    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final long POLL_MS = 10;
+
+    /**
+     * Each waiting connection holds a file descriptor. Further ones are refused at once, and Storm's client connects
+     * again.
+     */
+    private static final int WAITING_MAX = 256;
+
+    private final AllowList list;
+    private int waiting;
+
+    AcceptFilter(Path file) {
+        list = new AllowList(file);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object accepted) {
+        Channel connection = (Channel) accepted;
+        InetSocketAddress remote = (InetSocketAddress) connection.remoteAddress();
+        InetSocketAddress local = (InetSocketAddress) connection.localAddress();
+        // Netty has no addresses for a connection that has ended already.
+        if (remote == null || local == null) {
+            connection.unsafe().closeForcibly();
+            return;
+        }
+        InetAddress from = remote.getAddress();
+        if (from.isLoopbackAddress() || from.equals(local.getAddress())) {
+            context.fireChannelRead(connection);
+            return;
+        }
+        list.reload();
+        // A known address causes a lookup, too, so that it does not stay allowed after its host has given it up.
+        list.lookUpNames();
+        decide(context, connection, from, local.getPort(), System.nanoTime());
+    }
+
+    private void decide(
+            ChannelHandlerContext context, Channel connection, InetAddress from, int port, long acceptedNanos) {
+        // This is asked first, so that an answer between the two questions is not missed.
+        boolean mayChange = list.isLookingUp();
+        if (list.allows(from)) {
+            context.fireChannelRead(connection);
+        } else if (mayChange && waiting < WAITING_MAX && System.nanoTime() - acceptedNanos < WAIT_NANOS) {
+            waiting++;
+            Runnable again = () -> {
+                waiting--;
+                if (context.channel().isOpen()) {
+                    decide(context, connection, from, port, acceptedNanos);
+                } else {
+                    connection.unsafe().closeForcibly();
+                }
+            };
+            context.executor().schedule(again, POLL_MS, TimeUnit.MILLISECONDS);
+        } else {
+            RefusalLog.add(from, port);
+            // The connection has no event loop yet, which `close` needs. Netty's own acceptor does the same.
+            connection.unsafe().closeForcibly();
+        }
+    }
+}

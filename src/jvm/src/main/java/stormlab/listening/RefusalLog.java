@@ -1,0 +1,34 @@
+package stormlab.listening;
+
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.storm.shade.io.netty.util.NetUtil;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs refused connections, each address and port once a minute. Strangers can fill neither the disk nor the memory.
+ */
+final class RefusalLog {
+    private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
+    private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int LINES_PER_PERIOD_MAX = 20;
+
+    /** The lines of the last period, with their times. */
+    private static final Map<String, Long> RECENT = new HashMap<>();
+
+    private RefusalLog() {}
+
+    static synchronized void add(InetAddress from, int port) {
+        long now = System.nanoTime();
+        RECENT.values().removeIf(logged -> now - logged >= PERIOD_NANOS);
+        // storm-lab's daemons log the same sentence. Unlike Java, Netty writes IPv6 in the short form, as they do.
+        String line = "Refused a connection from " + NetUtil.toAddressString(from) + " to port " + port
+                + ": the address is not on the cluster's allow list";
+        if (RECENT.size() < LINES_PER_PERIOD_MAX && RECENT.putIfAbsent(line, now) == null) {
+            LOG.warn(line);
+        }
+    }
+}

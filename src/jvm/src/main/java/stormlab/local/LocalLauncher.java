@@ -1,0 +1,114 @@
+package stormlab.local;
+
+import java.io.File;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.storm.utils.ObjectReader;
+import stormlab.channel.Channel;
+import stormlab.channel.Message;
+import stormlab.launcher.Launcher;
+
+/** Runs the program of a local run, and serves the methods of {@code LocalJvm} in run-status.ts. */
+public final class LocalLauncher {
+    private static volatile Integer zooKeeperPort;
+
+    private LocalLauncher() {}
+
+    /** Takes the program's class and its arguments. A JVM that starts ahead of its program gets them by the channel. */
+    public static void main(String[] args) {
+        try {
+            ignoreInterrupt();
+            Channel.open(ProgramStreams.createSilentInput(), ProgramStreams.shieldFromClose(System.out));
+            Message start = Channel.receive();
+            zooKeeperPort = ObjectReader.getInt(start.getArgument(0), null);
+            Map<String, List<String>> program = start.getArgument(1);
+            String[] argv = program == null ? args : loadProgram(program);
+            Launcher.startDaemon("storm-lab-launcher", LocalLauncher::serve);
+            Monitor.start();
+            Launcher.main(argv);
+            Monitor.noteMainReturned();
+        } catch (Throwable thrown) {
+            Launcher.exitWith(thrown);
+        }
+    }
+
+    /** Returns the port of the ZooKeeper server that storm-lab runs for the components, if they may need one. */
+    public static Optional<Integer> getZooKeeperPort() {
+        return Optional.ofNullable(zooKeeperPort);
+    }
+
+    /** Adds the jars of a {@code LocalProgram} to the class path. Returns its class and arguments. */
+    private static String[] loadProgram(Map<String, List<String>> program) throws ReflectiveOperationException {
+        List<String> jars = new ArrayList<>(program.get("front"));
+        jars.addAll(program.get("jars"));
+        // Java's own agents add jars with this method.
+        ClassLoader loader = ClassLoader.getSystemClassLoader();
+        Method append = loader.getClass().getDeclaredMethod("appendToClassPathForInstrumentation", String.class);
+        append.setAccessible(true);
+        for (String jar : jars) {
+            append.invoke(loader, jar);
+            System.setProperty("java.class.path", System.getProperty("java.class.path") + File.pathSeparator + jar);
+        }
+
+        System.setProperty("storm.jar", program.get("jars").get(0));
+        return program.get("argv").toArray(new String[0]);
+    }
+
+    private static void serve() {
+        LastTicks lastTicks = new LastTicks();
+        try {
+            while (true) {
+                Message message = Channel.receive();
+                switch (message.getMethod()) {
+                    case "hurry":
+                        SpoutWaitStrategy.skipPauses(message.getInt(0));
+                        break;
+                    case "sendLastTicks":
+                        lastTicks.start(message.getArgument(0), message.getArgument(1));
+                        break;
+                    case "closeWorkers":
+                        lastTicks.cancel();
+                        closeWorkers(message);
+                        break;
+                    default:
+                        throw new IllegalArgumentException("unknown method " + message.getMethod());
+                }
+            }
+        } catch (Throwable thrown) {
+            // A component's own exception lies below those of the reflective call.
+            boolean isWrapped = thrown.getCause() instanceof InvocationTargetException;
+            Launcher.haltWith(isWrapped ? thrown.getCause().getCause() : thrown);
+        }
+    }
+
+    /** A JVM that has failed, before or meanwhile, does not reply. storm-lab then waits for its exit. */
+    private static void closeWorkers(Message call) {
+        if (Launcher.hasFailed()) {
+            return;
+        }
+        LocalWorkers.closeAll();
+        System.out.flush();
+        if (!Launcher.hasFailed()) {
+            Channel.reply(call);
+        }
+    }
+
+    /**
+     * Ctrl-C reaches storm-lab, too, which then closes the workers. Without this, Java would end before any cleanup().
+     */
+    private static void ignoreInterrupt() {
+        try {
+            Class<?> signal = Class.forName("sun.misc.Signal");
+            Class<?> handler = Class.forName("sun.misc.SignalHandler");
+            Object interrupt = signal.getConstructor(String.class).newInstance("INT");
+            signal.getMethod("handle", signal, handler)
+                    .invoke(null, interrupt, handler.getField("SIG_IGN").get(null));
+        } catch (ReflectiveOperationException unsupported) {
+            // This Java ends at Ctrl-C, as any program does.
+        }
+    }
+}

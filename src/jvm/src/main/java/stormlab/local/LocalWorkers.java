@@ -1,0 +1,55 @@
+package stormlab.local;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.storm.daemon.worker.Worker;
+import org.apache.storm.daemon.worker.WorkerState;
+import org.apache.storm.executor.Executor;
+import stormlab.reflect.Reflection;
+
+/** Finds the workers that run in this process. */
+public final class LocalWorkers {
+    private LocalWorkers() {}
+
+    /** Returns the state of a worker that has started. */
+    public static WorkerState getState(Worker worker) {
+        return Reflection.get(worker, "workerState");
+    }
+
+    /** A worker is listed once it has made its executors. */
+    static List<Worker> list() {
+        List<Worker> workers = new ArrayList<>();
+        for (Object process : (Iterable<?>) callProcessSimulator("getAllProcessHandles")) {
+            if (process instanceof Worker) {
+                workers.add((Worker) process);
+            }
+        }
+        return workers;
+    }
+
+    static List<Executor> listExecutors(Worker worker) {
+        AtomicReference<List<?>> running = Reflection.get(worker, "executorsAtom");
+        List<Executor> executors = new ArrayList<>();
+        for (Object each : running.get()) {
+            executors.add(Reflection.get(each, "executor"));
+        }
+        return executors;
+    }
+
+    /** Calls {@code close} of all spouts and {@code cleanup} of all bolts. */
+    static void closeAll() {
+        callProcessSimulator("killAllProcesses");
+    }
+
+    /** A Storm that only submits may lack this class, and the launcher is compiled with its jars. */
+    private static Object callProcessSimulator(String method) {
+        try {
+            return Class.forName("org.apache.storm.ProcessSimulator")
+                    .getMethod(method)
+                    .invoke(null);
+        } catch (ReflectiveOperationException thrown) {
+            throw new IllegalStateException(thrown);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package stormlab.local;
+
+import java.util.Arrays;
+import java.util.List;
+import org.apache.storm.utils.Time;
+
+/**
+ * Some of Storm's classes call these methods in place of {@code sleep}, so that a local run starts sooner. See
+ * short-sleeps.ts.
+ */
+public final class ShortSleeps {
+    /** A loop that waits for work looks for it so often. */
+    static final long SHORT_SLEEP_MS = 50;
+
+    /** Storm's Slot has this time as a literal wherever it waits for an assignment. */
+    private static final long IDLE_SLOT_SLEEP_MS = 1000;
+
+    /**
+     * The threads of a supervisor's timers. Their first event must not come before LocalCluster has given the
+     * supervisor its nimbus.
+     */
+    private static final List<String> SUPERVISOR_TIMERS = Arrays.asList("HBTimer", "WorkerHBTimer", "EventTimer");
+
+    private ShortSleeps() {}
+
+    /** Is called by a StormTimer that has no event that is due. */
+    public static void sleepInTimer(long ms) throws InterruptedException {
+        Time.sleep(shortenTimerSleep(Thread.currentThread().getName(), ms));
+    }
+
+    /** Is called by a supervisor's slot. */
+    public static void sleepInSlot(long ms) throws InterruptedException {
+        Time.sleep(shortenSlotSleep(ms));
+    }
+
+    /** Is called by nimbus while it has no assignment to send. */
+    public static void sleepInNimbus(long ms) throws InterruptedException {
+        Time.sleep(Math.min(ms, SHORT_SLEEP_MS));
+    }
+
+    /** Is called by ZooKeeper's client after it has closed its socket. */
+    public static void sleepAfterClose(long ms) throws InterruptedException {
+        Thread.sleep(1);
+    }
+
+    static long shortenTimerSleep(String threadName, long ms) {
+        return SUPERVISOR_TIMERS.contains(threadName) ? ms : Math.min(ms, SHORT_SLEEP_MS);
+    }
+
+    /** A slot's other sleeps come from the conf, such as a worker's time to shut down. They stay as they are. */
+    static long shortenSlotSleep(long ms) {
+        boolean isWaitingForAssignment = ms == IDLE_SLOT_SLEEP_MS;
+        return isWaitingForAssignment ? SHORT_SLEEP_MS : ms;
+    }
+}

@@ -1,0 +1,114 @@
+package stormlab.services;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** {@code ServicesAgent} lets the clients of Kafka and ZooKeeper call these methods. */
+public final class KafkaHooks {
+    /** Null means that the program uses a broker of its own, in which storm-lab changes nothing. */
+    private static final Integer PORT = Integer.getInteger("storm-lab.service.kafka");
+
+    private static final int CREATE_MS = 15_000;
+    private static final long RETRY_MS = 50;
+
+    /** A poll of storm-kafka-client takes 200 ms by default. */
+    private static final long POLL_MS_MAX = 3000;
+
+    private static final Pattern TOPIC = Pattern.compile("[\\w.-]{1,249}");
+    private static final Pattern BROKERS_PATH =
+            Pattern.compile(".*?(?<path>/brokers/(?:topics/(?<topic>[^/]+)/partitions|(?:ids|topics)(?:/.*)?))");
+    private static final Set<String> TOPICS = new LinkedHashSet<>();
+
+    private KafkaHooks() {}
+
+    /**
+     * Takes what a client was told to read: a name, a partition, or several. Anything else only shows that the program
+     * reads Kafka.
+     */
+    public static synchronized void noteTopics(Object named) {
+        boolean isPartition = named != null && named.getClass().getName().endsWith(".TopicPartition");
+        if (named instanceof Map) {
+            noteTopics(((Map<?, ?>) named).keySet());
+        } else if (named instanceof Iterable) {
+            for (Object each : (Iterable<?>) named) {
+                noteTopics(each);
+            }
+        } else if (isPartition) {
+            noteTopics(named.toString().replaceAll("-\\d+$", ""));
+        } else if (named instanceof String && TOPICS.contains(named)) {
+            return;
+        } else if (named instanceof String && TOPIC.matcher((String) named).matches()) {
+            TOPICS.add((String) named);
+            if (PORT != null) {
+                createTopic((String) named);
+            }
+        }
+        // Monitor.java reads it.
+        System.setProperty("storm-lab.kafka.topics", String.join(",", TOPICS));
+    }
+
+    /** storm-lab's broker has its znodes at the root, so the chroot of the author's broker is left out. */
+    public static String mapServers(String servers) {
+        return PORT == null || servers == null ? servers : servers.replaceAll("/.*", "");
+    }
+
+    /**
+     * Such a chroot may also be part of a path. Many projects have a copy of storm-kafka, whose topic shows only here.
+     */
+    public static String mapPath(String path) {
+        Matcher matcher = BROKERS_PATH.matcher(String.valueOf(path));
+        if (!matcher.matches()) {
+            return path;
+        }
+        if (matcher.group("topic") != null) {
+            noteTopics(matcher.group("topic"));
+        }
+        return PORT == null ? path : matcher.group("path");
+    }
+
+    /** Waits for the executors that Storm has told to end. */
+    public static void awaitExecutors() {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(POLL_MS_MAX);
+        try {
+            for (Thread thread : Thread.getAllStackTraces().keySet()) {
+                boolean isEnding = thread != Thread.currentThread()
+                        && thread.isInterrupted()
+                        && thread.getName().contains("-executor[");
+                if (isEnding) {
+                    TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+                }
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * A broker creates a topic when it is asked for it. The old spouts ask only ZooKeeper, and fail if the topic is not
+     * there.
+     */
+    private static void createTopic(String topic) {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CREATE_MS);
+        try (Socket socket = new Socket("127.0.0.1", PORT)) {
+            socket.setSoTimeout(CREATE_MS);
+            while (isAwaitingLeader(socket, topic) && System.nanoTime() < deadline) {
+                Thread.sleep(RETRY_MS);
+            }
+        } catch (IOException thrown) {
+            System.err.println("storm-lab could not create the topic " + topic + ": " + thrown);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean isAwaitingLeader(Socket socket, String topic) throws IOException {
+        socket.getOutputStream().write(KafkaMetadata.encodeRequest(topic));
+        return KafkaMetadata.readTopicError(socket.getInputStream()) == KafkaMetadata.LEADER_NOT_AVAILABLE;
+    }
+}
