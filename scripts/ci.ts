@@ -42,6 +42,7 @@ const { values } = parseArgs({
 const gate: readonly Step[] = [
   createTestStep("npm test"),
   { title: "npm run lint", command: ["npm", "run", "lint"], runsTestFiles: false },
+  { title: "npm run java", command: ["npm", "run", "java"], runsTestFiles: false },
   createTestStep("slower tests, and one short run of each other kind", "--gate"),
 ];
 const speedCheck: Step = {

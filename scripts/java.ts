@@ -1,0 +1,34 @@
+/**
+ * `npm run java` checks the sources in src/jvm with Maven: their format, the compiler's warnings, and their unit tests.
+ * `npm run java -- --format` repairs the format first. It needs a JDK and Maven.
+ */
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import spawn from "cross-spawn";
+import { apacheStormVersion } from "../src/tools/index.ts";
+
+const { values } = parseArgs({ options: { format: { type: "boolean", default: false } } });
+const root = join(import.meta.dirname, "..");
+const args = [
+  "--batch-mode",
+  "--no-transfer-progress",
+  `-Dstorm.version=${apacheStormVersion}`,
+  // An IDE compiles into `target` without -Xlint, and Maven would take those classes as up to date.
+  `-Doutput.directory=${join(root, "node_modules", ".cache", "jvm")}`,
+  values.format ? "spotless:apply" : "spotless:check",
+  "test",
+];
+const { status, stdout, error } = spawn.sync("mvn", args, {
+  cwd: join(root, "src", "jvm"),
+  // Maven ends before Java's better compiler pays.
+  env: { MAVEN_OPTS: "-XX:TieredStopAtLevel=1", ...process.env },
+  stdio: ["ignore", "pipe", "inherit"],
+  encoding: "utf8",
+});
+const output = error ? `Maven does not start; install it and a JDK (${error.message})\n` : stdout;
+const passed = Number(/Tests run: (\d+), Failures: 0, Errors: 0, Skipped: 0$/m.exec(output)?.[1] ?? 0);
+const failed = status === 0 && passed > 0 ? 0 : 1;
+if (failed > 0) process.stdout.write(output);
+process.stdout.write(`${failed > 0 ? "✗ FAILED  " : "✓"} format (Spotless), warnings (-Xlint) and tests (JUnit)\n`);
+process.stdout.write(`${passed} passed, ${failed} failed\n`);
+process.exitCode = failed;
