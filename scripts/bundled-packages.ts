@@ -34,6 +34,17 @@ export const wasmInside: Plugin = {
   },
 };
 
+/** mvn-artifact-url needs an HTTP client and an XML parser only for snapshots, for which storm-lab never asks it. */
+export const withoutMavenSnapshots: Plugin = {
+  name: "without Maven snapshots",
+  setup: ({ onLoad, onResolve }) => {
+    onResolve({ filter: /^(node-fetch|xml2js)$/ }, ({ path, importer }) =>
+      importer.includes("mvn-artifact-url") ? { path, namespace: "unused" } : undefined,
+    );
+    onLoad({ filter: /./, namespace: "unused" }, () => ({ contents: "" }));
+  },
+};
+
 /**
  * @platformatic/kafka runs on every supported Node, but tells npm that it needs a newer one. Users would get a warning or a refusal when
  * they install storm-lab. So it is no dependency, and is bundled into dist/ with everything it needs.
@@ -46,6 +57,7 @@ export const carriedPackages: readonly string[] = [
   "github-slugger",
   "marked",
   "minisearch",
+  "mvn-artifact-url",
   "sugar-high",
   "tar",
 ];

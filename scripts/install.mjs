@@ -24,6 +24,7 @@ export const buildPackages = [
   "github-slugger",
   "marked",
   "minisearch",
+  "mvn-artifact-url",
   "path-browserify",
   "preact",
   "sugar-high",

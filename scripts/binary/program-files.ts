@@ -2,7 +2,7 @@
 import { basename } from "node:path";
 import { type BuildOptions, build, type Plugin } from "esbuild";
 import * as zeromq from "storm-lab/zeromq";
-import { programEntryPoints, wasmInside, withRequire } from "../bundled-packages.ts";
+import { programEntryPoints, wasmInside, withoutMavenSnapshots, withRequire } from "../bundled-packages.ts";
 import { listPackageFolders } from "./licences.ts";
 
 const common: BuildOptions = {
@@ -39,7 +39,7 @@ export async function buildProgramFiles(root: string): Promise<ProgramFiles> {
     conditions: ["storm-lab-source"],
     // Older packages use `__dirname` to find files beside them; the executable has none.
     define: { __dirname: JSON.stringify("/") },
-    plugins: [embeddedZeromqPlugin(root), sshWithoutNativeParts, wasmInside],
+    plugins: [embeddedZeromqPlugin(root), sshWithoutNativeParts, wasmInside, withoutMavenSnapshots],
   });
   return {
     files: new Map(outputFiles.map(({ path, contents }) => [`dist/${basename(path)}`, withRequire(contents)])),

@@ -22,8 +22,6 @@ export interface MavenSettings {
   readonly proxy: { readonly address: string; readonly login: string | null } | null;
 }
 
-const mavenCentral = "https://repo.maven.apache.org/maven2";
-
 /** A settings.xml that Maven refuses. */
 export interface BrokenSettings extends XmlProblem {
   readonly path: string;
@@ -43,11 +41,20 @@ const unreadable: XmlProblem = { line: 1, why: { en: "it cannot be read", zh: "æ
 export async function readMavenSettings(runtime: Runtime): Promise<MavenSettings> {
   const { roots, broken } = await readSettingsFiles(runtime);
   if (broken[0] !== undefined) throw mavenFileError(broken[0].path, broken[0]);
-  return chooseSettings(roots, runtime.processes.environment);
+  return chooseSettings(roots, runtime.processes.environment, await findMavenCentral());
 }
 
 export async function findBrokenMavenSettings(runtime: Runtime): Promise<BrokenSettings[]> {
   return (await readSettingsFiles(runtime)).broken;
+}
+
+/** The library has no name for its default repository, so this takes the path off an artifact's URL. It sends nothing. */
+async function findMavenCentral(): Promise<string> {
+  const { default: library } = await import("mvn-artifact-url");
+  const artifact = { groupId: "group", artifactId: "artifact", version: "1" };
+  const url = await library.default(artifact);
+  const path = await library.default(artifact, "/");
+  return url.slice(0, -path.length);
 }
 
 async function readSettingsFiles(runtime: Runtime): Promise<{ roots: XmlElement[]; broken: BrokenSettings[] }> {
@@ -109,7 +116,11 @@ async function listSettingsPaths({ fs, processes }: Runtime): Promise<string[]> 
 }
 
 /** `roots`: the files, the most important first. */
-function chooseSettings(roots: readonly XmlElement[], environment: Readonly<Record<string, string>>): MavenSettings {
+function chooseSettings(
+  roots: readonly XmlElement[],
+  environment: Readonly<Record<string, string>>,
+  mavenCentral: string,
+): MavenSettings {
   const findAll = (...path: string[]) => roots.flatMap((root) => findXml(root, ...path));
   const read = (element: XmlElement | undefined, ...path: string[]) =>
     (element && readXmlText(element, ...path))?.replace(
