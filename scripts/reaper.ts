@@ -5,9 +5,9 @@
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
 /** A supervisor may start a worker while it is killed, so the search repeats. */
@@ -34,6 +34,11 @@ async function reap(runFile: string): Promise<void> {
   for (let search = 0; search < searchesMax && killProcesses(runFile) > 0; search++) await pause(searchPauseMs);
   const folders = readFileSync(runFile, "utf8").split("\n").slice(0, -1);
   for (const path of [runFile, ...folders]) rmSync(path, { recursive: true, force: true, maxRetries: 3 });
+  for (const cgroup of globSync(`/sys/fs/cgroup/{,unified/}${basename(runFile)}-*`)) {
+    // This loads the table of time limits, which the runner must not do before it has set their factor.
+    const { removeCgroup } = await import("../test/hosts/cgroups.ts");
+    await removeCgroup(basename(cgroup));
+  }
 }
 
 /** Returns how many processes of the run it has found. */

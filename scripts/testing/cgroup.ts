@@ -4,6 +4,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename } from "node:path";
 import { removeCgroup } from "../../test/hosts/cgroups.ts";
 import type { Measurement } from "./durations.ts";
 
@@ -18,7 +19,8 @@ export interface Cgroup extends AsyncDisposable {
 export function createCgroup(): Cgroup | undefined {
   const mount = ["/sys/fs/cgroup", "/sys/fs/cgroup/unified"].find((path) => existsSync(`${path}/cgroup.controllers`));
   if (mount === undefined) return undefined;
-  const name = `storm-lab-job-${randomUUID()}`;
+  // By this name the reaper finds the groups of a run that was killed.
+  const name = `${basename(process.env.STORM_LAB_TEST_RUN ?? "storm-lab-run")}-${randomUUID()}`;
   const folder = `${mount}/${name}`;
   try {
     mkdirSync(folder);
