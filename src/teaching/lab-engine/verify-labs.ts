@@ -130,7 +130,13 @@ async function solveLab(
   };
   const open = async () => new LabCluster(context, await loadCluster(context, cluster), interrupted);
   const move = await findRandomPortOffset(runtime, lab.ports ?? []);
-  const ok = await proveLab({ runtime, lab, root, folder: work.path, env, move, open, interrupted, onStage, onHands });
-  if (lab.needs !== null) await killTopologies(lab, await open());
+  const cleanUp = async () => lab.needs !== null && (await killTopologies(lab, await open()));
+  const proof = { runtime, lab, root, folder: work.path, env, move, open, interrupted, onStage, onHands };
+  const ok = await proveLab(proof).catch(async (error: unknown) => {
+    // The first error is the one to report.
+    await Promise.allSettled([cleanUp()]);
+    throw error;
+  });
+  await cleanUp();
   return ok;
 }
