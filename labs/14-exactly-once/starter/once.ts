@@ -30,9 +30,11 @@ export default function once([run = "1"]: readonly string[]): TopologyDefinition
 /** A batch is a hundred lines, the same however often it comes. 每批一百行，重发时内容相同。 */
 class BatchSpout implements IPartitionedTridentSpout<number> {
   readonly componentKind = "partitioned-trident-spout";
+  private notebook!: Notebook;
   private sent = 0;
 
   open(_conf: Conf, context: TopologyContext): void {
+    this.notebook = new Notebook(context);
     context.publish("sent", () => this.sent);
   }
 
@@ -44,18 +46,15 @@ class BatchSpout implements IPartitionedTridentSpout<number> {
     return ["the text"];
   }
 
-  emitPartitionBatchNew(
-    transaction: TransactionAttempt,
-    collector: TridentCollector,
-    partition: string,
-    previous: number | null,
-  ): number {
-    const from = previous === null ? 0 : Math.min(previous + linesAtOnce, lines);
-    this.emitPartitionBatch(transaction, collector, partition, from);
-    return from;
+  emitPartitionBatchNew(transaction: TransactionAttempt, collector: TridentCollector): number {
+    this.emitPartitionBatch(transaction, collector);
+    return this.sent;
   }
 
-  emitPartitionBatch(_: TransactionAttempt, collector: TridentCollector, _partition: string, from: number): void {
+  emitPartitionBatch({ txid }: TransactionAttempt, collector: TridentCollector): void {
+    // On another node the notebook is new, and the text begins again. 换了节点，notebook 是新的，文本从头开始。
+    if (this.notebook.read("first batch") === 0) this.notebook.write("first batch", txid);
+    const from = (txid - this.notebook.read("first batch")) * linesAtOnce;
     this.sent = Math.min(from + linesAtOnce, lines);
     for (let line = from + 1; line <= from + linesAtOnce && line <= lines; line++) collector.emit([lineAt(line)]);
   }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
@@ -30,9 +31,10 @@ public class Notebook {
         return OPEN.computeIfAbsent(file, Notebook::new);
     }
 
-    /** The file lies on the worker's node, in Storm's folder. 文件在 worker 所在节点上，Storm 的文件夹里。 */
+    /** The file lies on the worker's node, beside the jar. 文件在 worker 所在的节点上，和 jar 放在一起。 */
     private Notebook(String name) {
-        file = Paths.get(System.getProperty("storm.local.dir", "."), name);
+        URI jar = URI.create(Notebook.class.getProtectionDomain().getCodeSource().getLocation().toString());
+        file = Paths.get(jar).resolveSibling(name);
         if (!Files.exists(file)) {
             return;
         }

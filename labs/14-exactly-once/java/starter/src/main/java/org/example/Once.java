@@ -21,7 +21,7 @@ public class Once {
         int run = args.length > 0 ? Integer.parseInt(args[0]) : 1;
         String file = Notebook.getFile("once", run);
         TridentTopology topology = new TridentTopology();
-        Stream lines = topology.newStream("lines-" + System.currentTimeMillis(), new BatchSpout());
+        Stream lines = topology.newStream("lines-" + System.currentTimeMillis(), new BatchSpout(file));
         WordCount.countWords(lines, WordCount.createState(file)).each(new Fields("word", "count"), new Tell(file, run), new Fields());
 
         Config conf = new Config();
@@ -31,9 +31,20 @@ public class Once {
 
     /** A batch is a hundred lines, the same however often it comes. 每批一百行，重发时内容相同。 */
     static class BatchSpout implements IBatchSpout {
+        private final String file;
+
+        BatchSpout(String file) {
+            this.file = file;
+        }
+
         @Override
         public void emitBatch(long batchId, TridentCollector collector) {
-            long last = batchId * Text.LINES_AT_ONCE;
+            // On another node the notebook is new, and the text begins again. 换了节点，notebook 是新的，文本从头开始。
+            Notebook notebook = Notebook.open(file);
+            if (notebook.read("first batch") == 0) {
+                notebook.write("first batch", batchId);
+            }
+            long last = (batchId - notebook.read("first batch") + 1) * Text.LINES_AT_ONCE;
             if (last > Text.LINES) {
                 return;
             }
