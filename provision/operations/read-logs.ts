@@ -56,7 +56,9 @@ export async function readLogs(
   for (let tries = 1; ; tries++) {
     const mayWait = async () => tries * pollMs < firstLogSecs * 1000 && (await isStarting(context, layout, query));
     try {
-      const result = await readOnHosts(createSite(context, layout), layout, query, onEntry);
+      const site = createSite(context, layout);
+      const source = site.localLayout === null ? await resolveTopologyName(context, layout, query) : query.source;
+      const result = await readOnHosts(site, layout, { ...query, source }, onEntry);
       if (result === null) await readLocally(context, layout, query, onEntry);
       return result ?? { lostHosts: [], failures: [] };
     } catch (error) {
@@ -64,6 +66,20 @@ export async function readLogs(
     }
     await pause(context.runtime.timers, pollMs, query.signal);
   }
+}
+
+/**
+ * Replaces the name of a running topology by its id. By the name, a host without one of its workers would give the logs
+ * of an earlier topology. Whoever follows a name also wants the later ones.
+ */
+async function resolveTopologyName(
+  { runtime }: ProvisionContext,
+  layout: ClusterLayout,
+  { source, follow }: LogQuery,
+): Promise<string | undefined> {
+  if (source === undefined || follow) return source;
+  const topologies = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
+  return topologies.find(({ name }) => name === source)?.id ?? source;
 }
 
 /** True means that the query names a young topology. A single host does not wait, since the workers may all be elsewhere. */

@@ -82,5 +82,14 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
       const isAnswered = async () => (await run(program, ...call.split(" "))) === output || undefined;
       await eventually(isAnswered, timeouts.cluster, `the answer ${output}`);
     });
+
+    it("shows no log of an earlier topology of the same name from another node", async () => {
+      await run(program, "submit", "lab-1-five-minutes/topology.ts", "-c", "topology.workers=1");
+      const readLog = async () => (await run(program, "logs", "five-minutes")) || undefined;
+      assert.doesNotMatch(
+        await eventually(readLog, timeouts.cluster, "the worker's log"),
+        /Shut down worker|five-minutes-\d+-\d+ \|/,
+      );
+    });
   });
 }
