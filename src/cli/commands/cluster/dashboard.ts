@@ -45,7 +45,8 @@ async function run(context: CommandContext, input: CommandInput<typeof dashboard
   if (context.globals.output !== "text") throw unsupportedFormatError(context.globals.output);
   const provisionContext = openProvisionContext(context, "dashboard", { isReadOnly: true });
   const layout = await resolveLayout(provisionContext, input);
-  await showDashboard(context, provisionContext, layout, { ...input.options, view: "overview" });
+  const { theme, readOnly } = input.options;
+  await showDashboard(context, provisionContext, layout, { theme, readOnly, view: "overview" });
 }
 
 /** Fills the terminal until the person leaves. `view` is open at first. */
