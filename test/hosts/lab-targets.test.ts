@@ -3,13 +3,19 @@
  * labs that write files or kill a process on a node run, in containers.
  * STORM_LAB_CASES is a regular expression that selects others, such as `^ssh (2|6) java`.
  */
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { labTable } from "../../labs/lab-table.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
+import { getLibrarySet, librarySets } from "../../src/tools/index.ts";
 import { timeouts, waitForOutput } from "../kit/index.ts";
 import { program } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
+import { shareKafka } from "./services-contract.ts";
 import { type StudentMachine, startStudentMachine } from "./student-machine.ts";
 
+const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
 const selected = new RegExp(process.env.STORM_LAB_CASES ?? "^containers (12|14) typescript");
 const clusterLabs = labTable.filter(({ needs }) => needs !== null);
 const hosts = ["--hosts", "node1,node2,node3"];
@@ -34,16 +40,27 @@ for (const { name, target, flags, labs } of clusters) {
   describe(`lab verify: ${name}`, { skip: hostsSkipped }, () => {
     let machine: StudentMachine;
     const run = (...args: string[]) => waitForOutput(machine.start(program, ...args), timeouts.test);
+    const init = () => run("init", "--yes", "--target", target, ...flags, "--up");
     before(async () => {
       machine = await startStudentMachine(target);
-      await run("init", "--yes", "--target", target, ...flags, "--up");
+      await init();
     });
     after(async () => {
       await using _ = machine;
       await run("down", "--yes", "--accept-state-loss");
     });
+    /** The lab begins without topics, and the machine of containers has no network. */
+    const prepareForPipeline = async () => {
+      await shareKafka(machine.home);
+      await getLibrarySet(runtime, join(machine.home, ".storm-lab"), librarySets.kafkaAndRedis, () => {});
+      if (!(await run("ps")).includes("kafka")) return;
+      await run("down", "--yes", "--accept-state-loss");
+      await rm(join(machine.home, "cluster.yaml"));
+      await init();
+    };
     for (const { number, language } of cases)
       it(`${name} ${number} ${language}`, async () => {
+        if (number === "24") await prepareForPipeline();
         await run("lab", "verify", number, "--in", language, "--cluster", "classroom");
       });
   });

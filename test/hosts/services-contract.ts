@@ -19,7 +19,7 @@ export interface ServicesMachine {
 export const fewDaemons = "zookeeper: { servers: 1 }\ndrpc: { count: 0 }\nui: { count: 0 }\n";
 
 /** Gives a user Kafka's jars, so that `up` downloads nothing. */
-async function shareKafka(home: string): Promise<void> {
+export async function shareKafka(home: string): Promise<void> {
   await cp(await fetchKafka(), resolveKafka(join(home, ".storm-lab")).home, { recursive: true });
 }
 
