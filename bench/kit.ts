@@ -1,4 +1,7 @@
-/** Helpers for all benchmarks: a line about the machine, medians of several rounds, and cases that run in their own processes. */
+/**
+ * Helpers for all benchmarks: a line about the machine, medians of several rounds, and cases that run in
+ * their own processes.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpus, loadavg, totalmem } from "node:os";
@@ -24,7 +27,10 @@ export function median(all: readonly number[]): number {
   return [...all].sort((a, b) => a - b)[Math.floor(all.length / 2)] ?? Number.NaN;
 }
 
-/** Returns the processor time of this process with all its threads. It does not grow while other programs have the processor. */
+/**
+ * Returns the processor time of this process with all its threads.
+ * It does not grow while other programs have the processor.
+ */
 export function readCpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;

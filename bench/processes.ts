@@ -29,7 +29,10 @@ export function readChildrenCpuSeconds(): Promise<number> {
   return readTimes(process.pid, 13);
 }
 
-/** Adds the user time in this field and the system time behind it. Fields are counted from the one behind the program's name. */
+/**
+ * Adds the user time in this field and the system time behind it.
+ * Fields are counted from the one behind the program's name.
+ */
 async function readTimes(pid: number, field: number): Promise<number> {
   const fields = (await readFile(`/proc/${pid}/stat`, "utf8")).split(") ").at(-1)?.split(" ") ?? [];
   return (Number(fields[field]) + Number(fields[field + 1])) / ticksPerSecond;

@@ -1,4 +1,7 @@
-/** Runs when `storm-lab` cannot load the program: starts the command again on a Node that is new enough, or says what is missing. */
+/**
+ * Runs when `storm-lab` cannot load the program: starts the command again on a Node that is new enough,
+ * or says what is missing.
+ */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -1,4 +1,7 @@
-/** Picks the language for the launcher's own texts. It repeats the rule of `detectLanguage`, since an old Node cannot load TypeScript. */
+/**
+ * Picks the language for the launcher's own texts.
+ * It repeats the rule of `detectLanguage`, since an old Node cannot load TypeScript.
+ */
 
 /** `text` is `{ en, zh }`, or a string that is the same in both. */
 export function localize(text) {

@@ -1,6 +1,6 @@
 /**
- * Loaded by `storm-lab run` before the program of a student: what that imports from `storm-lab` is this package, wherever the
- * program lies.
+ * Loaded by `storm-lab run` before the program of a student: what that imports from `storm-lab` is this package,
+ * wherever the program lies.
  */
 import { registerHooks } from "node:module";
 

@@ -1,6 +1,8 @@
 #!/bin/sh
-# Guess: a job that keeps null as a value of a MapState, through checkpoints and restarts, also runs when Flink's changelog is switched on.
-# Seen: with the changelog, put raises NullPointerException. It hands the null to the serializer of Integer, which cannot write one.
+# Guess: a job that keeps null as a value of a MapState, through checkpoints and restarts, also runs when Flink's
+#   changelog is switched on.
+# Seen: with the changelog, put raises NullPointerException. It hands the null to the serializer of Integer,
+#   which cannot write one.
 #   What helps: a value that stands for "none".
 # Versions: Flink 2.3.0 in local mode with its heap backend, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,9 @@
 #!/bin/sh
-# Guess: Flink's changelog changes only how a checkpoint is written, so a job has the same state after a restart with it and without it.
-# Seen: an item that the iterator of a ListState has removed is gone in both, until the restart. With the changelog it is then back, and
-#   nothing is raised. The iterators of a MapState do not have this gap. ListState does not promise that its iterator can remove.
+# Guess: Flink's changelog changes only how a checkpoint is written, so a job has the same state after a restart with
+#   it and without it.
+# Seen: an item that the iterator of a ListState has removed is gone in both, until the restart.
+#   With the changelog it is then back, and nothing is raised. The iterators of a MapState do not have this gap.
+#   ListState does not promise that its iterator can remove.
 #   What helps: write the shorter list with update().
 # Versions: Flink 2.3.0 in local mode with its heap backend, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,8 @@
 #!/bin/sh
-# Guess: if a Trident state cannot write to its database, the batch fails, and its replay writes the count. A cache changes only the speed.
-# Seen: with a TransactionalMap over a CachedMap, the replay succeeds and writes nothing. The cache has taken the value before the write
-#   failed, so the batch looks done. The stream reports the count 3, and the database has none.
+# Guess: if a Trident state cannot write to its database, the batch fails, and its replay writes the count.
+#   A cache changes only the speed.
+# Seen: with a TransactionalMap over a CachedMap, the replay succeeds and writes nothing. The cache has taken the value
+#   before the write failed, so the batch looks done. The stream reports the count 3, and the database has none.
 #   What helps: an OpaqueMap, which writes again in a replay.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

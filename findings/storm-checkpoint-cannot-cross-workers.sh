@@ -1,7 +1,7 @@
 #!/bin/sh
 # Guess: with its default conf, Storm can send its own checkpoint tuples to another worker.
-# Seen: it does not register the checkpoint's action with Kryo, and Java serialization is off by default. So a topology with a stateful
-#   bolt works with one worker, and fails with two.
+# Seen: it does not register the checkpoint's action with Kryo, and Java serialization is off by default.
+#   So a topology with a stateful bolt works with one worker, and fails with two.
 #   What helps: conf.registerSerialization(CheckPointState.Action.class).
 # Versions: Storm 2.8.3, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,8 @@
 #!/bin/sh
 # Guess: a topology's conf may hold any double.
-# Seen: 1.0 / 3 is accepted, and 1.0 / 7 is not. Storm checks that the conf comes back unchanged from JSON, and its JSON library reads a
-#   number of more than 18 characters as a BigDecimal. A submission then fails with "conf is not json-serializable".
+# Seen: 1.0 / 3 is accepted, and 1.0 / 7 is not. Storm checks that the conf comes back unchanged from JSON,
+#   and its JSON library reads a number of more than 18 characters as a BigDecimal.
+#   A submission then fails with "conf is not json-serializable".
 #   What helps: put the number as a string.
 # Versions: Storm 2.8.3, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

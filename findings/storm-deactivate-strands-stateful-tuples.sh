@@ -1,7 +1,8 @@
 #!/bin/sh
 # Guess: after deactivate, the tuples under way are finished. The wait of kill is there for that, too.
-# Seen: that holds for a plain bolt. A stateful bolt's tuple is acked only with the next checkpoint, and the spout that triggers
-#   checkpoints is deactivated with the others. So the bolt has acked the tuple, but no checkpoint comes, and the spout gets no ack.
+# Seen: that holds for a plain bolt. A stateful bolt's tuple is acked only with the next checkpoint,
+#   and the spout that triggers checkpoints is deactivated with the others.
+#   So the bolt has acked the tuple, but no checkpoint comes, and the spout gets no ack.
 #   What helps: let your spouts stop by themselves, and deactivate or kill when they have all their acks.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Guess: if the event log is switched on with 20 %, off, and on again with 20 %, it gets 20 % of the tuples.
-# Seen: it gets 40 %. Nimbus adds each percentage to the one that it has, and switching off keeps the sum. So the share can only grow:
-#   after 20, 20 and 60, asking for 1 % logs every tuple.
+# Seen: it gets 40 %. Nimbus adds each percentage to the one that it has, and switching off keeps the sum.
+#   So the share can only grow: after 20, 20 and 60, asking for 1 % logs every tuple.
 #   What helps: to switch it on again with the same share, ask for 0 %. For a smaller share, submit the topology anew.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

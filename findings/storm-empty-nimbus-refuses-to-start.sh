@@ -1,9 +1,12 @@
 #!/bin/sh
-# Guess: a nimbus that has lost its disk behaves the same with and without ZooKeeper authentication: it starts, and waits for the code.
-# Seen: without authentication it starts, though it does not lead. With digest authentication its start raises IllegalStateException,
-#   because the check of ZooKeeper's ACLs reads each topology's conf from the local disk. The message speaks of credentials, not of the
-#   lost files, and the path that it advises to delete is /storms, which holds all topologies.
-#   What helps: if no other nimbus has the code, delete the topologies' nodes below /storms and /assignments, and submit them again.
+# Guess: a nimbus that has lost its disk behaves the same with and without ZooKeeper authentication:
+#   it starts, and waits for the code.
+# Seen: without authentication it starts, though it does not lead. With digest authentication its start raises
+#   IllegalStateException, because the check of ZooKeeper's ACLs reads each topology's conf from the local disk.
+#   The message speaks of credentials, not of the lost files, and the path that it advises to delete is /storms,
+#   which holds all topologies.
+#   What helps: if no other nimbus has the code, delete the topologies' nodes below /storms and /assignments,
+#   and submit them again.
 # Versions: Storm 2.8.3, its nimbus without the Thrift server, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.
 set -u

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Guess: a lookup of storm-jdbc gives null for a column that is NULL, just as its insert writes NULL for null.
-# Seen: that holds for a text. An INTEGER, a BIGINT and a DOUBLE come as zero, so "unknown" cannot be told from a real 0.
+# Seen: that holds for a text.
+#   An INTEGER, a BIGINT and a DOUBLE come as zero, so "unknown" cannot be told from a real 0.
 #   The program makes the calls of JdbcInsertBolt and JdbcLookupBolt to their JdbcClient itself; no topology runs.
 #   What helps: cast the column to a text in the query.
 # Versions: storm-jdbc 2.8.3, with H2 2.3.232, on Java 17; 2026-12-30.

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Guess: blanks around the names in JoinBolt's select do not matter.
-# Seen: they do not around a plain name, or before input:field. But a blank after input:field becomes part of the field's name, so the
-#   value is always null, and nothing is logged.
+# Seen: they do not around a plain name, or before input:field.
+#   But a blank after input:field becomes part of the field's name, so the value is always null, and nothing is logged.
 #   What helps: write the comma right after the name.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Guess: one KafkaSpoutConfig.Builder can build the configs of two spouts.
-# Seen: the second build() raises IllegalStateException and blames the setting enable.auto.commit, which the program has never made. The
-#   first build() has put it into the builder.
+# Seen: the second build() raises IllegalStateException and blames the setting enable.auto.commit,
+#   which the program has never made. The first build() has put it into the builder.
 #   What helps: a new builder for each config.
 # Versions: Storm and storm-kafka-client 2.8.3, kafka-clients 3.9.2, on Java 17; 2026-12-30.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,9 @@
 #!/bin/sh
-# Guess: a pom with storm-kafka 1.1.1 and kafka_2.11 0.10.2.2 gets the kafka-clients that belongs to this Kafka, and can make a SpoutConfig.
-# Seen: if storm-kafka stands first, Maven takes its kafka-clients 0.8.2.1, though storm-kafka leaves the choice of Kafka itself to the
-#   user. The program compiles, and new SpoutConfig(...) raises NoClassDefFoundError, before any connection.
+# Guess: a pom with storm-kafka 1.1.1 and kafka_2.11 0.10.2.2 gets the kafka-clients that belongs to this Kafka,
+#   and can make a SpoutConfig.
+# Seen: if storm-kafka stands first, Maven takes its kafka-clients 0.8.2.1, though storm-kafka leaves the choice
+#   of Kafka itself to the user. The program compiles, and new SpoutConfig(...)
+#   raises NoClassDefFoundError, before any connection.
 #   What helps: put kafka_2.11 first.
 # Versions: Storm and storm-kafka 1.1.1, Kafka 0.10.2.2, Maven 3.8.7, on Java 17; 2026-12-30.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

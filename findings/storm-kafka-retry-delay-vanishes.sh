@@ -1,9 +1,11 @@
 #!/bin/sh
-# Guess: the Kafka spout's default retry service doubles its delay up to 10 seconds, and then stays there, however often a record fails.
-# Seen: the 44th failure is the first after which the record is due at once, and from the 57th on it always is (tried up to 1,000). The
-#   doubled nanoseconds overflow a long before the maximum is applied. So an outage of about five minutes begins to lose its backoff.
-#   The program asks the service itself, with Storm's simulated clock; no broker runs.
-#   What helps: a KafkaSpoutRetryService of one's own that limits the exponent, or fewer retries, which gives the record up.
+# Guess: the Kafka spout's default retry service doubles its delay up to 10 seconds, and then stays there,
+#   however often a record fails.
+# Seen: the 44th failure is the first after which the record is due at once, and from the 57th on it always is (tried up
+#   to 1,000). The doubled nanoseconds overflow a long before the maximum is applied. So an outage of about five minutes
+#   begins to lose its backoff. The program asks the service itself, with Storm's simulated clock; no broker runs.
+#   What helps: a KafkaSpoutRetryService of one's own that limits the exponent, or fewer retries,
+#   which gives the record up.
 # Versions: Storm and storm-kafka-client 2.8.3, kafka-clients 3.9.2, on Java 17; 2026-12-30.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.
 set -u

@@ -1,9 +1,10 @@
 #!/bin/sh
 # Guess: the stream for late tuples can go to a bolt in another worker, if the values of the late tuple can.
-# Seen: its one value is Storm's own TupleImpl, which holds the worker's context. Kryo refuses it, Java serialization does too, and
-#   registering the class only moves the error to the context. The script takes a real late tuple in one worker, and gives it to the
-#   serializer that a worker uses for the way to another.
-#   What helps: a serializer for TupleImpl that writes only its values. A bolt in another worker then gets a list, not a Tuple.
+# Seen: its one value is Storm's own TupleImpl, which holds the worker's context. Kryo refuses it,
+#   Java serialization does too, and registering the class only moves the error to the context. The script takes a real
+#   late tuple in one worker, and gives it to the serializer that a worker uses for the way to another.
+#   What helps: a serializer for TupleImpl that writes only its values.
+#   A bolt in another worker then gets a list, not a Tuple.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.
 set -u

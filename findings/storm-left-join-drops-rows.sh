@@ -1,7 +1,7 @@
 #!/bin/sh
 # Guess: JoinBolt's leftJoin keeps every row of the first input, as a left join does in SQL.
-# Seen: it drops a row whose key is null. So a second left join, on the key of the second input, drops each row for which the first one
-#   has found no partner. Here a2 is lost.
+# Seen: it drops a row whose key is null. So a second left join, on the key of the second input,
+#   drops each row for which the first one has found no partner. Here a2 is lost.
 #   What helps: name the first input as the prior one of each left join, and give it no null keys.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Guess: if a batch removes a key from Trident's MemoryMapState and then puts a new value, the new value stays.
-# Seen: the value is there after the commit, and gone when the next batch begins, although that batch does nothing. The state removes keys
-#   one batch late, and does not look whether they have a value again.
+# Seen: the value is there after the commit, and gone when the next batch begins, although that batch does nothing.
+#   The state removes keys one batch late, and does not look whether they have a value again.
 #   What helps: put the new value without removing the old one.
 # Versions: Storm 2.8.3, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Guess: if one multiUpdate of a Trident map state names a key twice, both updates count: 10 + 1 + 2 is 13.
-# Seen: it is 12 in all three kinds of map, without an error. Each update starts from the old value, and the last one wins. That hits a
-#   StateUpdater that passes one key for each tuple of its batch.
+# Seen: it is 12 in all three kinds of map, without an error. Each update starts from the old value,
+#   and the last one wins. That hits a StateUpdater that passes one key for each tuple of its batch.
 #   What helps: combine the updates of a key first, as persistentAggregate does, or make one call for each.
 # Versions: Storm 2.8.3, on Java 17; 2026-12-30.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

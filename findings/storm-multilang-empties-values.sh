@@ -1,7 +1,9 @@
 #!/bin/sh
-# Guess: a bolt in another language gets a Java tuple's char, UUID or Instant as text, and its byte[] as a list or as text.
-# Seen: the first three come as an empty object, and infinity comes as null. No error is raised. A byte[] raises ClassCastException.
-#   ShellBolt writes each tuple with the JsonSerializer below, which writes an object of a class that it does not know as a bean.
+# Guess: a bolt in another language gets a Java tuple's char, UUID or Instant as text, and its byte[] as
+#   a list or as text.
+# Seen: the first three come as an empty object, and infinity comes as null.
+#   No error is raised. A byte[] raises ClassCastException. ShellBolt writes each tuple with the JsonSerializer below,
+#   which writes an object of a class that it does not know as a bean.
 #   What helps: turn such values into strings before they reach a ShellBolt.
 # Versions: Storm 2.8.3, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,8 +1,9 @@
 #!/bin/sh
-# Guess: an opaque Trident state counts each tuple once, even if a replay has other tuples than the failed attempt. That is its purpose.
-# Seen: a batch writes the keys a and b, and fails. Its replay has only a, and b's one tuple comes in the next batch: b's count is 2. The
-#   state undoes a failed attempt only for the keys that the replay writes. If the replay has another tuple of b, the count is right.
-#   The program makes the calls of persistentAggregate itself; no topology runs.
+# Guess: an opaque Trident state counts each tuple once, even if a replay has other tuples than the failed attempt.
+#   That is its purpose.
+# Seen: a batch writes the keys a and b, and fails. Its replay has only a, and b's one tuple comes in the next batch:
+#   b's count is 2. The state undoes a failed attempt only for the keys that the replay writes. If the replay has
+#   another tuple of b, the count is right. The program makes the calls of persistentAggregate itself; no topology runs.
 #   What helps: a spout whose replay has at least the tuples of the failed attempt.
 # Versions: Storm 2.8.3, on Java 17; 2026-12-30.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,9 @@
 #!/bin/sh
-# Guess: a persistent window that works with its state in memory also works with its state in Redis, on the Java that Storm asks for.
-# Seen: with Redis, prepare() raises InaccessibleObjectException. Storm registers AtomicInteger with Kryo for the window's own state, and
-#   Java 17 does not let Kryo read that class. A state in memory is never serialized, so local tests do not show it.
+# Guess: a persistent window that works with its state in memory also works with its state in Redis,
+#   on the Java that Storm asks for.
+# Seen: with Redis, prepare() raises InaccessibleObjectException.
+#   Storm registers AtomicInteger with Kryo for the window's own state, and Java 17 does not let Kryo read that class.
+#   A state in memory is never serialized, so local tests do not show it.
 #   What helps: --add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED in topology.worker.childopts.
 # Versions: Storm and storm-redis 2.8.3, on Java 17, with Redis 7.0; 2026-12-25.
 # Needs: a JDK from 17, Maven, redis-server. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,9 @@
 #!/bin/sh
-# Guess: Storm is done with a tumbling window of three tuples once its bolt has worked on it, so three tuples are counted once.
-# Seen: the tuples are acked only when the next window is full. If no others come within topology.message.timeout.secs, they fail, and
-#   the spout sends them again. They fill the next window, are counted again, and wait again, for as long as the stream is quiet.
+# Guess: Storm is done with a tumbling window of three tuples once its bolt has worked on it,
+#   so three tuples are counted once.
+# Seen: the tuples are acked only when the next window is full.
+#   If no others come within topology.message.timeout.secs, they fail, and the spout sends them again.
+#   They fill the next window, are counted again, and wait again, for as long as the stream is quiet.
 #   What helps: give each tuple an id, and leave out those that were counted.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-22.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,8 @@
 #!/bin/sh
-# Guess: Trident's Count in a RedisMapState, both with their defaults, goes on counting when a new worker opens the state.
-# Seen: it raises ClassCastException. The default serializer writes JSON, and reads a small Long back as an Integer, which Count refuses.
-#   The state's cache hides that until a restart, or until a word comes again after 1,000 others.
+# Guess: Trident's Count in a RedisMapState, both with their defaults, goes on counting when a new
+#   worker opens the state.
+# Seen: it raises ClassCastException. The default serializer writes JSON, and reads a small Long back as an Integer,
+#   which Count refuses. The state's cache hides that until a restart, or until a word comes again after 1,000 others.
 #   What helps: Sum over a field that is 1, since Sum takes any Number.
 # Versions: Storm and storm-redis 2.8.3, on Java 17, with Redis 7.0; 2026-12-29.
 # Needs: a JDK from 17, Maven, redis-server. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

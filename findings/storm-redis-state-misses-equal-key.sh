@@ -1,7 +1,8 @@
 #!/bin/sh
 # Guess: a stateful bolt finds a value under any key that equals the one it was put under, in Redis as in memory.
-# Seen: in Redis a key is Kryo's bytes, which name its class. A tuple's values are a Values as emitted, and an ArrayList after Storm has
-#   serialized them for another worker. The two lists are equal, but have a count each. In memory they have one.
+# Seen: in Redis a key is Kryo's bytes, which name its class.
+#   A tuple's values are a Values as emitted, and an ArrayList after Storm has serialized them for another worker.
+#   The two lists are equal, but have a count each. In memory they have one.
 #   What helps: a String as the key, or a copy into one class of list.
 # Versions: Storm and storm-redis 2.8.3, on Java 17, with Redis 7.0; 2026-12-29.
 # Needs: a JDK from 17, Maven, redis-server. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,8 @@
 #!/bin/sh
-# Guess: if Redis refuses a write, for instance because it is full, Trident's RedisStateUpdater raises an error, so that the batch fails.
-# Seen: the update and the commit return as usual, and the value is not in Redis. The updater sends a pipeline and does not look at the
-#   answers. The program makes the calls of partitionPersist itself; no topology runs.
+# Guess: if Redis refuses a write, for instance because it is full, Trident's RedisStateUpdater raises an error,
+#   so that the batch fails.
+# Seen: the update and the commit return as usual, and the value is not in Redis. The updater sends a pipeline and does
+#   not look at the answers. The program makes the calls of partitionPersist itself; no topology runs.
 #   What helps: a RedisMapState, which raises the error, or an updater of one's own that reads each answer.
 # Versions: Storm and storm-redis 2.8.3, on Java 17, with Redis 7.0; 2026-12-30.
 # Needs: a JDK from 17, Maven, redis-server. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

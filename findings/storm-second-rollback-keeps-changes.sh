@@ -1,7 +1,8 @@
 #!/bin/sh
 # Guess: when a checkpoint fails, Storm puts the state back to the last commit, so the replayed tuples count once.
-# Seen: the default state, in memory, does that only once for each commit. After a rollback the bolt writes into the committed map itself,
-#   so a second rollback undoes nothing. Here one tuple gives the count 1 after one failed checkpoint, and 2 after two in a row.
+# Seen: the default state, in memory, does that only once for each commit.
+#   After a rollback the bolt writes into the committed map itself, so a second rollback undoes nothing.
+#   Here one tuple gives the count 1 after one failed checkpoint, and 2 after two in a row.
 #   What helps: updates that may be repeated, such as a set of ids in place of a count.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,8 +1,9 @@
 #!/bin/sh
 # Guess: a stateful bolt finds its state in Redis when the same topology is submitted again, with more workers or not.
-# Seen: with two workers in place of one, a task of the bolt gets its neighbour's state and another gets none, and all counts begin again.
-#   The state's name holds the task's id. Storm numbers the tasks by the names of their components, and a second worker brings a second
-#   task of __acker, which comes before names in lower case. So the bolt's tasks move up by one. No error is raised.
+# Seen: with two workers in place of one, a task of the bolt gets its neighbour's state and another gets none, and all
+#   counts begin again. The state's name holds the task's id. Storm numbers the tasks by the names of their components,
+#   and a second worker brings a second task of __acker, which comes before names in lower case.
+#   So the bolt's tasks move up by one. No error is raised.
 #   What helps: set topology.acker.executors, and keep that number.
 # Versions: Storm and storm-redis 2.8.3 in local mode, on Java 17, with Redis 7.0; 2026-12-26.
 # Needs: a JDK from 17, Maven, redis-server. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

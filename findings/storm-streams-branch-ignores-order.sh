@@ -1,7 +1,8 @@
 #!/bin/sh
-# Guess: in the Streams API, branch sends a value to the first predicate that matches, since its Javadoc says that they are applied in order.
-# Seen: it tries the predicates in the order of their hash codes, which is chance. Of 30 equal branchings, some send the number 500 to
-#   "above 100", and others to "above 10".
+# Guess: in the Streams API, branch sends a value to the first predicate that matches, since its Javadoc says that they
+#   are applied in order.
+# Seen: it tries the predicates in the order of their hash codes, which is chance.
+#   Of 30 equal branchings, some send the number 500 to "above 100", and others to "above 10".
 #   What helps: write predicates that exclude each other.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

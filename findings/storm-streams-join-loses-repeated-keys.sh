@@ -1,5 +1,6 @@
 #!/bin/sh
-# Guess: in the Streams API, a join in a window gives each pair with equal keys. Two orders of one user give two results.
+# Guess: in the Streams API, a join in a window gives each pair with equal keys.
+#   Two orders of one user give two results.
 # Seen: only the first row of a key on the larger side gets its partners. Here the order a1y is lost.
 #   What helps: JoinBolt, which gives each pair.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.

@@ -1,7 +1,8 @@
 #!/bin/sh
-# Guess: if nimbus has lost a blob of topology.blobstore.map, the topology's workers start as soon as the blob is uploaded again.
-# Seen: the supervisor keeps the result of the first download, and reports its KeyNotFoundException again at each try, although the blob is
-#   back. A new topology with the same blob starts on the same supervisor.
+# Guess: if nimbus has lost a blob of topology.blobstore.map, the topology's workers start as soon as the blob
+#   is uploaded again.
+# Seen: the supervisor keeps the result of the first download, and reports its KeyNotFoundException again at each try,
+#   although the blob is back. A new topology with the same blob starts on the same supervisor.
 #   What helps: after the upload, restart the supervisor, or submit the topology anew.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,9 @@
 #!/bin/sh
-# Guess: Trident replays a batch that failed, and the replay gives the same results. So a window of 1, 2 and 3 has the sum 6 both times.
+# Guess: Trident replays a batch that failed, and the replay gives the same results.
+#   So a window of 1, 2 and 3 has the sum 6 both times.
 # Seen: the replay emits the list [6] in place of the number 6, so the field has another type than in the first attempt.
-#   The tuples of the replay also enter the window again. They fill another window, so the batches that succeed give [6], 6, 15, not 6, 15.
+#   The tuples of the replay also enter the window again.
+#   They fill another window, so the batches that succeed give [6], 6, 15, not 6, 15.
 #   What helps: keep sums that must be exact in a state, with persistentAggregate, and not in a window.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-26.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,6 +1,8 @@
 #!/bin/sh
-# Guess: withWatermarkInterval sets how often a bolt looks for finished windows. With one hour, no window comes for an hour.
-# Seen: the setting never reaches the bolt, because Storm drops this key from a component's own conf. The window comes after a second.
+# Guess: withWatermarkInterval sets how often a bolt looks for finished windows.
+#   With one hour, no window comes for an hour.
+# Seen: the setting never reaches the bolt, because Storm drops this key from a component's own conf.
+#   The window comes after a second.
 #   What helps: set topology.bolts.watermark.event.interval.ms in the conf of the whole topology.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,9 +1,12 @@
 #!/bin/sh
-# Guess: if a bolt fails the result of a window, the spout replays the window's tuples, and the result comes again: at least once.
-# Seen: with event time, the watermark has passed those tuples, so their replays are late. Storm logs that at level INFO, drops them and
-#   acks them. Here the store fails one result. The spout gets an ack for a1 and b2, though no stored result has them.
+# Guess: if a bolt fails the result of a window, the spout replays the window's tuples, and the result
+#   comes again: at least once.
+# Seen: with event time, the watermark has passed those tuples, so their replays are late.
+#   Storm logs that at level INFO, drops them and acks them. Here the store fails one result.
+#   The spout gets an ack for a1 and b2, though no stored result has them.
 #   The same topology with a window of two tuples, without event time, stores the result at the second try.
-#   What helps: retry in the bolt that stores, instead of failing; or withLateTupleStream, and a bolt that adds what comes there.
+#   What helps: retry in the bolt that stores, instead of failing; or withLateTupleStream, and a bolt that
+#   adds what comes there.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.
 set -u

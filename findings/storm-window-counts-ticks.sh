@@ -1,7 +1,8 @@
 #!/bin/sh
 # Guess: a window holds the tuples of its bolt's inputs, so a window of three waits for three of them.
-# Seen: topology.tick.tuple.freq.secs in the topology's conf sends ticks to a windowed bolt too, and Storm puts them into the window.
-#   Here the spout emits nothing, and yet a window of three is full. Its bolt can skip the ticks, but they have taken the places.
+# Seen: topology.tick.tuple.freq.secs in the topology's conf sends ticks to a windowed bolt too,
+#   and Storm puts them into the window. Here the spout emits nothing, and yet a window of three is full.
+#   Its bolt can skip the ticks, but they have taken the places.
 #   What helps: set the key only on the bolt that needs ticks, with addConfiguration.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

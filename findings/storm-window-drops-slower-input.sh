@@ -1,7 +1,7 @@
 #!/bin/sh
 # Guess: a window by event time waits for its slowest input, so it has the tuples of all inputs.
-# Seen: it waits, but it stops reading its tuples at the first one that is later than its end plus the lag. So the tuples of the slower
-#   input are in no window. They are not late, and nothing is logged.
+# Seen: it waits, but it stops reading its tuples at the first one that is later than its end plus the lag.
+#   So the tuples of the slower input are in no window. They are not late, and nothing is logged.
 #   What helps: withLag, with a lag as long as one input can be ahead of another.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,8 @@
 #!/bin/sh
-# Guess: each tuple that leaves a window is in getExpired() once, so getNew() and getExpired() keep a running count right.
-# Seen: Storm skips an empty window, and with it the list of the tuples that have just left. After a pause in the stream, the running
-#   count stays too high for good.
+# Guess: each tuple that leaves a window is in getExpired() once, so getNew() and getExpired() keep a
+#   running count right.
+# Seen: Storm skips an empty window, and with it the list of the tuples that have just left.
+#   After a pause in the stream, the running count stays too high for good.
 #   What helps: compute from get(), or begin anew when getNew() is as long as get().
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,8 @@
 #!/bin/sh
 # Guess: with event time, each tuple is either in its window or on the stream for late tuples.
-# Seen: Storm evaluates a window as soon as the watermark reaches its end, but a tuple of exactly that time is not late yet. Here c10
-#   comes after the window that ends at second 10, and is in neither. Times in whole seconds make this common.
+# Seen: Storm evaluates a window as soon as the watermark reaches its end, but a tuple of exactly that time is
+#   not late yet. Here c10 comes after the window that ends at second 10, and is in neither.
+#   Times in whole seconds make this common.
 #   What helps: shift the times so that none is on the end of a window, for instance by one millisecond.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Guess: a window that slides by one tuple is evaluated once for each tuple, and ends with that tuple.
-# Seen: with event time, Storm turns each slide into a time. Two tuples of the same time give the same window twice, so the bolt emits
-#   its result twice, and the window that ends with b2 never comes.
+# Seen: with event time, Storm turns each slide into a time. Two tuples of the same time give the same window twice,
+#   so the bolt emits its result twice, and the window that ends with b2 never comes.
 #   What helps against the repeat: skip a window whose getNew() is empty.
 # Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

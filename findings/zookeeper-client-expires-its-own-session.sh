@@ -1,10 +1,11 @@
 #!/bin/sh
-# Guess: only the servers let a session expire, as ZooKeeper's guide for programmers says. So a session survives a long stop of all servers,
-#   and a client that is told Expired knows that its ephemeral nodes are gone.
-# Seen: Java's client 3.9.2 keeps its session. The clients 3.9.7 and 3.10.0 report Expired by themselves while no server runs. The server
-#   comes back with their sessions and their ephemeral nodes. A program that registers again in a new session gets NodeExists, and one
-#   session timeout later that node vanishes.
-#   What helps: on NodeExists compare the node's ephemeralOwner with the own session id, and wait until a node of another session is gone.
+# Guess: only the servers let a session expire, as ZooKeeper's guide for programmers says. So a session survives a long
+#   stop of all servers, and a client that is told Expired knows that its ephemeral nodes are gone.
+# Seen: Java's client 3.9.2 keeps its session. The clients 3.9.7 and 3.10.0 report Expired by themselves while
+#   no server runs. The server comes back with their sessions and their ephemeral nodes.
+#   A program that registers again in a new session gets NodeExists, and one session timeout later that node vanishes.
+#   What helps: on NodeExists compare the node's ephemeralOwner with the own session id, and wait until a node of
+#   another session is gone.
 # Versions: server 3.10.0, clients 3.9.2, 3.9.7 and 3.10.0, on Java 17; 2026-12-26.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.
 # Argument: a port on 127.0.0.1. Default: the system chooses.

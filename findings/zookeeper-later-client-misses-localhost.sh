@@ -1,7 +1,7 @@
 #!/bin/sh
 # Guess: if ZooKeeper's clients 3.4.9 and 3.4.12 reach a server on Java 17, the later 3.4.13 and 3.4.14 do so, too.
-# Seen: these two get ConnectionLoss, with localhost and even with 127.0.0.1. Their log calls both addresses unresolved, though the
-#   older clients reach the same server by them from the same JVM.
+# Seen: these two get ConnectionLoss, with localhost and even with 127.0.0.1.
+#   Their log calls both addresses unresolved, though the older clients reach the same server by them from the same JVM.
 #   What helps: the client 3.4.12.
 # Versions: ZooKeeper's clients as named, its server 3.4.14, on Java 17; 2026-12-30.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

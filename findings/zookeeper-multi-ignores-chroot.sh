@@ -1,8 +1,9 @@
 #!/bin/sh
-# Guess: a ZooKeeper client whose connect string ends in a path (a chroot, such as host:2181/team) sees all paths below that path.
-# Seen: create answers so. The same create in a multi or a transaction answers with /team before the path. A program that deletes the node
-#   by this answer gets NoNode, and the node stays: a lock, for instance, is not released. getEphemerals answers with /team, too, and
-#   finds nothing when it is asked with a path of this client.
+# Guess: a ZooKeeper client whose connect string ends in a path (a chroot, such as host:2181/team) sees all
+#   paths below that path.
+# Seen: create answers so. The same create in a multi or a transaction answers with /team before the path. A program
+#   that deletes the node by this answer gets NoNode, and the node stays: a lock, for instance, is not released.
+#   getEphemerals answers with /team, too, and finds nothing when it is asked with a path of this client.
 #   What helps: cut the chroot off these answers. The Python client kazoo 2.11.0 does so by itself.
 # Versions: ZooKeeper 3.10.0, client and server, on Java 17; 2026-12-22.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

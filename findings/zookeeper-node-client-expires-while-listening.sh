@@ -1,8 +1,10 @@
 #!/bin/sh
-# Guess: a connected client of node-zookeeper-client keeps its session as long as the server runs and the program is not blocked.
-# Seen: it loses the session if it only listens, and its watches fire often enough. The package pings when its socket is idle, and an
-#   event that comes in counts as activity. The server counts only what the client sends. So the client that hears events expires, with
-#   its ephemeral node. A client that hears nothing stays, and so does Java's client with the same watches.
+# Guess: a connected client of node-zookeeper-client keeps its session as long as the server runs and the
+#   program is not blocked.
+# Seen: it loses the session if it only listens, and its watches fire often enough.
+#   The package pings when its socket is idle, and an event that comes in counts as activity.
+#   The server counts only what the client sends. So the client that hears events expires, with its ephemeral node.
+#   A client that hears nothing stays, and so does Java's client with the same watches.
 #   What helps: send a request, such as exists("/"), in each third of the session timeout.
 # Versions: node-zookeeper-client 1.1.3 on Node.js 20, ZooKeeper 3.10.0 on Java 17; 2026-12-26.
 # Needs: a JDK from 17, Maven, Node.js with npm. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Guess: a persistent watch of ZooKeeper (addWatch) tells at least what a one-shot watch tells.
-# Seen: the connection is lost for a moment, and a node changes meanwhile. After that a one-shot watch tells of the change. A persistent
-#   watch says nothing, recursive or not, and a program that relies on it keeps old data.
+# Seen: the connection is lost for a moment, and a node changes meanwhile. After that a one-shot watch tells of
+#   the change. A persistent watch says nothing, recursive or not, and a program that relies on it keeps old data.
 #   What helps: read the nodes again each time the watch reports SyncConnected.
 # Versions: ZooKeeper 3.10.0, client and server, on Java 17; 2026-12-22.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,10 +1,10 @@
 #!/bin/sh
 # Guess: data that the admin server's command "restore" has put into a ZooKeeper ensemble are kept like all others.
-# Seen: three new servers were restored from one snapshot, as ZooKeeper's manual says, and each had the data. They are in memory only.
-#   A server that restarts joins the others without them, and answers NoNode where the others answer with data. When all have restarted,
-#   the data are gone.
-#   What helps: do not use "restore". Before the first start, put the snapshot into the folder version-2 below each server's dataDir. Name
-#   the file snapshot.N, where N is the answer's header last_zxid without 0x.
+# Seen: three new servers were restored from one snapshot, as ZooKeeper's manual says, and each had the data.
+#   They are in memory only. A server that restarts joins the others without them, and answers NoNode where the others
+#   answer with data. When all have restarted, the data are gone.
+#   What helps: do not use "restore". Before the first start, put the snapshot into the folder version-2 below each
+#   server's dataDir. Name the file snapshot.N, where N is the answer's header last_zxid without 0x.
 # Versions: ZooKeeper 3.10.0 on Java 17; 2026-12-22.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.
 set -u

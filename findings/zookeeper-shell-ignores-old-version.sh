@@ -1,8 +1,9 @@
 #!/bin/sh
-# Guess: zkCli still takes the old form of ZooKeeper 3.4, with the version behind the path or the data. It even prints that
-#   'delete path [version]' is deprecated, and "get /a watch" still sets its watch. So a wrong version is refused.
-# Seen: the version is dropped. "set /a new 7" overwrites a node of version 0 without a word, and "delete /a 7" deletes it after the note on
-#   deprecation. An old script that relies on the version loses its protection. Only the form with -v is checked.
+# Guess: zkCli still takes the old form of ZooKeeper 3.4, with the version behind the path or the data. It even prints
+#   that 'delete path [version]' is deprecated, and "get /a watch" still sets its watch. So a wrong version is refused.
+# Seen: the version is dropped. "set /a new 7" overwrites a node of version 0 without a word, and "delete /a 7" deletes
+#   it after the note on deprecation. An old script that relies on the version loses its protection.
+#   Only the form with -v is checked.
 #   What helps: write "set -v 7 /a new" and "delete -v 7 /a".
 # Versions: ZooKeeper 3.10.0, shell and server, on Java 17; 2026-12-30.
 # Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.

@@ -1,4 +1,6 @@
-/** The parts that students write. The checker's thread loads this table after each save, and nothing else of the labs. */
+/**
+ * The parts that students write. The checker's thread loads this table after each save, and nothing else of the labs.
+ */
 
 import type { Part } from "../src/teaching/checker/index.ts";
 import { ackerPart } from "./15-acker/part.ts";

@@ -1,6 +1,6 @@
 /**
- * Creates, changes and observes clusters on machines: their folders, their processes, and the plan from the present state to the wanted
- * one.
+ * Creates, changes and observes clusters on machines: their folders, their processes, and the plan from the present
+ * state to the wanted one.
  */
 import type { ContainersOptions, RemoveContainersOptions } from "./hosts/containers/containers.ts";
 import type { KeySetup } from "./hosts/ssh/key-setup.ts";

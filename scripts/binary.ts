@@ -1,7 +1,7 @@
 /**
- * `npm run build:binary` writes dist/storm-lab: the whole program in one file for Linux, which needs neither Node nor npm. `-- --arch
- * arm64` writes dist/storm-lab-arm64 for the other processor. It can be built on Windows and macOS, too, for hosts. The same
- * sources give the same bytes.
+ * `npm run build:binary` writes dist/storm-lab: the whole program in one file for Linux,
+ * which needs neither Node nor npm. `-- --arch arm64` writes dist/storm-lab-arm64 for the other processor.
+ * It can be built on Windows and macOS, too, for hosts. The same sources give the same bytes.
  */
 
 import { chmodSync, copyFileSync, globSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";

@@ -1,12 +1,14 @@
 /**
  * Fills the generated parts of docs/book. A part begins with one of these comments, and ends with `<!-- end -->`:
  *
- *     <!-- program: WordCount -->                                    a program of docs/book/programs, in Java and in TypeScript
+ *     <!-- program: WordCount -->                                    a program of docs/book/programs,
+ *                                                                    in Java and in TypeScript
  *     <!-- output: word-count -->                                    what a program prints
  *     <!-- excerpt: src/storm/executor/acker.ts Acker.ack -->        a declaration or a member
  *     <!-- run: zab -->                                              a golden text, in the page's language
  *
- * An excerpt or a run may go on with the lines that matter: `"one line" "first line".."last line"`. Each is named by a piece of its text.
+ * An excerpt or a run may go on with the lines that matter: `"one line" "first line".."last line"`.
+ * Each is named by a piece of its text.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -39,7 +41,10 @@ export function fillPage(page: string, language: Language): string {
   );
 }
 
-/** `name` is a declaration of the file, or `Class.member`. Returns its lines without its doc comment, or throws if there is none. */
+/**
+ * `name` is a declaration of the file, or `Class.member`.
+ * Returns its lines without its doc comment, or throws if there is none.
+ */
 export function readDeclaration(path: string, name: string): string[] {
   const file = ts.createSourceFile(path, read(path), ts.ScriptTarget.Latest, true);
   const [outerName, memberName] = name.split(".");
@@ -50,7 +55,10 @@ export function readDeclaration(path: string, name: string): string[] {
   return file.text.slice(file.text.lastIndexOf("\n", node.getStart(file)) + 1, node.end).split("\n");
 }
 
-/** Returns the lines of a golden run that `selection` names in English, each in both languages. A gap between them is a line `…`. */
+/**
+ * Returns the lines of a golden run that `selection` names in English, each in both languages.
+ * A gap between them is a line `…`.
+ */
 export function readRun(name: string, selection = ""): Text[] {
   // A timeline ends with the same list of kept promises in every chapter. The verdict above it is enough.
   const [en = [], zh = []] = readBlocks(name).map(({ output }) =>

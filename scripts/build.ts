@@ -1,4 +1,7 @@
-/** Writes dist/: the program and the package (`program/build.ts`), the web page, the playground, and the types for projects. */
+/**
+ * Writes dist/: the program and the package (`program/build.ts`), the web page, the playground,
+ * and the types for projects.
+ */
 import {
   chmodSync,
   mkdirSync,

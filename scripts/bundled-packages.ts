@@ -3,7 +3,10 @@ import { createRequire } from "node:module";
 import type { Plugin } from "esbuild";
 import packageFile from "../package.json" with { type: "json" };
 
-/** The files of dist/ that others load, by their names without `.js`: `cli` and `thread` are the program, and the others the package. */
+/**
+ * The files of dist/ that others load, by their names without `.js`: `cli` and `thread` are the program,
+ * and the others the package.
+ */
 export const programEntryPoints: Readonly<Record<string, string>> = {
   cli: "src/cli/main.ts",
   thread: "src/cli/thread.ts",
@@ -46,9 +49,11 @@ export const withoutMavenSnapshots: Plugin = {
 };
 
 /**
- * @platformatic/kafka runs on every supported Node, but tells npm that it needs a newer one. Users would get a warning or a refusal when
- * they install storm-lab. So it is no dependency, and is bundled into dist/ with everything it needs.
- * The others are bundled because every command loads a small part of them, or because only `storm-lab docs` needs a few of their files.
+ * @platformatic/kafka runs on every supported Node, but tells npm that it needs a newer one.
+ *   Users would get a warning or a refusal when they install storm-lab.
+ *   So it is no dependency, and is bundled into dist/ with everything it needs.
+ * The others are bundled because every command loads a small part of them, or because only `storm-lab docs` needs
+ * a few of their files.
  */
 export const carriedPackages: readonly string[] = [
   "@platformatic/kafka",
@@ -65,7 +70,10 @@ export const carriedPackages: readonly string[] = [
 /** These are bundled into the web page and the playground. */
 export const pagePackages: readonly string[] = ["@dagrejs/dagre", "buffer", "path-browserify", "preact"];
 
-/** These dependencies are bundled, too. Almost every command would load their 174 files, which took a third of the time of `ps`. */
+/**
+ * These dependencies are bundled, too. Almost every command would load their 174 files, which took a third
+ * of the time of `ps`.
+ */
 const loadedByAll = ["commander", "yaml", "zod"];
 
 /** The program loads these packages from node_modules. */

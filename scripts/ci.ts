@@ -1,6 +1,6 @@
 /**
- * Runs the checks of the whole repository. No test may be skipped, and missing programs are installed with apt-get. The last line is
- * `N passed, N failed`.
+ * Runs the checks of the whole repository. No test may be skipped, and missing programs are installed with apt-get.
+ * The last line is `N passed, N failed`.
  *
  *   .ci/run, npm run ok                 the gate: npm test, lint, slower tests, and a short real run of each kind
  *   npm run ci:full                     the gate, the check for lost speed, and other tests until 45 minutes are over

@@ -5,7 +5,10 @@ import { spawnSync } from "node:child_process";
 const resultFiles = [":!docs/soak.md", ":!bench/RESULTS.md", ":!docs/growth", ":!test/durations.json"];
 const changesByCommit = new Map<string, string[] | undefined>();
 
-/** Returns the short id of the checkout's commit, with `+changes` if the files differ from it, or `unknown` outside a git repository. */
+/**
+ * Returns the short id of the checkout's commit, with `+changes` if the files differ from it,
+ * or `unknown` outside a git repository.
+ */
 export function describeCommit(): string {
   const head = git("rev-parse", "--short=8", "HEAD");
   if (head.status !== 0) return "unknown";

@@ -1,6 +1,6 @@
 /**
- * `npm run coverage` runs the quick tests that import the sources, and prints which lines they have run. Words select files, as with
- * `npm test`. Editors read coverage/lcov.info. A source file that no test imports is not listed.
+ * `npm run coverage` runs the quick tests that import the sources, and prints which lines they have run. Words select
+ * files, as with `npm test`. Editors read coverage/lcov.info. A source file that no test imports is not listed.
  */
 import { spawnSync } from "node:child_process";
 import { globSync, mkdirSync } from "node:fs";

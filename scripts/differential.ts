@@ -1,11 +1,13 @@
 /**
- * Compares storm-lab with Apache Storm by hand; test/differential/README.md explains the suites. It needs a JDK and Maven.
+ * Compares storm-lab with Apache Storm by hand; test/differential/README.md explains the suites.
+ * It needs a JDK and Maven.
  *
  *   npm run differential -- acks --record             records Storm's answers to the hand-written descriptions
  *   npm run differential -- acks --seeds 1-200        compares generated descriptions, and prints each difference
  *   npm run differential -- acks --shrink 7           shrinks the description of a seed that differs
  *   npm run differential -- acks --file small.json    prints both outcomes of one description
- *   npm run differential -- bridge --seeds 1-50       compares with TypeScript on Apache Storm; --shrink and --file work, too
+ *   npm run differential -- bridge --seeds 1-50       compares with TypeScript on Apache Storm;
+ *                                                     --shrink and --file work, too
  */
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";

@@ -1,4 +1,7 @@
-/** Extracts the explanation of each error code from the calls of `defineError`, so that `explain` loads none of the modules that throw. */
+/**
+ * Extracts the explanation of each error code from the calls of `defineError`, so that `explain` loads none of
+ * the modules that throw.
+ */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";

@@ -1,4 +1,7 @@
-/** Writes what is made from the definitions of the errors: docs/errors.md, its twin, the table of `explain`, and the type of the codes. */
+/**
+ * Writes what is made from the definitions of the errors: docs/errors.md, its twin, the table of `explain`,
+ * and the type of the codes.
+ */
 import { exitCodes } from "../src/platform/base/index.ts";
 import {
   type Catalogue,

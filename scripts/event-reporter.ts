@@ -1,4 +1,7 @@
-/** A reporter of `node --test` that sends each event to the process which has started the run. scripts/test-group.ts is that process. */
+/**
+ * A reporter of `node --test` that sends each event to the process which has started the run.
+ * scripts/test-group.ts is that process.
+ */
 import type { TestEvent } from "node:test/reporters";
 
 export default async function* report(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {

@@ -1,4 +1,6 @@
-/** Explains the errors of code that cannot call `defineError`: the launcher, and the files that a lab gives to students. */
+/**
+ * Explains the errors of code that cannot call `defineError`: the launcher, and the files that a lab gives to students.
+ */
 
 export const externalErrors = [
   {

@@ -1,7 +1,7 @@
 /**
- * Installs the packages of a checkout in parts (docs/decisions/084). npm works in a staging folder, and complete packages are then moved
- * into node_modules. So a cluster that runs from the checkout keeps its files, and an interrupted install leaves no half package. Plain
- * JavaScript for any Node.
+ * Installs the packages of a checkout in parts (docs/decisions/084). npm works in a staging folder,
+ * and complete packages are then moved into node_modules. So a cluster that runs from the checkout keeps its files,
+ * and an interrupted install leaves no half package. Plain JavaScript for any Node.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -32,7 +32,10 @@ export const buildPackages = [
   "typescript-7",
 ];
 
-/** The first line of the stamp is the digest of the lockfile. The other lines name the devDependencies that were left out. */
+/**
+ * The first line of the stamp is the digest of the lockfile.
+ * The other lines name the devDependencies that were left out.
+ */
 const stampName = ".storm-lab-installed";
 const stagingName = ".storm-lab-staging";
 /** npm puts the user's registry in its place. */
@@ -90,7 +93,10 @@ export function install(root, needed) {
   rename(`${stamp}.new`, stamp);
 }
 
-/** Returns the devDependencies that are not installed yet. Undefined: node_modules is missing, incomplete or of another lockfile. */
+/**
+ * Returns the devDependencies that are not installed yet.
+ * Undefined: node_modules is missing, incomplete or of another lockfile.
+ */
 function listLeftOut(root) {
   const modules = join(root, "node_modules");
   const stamp = join(modules, stampName);
@@ -105,7 +111,10 @@ function listLeftOut(root) {
     : undefined;
 }
 
-/** `npm ci` installs the part of the lockfile that `manifest` reaches. Install scripts stay off, whatever npm's settings are. */
+/**
+ * `npm ci` installs the part of the lockfile that `manifest` reaches.
+ * Install scripts stay off, whatever npm's settings are.
+ */
 function runNpm(root, folder, manifest) {
   fs.mkdirSync(folder, { recursive: true });
   fs.writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));

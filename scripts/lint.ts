@@ -1,4 +1,7 @@
-/** `npm run lint` checks types, format, common faults and promises with other tools. It runs every check, even after one has failed. */
+/**
+ * `npm run lint` checks types, format, common faults and promises with other tools.
+ * It runs every check, even after one has failed.
+ */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 

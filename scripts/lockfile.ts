@@ -1,7 +1,7 @@
 /**
- * Run `npm run lockfile` after a change of dependencies. npm leaves out packages that its registry lacks or that this platform does not
- * install, and `npm ci` then refuses the file. npm also records which registry it has asked. This writes the file without addresses, and
- * with entries for every platform.
+ * Run `npm run lockfile` after a change of dependencies. npm leaves out packages that its registry lacks or that this
+ * platform does not install, and `npm ci` then refuses the file. npm also records which registry it has asked.
+ * This writes the file without addresses, and with entries for every platform.
  */
 import { spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -6,7 +6,10 @@ const rounds = 5;
 /** With a larger factor, a test that hangs would be waited for too long. */
 const factorMax = 5;
 
-/** Returns the factor for `test/kit/timeouts.ts`: a whole number from 1 to 5. It takes a fifth of a second on a fast machine. */
+/**
+ * Returns the factor for `test/kit/timeouts.ts`: a whole number from 1 to 5.
+ * It takes a fifth of a second on a fast machine.
+ */
 export function measureTimeoutFactor(): number {
   const medianMs = Array.from({ length: rounds }, timeRound).sort((a, b) => a - b)[rounds >> 1] ?? 0;
   return Math.min(Math.max(Math.ceil(medianMs / fastRoundMs), 1), factorMax);

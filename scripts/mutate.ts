@@ -1,7 +1,8 @@
 /**
- * `npm run mutate -- [--seed N] [--count N] [--only 3,17] [MODULE …]` plants small faults at random, one at a time, and says which of them
- * the module's own tests in `npm test` catch. Each module gets `--count` faults, 20 by default. The same seed and sources give the same
- * faults, and `--only` repeats some of them by their numbers. A fault that survives shows a missing test, or changes nothing.
+ * `npm run mutate -- [--seed N] [--count N] [--only 3,17] [MODULE …]` plants small faults at random, one at a time,
+ * and says which of them the module's own tests in `npm test` catch. Each module gets `--count` faults, 20 by default.
+ * The same seed and sources give the same faults, and `--only` repeats some of them by their numbers.
+ * A fault that survives shows a missing test, or changes nothing.
  */
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";

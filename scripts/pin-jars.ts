@@ -1,7 +1,7 @@
 /**
- * `node scripts/run.mjs scripts/pin-jars.ts` asks Maven which jars the default Apache Storm and Kafka need, and writes their sizes and
- * checksums into src/tools/apache/jar-checksums.ts. Run it after a change of `apacheStormVersion`, `kafkaVersion`, `pinnedLibraries` or
- * `librarySets`.
+ * `node scripts/run.mjs scripts/pin-jars.ts` asks Maven which jars the default Apache Storm and Kafka need,
+ * and writes their sizes and checksums into src/tools/apache/jar-checksums.ts.
+ * Run it after a change of `apacheStormVersion`, `kafkaVersion`, `pinnedLibraries` or `librarySets`.
  */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";

@@ -1,6 +1,6 @@
 /**
- * Makes a checkout ready to run: installs the packages that are missing, and builds when a source is newer than dist/. A fresh clone runs
- * this file first, on any Node, so it is plain JavaScript.
+ * Makes a checkout ready to run: installs the packages that are missing, and builds when a source is newer than dist/.
+ * A fresh clone runs this file first, on any Node, so it is plain JavaScript.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -11,8 +11,8 @@ import { install, isInstalled, listNeededPackages } from "./install.mjs";
 import { withLock } from "./lock.mjs";
 
 /**
- * Installs what `script` needs, and builds what is out of date. A second caller waits, and then finds everything done. Returns the Node to
- * continue with. On failure it prints three lines and ends the process.
+ * Installs what `script` needs, and builds what is out of date. A second caller waits, and then finds everything done.
+ * Returns the Node to continue with. On failure it prints three lines and ends the process.
  */
 export function prepare(root, script) {
   const needed = listNeededPackages(root, script);

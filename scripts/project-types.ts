@@ -1,4 +1,7 @@
-/** Collects the types of the npm package, and those that `new typescript` and `lab start` write into a folder (docs/decisions/073). */
+/**
+ * Collects the types of the npm package, and those that `new typescript` and `lab start` write into
+ * a folder (docs/decisions/073).
+ */
 
 import { spawnSync } from "node:child_process";
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -13,7 +16,10 @@ const entryPoints = [
   "zookeeper/client/package-library.d.ts",
 ];
 const zooKeeperTypes = "zookeeper/client/node-zookeeper-client.d.ts";
-/** The types of Node import those of undici. `storm-lab/zeromq` exports those of zeromq. The keys are folders in `.types`. */
+/**
+ * The types of Node import those of undici. `storm-lab/zeromq` exports those of zeromq.
+ * The keys are folders in `.types`.
+ */
 const packages = { node: "@types/node", "undici-types": "undici-types", zeromq: "zeromq" };
 
 /** Returns the declarations of the npm package, each by its path below `src`. */

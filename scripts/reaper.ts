@@ -1,6 +1,7 @@
 /**
- * Ends what a run of the tests leaves behind, also after Ctrl-C or `kill -9`: daemons outlive the test that has started them. The reaper is
- * a process of its own, which waits for the end of the runner. It needs /proc, so other systems have none.
+ * Ends what a run of the tests leaves behind, also after Ctrl-C or `kill -9`: daemons outlive the test that has
+ * started them. The reaper is a process of its own, which waits for the end of the runner.
+ * It needs /proc, so other systems have none.
  */
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
@@ -15,8 +16,9 @@ const searchesMax = 50;
 const searchPauseMs = 100;
 
 /**
- * Sets STORM_LAB_TEST_RUN to a new file, in which test/kit/temporary.ts records its folders. When this process ends, each process that has
- * inherited that value is killed, and the folders are removed. A run within a run belongs to the outer one.
+ * Sets STORM_LAB_TEST_RUN to a new file, in which test/kit/temporary.ts records its folders.
+ * When this process ends, each process that has inherited that value is killed, and the folders are removed.
+ * A run within a run belongs to the outer one.
  */
 export function startReaper(): void {
   if (process.platform !== "linux") delete process.env.STORM_LAB_TEST_RUN;

@@ -1,7 +1,7 @@
 /**
- * `npm run release` builds everything that a release consists of into `release/VERSION`, and checks each file as a user would use it. It
- * builds in a fresh clone, so that no old chunk and no file that git ignores gets in. It publishes nothing. It needs Linux, git, tar,
- * unzip, a JDK, Maven, and the package registry for the Node of other systems.
+ * `npm run release` builds everything that a release consists of into `release/VERSION`, and checks each file as a user
+ * would use it. It builds in a fresh clone, so that no old chunk and no file that git ignores gets in. It publishes
+ * nothing. It needs Linux, git, tar, unzip, a JDK, Maven, and the package registry for the Node of other systems.
  */
 import {
   copyFileSync,

@@ -1,6 +1,6 @@
 /**
- * Runs several test files in one process, since most small files take less time than the start of a process. The events are those of a
- * run in which each file has its own process.
+ * Runs several test files in one process, since most small files take less time than the start of a process.
+ * The events are those of a run in which each file has its own process.
  */
 
 import { spawn } from "node:child_process";

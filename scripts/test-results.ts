@@ -1,4 +1,7 @@
-/** The file in which a long run keeps what has ended, one JSON object a line. A later run reads it and goes on from there. */
+/**
+ * The file in which a long run keeps what has ended, one JSON object a line.
+ * A later run reads it and goes on from there.
+ */
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 
 export interface TestResult {
@@ -6,7 +9,10 @@ export interface TestResult {
   readonly name: string;
   readonly passed: number;
   readonly failed: number;
-  /** How long a test file took by the clock, while others ran beside it. Files that share a process share its time. Absent for a step. */
+  /**
+   * How long a test file took by the clock, while others ran beside it. Files that share a process share its time.
+   * Absent for a step.
+   */
   readonly durationMs?: number;
 }
 

@@ -1,5 +1,6 @@
 /**
- * Runs the tests and says how it went. scripts/test-plan.ts chooses the files. It also says which of them share a process.
+ * Runs the tests and says how it went. scripts/test-plan.ts chooses the files.
+ * It also says which of them share a process.
  *
  *   npm test                                   the quick files that need nothing but Node
  *   npm test -- --long                         the other files that need nothing but Node
@@ -15,7 +16,8 @@
  *   npm test -- --kinds scenarios --rewrite    golden texts get what came; look at the difference before you commit it
  *   npm test -- --extra-minutes 60 …           minutes that a test may take longer than usual
  *   npm test -- --notes …                      with what tests say of themselves
- *   npm test -- --results FILE …               adds each file's counts and duration to FILE, and leaves out the files that it names
+ *   npm test -- --results FILE …               adds each file's counts and duration to FILE, and leaves out the files
+ *                                              that it names
  *
  * The last line is `N passed, N failed`, with `, N skipped` when some were.
  */

@@ -1,6 +1,6 @@
 /**
- * Knows which pages need a Chinese translation, and whether a translation is older than its original. A hand-written translation begins
- * with a comment that has the digest of the original which it translates. See docs/decisions/109.
+ * Knows which pages need a Chinese translation, and whether a translation is older than its original. A hand-written
+ * translation begins with a comment that has the digest of the original which it translates. See docs/decisions/109.
  */
 import { createHash } from "node:crypto";
 
@@ -34,7 +34,10 @@ export function replaceGeneratedPart(page: string, part: string): string {
   return page.replace(generatedPart, () => part);
 }
 
-/** Returns what is wrong, and what to do about it. `pages`: the text of each file, by its path from the repository's root. */
+/**
+ * Returns what is wrong, and what to do about it.
+ * `pages`: the text of each file, by its path from the repository's root.
+ */
 export function findTranslationProblems(pages: ReadonlyMap<string, string>): string[] {
   return [...pages].flatMap(([path, text]) => {
     if (!/^(README[^/]*|docs\/.*)\.md$/.test(path)) return [];

@@ -1,7 +1,8 @@
 /**
- * `npm run bench -- check` measures `check`, `grade` and `local` beside an earlier commit. The two builds take turns, and each time is that
- * of a whole command. `--only PATTERN` selects rows by their names, `--rounds N` sets the turns, `--submissions N` the size of the class,
- * and `--before COMMIT` the commit. The rows for Java need a JDK and Maven. It runs only on Linux.
+ * `npm run bench -- check` measures `check`, `grade` and `local` beside an earlier commit.
+ * The two builds take turns, and each time is that of a whole command. `--only PATTERN` selects rows by their names,
+ * `--rounds N` sets the turns, `--submissions N` the size of the class, and `--before COMMIT` the commit.
+ * The rows for Java need a JDK and Maven. It runs only on Linux.
  */
 import { readFileSync } from "node:fs";
 import { cp, mkdir, readdir } from "node:fs/promises";

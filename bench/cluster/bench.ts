@@ -1,7 +1,8 @@
 /**
- * `npm run bench -- cluster [--rounds N] [--quick]` measures a cluster of three ZooKeeper servers, nimbus and two supervisors, with a
- * classroom's timeouts: how fast it starts, takes a topology and replaces what dies, what it costs when idle, and the throughput of two
- * workers compared with two local processes. It prints a table, the goals and one JSON object.
+ * `npm run bench -- cluster [--rounds N] [--quick]` measures a cluster of three ZooKeeper servers,
+ * nimbus and two supervisors, with a classroom's timeouts: how fast it starts, takes a topology and replaces what dies,
+ * what it costs when idle, and the throughput of two workers compared with two local processes.
+ * It prints a table, the goals and one JSON object.
  */
 import { readFile } from "node:fs/promises";
 import { loadavg } from "node:os";
@@ -77,7 +78,10 @@ async function measure(): Promise<Figures> {
   return figures;
 }
 
-/** The files of the recorded word count show when something was acked. The worker that gets the tuples of spout task 0 is known. */
+/**
+ * The files of the recorded word count show when something was acked.
+ * The worker that gets the tuples of spout task 0 is known.
+ */
 async function measureFailovers(lab: BenchCluster, figures: Figures): Promise<void> {
   const folder = join(lab.home, "records");
   const acks = join(folder, "acks-0");

@@ -38,7 +38,10 @@ export class BenchCluster implements AsyncDisposable {
     this.#consent = root === checkout ? ["--yes", "--accept-state-loss"] : ["--yes"];
   }
 
-  /** `root` is the folder of the storm-lab that runs it. An interrupted benchmark ends its cluster, unless it listens to signals itself. */
+  /**
+   * `root` is the folder of the storm-lab that runs it.
+   * An interrupted benchmark ends its cluster, unless it listens to signals itself.
+   */
   static async make(root = checkout): Promise<BenchCluster> {
     const cluster = new BenchCluster(await mkdtemp(join(tmpdir(), "storm-lab-bench-")), root);
     for (const signal of ["SIGINT", "SIGTERM"] as const) {
@@ -96,7 +99,8 @@ export class BenchCluster implements AsyncDisposable {
 }
 
 /**
- * Returns the mean of the workers' last reports about a topology, which come at different moments. Null before all have reported.
+ * Returns the mean of the workers' last reports about a topology, which come at different moments.
+ * Null before all have reported.
  * `folders`: that of the cluster on each of its machines.
  */
 export async function readSnapshot(

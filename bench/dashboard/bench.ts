@@ -1,7 +1,8 @@
 /**
- * `npm run bench -- dashboard [--topologies N] [--rounds N] [--quick]` measures how fast the dashboard answers a key while the word count
- * runs at 20,000 sentences a second, and what the dashboard costs while it follows a cluster with fifty topologies. It runs in a
- * pseudo-terminal with the shell's Node, as a user starts it; that Node may first start a newer one.
+ * `npm run bench -- dashboard [--topologies N] [--rounds N] [--quick]` measures how fast the dashboard answers
+ * a key while the word count runs at 20,000 sentences a second, and what the dashboard costs while it follows
+ * a cluster with fifty topologies. It runs in a pseudo-terminal with the shell's Node, as a user starts it;
+ * that Node may first start a newer one.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";

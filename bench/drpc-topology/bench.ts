@@ -1,7 +1,7 @@
 /**
- * `npm run bench -- drpc-topology [--rounds N] [--quick]` measures the DRPC labs on a cluster of real processes, with calls from another
- * process: `exclamation` on one worker and on two, and `reach` with one task for each bolt on one worker, and with four on two. It prints a
- * table, the goals and one JSON object.
+ * `npm run bench -- drpc-topology [--rounds N] [--quick]` measures the DRPC labs on a cluster of real processes,
+ * with calls from another process: `exclamation` on one worker and on two, and `reach` with one task for each bolt on
+ * one worker, and with four on two. It prints a table, the goals and one JSON object.
  */
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";

@@ -1,4 +1,7 @@
-/** Answers calls of `exclamation` without a topology. Calls are pushed to it, or it polls like Storm's spout. Arguments: port, way. */
+/**
+ * Answers calls of `exclamation` without a topology. Calls are pushed to it, or it polls like Storm's spout.
+ * Arguments: port, way.
+ */
 
 import { connectThrift } from "../../src/network/rpc/index.ts";
 import { DistributedRPCInvocations } from "../../src/platform/wire/thrift/index.ts";

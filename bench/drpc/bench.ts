@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- drpc [--rounds N] [--quick]` measures the DRPC server without a topology. The server has its own process, a second one
- * fetches and answers calls without computing anything, and a third one makes the calls.
+ * `npm run bench -- drpc [--rounds N] [--quick]` measures the DRPC server without a topology. The server has its own
+ * process, a second one fetches and answers calls without computing anything, and a third one makes the calls.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";

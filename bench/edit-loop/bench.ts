@@ -1,7 +1,8 @@
 /**
- * `npm run bench -- edit-loop [--before CHECKOUT] [--rounds N] [--only WORD]` measures the time from a saved change to the new result in a
- * terminal: with `storm-lab dev`, and with the commands that one types without it. `--before` names a built checkout that runs those
- * commands, on a cluster of its own. Nobody's typing is counted. It needs Java 17 and Maven.
+ * `npm run bench -- edit-loop [--before CHECKOUT] [--rounds N] [--only WORD]` measures the time from a saved change
+ * to the new result in a terminal: with `storm-lab dev`, and with the commands that one types without it.
+ * `--before` names a built checkout that runs those commands, on a cluster of its own. Nobody's typing is counted.
+ * It needs Java 17 and Maven.
  */
 import { copyFile, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

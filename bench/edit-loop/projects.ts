@@ -1,4 +1,7 @@
-/** The topologies that the benchmark edits. In each, a spout emits a text, and a bolt prints it. An edit changes that text. */
+/**
+ * The topologies that the benchmark edits. In each, a spout emits a text, and a bolt prints it.
+ * An edit changes that text.
+ */
 
 export const topologyName = "edited";
 

@@ -1,6 +1,7 @@
 /**
- * `npm run bench -- felt [--baseline COMMIT] [--rounds N] [--only commands,start,idle,install]` measures what a student waits for,
- * beside an earlier commit: commands, `up` and `submit`, and the first installation in turns; nearly idle clusters at the same time.
+ * `npm run bench -- felt [--baseline COMMIT] [--rounds N] [--only commands,start,idle,install]` measures what a
+ * student waits for, beside an earlier commit: commands, `up` and `submit`, and the first installation in turns;
+ * nearly idle clusters at the same time.
  */
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";

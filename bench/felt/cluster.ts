@@ -17,7 +17,10 @@ const recorded = join(import.meta.dirname, "../../test/kit/recorded-word-count/t
 /** Two workers count 20 sentences a second. */
 const nearlyIdle = join(import.meta.dirname, "../../labs/01-five-minutes/starter/topology.ts");
 
-/** Returns the processor time of commands, as multiples of that of a Node that does nothing. Both start on this process's Node. */
+/**
+ * Returns the processor time of commands, as multiples of that of a Node that does nothing.
+ * Both start on this process's Node.
+ */
 export async function measureCommands(root: string): Promise<Figures> {
   await using cluster = await BenchCluster.make(root);
   await cluster.run("up", "--ports", "free");

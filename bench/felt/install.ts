@@ -1,4 +1,7 @@
-/** Measures what `npm start` does in a fresh clone before its first question. npm's cache is empty, as on a student's laptop. */
+/**
+ * Measures what `npm start` does in a fresh clone before its first question.
+ * npm's cache is empty, as on a student's laptop.
+ */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -59,7 +59,10 @@ export const parts: Readonly<Record<string, Part>> = {
   },
 };
 
-/** Measures the tuples that bolts execute in a second, the memory of all processes, and the time until the spouts are open. */
+/**
+ * Measures the tuples that bolts execute in a second, the memory of all processes, and the time until
+ * the spouts are open.
+ */
 async function measureLine(workers: number, options: Readonly<Record<string, number>>) {
   const file = new URL("line-topology.ts", import.meta.url).href;
   const args = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]);

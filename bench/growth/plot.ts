@@ -1,6 +1,6 @@
 /**
- * Draws points as an SVG: panels side by side with one line each. Both axes are logarithmic, so a cost that grows in proportion is a
- * straight line, and a sudden cost is a bend.
+ * Draws points as an SVG: panels side by side with one line each.
+ * Both axes are logarithmic, so a cost that grows in proportion is a straight line, and a sudden cost is a bend.
  */
 
 export interface Panel {

@@ -1,6 +1,6 @@
 /**
- * Measures how long nimbus takes to place many topologies on many supervisors in one round. Nimbus, the ZooKeeper server and the
- * supervisors are real, on simulated machines in this process. It also measures the scheduler alone.
+ * Measures how long nimbus takes to place many topologies on many supervisors in one round. Nimbus, the ZooKeeper
+ * server and the supervisors are real, on simulated machines in this process. It also measures the scheduler alone.
  */
 import { NimbusClient, uploadFile } from "../../src/storm/client/index.ts";
 import { type ClusterSnapshot, type ComponentDetails, createScheduler } from "../../src/storm/scheduler/index.ts";

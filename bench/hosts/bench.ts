@@ -1,6 +1,7 @@
 /**
- * `npm run bench -- hosts [--baseline COMMIT] [--rounds N]` runs a word count with two workers on SSH hosts, in turns with an earlier
- * commit, and with two workers on one machine, with and without the proxy before ZeroMQ. It needs what `npm run hosts` needs.
+ * `npm run bench -- hosts [--baseline COMMIT] [--rounds N]` runs a word count with two workers on SSH hosts,
+ * in turns with an earlier commit, and with two workers on one machine, with and without the proxy before ZeroMQ.
+ * It needs what `npm run hosts` needs.
  */
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
@@ -25,7 +26,10 @@ const measureMs = 10_000;
 interface Case {
   readonly name: string;
   readonly program: string;
-  /** The hosts of the cluster, by their index. Empty: it runs on this machine, where ZeroMQ listens on loopback without a proxy. */
+  /**
+   * The hosts of the cluster, by their index.
+   * Empty: it runs on this machine, where ZeroMQ listens on loopback without a proxy.
+   */
   readonly hosts: readonly number[];
 }
 

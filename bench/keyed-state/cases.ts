@@ -1,4 +1,7 @@
-/** The cases of large keyed states. The sides of a case take turns, and the first is the one that the others are compared with. */
+/**
+ * The cases of large keyed states. The sides of a case take turns, and the first is the one that the
+ * others are compared with.
+ */
 import { wordsPerSentence } from "../word-count/sentences.ts";
 import { batchSentences, type Workload, windowSlide } from "./options.ts";
 

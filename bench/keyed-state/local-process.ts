@@ -1,4 +1,7 @@
-/** Runs a measured topology with `storm-lab local` of one build. It works only when it is asked to, so several can take turns. */
+/**
+ * Runs a measured topology with `storm-lab local` of one build.
+ * It works only when it is asked to, so several can take turns.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -46,7 +49,10 @@ export class LocalProcess implements Disposable {
     return this.#sumOverWorkers(async (pid) => (await readMemoryMb(pid)).pss);
   }
 
-  /** Only for Trident. Kills all processes, starts them again, and returns the milliseconds until the slower state has loaded. */
+  /**
+   * Only for Trident. Kills all processes, starts them again, and returns the milliseconds until the
+   * slower state has loaded.
+   */
   async reload(): Promise<number> {
     const exited = once(this.#child, "exit");
     this.#kill();

@@ -1,4 +1,7 @@
-/** The benchmark asks a topology with a file in its folder, and tasks answer with files. Requests of one name are numbered from 0. */
+/**
+ * The benchmark asks a topology with a file in its folder, and tasks answer with files.
+ * Requests of one name are numbered from 0.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TopologyContext } from "storm-lab";

@@ -4,7 +4,8 @@ import type { TridentState } from "../peer/options.ts";
 /**
  * - `trident`: a word count on two workers, with its words in sequence. The unit of work is a sentence.
  * - `bolt`: a stateful bolt that counts scattered keys. The unit of work is a tuple.
- * - `rollback`: a stateful bolt with `keys` numbers. The unit of work is a change that is prepared, and then rolled back.
+ * - `rollback`: a stateful bolt with `keys` numbers.
+ *   The unit of work is a change that is prepared, and then rolled back.
  * - `window`: the sum of a sliding window, with acks. The unit of work is a tuple.
  */
 export type Workload =
@@ -39,7 +40,10 @@ export interface Answers {
   readonly check: Tally;
 }
 
-/** What one task has found. `numbers` adds up the numbers of its right keys, so that a double key cannot hide a missing one. */
+/**
+ * What one task has found. `numbers` adds up the numbers of its right keys, so that a double key
+ * cannot hide a missing one.
+ */
 export interface Tally {
   right: number;
   numbers: number;

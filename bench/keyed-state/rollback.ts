@@ -1,6 +1,6 @@
 /**
- * Rolls back the state of a bolt. One tuple makes all changes. The bolt prepares them, and then the bolt behind it refuses the checkpoint.
- * The time runs from the bolt's `preRollback` until the spout learns that the tuple has failed.
+ * Rolls back the state of a bolt. One tuple makes all changes. The bolt prepares them, and then the bolt behind it
+ * refuses the checkpoint. The time runs from the bolt's `preRollback` until the spout learns that the tuple has failed.
  */
 
 import {

@@ -1,4 +1,7 @@
-/** Sums the numbers 0, 1, 2 and so on in a sliding window, with acks. The bolt reads only the new and the expired tuples. */
+/**
+ * Sums the numbers 0, 1, 2 and so on in a sliding window, with acks.
+ * The bolt reads only the new and the expired tuples.
+ */
 import {
   BaseBasicBolt,
   BaseRichSpout,

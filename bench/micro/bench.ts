@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- micro [WORD …]` measures each hot function by itself. With words, it measures the cases whose names contain one of
- * them.
+ * `npm run bench -- micro [WORD …]` measures each hot function by itself.
+ * With words, it measures the cases whose names contain one of them.
  */
 import { describeMachine, median, print, runForFigures } from "../kit.ts";
 import { cases } from "./cases.ts";

@@ -1,5 +1,6 @@
 /**
- * Measures the codec between workers, compared with JSON. An operation is a tuple, and a frame has as many tuples as that of a busy worker.
+ * Measures the codec between workers, compared with JSON.
+ * An operation is a tuple, and a frame has as many tuples as that of a busy worker.
  */
 import { FrameReader, FrameWriter } from "../../src/platform/wire/tuple/index.ts";
 import type { MicroCase, MicroCases } from "./harness.ts";

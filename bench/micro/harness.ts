@@ -1,6 +1,6 @@
 /**
- * Times a small piece of work in turns with a plain version of the same. It measures processor time, so other programs on the machine do
- * not matter.
+ * Times a small piece of work in turns with a plain version of the same.
+ * It measures processor time, so other programs on the machine do not matter.
  */
 import { median, readCpuMs } from "../kit.ts";
 

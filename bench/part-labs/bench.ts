@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- part-labs` does labs 15 and 16 in a pseudo-terminal. It measures the time from `lab start` to the first failing run,
- * and from a save to its answer. The saves are the lab's typical mistakes, each in its own world.
+ * `npm run bench -- part-labs` does labs 15 and 16 in a pseudo-terminal. It measures the time from `lab start` to the
+ * first failing run, and from a save to its answer. The saves are the lab's typical mistakes, each in its own world.
  */
 import { globSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";

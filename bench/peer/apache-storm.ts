@@ -1,4 +1,7 @@
-/** Runs Apache Storm as its users do: with their ZooKeeper, their JVM options and their defaults, except for ports and folders. */
+/**
+ * Runs Apache Storm as its users do: with their ZooKeeper, their JVM options and their defaults,
+ * except for ports and folders.
+ */
 import { execFile, spawn } from "node:child_process";
 import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -101,7 +104,8 @@ export class ApacheStorm implements ComparedCluster {
     for (const server of zooKeeper.servers) server.start();
     await Promise.all(zooKeeper.servers.map((server) => server.waitUntilServing()));
     const leads = this.#startDaemon("nimbus", commands.nimbus, /gained leadership/);
-    // Storm's own DRPC program is in no registry. This runs the same services without the HTTP port. It prints nothing when it is ready.
+    // Storm's own DRPC program is in no registry. This runs the same services without the HTTP port.
+    // It prints nothing when it is ready.
     const [program = "", ...args] = commands.submit(jar, "StockServer", callPorts.map(String));
     spawn(program, args, { cwd: folder, stdio: "ignore" });
     await Promise.all([leads, this.#startDaemon("supervisor", commands.supervisor, /Starting supervisor with id/)]);

@@ -1,7 +1,8 @@
 /**
- * `npm run bench -- --peer apache-storm|flink [--suite NAME] [--rounds N] [--only PATTERN] [--quick] [--resume FILE]` compares storm-lab
- * and a peer on this machine, case by case in turns. A complete run of a suite writes its output into bench/RESULTS.md. `--only` selects
- * cases by name. Each measurement is a line of a file, and `--resume` continues with such a file.
+ * `npm run bench -- --peer apache-storm|flink [--suite NAME] [--rounds N] [--only PATTERN] [--quick] [--resume
+ * FILE]` compares storm-lab and a peer on this machine, case by case in turns.
+ * A complete run of a suite writes its output into bench/RESULTS.md. `--only` selects cases by name.
+ * Each measurement is a line of a file, and `--resume` continues with such a file.
  */
 import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

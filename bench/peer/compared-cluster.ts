@@ -1,6 +1,6 @@
 /**
- * The interface of the compared clusters. A cluster of Storm has one ZooKeeper server, nimbus, one supervisor with four slots, and a DRPC
- * server.
+ * The interface of the compared clusters. A cluster of Storm has one ZooKeeper server, nimbus, one supervisor with four
+ * slots, and a DRPC server.
  */
 import { readFile } from "node:fs/promises";
 import type { TopologyOptions } from "./options.ts";

@@ -17,8 +17,8 @@ import type { TopologyOptions } from "./options.ts";
 import { createRows, type Rows } from "./rows.ts";
 
 /**
- * Reading the clock costs time, so only one tuple in this many is timed at full speed. The number is prime, so that every stream is
- * measured.
+ * Reading the clock costs time, so only one tuple in this many is timed at full speed.
+ * The number is prime, so that every stream is measured.
  */
 const measuredOneIn = 17;
 const lateMsMax = 100;

@@ -10,7 +10,10 @@ import { createSentences } from "./rows.ts";
 /** Each word count has this many counting tasks, on every side. */
 const countingTasks = 2;
 
-/** Throws if a word was lost or counted twice. `owner` is the topology and its side. The topology emits nothing afterwards. */
+/**
+ * Throws if a word was lost or counted twice. `owner` is the topology and its side.
+ * The topology emits nothing afterwards.
+ */
 export async function checkCounts({ folder, shape, acked }: TopologyOptions, owner: string): Promise<void> {
   const sentences = createSentences(shape).map((text) => text.split(" "));
   const ask = (request: CheckRequest) => writeFile(join(folder, request), "");

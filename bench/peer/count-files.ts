@@ -1,12 +1,15 @@
 /**
- * The tasks' side of count-check.ts. The benchmark asks with an empty file in the topology's folder, and each task answers with a file.
- * flink/source.java and flink/counters.java write the same answers.
+ * The tasks' side of count-check.ts. The benchmark asks with an empty file in the topology's folder,
+ * and each task answers with a file. flink/source.java and flink/counters.java write the same answers.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { writeWhole } from "./meter.ts";
 
-/** `stop`: the sources emit no more, and say what they have emitted. `report`: the counting tasks say what they have counted. */
+/**
+ * `stop`: the sources emit no more, and say what they have emitted.
+ * `report`: the counting tasks say what they have counted.
+ */
 export type CheckRequest = "stop" | "report";
 
 /** The rows that one task of a source has emitted. */

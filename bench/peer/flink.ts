@@ -1,4 +1,6 @@
-/** Runs Apache Flink. Each job has its own JobManager and TaskManager, mostly in one JVM, so nothing runs between jobs. */
+/**
+ * Runs Apache Flink. Each job has its own JobManager and TaskManager, mostly in one JVM, so nothing runs between jobs.
+ */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
@@ -17,7 +19,10 @@ export const flinkVersion = "2.3.0";
 /** The newest connector, whose name has the Flink that it was built for. */
 const kafkaConnector = { group: "org.apache.flink", artifact: "flink-connector-kafka", version: "5.0.0-2.2" };
 
-/** The parallel collector is the JVM's choice for throughput. Without a limit, the heap would grow with the machine's memory. */
+/**
+ * The parallel collector is the JVM's choice for throughput.
+ * Without a limit, the heap would grow with the machine's memory.
+ */
 export const flinkJvmOptions = ["-XX:+UseParallelGC", "-Xmx1g"];
 /** The time of a compiler thread that has ended could not be told from that of the job. */
 const keepsCompilers = "-XX:-UseDynamicNumberOfCompilerThreads";

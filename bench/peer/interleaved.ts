@@ -1,6 +1,6 @@
 /**
- * Runs one topology on several sides, one side at a time in short turns, while the others are stopped. So all have the same machine,
- * whatever else it does, and a JVM gets the half minute of work after which its code is compiled.
+ * Runs one topology on several sides, one side at a time in short turns, while the others are stopped. So all have the
+ * same machine, whatever else it does, and a JVM gets the half minute of work after which its code is compiled.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
@@ -41,8 +41,9 @@ const settleMs = 1200;
 type Measurements = ReadonlyMap<Column, readonly Measurement[]>;
 
 /**
- * Returns the measurements of each case and round. A contestant that the next case has, too, is not started again. Throws a
- * `WorkerEndedError` if a worker ends meanwhile, since all figures of its side are then worthless. Throws for a wrong count, too.
+ * Returns the measurements of each case and round. A contestant that the next case has, too, is not started again.
+ * Throws a `WorkerEndedError` if a worker ends meanwhile, since all figures of its side are then worthless.
+ * Throws for a wrong count, too.
  */
 export async function measureInterleaved(
   cases: readonly (readonly Contestant[])[],

@@ -1,6 +1,6 @@
 /**
- * Measures a topology on one side: its speed, the latency of its tuples, the cost of its processes, and how soon it continues after it has
- * lost a worker.
+ * Measures a topology on one side: its speed, the latency of its tuples, the cost of its processes,
+ * and how soon it continues after it has lost a worker.
  */
 import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
@@ -17,7 +17,10 @@ export interface Arena {
   readonly column: Column;
   /** A running cluster without a topology. */
   readonly side: ComparedCluster;
-  /** Returns another cluster of the same kind that does not run yet. `stormsPace`: with Storm's timeouts where its own are shorter. */
+  /**
+   * Returns another cluster of the same kind that does not run yet.
+   * `stormsPace`: with Storm's timeouts where its own are shorter.
+   */
   createCluster(stormsPace?: boolean): Promise<ComparedCluster>;
   /** The folder for files. */
   readonly work: string;

@@ -29,7 +29,10 @@ export interface Peer {
   readonly warmUpMs: number;
   /** The length of a measured turn. */
   readonly measureMs: number;
-  /** For the estimate: the time of a topology besides warming up, with submission and kill, and of one round of another case. */
+  /**
+   * For the estimate: the time of a topology besides warming up, with submission and kill,
+   * and of one round of another case.
+   */
   readonly caseSeconds: { readonly topology: number; readonly other: number };
   /** Prepares everything, but starts no process. */
   prepare(): Promise<ComparedCluster>;

@@ -1,4 +1,6 @@
-/** Measures programs besides the clusters: a local run from its start, and DRPC calls by the same client for both sides. */
+/**
+ * Measures programs besides the clusters: a local run from its start, and DRPC calls by the same client for both sides.
+ */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -28,7 +30,10 @@ export async function measureLocal(arena: Arena): Promise<Measurement> {
   }
 }
 
-/** Calls the DRPC function `exclamation` with one client, with 32, and with a thousand at once, some of which may get no answer. */
+/**
+ * Calls the DRPC function `exclamation` with one client, with 32, and with a thousand at once,
+ * some of which may get no answer.
+ */
 export async function measureCalls(arena: Arena, workers: number): Promise<Measurement> {
   const topology: Topology = { shape: "exclamation", workers, acked: true, rate: 0 };
   const options = await createOptions(arena, topology);

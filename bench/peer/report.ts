@@ -92,8 +92,8 @@ export function formatGuarantees(
 }
 
 /**
- * Returns `results` with `output` in the fenced block after the one that contains `command`. Without such a block, a new section is added
- * at the end. The goals are left out, since they mean nothing to a user.
+ * Returns `results` with `output` in the fenced block after the one that contains `command`.
+ * Without such a block, a new section is added at the end. The goals are left out, since they mean nothing to a user.
  */
 export function withOutput(results: string, title: string, command: string, output: string): string {
   const text = output.replaceAll(/ {2}(?:goal|[≤≥] \S+ [✓✗])$/gm, "");

@@ -1,6 +1,6 @@
 /**
- * Measures round trips of a small frame between two processes that do nothing else. A tuple that crosses to another worker and is acked
- * cannot be faster. The file is also the other process, which sends each frame back.
+ * Measures round trips of a small frame between two processes that do nothing else. A tuple that crosses to another
+ * worker and is acked cannot be faster. The file is also the other process, which sends each frame back.
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";

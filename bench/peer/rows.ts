@@ -51,7 +51,9 @@ function createDistinctSentences(words: Int32Array): string[] {
   return texts;
 }
 
-/** Shuffles as Fisher and Yates do, with the generator of Park and Miller. java/sentences.java makes the same orders. */
+/**
+ * Shuffles as Fisher and Yates do, with the generator of Park and Miller. java/sentences.java makes the same orders.
+ */
 function createScatteredSentences(): string[] {
   const words = listWordNumbers();
   let random = 1;

@@ -1,4 +1,7 @@
-/** Signals the measured processes, and deals with one that has ended. A supervisor ends a worker that was paused for too long. */
+/**
+ * Signals the measured processes, and deals with one that has ended.
+ * A supervisor ends a worker that was paused for too long.
+ */
 import { readFileSync } from "node:fs";
 import type { ClusterProcess } from "./compared-cluster.ts";
 
@@ -23,7 +26,9 @@ export function assertWorkersAlive(workers: readonly ClusterProcess[], owner: st
   if (ended !== undefined) throw new WorkerEndedError(`the ${ended.role} with pid ${ended.pid} of ${owner} has ended`);
 }
 
-/** Measures the case `name` again when a worker ends, three times in all. Returns undefined if no attempt was complete. */
+/**
+ * Measures the case `name` again when a worker ends, three times in all. Returns undefined if no attempt was complete.
+ */
 export async function repeatIfWorkerEnds<T>(
   name: string,
   measure: () => Promise<T>,

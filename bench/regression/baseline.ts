@@ -8,8 +8,8 @@ import { pathToFileURL } from "node:url";
 const root = join(import.meta.dirname, "..", "..");
 
 /**
- * Returns a temporary folder with the commit's files and its build, made with the packages of this checkout. The folder is removed when
- * the process ends. Throws if git does not have the commit.
+ * Returns a temporary folder with the commit's files and its build, made with the packages of this checkout.
+ * The folder is removed when the process ends. Throws if git does not have the commit.
  */
 export function buildCommit(commit: string): URL {
   const folder = exportCommit(commit);

@@ -1,7 +1,7 @@
 /**
- * `npm run bench -- --check [--baseline COMMIT] [NAME …]` checks whether anything has become slower. Each case runs in turns with the same
- * case of an earlier commit, on the same machine. The default is the commit in bench/regression/baseline.json, and `--record` puts the
- * present one there: for all cases, or for the named ones.
+ * `npm run bench -- --check [--baseline COMMIT] [NAME …]` checks whether anything has become slower.
+ * Each case runs in turns with the same case of an earlier commit, on the same machine. The default is the commit in
+ * bench/regression/baseline.json, and `--record` puts the present one there: for all cases, or for the named ones.
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";

@@ -1,6 +1,6 @@
 /**
- * Runs a process in short turns and stops it in between. Two processes that are compared this way have the same machine, whatever else it
- * does.
+ * Runs a process in short turns and stops it in between.
+ * Two processes that are compared this way have the same machine, whatever else it does.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";

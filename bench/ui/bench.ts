@@ -1,6 +1,7 @@
 /**
- * `npm run bench -- ui [--rounds N] [--quick]` measures how long the ui daemon takes to answer, and whether the topology keeps its rate
- * meanwhile. 50 clients ask for the topology once a second, while the word count runs at 20,000 sentences a second on two workers.
+ * `npm run bench -- ui [--rounds N] [--quick]` measures how long the ui daemon takes to answer,
+ * and whether the topology keeps its rate meanwhile.
+ * 50 clients ask for the topology once a second, while the word count runs at 20,000 sentences a second on two workers.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";

@@ -1,8 +1,9 @@
 /**
- * `npm run bench -- watching [--rounds N]` measures what watching costs an acked word count on one worker: metrics and curves, and traces
- * of one tuple in a thousand. A machine's speed changes by more than that from second to second. So all cases run at the same time, and
- * the figure is sentences for each second of processor time. Each round has new workers, since no two compile to the same code. With two
- * workers, the changing size of their frames would hide the cost.
+ * `npm run bench -- watching [--rounds N]` measures what watching costs an acked word count on one worker: metrics and
+ * curves, and traces of one tuple in a thousand. A machine's speed changes by more than that from second to second.
+ * So all cases run at the same time, and the figure is sentences for each second of processor time.
+ * Each round has new workers, since no two compile to the same code.
+ * With two workers, the changing size of their frames would hide the cost.
  */
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
@@ -18,7 +19,10 @@ import { countSentences } from "../word-count/cases.ts";
 
 const { values } = parseArgs({ allowPositionals: true, options: { rounds: { type: "string", default: "8" } } });
 const wordCount = fileURLToPath(new URL("../word-count/topology.ts", import.meta.url));
-/** The compiler needs a certain amount of work, however long that takes. Only one sentence in a thousand warms up the code of traces. */
+/**
+ * The compiler needs a certain amount of work, however long that takes.
+ * Only one sentence in a thousand warms up the code of traces.
+ */
 const warmUpSentences = 4_000_000;
 /** Prometheus asks once in this time. */
 const measureMs = 10_000;

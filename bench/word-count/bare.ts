@@ -10,8 +10,8 @@ export function runBareLoop(measureMs: number): number {
 }
 
 /**
- * The same loop with Storm's acking by hand: a random root, a random edge for each delivery, and a ledger of XORs that finds completed
- * trees.
+ * The same loop with Storm's acking by hand: a random root, a random edge for each delivery, and a ledger of XORs that
+ * finds completed trees.
  */
 export function runBareAckedLoop(measureMs: number): number {
   const counts = new Map<string, number>();

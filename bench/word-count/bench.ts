@@ -1,6 +1,7 @@
 /**
- * `npm run bench -- word-count [--rounds N] [--quick]` runs every case in its own process, in turns. It prints a table, the important
- * ratios and one JSON object. Absolute figures depend on this machine at this minute, but the ratios of one run can be compared.
+ * `npm run bench -- word-count [--rounds N] [--quick]` runs every case in its own process, in turns.
+ * It prints a table, the important ratios and one JSON object. Absolute figures depend on this machine at this minute,
+ * but the ratios of one run can be compared.
  */
 import { loadavg } from "node:os";
 import { parseArgs } from "node:util";

@@ -58,7 +58,10 @@ async function measureLatency(workers: number, { warmUpMs, measureMs }: CaseOpti
   });
 }
 
-/** Samples the resident memory of both processes. The slope is that of a straight line through the samples after the warm-up. */
+/**
+ * Samples the resident memory of both processes.
+ * The slope is that of a straight line through the samples after the warm-up.
+ */
 async function measureMemory(workers: number, { warmUpMs, measureMs }: CaseOptions): Promise<CaseFigures> {
   return withTopology("slow-bolt-topology.ts", workers, [], async (run) => {
     await sleep(warmUpMs);

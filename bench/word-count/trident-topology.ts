@@ -1,4 +1,7 @@
-/** The word count in Trident as a benchmark: batches of 10,000 sentences, with the counts in memory. `--million`: a million words. */
+/**
+ * The word count in Trident as a benchmark: batches of 10,000 sentences, with the counts in memory.
+ * `--million`: a million words.
+ */
 import { Config, type FieldList, type TopologyContext, type TopologyDefinition } from "storm-lab";
 import {
   type BatchCoordinator,

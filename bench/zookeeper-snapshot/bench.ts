@@ -1,6 +1,7 @@
 /**
- * `npm run bench -- zookeeper-snapshot [--nodes N]` measures how long a leader lets a client wait while it sends its whole tree to a
- * follower. Each round kills the follower, changes every znode, and starts the follower again. Apache ZooKeeper runs for comparison.
+ * `npm run bench -- zookeeper-snapshot [--nodes N]` measures how long a leader lets a client wait while it sends its
+ * whole tree to a follower. Each round kills the follower, changes every znode, and starts the follower again.
+ * Apache ZooKeeper runs for comparison.
  */
 import { parseArgs } from "node:util";
 import { must } from "../../src/platform/base/index.ts";

@@ -1,6 +1,7 @@
 /**
- * `npm run bench -- zookeeper [--rounds N] [--quick]` compares three of storm-lab's servers with three of Apache ZooKeeper 3.8.4, in turns,
- * with fsync. It prints a table, the important ratios and one JSON object. Absolute figures depend on this machine at this minute.
+ * `npm run bench -- zookeeper [--rounds N] [--quick]` compares three of storm-lab's servers with three of Apache
+ * ZooKeeper 3.8.4, in turns, with fsync. It prints a table, the important ratios and one JSON object.
+ * Absolute figures depend on this machine at this minute.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";

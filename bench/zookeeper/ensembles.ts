@@ -1,4 +1,7 @@
-/** Runs three servers, storm-lab's or Apache's, on loopback, each in its own process, with fsync and ZooKeeper's defaults. */
+/**
+ * Runs three servers, storm-lab's or Apache's, on loopback, each in its own process, with fsync
+ * and ZooKeeper's defaults.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,6 +1,6 @@
 /**
- * Produces the load of one case: `node bench/zookeeper/load.ts CASE PORTS MEASURE_MS` prints one JSON object. The same client code, without
- * a session loop, serves both engines, so its share of the machine is the same.
+ * Produces the load of one case: `node bench/zookeeper/load.ts CASE PORTS MEASURE_MS` prints one JSON object.
+ * The same client code, without a session loop, serves both engines, so its share of the machine is the same.
  */
 
 import type { ClientReplies, ClientRequest } from "../../src/platform/wire/zookeeper/index.ts";
@@ -105,7 +105,10 @@ async function measureClosedLoop(
   return { perSecond: answered / seconds, p50Ms: quantile(tookMs, 0.5), p99Ms: quantile(tookMs, 0.99) };
 }
 
-/** Returns the milliseconds from a change until the last of a thousand watchers, each with its own session, has heard of it. */
+/**
+ * Returns the milliseconds from a change until the last of a thousand watchers, each with its own
+ * session, has heard of it.
+ */
 async function measureFanOut(): Promise<Record<string, number>> {
   const watchers = await openCallers(1000);
   const [writer] = await openCallers(1);
@@ -145,7 +148,10 @@ async function measureConnect(): Promise<Record<string, number>> {
   return { firstReplyMs: quantile(tookMs, 0.5) };
 }
 
-/** Prints a line when a write is acknowledged, and one after every later gap of more than 100 ms, until the process is ended. */
+/**
+ * Prints a line when a write is acknowledged, and one after every later gap of more than 100 ms,
+ * until the process is ended.
+ */
 async function writeForever(): Promise<never> {
   const servers = ports.map((port) => `127.0.0.1:${port}`).join(",");
   const client = openZooKeeper(runtime, { servers, sessionTimeoutMs: 6000, connectionTimeoutMs: 60_000 });

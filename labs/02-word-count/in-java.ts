@@ -1,4 +1,6 @@
-/** What differs when lab 2 is done in Java. Each repair builds on the one before, since Java workers are slow to start. */
+/**
+ * What differs when lab 2 is done in Java. Each repair builds on the one before, since Java workers are slow to start.
+ */
 import { type Action, addJavaLines, type JavaParts, javaEdit } from "storm-lab/lab";
 import { boltLines, createFirstCheck, places } from "./first-topology.ts";
 

@@ -1,4 +1,7 @@
-/** Lab 2: a first topology, and a word count's traps: a missing file, a file that is read twice, scattered counts, and no acks. */
+/**
+ * Lab 2: a first topology, and a word count's traps: a missing file, a file that is read twice,
+ * scattered counts, and no acks.
+ */
 
 import {
   type Action,
@@ -177,7 +180,8 @@ async function checkReadsOnce(context: CheckContext): Promise<Evidence> {
       ? { en: `; but its ${lines} lines were read ${read} times`, zh: `；但 ${lines} 行文本一共读了 ${read} 次` }
       : { en: "", zh: "" };
   return {
-    // A count that will be twice as large passes the right number on its way, and stays near it while one of two workers is still starting.
+    // A count that will be twice as large passes the right number on its way, and stays near it while one of two
+    // workers is still starting.
     met: total === words && read === lines && running.isComplete,
     expected,
     seen: {

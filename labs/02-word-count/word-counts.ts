@@ -20,7 +20,9 @@ export interface BoltAcks {
   readonly acksEarly: boolean;
 }
 
-/** A Java spout that has emitted nothing for this time has nothing to read. Before, its worker may still be starting. */
+/**
+ * A Java spout that has emitted nothing for this time has nothing to read. Before, its worker may still be starting.
+ */
 const silentSecs = 30;
 
 export async function readCounts(cluster: LabCluster, running: UiTopology): Promise<WordCounts> {

@@ -31,7 +31,8 @@ interface ReaderTask {
 }
 
 /**
- * Returns null when no such topology runs. It also waits until every worker has reported, since the tasks of the others would look idle.
+ * Returns null when no such topology runs. It also waits until every worker has reported, since the tasks of the
+ * others would look idle.
  */
 export async function readFlow(cluster: LabCluster, name: string): Promise<Flow | null> {
   const running = await cluster.findTopology(name);

@@ -1,4 +1,7 @@
-/** Lab 3: which task gets a tuple, with shuffle, localOrShuffle, fields, all and global grouping, and with a named stream. */
+/**
+ * Lab 3: which task gets a tuple, with shuffle, localOrShuffle, fields, all and global grouping,
+ * and with a named stream.
+ */
 import type { Action, Check, Evidence, Lab, LabCluster } from "storm-lab/lab";
 import {
   countTuples,

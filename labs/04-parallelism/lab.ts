@@ -1,4 +1,7 @@
-/** Lab 4: workers, executors and tasks: what a rebalance can change, what it cannot change, and what too few slots look like. */
+/**
+ * Lab 4: workers, executors and tasks: what a rebalance can change, what it cannot change,
+ * and what too few slots look like.
+ */
 
 import type { Action, Check, CheckContext, Evidence, Lab, LabCluster } from "storm-lab/lab";
 import { describeScheduling, formatProcess, pluralize } from "storm-lab/lab";
@@ -177,7 +180,10 @@ async function takeSnapshot({ cluster }: CheckContext): Promise<WorkSnapshot> {
   return { pids, done };
 }
 
-/** A Java bolt prints its count. Storm's own numbers do not serve: after a rebalance they stay those of the old workers for a while. */
+/**
+ * A Java bolt prints its count. Storm's own numbers do not serve:
+ * after a rebalance they stay those of the old workers for a while.
+ */
 async function countDone(cluster: LabCluster, { id, workers }: RunningTopology): Promise<number> {
   if (!(await cluster.isJava(id))) return cluster.sumPublished("done", id);
   const logs = await cluster.readWorkerLogs({ id, workers });

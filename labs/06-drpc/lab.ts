@@ -1,4 +1,7 @@
-/** Lab 6: a topology answers function calls: in the student's program, on the cluster, with many tasks, and while its workers die. */
+/**
+ * Lab 6: a topology answers function calls: in the student's program, on the cluster, with many tasks,
+ * and while its workers die.
+ */
 import {
   type Check,
   type CheckContext,

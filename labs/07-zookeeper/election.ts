@@ -39,7 +39,8 @@ async function inspectElection(
   const text = (first.data ?? "").toString();
   if (!text.endsWith(" leads"))
     return fail({ en: `${text} is first, but does not lead`, zh: `${text} 排在第一，却没有当 leader` });
-  // The first candidate has led since the last change among the candidates, and had come before it: so another one has left.
+  // The first candidate has led since the last change among the candidates, and had come before it:
+  // so another one has left.
   const { czxid, mzxid } = first.stat;
   const met = czxid < election.stat.pzxid && election.stat.pzxid < mzxid;
   return {

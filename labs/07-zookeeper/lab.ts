@@ -1,4 +1,7 @@
-/** Lab 7: ZooKeeper by hand, as in the tutorial: one server, then three, then fewer and fewer, and at last a program of one's own. */
+/**
+ * Lab 7: ZooKeeper by hand, as in the tutorial: one server, then three, then fewer and fewer,
+ * and at last a program of one's own.
+ */
 import type { FolderLab } from "storm-lab/lab";
 import { all, alone, createElectionProof, sample, startServer } from "./actions.ts";
 import { checkTakeover } from "./election.ts";

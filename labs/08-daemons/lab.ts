@@ -1,4 +1,7 @@
-/** Lab 8: Storm's daemons keep their state in ZooKeeper. Each is killed while a topology runs on, and continues where it was. */
+/**
+ * Lab 8: Storm's daemons keep their state in ZooKeeper.
+ * Each is killed while a topology runs on, and continues where it was.
+ */
 import type { Action, ClusterLab } from "storm-lab/lab";
 import {
   checkCounting,

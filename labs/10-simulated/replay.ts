@@ -1,4 +1,6 @@
-/** Repeats on the simulated world what the student has saved. Checks look at the result, not at the text of the file. */
+/**
+ * Repeats on the simulated world what the student has saved. Checks look at the result, not at the text of the file.
+ */
 
 import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 import type { Walk } from "../../src/teaching/simulation/index.ts";

@@ -1,4 +1,6 @@
-/** Checks what runs on the three machines, whoever has started it, through the web page's address and the workers' logs. */
+/**
+ * Checks what runs on the three machines, whoever has started it, through the web page's address and the workers' logs.
+ */
 
 import { describeError, type Evidence, type FolderCheckContext, getSpoutError, pluralize } from "storm-lab/lab";
 import { UiClient, type UiTopology } from "../../src/storm/client/index.ts";

@@ -31,8 +31,8 @@ const troubles: readonly (readonly [RegExp, SshProblem])[] = [
   [/Permission denied/, "password"],
 ];
 /**
- * A machine locks out clients that fail to log in every few seconds, even the student: 5 s for each failure (PerSourcePenalties of
- * sshd_config). So failed machines are asked less often.
+ * A machine locks out clients that fail to log in every few seconds, even the student:
+ * 5 s for each failure (PerSourcePenalties of sshd_config). So failed machines are asked less often.
  */
 const failedLoginMs = 10_000;
 const failedLogins = new Map<string, { readonly atMs: number; readonly result: SshResult }>();

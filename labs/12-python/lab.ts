@@ -1,4 +1,7 @@
-/** Lab 12: a bolt in Python. It is a process beside the worker: what it says, and what happens to its tuples when it dies. */
+/**
+ * Lab 12: a bolt in Python. It is a process beside the worker:
+ * what it says, and what happens to its tuples when it dies.
+ */
 import {
   type Action,
   type CheckContext,

@@ -1,6 +1,6 @@
 /**
- * Lab 13: the student's cluster becomes Apache Storm's, with its running topologies, and comes back. It shows what is the same and what
- * differs.
+ * Lab 13: the student's cluster becomes Apache Storm's, with its running topologies, and comes back.
+ * It shows what is the same and what differs.
  */
 import {
   type CheckContext,

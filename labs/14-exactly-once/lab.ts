@@ -1,4 +1,7 @@
-/** Lab 14: the same text is counted at most once, at least once and exactly once, while the worker dies at the same places. */
+/**
+ * Lab 14: the same text is counted at most once, at least once and exactly once, while the worker
+ * dies at the same places.
+ */
 import type { Action, CheckContext, ClusterLab, Evidence, Text } from "storm-lab/lab";
 import { makeOpaque, writeSplit, writeStream } from "./edits.ts";
 import { mistakes } from "./mistakes.ts";

@@ -1,11 +1,17 @@
-/** A model of a word count: which messages its sentences cause, and in which order they may arrive. The acker's answers change nothing. */
+/**
+ * A model of a word count: which messages its sentences cause, and in which order they may arrive.
+ * The acker's answers change nothing.
+ */
 
 import { type SeededRandom, shrinkList } from "../../src/teaching/checker/index.ts";
 import type { Message } from "./solution/acker.ts";
 
 export interface Scenario {
   readonly sentences: readonly Sentence[];
-  /** What happens first. A step whose message is not on its way is left out. Then all other messages arrive, the oldest first. */
+  /**
+   * What happens first. A step whose message is not on its way is left out.
+   * Then all other messages arrive, the oldest first.
+   */
   readonly steps: readonly ("tick" | { readonly name: string; readonly isLost: boolean })[];
   readonly hasTicks: boolean;
 }
@@ -103,7 +109,10 @@ export function createEnvelopes(sentence: Sentence): Envelope[] {
   ];
 }
 
-/** Storm's ids have 64 bits, so that some of them hardly ever cancel out by chance. These are short, and chosen so that none do. */
+/**
+ * Storm's ids have 64 bits, so that some of them hardly ever cancel out by chance.
+ * These are short, and chosen so that none do.
+ */
 function generateIds(random: SeededRandom, count: number): number[] {
   const ids: number[] = [];
   for (let sums = [0]; ids.length < count; ) {

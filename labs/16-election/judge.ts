@@ -1,4 +1,7 @@
-/** Says in one sentence why an election has gone wrong, from the votes that the servers have really got. This code is pure. */
+/**
+ * Says in one sentence why an election has gone wrong, from the votes that the servers have really got.
+ * This code is pure.
+ */
 
 import type { Text } from "storm-lab/lab";
 import type { Violation } from "../../src/teaching/checker/index.ts";
@@ -43,7 +46,10 @@ export function describeWorseChoice(before: Vote, { from, choice, epoch }: Vote)
   };
 }
 
-/** Two servers lead in one epoch. `worseChoice` is the run's first one, which is an earlier mistake than any about final votes. */
+/**
+ * Two servers lead in one epoch. `worseChoice` is the run's first one, which is an earlier mistake than
+ * any about final votes.
+ */
 export function explainTwoLeaders(
   first: Leadership,
   second: Leadership,

@@ -1,6 +1,6 @@
 /**
- * Runs an election in which the student's function handles each vote. This is a model of ZooKeeper's election and of the new epoch that
- * follows it: a final vote stands for a follower's promise.
+ * Runs an election in which the student's function handles each vote. This is a model of ZooKeeper's election and of
+ * the new epoch that follows it: a final vote stands for a follower's promise.
  */
 import { inspect } from "node:util";
 import type { Text } from "storm-lab/lab";

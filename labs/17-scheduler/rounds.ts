@@ -9,7 +9,10 @@ export type Schedule = (
   topologies: SchedulerInput["topologies"],
 ) => unknown;
 
-/** `number`: the workers of a new topology; else it chooses a topology or a node. A second `power` or `supervisor` undoes the first. */
+/**
+ * `number`: the workers of a new topology; else it chooses a topology or a node.
+ * A second `power` or `supervisor` undoes the first.
+ */
 export type Change = readonly [kind: "submit" | "kill" | "power" | "supervisor", number: number];
 
 export interface Scenario {

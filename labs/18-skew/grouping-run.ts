@@ -1,4 +1,7 @@
-/** Two senders group a text by the student's function. A few single words come first, since they make the shortest failures. */
+/**
+ * Two senders group a text by the student's function.
+ * A few single words come first, since they make the shortest failures.
+ */
 import { inspect } from "node:util";
 import type { Text } from "storm-lab/lab";
 import { type RunEvent, type Violation, violation } from "../../src/teaching/checker/index.ts";

@@ -1,4 +1,7 @@
-/** Sends batches to the student's sink, lets its worker die between any two operations, and compares the counts with the truth. */
+/**
+ * Sends batches to the student's sink, lets its worker die between any two operations, and compares the
+ * counts with the truth.
+ */
 
 import type { Text } from "storm-lab/lab";
 import { type RunEvent, type Violation, violation } from "../../src/teaching/checker/index.ts";

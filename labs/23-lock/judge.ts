@@ -45,7 +45,10 @@ export function judgeQueue(state: LockState): Verdict {
   return fault === null ? { met: true, seen: describeQueue(state) } : fail(fault);
 }
 
-/** A number is missing between the first two nodes, and the last change came after both: so the one between them has left. */
+/**
+ * A number is missing between the first two nodes, and the last change came after both:
+ * so the one between them has left.
+ */
 export function judgeWaiterGone(state: LockState): Verdict {
   const [first, second] = state.queue;
   if (first === undefined || second === undefined)

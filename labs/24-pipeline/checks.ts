@@ -139,7 +139,10 @@ function judgeTotals({ difference, right }: Pipeline): Verdict {
   return { met: true, seen: { en: `all totals are right: ${cups} cups`, zh: `所有总数都正确，共 ${cups} 杯` } };
 }
 
-/** Another state is wrong only if its worker dies just after a write. No student can time that, so the state's form is judged. */
+/**
+ * Another state is wrong only if its worker dies just after a write.
+ * No student can time that, so the state's form is judged.
+ */
 function judgeState(pipeline: Pipeline): Verdict {
   if (pipeline.totals.size === 0 || pipeline.isOpaque) return judgeTotals(pipeline);
   return fail({
@@ -148,7 +151,9 @@ function judgeState(pipeline: Pipeline): Verdict {
   });
 }
 
-/** Each worker prints when it gets its first order. The one that ran at the beginning of the step had done so before. */
+/**
+ * Each worker prints when it gets its first order. The one that ran at the beginning of the step had done so before.
+ */
 async function describeNoNewWorker(
   { cluster, baselines }: CheckContext,
   step: string,

@@ -1,4 +1,7 @@
-/** Lab 24: orders go from Kafka through a count to Redis. A killed worker spoils the totals, and Trident makes them exact. */
+/**
+ * Lab 24: orders go from Kafka through a count to Redis.
+ * A killed worker spoils the totals, and Trident makes them exact.
+ */
 import type { ClusterLab } from "storm-lab/lab";
 import { addChart, killSales, killWorker, sendMonday, sendTuesday, submit, writeExact, writeSales } from "./actions.ts";
 import {

@@ -31,8 +31,9 @@ export function describeDifference(found: Totals, right: Totals, place: Text): T
 }
 
 /**
- * Returns how many lines at the beginning are missing in the totals, if these have all later ones. Null means that they are something else,
- * such as a count on its way. The later lines must name every city, since a count on its way may match a few by chance.
+ * Returns how many lines at the beginning are missing in the totals, if these have all later ones.
+ * Null means that they are something else, such as a count on its way.
+ * The later lines must name every city, since a count on its way may match a few by chance.
  */
 export function countForgotten(found: Totals, lines: readonly string[]): number | null {
   const later = new Map<string, number>();
@@ -44,7 +45,10 @@ export function countForgotten(found: Totals, lines: readonly string[]): number 
   return null;
 }
 
-/** A value of storm-redis is a number, `[txid, total]` in a transactional state, or `[txid, total, previous]` in an opaque one. */
+/**
+ * A value of storm-redis is a number, `[txid, total]` in a transactional state,
+ * or `[txid, total, previous]` in an opaque one.
+ */
 export function parseHash(fields: Readonly<Record<string, string>>): Stored {
   const values = Object.entries(fields).map(([city, text]) => ({ city, parts: text.replace(/[[\]]/g, "").split(",") }));
   return {
@@ -54,8 +58,8 @@ export function parseHash(fields: Readonly<Record<string, string>>): Stored {
 }
 
 /**
- * A state in TypeScript has keys such as `exact-1:["Wuhan"]`, and notes of its batches. Trident refuses a transactional state behind
- * Kafka's spout, so a state with notes is opaque.
+ * A state in TypeScript has keys such as `exact-1:["Wuhan"]`, and notes of its batches.
+ * Trident refuses a transactional state behind Kafka's spout, so a state with notes is opaque.
  */
 export function parseState(key: string, texts: ReadonlyMap<string, string>): Stored {
   const totals = new Map<string, number>();

@@ -8,7 +8,10 @@ import { listUncheckedDaemons } from "../cluster/open-ports.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 
-/** `applied`: the rules are in force everywhere. `available`: storm-lab has root, and could apply them. `none`: it cannot, or need not. */
+/**
+ * `applied`: the rules are in force everywhere. `available`: storm-lab has root, and could apply them.
+ * `none`: it cannot, or need not.
+ */
 export type FirewallState = "applied" | "available" | "none";
 
 interface ScriptRun {
@@ -24,15 +27,17 @@ export async function checkFirewall(context: ProvisionContext, layout: ClusterLa
   return codes.includes(0) ? "available" : "applied";
 }
 
-/** Applies the rules on each machine that has Apache's daemons. Rejects with SL-FIREWALL, and with the errors of hosts. */
+/**
+ * Applies the rules on each machine that has Apache's daemons. Rejects with SL-FIREWALL, and with the errors of hosts.
+ */
 export async function applyFirewall(context: ProvisionContext, layout: ClusterLayout): Promise<void> {
   const failed = (await runEverywhere(context, layout, "apply")).find(({ code }) => code !== 0);
   if (failed !== undefined) throw firewallError(layout, "apply", failed);
 }
 
 /**
- * Makes the rules on this machine follow the cluster, if somebody has applied them. `layout`: this machine's part. `isRemoved`: the cluster
- * leaves the machine. Rejects with SL-FIREWALL.
+ * Makes the rules on this machine follow the cluster, if somebody has applied them. `layout`: this machine's part.
+ * `isRemoved`: the cluster leaves the machine. Rejects with SL-FIREWALL.
  */
 export async function updateFirewall(runtime: Runtime, layout: ClusterLayout, isRemoved: boolean): Promise<void> {
   if ((await runtime.fs.stat(getFirewallMarkerPath(layout.folder))) === null) return;

@@ -8,8 +8,8 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import { listSteps, type Plan } from "../plan/actions.ts";
 
 /**
- * Returns what the person must agree to, such as `let in 192.168.1.50`. The file may be older than the cluster's list, and name somebody
- * who was removed since. Null means that the plan lets nobody in whom the cluster refuses now.
+ * Returns what the person must agree to, such as `let in 192.168.1.50`. The file may be older than the cluster's list,
+ * and name somebody who was removed since. Null means that the plan lets nobody in whom the cluster refuses now.
  */
 export function describeOpening(plan: Plan, { folder }: ClusterLayout): Text | null {
   const added = listWrites(plan, getAllowListPath(folder)).flatMap(({ before, text }) => {
@@ -21,7 +21,10 @@ export function describeOpening(plan: Plan, { folder }: ClusterLayout): Text | n
   return { en: `let in ${entries.join(", ")}`, zh: `允许 ${entries.join("、")} 连接` };
 }
 
-/** True means that the plan gives a host its first daemons, or further ports. Only then somebody may have to open a firewall. */
+/**
+ * True means that the plan gives a host its first daemons, or further ports.
+ * Only then somebody may have to open a firewall.
+ */
 export function opensPorts(plan: Plan, { folder }: ClusterLayout): boolean {
   return listWrites(plan, getNodePartPath(folder)).some(({ before, text }) => {
     const old = listPorts(before ?? "");

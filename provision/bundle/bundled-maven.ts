@@ -1,4 +1,7 @@
-/** Carries what Maven needs to build the projects of `new java` and of the labs. `mvn package` then works without a network. */
+/**
+ * Carries what Maven needs to build the projects of `new java` and of the labs.
+ * `mvn package` then works without a network.
+ */
 import { dirname, join } from "../../src/platform/base/paths.ts";
 import type { TarFile } from "../../src/platform/base/tar.ts";
 import { copyFolder, createTemporaryFolder, listFiles } from "../../src/runtime/index.ts";
@@ -23,8 +26,8 @@ const ofLabs = Object.values(librarySets)
   );
 
 /**
- * Builds the project with a repository of its own, which stays for the next export. Returns the source file for each path in the
- * bundle. Throws SL-APACHE-MAVEN.
+ * Builds the project with a repository of its own, which stays for the next export.
+ * Returns the source file for each path in the bundle. Throws SL-APACHE-MAVEN.
  */
 export async function listMavenFiles(
   { runtime, home }: ProvisionContext,
@@ -57,7 +60,10 @@ export async function listMavenFiles(
   return [...files].map(([path, file]) => [`${mavenInBundle}${path}`, file]);
 }
 
-/** Adds the files that this user's Maven lacks to its repository, and returns that folder. Null means that the bundle has no such files. */
+/**
+ * Adds the files that this user's Maven lacks to its repository, and returns that folder.
+ * Null means that the bundle has no such files.
+ */
 export async function installMavenFiles(
   { runtime }: ProvisionContext,
   { fs, userHome, packageFolder }: Installation,

@@ -1,5 +1,6 @@
 /**
- * Puts Apache's programs into a bundle. Each is one archive. The machine that imports the bundle unpacks it below STORM_LAB_HOME/apache.
+ * Puts Apache's programs into a bundle. Each is one archive.
+ * The machine that imports the bundle unpacks it below STORM_LAB_HOME/apache.
  */
 import { basename } from "../../src/platform/base/paths.ts";
 import type { TarFile } from "../../src/platform/base/tar.ts";
@@ -28,8 +29,8 @@ import { mavenInBundle } from "./bundled-maven.ts";
 const inBundle = /^apache\/(\w[^/]*)\.tar$/;
 
 /**
- * Packs the programs that the cluster of this file runs. A missing program is downloaded first. `packs` gets each archive by its path in
- * the bundle, and the caller deletes the archives.
+ * Packs the programs that the cluster of this file runs. A missing program is downloaded first.
+ * `packs` gets each archive by its path in the bundle, and the caller deletes the archives.
  */
 export async function packFor(
   provisionContext: ProvisionContext,
@@ -44,9 +45,10 @@ export async function packFor(
 }
 
 /**
- * Packs the Apache Storm that runs Java topologies, like `packFor`: the usual one, which `local` and the labs use, and the one that a
- * cluster has chosen. That is the cluster of `clusterFile`; without a file, each cluster of this machine. The jar of Storm 1
- * comes along, since the compiler needs it for old sources. So does Kafka, which needs Java too.
+ * Packs the Apache Storm that runs Java topologies, like `packFor`: the usual one, which `local` and the labs use,
+ * and the one that a cluster has chosen. That is the cluster of `clusterFile`; without a file,
+ * each cluster of this machine. The jar of Storm 1 comes along, since the compiler needs it for old sources.
+ * So does Kafka, which needs Java too.
  */
 export async function packStorm(
   provisionContext: ProvisionContext,

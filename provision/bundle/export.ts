@@ -176,7 +176,10 @@ async function* readFiles(
   yield { path: "SHA256SUMS", isExecutable: false, bytes: Buffer.from(sums.join("")) };
 }
 
-/** Returns the source file for each path in the bundle. `fetched` replaces the packages of this system. Throws SL-BUNDLE-INCOMPLETE. */
+/**
+ * Returns the source file for each path in the bundle. `fetched` replaces the packages of this system.
+ * Throws SL-BUNDLE-INCOMPLETE.
+ */
 async function listBundleFiles(
   { fs, packageFolder: root, system }: Installation,
   fetched: FetchedPackages | null,
@@ -197,8 +200,8 @@ async function listBundleFiles(
 }
 
 /**
- * A checkout keeps the chunks of earlier builds for a day; `dist/.chunks` names those of the last build. The code cache fits only this
- * machine.
+ * A checkout keeps the chunks of earlier builds for a day; `dist/.chunks` names those of the last build.
+ * The code cache fits only this machine.
  */
 async function removeLocalFiles(fs: FileSystem, found: Map<string, string>, root: string): Promise<void> {
   const list = "dist/.chunks";

@@ -35,7 +35,10 @@ export interface ImportResult {
   readonly maven: string | null;
 }
 
-/** Checks a bundle and unpacks it. Throws SL-BUNDLE-EXISTS and SL-BUNDLE-DAMAGED, in both cases before it writes anything. */
+/**
+ * Checks a bundle and unpacks it.
+ * Throws SL-BUNDLE-EXISTS and SL-BUNDLE-DAMAGED, in both cases before it writes anything.
+ */
 export async function importBundle(
   context: ProvisionContext,
   installation: Installation,

@@ -10,6 +10,9 @@ export interface Installation {
   readonly singleFile: string | null;
   /** The user's home folder, where Maven keeps its repository by default. */
   readonly userHome: string;
-  /** Writes the archive, the unpacked program and Maven's files. Other users may need them, unlike the files of a cluster. */
+  /**
+   * Writes the archive, the unpacked program and Maven's files.
+   * Other users may need them, unlike the files of a cluster.
+   */
   readonly fs: FileSystem;
 }

@@ -1,6 +1,6 @@
 /**
- * Fetches the packages that only one system installs, for its bundle: Node, and on Windows koffi. All other packages are the same
- * everywhere: zeromq has the native parts of all systems.
+ * Fetches the packages that only one system installs, for its bundle: Node, and on Windows koffi.
+ * All other packages are the same everywhere: zeromq has the native parts of all systems.
  */
 import { gunzipSync } from "node:zlib";
 import packageFile from "../../package.json" with { type: "json" };
@@ -17,7 +17,10 @@ export interface FetchedPackages extends AsyncDisposable {
 
 const versions: Readonly<Record<string, string>> = packageFile.optionalDependencies;
 
-/** Returns the versions by name, and none for a system whose Node is not carried. `system` is Node's name, such as `darwin-arm64`. */
+/**
+ * Returns the versions by name, and none for a system whose Node is not carried.
+ * `system` is Node's name, such as `darwin-arm64`.
+ */
 export function listSystemPackages(system: string): Map<string, string> {
   const { koffi } = packageFile.optionalDependencies;
   const isNode = ([name]: [string, string]) => name.endsWith(`-${system.replace("win32", "win")}`);

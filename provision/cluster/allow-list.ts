@@ -11,7 +11,10 @@ import {
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { getTraits } from "./target-traits.ts";
 
-/** Returns who may connect to a cluster, with ranges in place of `all`. `addresses`: those of its nodes, as they know each other. */
+/**
+ * Returns who may connect to a cluster, with ranges in place of `all`.
+ * `addresses`: those of its nodes, as they know each other.
+ */
 export function buildAllowList(spec: ClusterSpec, addresses: readonly string[]): AllowList {
   const { sharesMachine, createsMachines } = getTraits(spec);
   const hosts = sharesMachine ? [] : [...addresses, ...(createsMachines ? [gatewayName] : [])];
@@ -42,8 +45,8 @@ export interface AllowChange {
 }
 
 /**
- * Returns the list after the change. Entries keep their order. An entry for every port that loses a service keeps the other services, and
- * loses the ports between the cluster's own processes.
+ * Returns the list after the change. Entries keep their order. An entry for every port that loses a service keeps the
+ * other services, and loses the ports between the cluster's own processes.
  */
 export function changeAllowEntries(entries: readonly AllowEntry[], change: AllowChange): AllowEntry[] {
   const { sources, services, isRemoval } = change;

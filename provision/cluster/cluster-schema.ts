@@ -1,4 +1,7 @@
-/** Defines what cluster.yaml may contain. Only this file knows zod. Commands that read or write cluster files load it; daemons never do. */
+/**
+ * Defines what cluster.yaml may contain. Only this file knows zod.
+ * Commands that read or write cluster files load it; daemons never do.
+ */
 
 import * as z from "zod";
 import { allServices, pluralize } from "../../src/platform/base/index.ts";

@@ -5,7 +5,10 @@ import type { AllowEntry } from "../../src/runtime/index.ts";
 import { apacheStormVersion } from "../../src/tools/index.ts";
 import { getTraits, type Target } from "./target-traits.ts";
 
-/** `processes`: daemons run on this machine. `ssh`: on hosts that are reached over SSH. `containers`: in containers on this machine. */
+/**
+ * `processes`: daemons run on this machine. `ssh`: on hosts that are reached over SSH.
+ * `containers`: in containers on this machine.
+ */
 
 /** A machine that is reached over SSH. Absent values come from `~/.ssh/config`. */
 export interface SshHostSpec {
@@ -66,11 +69,16 @@ export interface ClusterSpec {
   readonly drpc: { readonly count: number };
   /** They run on the first nodes, one on each. */
   readonly ui: { readonly count: number };
-  /** `file`: `up` writes files for Prometheus and Grafana. `server`: it also runs Prometheus, if the cluster is on this machine. */
+  /**
+   * `file`: `up` writes files for Prometheus and Grafana.
+   * `server`: it also runs Prometheus, if the cluster is on this machine.
+   */
   readonly prometheus?: "file" | "server" | undefined;
   /** The servers that run beside the cluster, on node1. Default: none. */
   readonly services?: readonly Service[] | undefined;
-  /** Where Apache's programs come from, if the cluster needs any: a version, the path or URL of an archive, or a folder. */
+  /**
+   * Where Apache's programs come from, if the cluster needs any: a version, the path or URL of an archive, or a folder.
+   */
   readonly apache: { readonly storm: string; readonly zookeeper: string };
   /** Keys of storm.yaml for every daemon. They override those of the pace. */
   readonly storm: Readonly<Record<string, unknown>>;
@@ -112,7 +120,10 @@ export function getWorkerStormVersion({ storm }: Pick<ClusterSpec, "storm">): st
 
 export const supervisorsMax = 32;
 
-/** True when one machine is not enough: Apache's nimbus listens on all addresses of its machine, and all nimbuses have the same port. */
+/**
+ * True when one machine is not enough: Apache's nimbus listens on all addresses of its machine,
+ * and all nimbuses have the same port.
+ */
 export function needsMoreMachines({ target, engine, nimbus }: ClusterSpec): boolean {
   return getTraits({ target }).sharesMachine && engine === "apache-storm" && nimbus.count > 1;
 }

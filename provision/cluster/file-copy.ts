@@ -1,6 +1,6 @@
 /**
- * Each cluster's folder contains its cluster.yaml. When the owner keeps the file elsewhere, this one is a copy, and says so in its first
- * line. This code is pure.
+ * Each cluster's folder contains its cluster.yaml. When the owner keeps the file elsewhere, this one is a copy,
+ * and says so in its first line. This code is pure.
  */
 
 /** The text of a cluster file and its place. */

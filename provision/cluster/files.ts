@@ -20,8 +20,8 @@ import { buildClientStormYaml, buildNodeStormYaml, getLogFolder, hasNimbus } fro
 import { getTraits } from "./target-traits.ts";
 
 /**
- * `clusterFile`: the text of cluster.yaml. `program`: the command that starts storm-lab. `part`: the layout of one node alone, on a machine
- * that has no other.
+ * `clusterFile`: the text of cluster.yaml. `program`: the command that starts storm-lab.
+ * `part`: the layout of one node alone, on a machine that has no other.
  */
 export function buildClusterFiles(
   layout: ClusterLayout,

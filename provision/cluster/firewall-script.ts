@@ -1,4 +1,7 @@
-/** Writes firewall.sh, which applies the allow list to the ports of Apache's daemons. It runs only on request. This code is pure. */
+/**
+ * Writes firewall.sh, which applies the allow list to the ports of Apache's daemons. It runs only on request.
+ * This code is pure.
+ */
 import { createHash } from "node:crypto";
 import { quoteShellArg } from "../../src/platform/base/index.ts";
 import { type AllowList, listAllowedSources, type ServiceName, serviceNames } from "../../src/runtime/index.ts";
@@ -70,5 +73,8 @@ for each in $tables; do rule $each -E $new $chain; done
 `;
 }
 
-/** `firewall.sh check` ends with it when the rules are in force; with 0 when they could be applied, and otherwise with 1. */
+/**
+ * `firewall.sh check` ends with it when the rules are in force; with 0 when they could be applied,
+ * and otherwise with 1.
+ */
 export const firewallAppliedCode = 10;

@@ -2,13 +2,13 @@
 import type { ClusterSpec } from "./cluster-spec.ts";
 
 /**
- * Measured on Linux as proportional set size during a word count, and rounded up: ZooKeeper 26, nimbus 35, supervisor 32, DRPC 28, UI 27,
- * worker 102 MB. Memory that all processes share counts once.
+ * Measured on Linux as proportional set size during a word count, and rounded up:
+ * ZooKeeper 26, nimbus 35, supervisor 32, DRPC 28, UI 27, worker 102 MB. Memory that all processes share counts once.
  */
 const memoryMb = { shared: 50, zookeeper: 30, nimbus: 40, supervisor: 35, drpc: 30, ui: 30, worker: 110 };
 /**
- * The same for Apache's programs. A worker in Java has further processes: one that writes its log, and one for each component in
- * TypeScript.
+ * The same for Apache's programs. A worker in Java has further processes:
+ * one that writes its log, and one for each component in TypeScript.
  */
 const apacheMemoryMb = { ...memoryMb, zookeeper: 200, nimbus: 300, supervisor: 200, worker: 600 };
 /** The same for the services with little data, and for the proxy that each node then has. */

@@ -1,6 +1,7 @@
 /**
- * Makes two dashboards for Grafana. Where Apache Storm 3.2 has a name for a number, a query asks for that name and for storm-lab's own, so
- * the dashboards serve both. Source of the format: Grafana's dashboard JSON model, schema version 39. This code is pure.
+ * Makes two dashboards for Grafana. Where Apache Storm 3.2 has a name for a number, a query asks for that name
+ * and for storm-lab's own, so the dashboards serve both. Source of the format: Grafana's dashboard JSON model,
+ * schema version 39. This code is pure.
  */
 import { writeJson } from "../../src/platform/base/index.ts";
 
@@ -36,7 +37,10 @@ function createTopologyPanel(title: string, storms: string, ours: string): Panel
   return [title, "ops", "{{topology}}", ...queries.map((series) => buildRateQuery("topology", series))];
 }
 
-/** A bolt counts a failed tuple, and its spout counts it again. Only spouts have a complete latency, so this keeps their counts. */
+/**
+ * A bolt counts a failed tuple, and its spout counts it again.
+ * Only spouts have a complete latency, so this keeps their counts.
+ */
 function createFailedTreesPanel(): Panel {
   const buildSpoutQuery = (series: string, latencies: string) =>
     `sum by (topology) (rate(${series}[$__rate_interval]) and on (topology, component) ${latencies})`;

@@ -1,6 +1,7 @@
 /**
- * Makes start-all.sh and stop-all.sh for the machine that controls a cluster on hosts. Like the tutorial's scripts, they log in to one host
- * after the other with plain `ssh`, and run the host's own script of the same name. This code is pure.
+ * Makes start-all.sh and stop-all.sh for the machine that controls a cluster on hosts. Like the tutorial's scripts,
+ * they log in to one host after the other with plain `ssh`, and run the host's own script of the same name.
+ * This code is pure.
  */
 import { must, quoteShellArg } from "../../src/platform/base/index.ts";
 import type { SshHostSpec } from "./cluster-spec.ts";

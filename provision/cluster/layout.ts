@@ -5,8 +5,9 @@
  *            zk-cluster/800N  zk-data/800N                        the tutorial's tree
  *            nodeN/conf/storm.yaml  nodeN/logs/  nodeN/storm-local/
  *
- * node1 has nimbus, and each later node a supervisor, as in the tutorial. ZooKeeper server N and DRPC server N are on node N. Where the
- * machine has further loopback addresses (Linux), each node has its own. So every node has the same ports, as on real machines.
+ * node1 has nimbus, and each later node a supervisor, as in the tutorial.
+ * ZooKeeper server N and DRPC server N are on node N. Where the machine has further loopback addresses (Linux),
+ * each node has its own. So every node has the same ports, as on real machines.
  */
 
 import { allServices, type Service } from "../../src/platform/base/index.ts";
@@ -112,7 +113,10 @@ const nodesPerBlock = 10;
 const supervisorMetricsPorts = 17;
 const tickTimeMs = { classroom: 500, storm: 2000 } as const;
 
-/** `ownAddresses`: true when 127.0.0.2 and similar addresses can be used. `hosts`: the machines, where each node has one. */
+/**
+ * `ownAddresses`: true when 127.0.0.2 and similar addresses can be used.
+ * `hosts`: the machines, where each node has one.
+ */
 export function layoutCluster(
   spec: ClusterSpec,
   folder: string,
@@ -182,9 +186,9 @@ function selectSoftware({ target, engine, zookeeper, apache }: ClusterSpec, fold
 }
 
 /**
- * Returns the layout as the cluster's own nodes see it. Containers know each other by name, while this machine reaches them at loopback
- * addresses. Hosts use the names in cluster.yaml, while ~/.ssh/config may have others here. A cluster of processes looks the same from
- * everywhere.
+ * Returns the layout as the cluster's own nodes see it. Containers know each other by name, while this machine reaches
+ * them at loopback addresses. Hosts use the names in cluster.yaml, while ~/.ssh/config may have others here.
+ * A cluster of processes looks the same from everywhere.
  */
 export function toInternalLayout(layout: ClusterLayout): ClusterLayout {
   const { spec, folder, nodes, clientYaml } = layout;
@@ -244,8 +248,8 @@ function resolvePorts(requested: ClusterSpec["ports"]): Ports {
 }
 
 /**
- * `address`: the node's address, if it is known. True means a loopback address of its own. False means that it shares 127.0.0.1 with the
- * others.
+ * `address`: the node's address, if it is known. True means a loopback address of its own.
+ * False means that it shares 127.0.0.1 with the others.
  */
 function layoutNode(spec: ClusterSpec, folder: string, ports: Ports, number: number, address: string | boolean): Node {
   const name = `node${number}`;
@@ -317,8 +321,9 @@ export function getPrometheusYamlPath(folder: string): string {
 }
 
 /**
- * Returns how far above its slot a worker serves metrics. In a block, Storm's 1000 would lead into the block of another cluster, so the
- * upper half of the node's ports is used. −1: nowhere, since that half has slots, or other machines could reach the port.
+ * Returns how far above its slot a worker serves metrics.
+ * In a block, Storm's 1000 would lead into the block of another cluster, so the upper half of the node's ports is used.
+ * −1: nowhere, since that half has slots, or other machines could reach the port.
  */
 export function getWorkerMetricsOffset({ target, ports, supervisors }: ClusterSpec): number {
   if (!getTraits({ target }).sharesMachine) return -1;

@@ -5,7 +5,10 @@ import type { Runtime } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 
-/** Makes their paths absolute. `file`: the cluster file, from whose folder relative paths start. Throws SL-CONTAINER-MOUNT. */
+/**
+ * Makes their paths absolute. `file`: the cluster file, from whose folder relative paths start.
+ * Throws SL-CONTAINER-MOUNT.
+ */
 export async function withMounts({ fs }: Runtime, layout: ClusterLayout, file: string): Promise<ClusterLayout> {
   const { spec } = layout;
   if (spec.containers.mounts === undefined || !getTraits(spec).createsMachines) return layout;

@@ -23,8 +23,9 @@ export function listClusterParts(layout: ClusterLayout): ClusterPart[] {
 }
 
 /**
- * Returns what people call the machine of a node: its own name. After a host is replaced, `node2` may be the name of another machine. A
- * host without a name of its own goes by that of its node, unless other hosts have names of that form.
+ * Returns what people call the machine of a node: its own name.
+ * After a host is replaced, `node2` may be the name of another machine.
+ * A host without a name of its own goes by that of its node, unless other hosts have names of that form.
  */
 export function getHostName({ name, spec: { hosts }, number }: Pick<ClusterPart, "name" | "spec" | "number">): string {
   const host = hosts[number - 1]?.host;
@@ -38,7 +39,10 @@ export function getNodeHostName({ spec, nodes }: ClusterLayout, name: string): s
   return getHostName({ name, spec, number: nodes.findIndex((node) => node.name === name) + 1 });
 }
 
-/** Replaces a host's own name by that of its node, also in `HOST:PORT`. The host's name counts first, since that is what people see. */
+/**
+ * Replaces a host's own name by that of its node, also in `HOST:PORT`.
+ * The host's name counts first, since that is what people see.
+ */
 export function toNodeName(spec: ClusterSpec, typed: string): string {
   const [name = "", ...port] = typed.split(":");
   const used = spec.hosts.slice(0, countNodes(spec));

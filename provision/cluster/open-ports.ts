@@ -6,8 +6,8 @@ import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } f
 import { getTraits } from "./target-traits.ts";
 
 /**
- * Returns lines for the person who starts the cluster. They are empty when all ports are on loopback addresses, as with processes and
- * containers.
+ * Returns lines for the person who starts the cluster. They are empty when all ports are on loopback addresses,
+ * as with processes and containers.
  */
 export function openPortLines(layout: ClusterLayout): Text[] {
   const onHosts = getTraits(layout.spec).usesHostList
@@ -18,8 +18,9 @@ export function openPortLines(layout: ClusterLayout): Text[] {
 }
 
 /**
- * Returns Apache's daemons that other machines can reach, since they know no allow list. Storm's Thrift servers and workers have no setting
- * for an address, so they are open even on one machine. Source: SimpleTransportPlugin, netty.Server of Storm 2.8.
+ * Returns Apache's daemons that other machines can reach, since they know no allow list.
+ * Storm's Thrift servers and workers have no setting for an address, so they are open even on one machine.
+ * Source: SimpleTransportPlugin, netty.Server of Storm 2.8.
  */
 export function listUncheckedDaemons(layout: ClusterLayout): Daemon[] {
   const { createsMachines, sharesMachine } = getTraits(layout.spec);

@@ -14,7 +14,9 @@ import {
 /** Storm's PrometheusStormReporter adds this to the port of a slot. */
 const stormsOffset = 1000;
 
-/** `folder`: the cluster's folder on the machine that controls it. There are no files unless cluster.yaml asks for them. */
+/**
+ * `folder`: the cluster's folder on the machine that controls it. There are no files unless cluster.yaml asks for them.
+ */
 export function buildMonitoringFiles(layout: ClusterLayout, folder: string): DesiredFile[] {
   if (layout.spec.prometheus === undefined) return [];
   const dashboards = Object.entries(buildGrafanaDashboards()).map(([name, text]) => ({

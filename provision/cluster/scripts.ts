@@ -1,7 +1,7 @@
 /**
- * Makes start-all.sh and stop-all.sh like the tutorial's: one line for each daemon, which runs in the background and writes to a file
- * beside it. They do the same as `up` and `down --keep-data`, without a plan. `ps`, `status` and `down` see what they start. This code is
- * pure.
+ * Makes start-all.sh and stop-all.sh like the tutorial's: one line for each daemon, which runs in the background
+ * and writes to a file beside it. They do the same as `up` and `down --keep-data`, without a plan.
+ * `ps`, `status` and `down` see what they start. This code is pure.
  */
 
 import { quoteShellArg } from "../../src/platform/base/index.ts";
@@ -38,7 +38,10 @@ start() {
 }
 `;
 
-/** `program`: the command that starts storm-lab; the variable STORM_LAB replaces it. `isKept`: the node has keep-running.sh. */
+/**
+ * `program`: the command that starts storm-lab; the variable STORM_LAB replaces it.
+ * `isKept`: the node has keep-running.sh.
+ */
 export function startAllScript(layout: ClusterLayout, program: readonly string[], isKept = false): string {
   const lines = layout.daemons.flatMap((daemon) => [
     `start ${formatStartArgs(layout, daemon)}`,
@@ -58,8 +61,9 @@ exit $failed
 }
 
 /**
- * Nimbus would move the work of stopped supervisors, so it ends first; with the argument `nimbus`, nothing else does. A supervisor would
- * restart its workers, so it ends before them. With the argument `shutdown`, keep-running.sh starts the daemons again when it runs next.
+ * Nimbus would move the work of stopped supervisors, so it ends first; with the argument `nimbus`, nothing else does.
+ * A supervisor would restart its workers, so it ends before them.
+ * With the argument `shutdown`, keep-running.sh starts the daemons again when it runs next.
  */
 export function stopAllScript(layout: ClusterLayout, program: readonly string[], isKept = false): string {
   const listLines = (isNimbus: boolean) =>
@@ -128,8 +132,8 @@ function stopLines(layout: ClusterLayout, { id, role, node, pidFile, configFiles
 }
 
 /**
- * Apache's own command misses workers that have not written their pid file yet. Their folder is in each worker's command line from the
- * start. A worker ends with the process that has started it, so one of them may be gone already.
+ * Apache's own command misses workers that have not written their pid file yet. Their folder is in each worker's
+ * command line from the start. A worker ends with the process that has started it, so one of them may be gone already.
  */
 function buildApacheWorkersScript(folder: string): string {
   const option = `"-D${workerFolderProperty}="${folder}`;

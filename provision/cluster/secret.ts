@@ -1,6 +1,6 @@
 /**
- * A cluster's daemons and clients authenticate to ZooKeeper with Storm's own keys and a password that the cluster makes. Each storm.yaml
- * contains it. The servers know its digest, and let its owner change every node.
+ * A cluster's daemons and clients authenticate to ZooKeeper with Storm's own keys and a password that the
+ * cluster makes. Each storm.yaml contains it. The servers know its digest, and let its owner change every node.
  */
 import { createHash } from "node:crypto";
 import type { Random } from "../../src/runtime/index.ts";
@@ -10,8 +10,8 @@ import type { ClusterLayout } from "./layout.ts";
 const payloadKey = "storm.zookeeper.auth.payload";
 
 /**
- * Values in cluster.yaml come first, and an existing secret stays. `clientYaml`: the text of the cluster's storm.yaml, if it exists. This
- * function is pure except for random numbers.
+ * Values in cluster.yaml come first, and an existing secret stays.
+ * `clientYaml`: the text of the cluster's storm.yaml, if it exists. This function is pure except for random numbers.
  */
 export function withSecret(layout: ClusterLayout, clientYaml: string | null, random: Random): ClusterLayout {
   const own = layout.spec.storm[payloadKey];
@@ -26,8 +26,8 @@ export function readSecret(yaml: string | null): string | null {
 }
 
 /**
- * Apache's nimbus lets nobody else read the root node, but a worker checks that it exists. So workers use the cluster's own password, and
- * own the nodes that they make. Source: AclEnforcement and ZKStateStorage of Storm 2.8.
+ * Apache's nimbus lets nobody else read the root node, but a worker checks that it exists. So workers use the cluster's
+ * own password, and own the nodes that they make. Source: AclEnforcement and ZKStateStorage of Storm 2.8.
  */
 function buildApacheWorkerAuthConf(secret: string): Readonly<Record<string, string>> {
   return {

@@ -23,7 +23,9 @@ type ZooKeepers = ClusterLayout["zooKeepers"];
 
 export interface ClusterServices {
   readonly services: readonly Service[];
-  /** The servers that have Kafka's znodes, as `host:port,host:port`. With classic ports, the first is 127.0.0.1:2181. */
+  /**
+   * The servers that have Kafka's znodes, as `host:port,host:port`. With classic ports, the first is 127.0.0.1:2181.
+   */
   readonly zooKeeper: string;
 }
 

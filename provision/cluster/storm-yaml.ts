@@ -1,4 +1,7 @@
-/** Writes the storm.yaml of each node and the one for clients, like a person would, with a reason for each line. This code is pure. */
+/**
+ * Writes the storm.yaml of each node and the one for clients, like a person would, with a reason for each line.
+ * This code is pure.
+ */
 
 import { clusterIdKey } from "../../src/network/rpc/index.ts";
 import { writeJson } from "../../src/platform/base/index.ts";
@@ -164,11 +167,15 @@ const classroomTimings = { ...classroomTimeouts, ...shortBlacklist };
 /** The daemons do little work, so Java's second compiler and its parallel collector cost more than they bring. */
 const quickStart = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
-/** A Java process takes seconds to start, and many at once take a minute. With shorter timeouts, ever more would be started. */
+/**
+ * A Java process takes seconds to start, and many at once take a minute.
+ * With shorter timeouts, ever more would be started.
+ */
 const javaTimings: Readonly<Record<string, unknown>> = {
   ...classroomTimings,
   "storm.zookeeper.session.timeout": 10_000,
-  // A supervisor needs 20 s to start a killed worker again on a busy machine. Nimbus must not move the worker meanwhile.
+  // A supervisor needs 20 s to start a killed worker again on a busy machine.
+  // Nimbus must not move the worker meanwhile.
   "nimbus.task.timeout.secs": 30,
   "nimbus.task.launch.secs": javaStartSecs,
   "supervisor.worker.timeout.secs": 20,
@@ -176,7 +183,8 @@ const javaTimings: Readonly<Record<string, unknown>> = {
   "nimbus.childopts": `-Xmx1024m ${quickStart}`,
   "supervisor.childopts": `-Xmx256m ${quickStart}`,
   "topology.worker.logwriter.childopts": `-Xmx64m ${quickStart}`,
-  // After each tuple an idle bolt looks for the next one this many times before it sleeps. With Storm's 1,000, a slow stream fills a core.
+  // After each tuple an idle bolt looks for the next one this many times before it sleeps.
+  // With Storm's 1,000, a slow stream fills a core.
   "topology.bolt.wait.progressive.level2.count": 100,
 };
 
@@ -190,9 +198,9 @@ function formatPaceSection({ pace: chosen, engine }: ClusterSpec): string {
 }
 
 /**
- * Apache's nimbus leads only when it has the code of all topologies, which it copies from the leader. A submission does not wait for that
- * unless the conf says so, and a missing copy is repeated only two minutes later. Source: LeaderListenerCallback and LocalFsBlobStore, 2.6
- * to 2.8.
+ * Apache's nimbus leads only when it has the code of all topologies, which it copies from the leader.
+ * A submission does not wait for that unless the conf says so, and a missing copy is repeated only two minutes later.
+ * Source: LeaderListenerCallback and LocalFsBlobStore, 2.6 to 2.8.
  */
 function formatFailoverSection({ engine, nimbus: { count } }: ClusterSpec): string {
   if (engine !== "apache-storm" || count === 1) return "";

@@ -1,6 +1,6 @@
 /**
- * What the `target` of a cluster.yaml means for the cluster's layout and files. Code that runs before there is a `Site` reads these traits,
- * and never the target's name. This code is pure.
+ * What the `target` of a cluster.yaml means for the cluster's layout and files.
+ * Code that runs before there is a `Site` reads these traits, and never the target's name. This code is pure.
  */
 
 /** The values of `target` in cluster.yaml. */
@@ -8,18 +8,23 @@ export type Target = "processes" | "containers" | "ssh";
 
 export interface TargetTraits {
   /**
-   * True means that all nodes share one machine, so their ports must differ. Their folders are in the cluster's folder, and `home` has no
-   * effect.
+   * True means that all nodes share one machine, so their ports must differ.
+   * Their folders are in the cluster's folder, and `home` has no effect.
    */
   readonly sharesMachine: boolean;
-  /** True means that the nodes are the machines that `hosts` lists, in that order. Other machines can reach their ports. */
+  /**
+   * True means that the nodes are the machines that `hosts` lists, in that order. Other machines can reach their ports.
+   */
   readonly usesHostList: boolean;
   /**
-   * True means that storm-lab makes the nodes' machines. They have everything that they need, and are removed as a whole, even when they
-   * are off.
+   * True means that storm-lab makes the nodes' machines.
+   * They have everything that they need, and are removed as a whole, even when they are off.
    */
   readonly createsMachines: boolean;
-  /** True means that people on other machines may use and change the cluster, so its hosts know its state better than this machine does. */
+  /**
+   * True means that people on other machines may use and change the cluster, so its hosts know its state better
+   * than this machine does.
+   */
   readonly isShared: boolean;
   /** True means that a Prometheus server can run as a daemon of the cluster. */
   readonly canRunPrometheus: boolean;

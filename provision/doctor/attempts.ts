@@ -1,4 +1,6 @@
-/** Asks questions that may fail or never end. Each has a time limit, and a question without an answer becomes a finding. */
+/**
+ * Asks questions that may fail or never end. Each has a time limit, and a question without an answer becomes a finding.
+ */
 import { type Runtime, withTimeout } from "../../src/runtime/index.ts";
 import { type Finding, type Problem, toProblem, warning } from "./finding.ts";
 

@@ -84,7 +84,10 @@ function describeLoop(
   return report("SL-DOCTOR-WORKER-LOOP", { slot, count, error: reason }, `${logFile}.err`);
 }
 
-/** The last error in a Java worker's log is often only a result of the reported one. That counts while no component has failed. */
+/**
+ * The last error in a Java worker's log is often only a result of the reported one.
+ * That counts while no component has failed.
+ */
 function findFirstError({ services }: ClusterFacts, topologyId: string): string | undefined {
   const topology = services?.topologies.find(({ id }) => id === topologyId);
   const [only, ...others] = topology?.hasStarted === false ? topology.errors : [];

@@ -1,6 +1,6 @@
 /**
- * Finds in the logs of daemons why they ended, and which workers have exited. It knows the lines of storm-lab and of Apache. This code is
- * pure.
+ * Finds in the logs of daemons why they ended, and which workers have exited.
+ * It knows the lines of storm-lab and of Apache. This code is pure.
  */
 
 import { splitLines } from "../../src/platform/base/index.ts";
@@ -54,7 +54,8 @@ export function parseWorkerExits(log: string): WorkerExit[] {
 const quietMinMs = 60_000;
 
 /**
- * True means that the time since the last exit is more than twice that between the last two, and more than a minute. `exits`: oldest first.
+ * True means that the time since the last exit is more than twice that between the last two, and more than a minute.
+ * `exits`: oldest first.
  */
 export function haveExitsStopped(exits: readonly Pick<WorkerExit, "atMs">[], nowMs: number): boolean {
   const lastMs = exits.at(-1)?.atMs ?? nowMs;
@@ -67,7 +68,10 @@ export function parseLateClients(log: string): number[] {
   return [...log.matchAll(lateClient)].map(([, time = ""]) => parseTime(time));
 }
 
-/** Each process of a cluster logs this for an address that is not on the allow list, at most once a minute for each port. */
+/**
+ * Each process of a cluster logs this for an address that is not on the allow list, at most once a
+ * minute for each port.
+ */
 const refusedLine =
   /^(\S+ \S+) .*?Refused a connection from ([\da-f:.]+) to port (\d+)(?: \((\w+)\))?: the address is not on/gm;
 

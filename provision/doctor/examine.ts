@@ -99,7 +99,10 @@ async function examinePlan(
   return { findings: checkMachine(await gatherMachineFacts(context, machine, needed, [])), hosts: [] };
 }
 
-/** Examines this machine and the `named` cluster, or all clusters. `withFiles`: for a report. Rejects with SL-CLUSTER-NONE. */
+/**
+ * Examines this machine and the `named` cluster, or all clusters. `withFiles`: for a report.
+ * Rejects with SL-CLUSTER-NONE.
+ */
 export async function examineAll(
   context: ProvisionContext,
   machine: LocalMachine,

@@ -1,4 +1,7 @@
-/** Defines a finding of the doctor: a code, the place where it was seen, and the fix. The texts in both languages are in `texts/`. */
+/**
+ * Defines a finding of the doctor: a code, the place where it was seen, and the fix.
+ * The texts in both languages are in `texts/`.
+ */
 import { getErrorMessage, isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
 import {
   fillStoredText,

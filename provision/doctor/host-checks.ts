@@ -1,6 +1,6 @@
 /**
- * Checks whether machines can be hosts of a cluster, from facts about them. With an error, `up` would fail, so it does not start. A warning
- * may be harmless. This code is pure.
+ * Checks whether machines can be hosts of a cluster, from facts about them.
+ * With an error, `up` would fail, so it does not start. A warning may be harmless. This code is pure.
  */
 
 import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
@@ -24,7 +24,8 @@ export interface HostFindings {
 const megabyte = 1_000_000;
 
 /**
- * `processor` is the one that the program was built for, as `uname -m` prints it. Null means that there is no program for the hosts yet.
+ * `processor` is the one that the program was built for, as `uname -m` prints it.
+ * Null means that there is no program for the hosts yet.
  */
 export function checkHosts(inspections: readonly HostInspection[], processor: string | null): HostFindings {
   const lost = inspections.flatMap(({ host, found }) => (isStormLabError(found) ? [{ host, error: found }] : []));

@@ -1,6 +1,6 @@
 /**
- * Finds out what is wrong with this machine, with a cluster on it, or with some files. It checks facts, puts findings into words, and
- * writes reports.
+ * Finds out what is wrong with this machine, with a cluster on it, or with some files.
+ * It checks facts, puts findings into words, and writes reports.
  */
 export { type Cause, isCondition } from "./apache/cause.ts";
 export { stormKeyRules } from "./apache/storm-key-rules.ts";

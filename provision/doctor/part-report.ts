@@ -1,7 +1,7 @@
 /**
- * Examines a cluster whose nodes have machines of their own. On each machine the doctor examines that machine's part, and here it examines
- * what clients see. The machines send findings, not facts, because some differences are odd between servers of one machine but normal
- * between several.
+ * Examines a cluster whose nodes have machines of their own. On each machine the doctor examines that machine's part,
+ * and here it examines what clients see. The machines send findings, not facts, because some differences are odd
+ * between servers of one machine but normal between several.
  */
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
@@ -52,14 +52,16 @@ export async function examineParts(
   withFiles: boolean,
 ): Promise<ExaminedParts> {
   const attempts = new Attempts(context.runtime);
-  // The doctors on the hosts start afterwards, since they would slow the daemons' answers on a laptop that runs all hosts.
+  // The doctors on the hosts start afterwards, since they would slow the daemons' answers on a laptop
+  // that runs all hosts.
   const client = await examineAsClient(context, machine, layout, attempts);
   const answers = await createSite(context, layout).examineNodes(withFiles);
   const lost = answers.flatMap(({ host, answer }) => (isStormLabError(answer) ? [{ host, error: answer }] : []));
   const reports = answers.flatMap(({ host, answer }) =>
     isStormLabError(answer) ? [] : [{ host, report: answer as PartReport }],
   );
-  // If a machine is away, resolving its name makes others wait. So their findings about unanswered questions are left out.
+  // If a machine is away, resolving its name makes others wait.
+  // So their findings about unanswered questions are left out.
   const shouldReport = ({ code }: Finding) => lost.length === 0 || code !== "SL-DOCTOR-UNCHECKED";
   const found = reports.flatMap(({ host, report }) =>
     report.findings.filter(shouldReport).map((finding) => ({ host, finding })),

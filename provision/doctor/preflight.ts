@@ -1,6 +1,6 @@
 /**
- * Checks, before anything is changed, that the hosts are suitable and that this machine has the Java which Apache's programs need. The
- * doctor decides what would make `up` fail.
+ * Checks, before anything is changed, that the hosts are suitable and that this machine has the Java which Apache's
+ * programs need. The doctor decides what would make `up` fail.
  */
 
 import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
@@ -37,8 +37,8 @@ export function createPreflight(onWarning: (code: string, what: Text) => void): 
 }
 
 /**
- * Throws the first problem that would make `up` fail, and warns about others. Hosts that already have all they need are not asked. `file`
- * is the cluster's file.
+ * Throws the first problem that would make `up` fail, and warns about others.
+ * Hosts that already have all they need are not asked. `file` is the cluster's file.
  */
 async function requireFitHosts(
   context: ProvisionContext,
@@ -67,8 +67,8 @@ async function requireFitHosts(
 }
 
 /**
- * Throws the cause when a cluster on hosts has not come up in time and the doctor finds one, such as a host that resolves its own name to
- * 127.0.1.1. Otherwise throws `error`.
+ * Throws the cause when a cluster on hosts has not come up in time and the doctor finds one, such as a host that
+ * resolves its own name to 127.0.1.1. Otherwise throws `error`.
  */
 async function throwWithCause(
   context: ProvisionContext,
@@ -95,7 +95,10 @@ const networkCodes = new Set([
   "SL-DOCTOR-HOST-AWAY",
 ]);
 
-/** A daemon refuses a key only when it starts, and by then the old one has been stopped. Throws SL-CONF-REFUSED and SL-CONF-VALUE. */
+/**
+ * A daemon refuses a key only when it starts, and by then the old one has been stopped.
+ * Throws SL-CONF-REFUSED and SL-CONF-VALUE.
+ */
 export function requireOwnKeys({ engine, storm }: ClusterSpec, file: string): void {
   if (engine === "storm-lab") checkForOwnEngine(checkConf(storm, () => `below storm: in ${file},`));
 }

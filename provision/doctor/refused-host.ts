@@ -1,6 +1,6 @@
 /**
- * Finds a host that its own cluster refuses. That happens when a host has several addresses, and its packets do not leave from the one that
- * its name stands for.
+ * Finds a host that its own cluster refuses. That happens when a host has several addresses, and its packets do not
+ * leave from the one that its name stands for.
  */
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { formatAllowCommand } from "../../src/runtime/index.ts";

@@ -1,4 +1,7 @@
-/** Makes the files of a report. They hold what somebody needs who helps from elsewhere, with secrets and home folders masked. */
+/**
+ * Makes the files of a report. They hold what somebody needs who helps from elsewhere, with secrets and
+ * home folders masked.
+ */
 
 import { findSecrets } from "../../src/platform/base/index.ts";
 import { type ClusterLayout, createSite, getClusterFilePath, logSources, type ProvisionContext } from "../index.ts";

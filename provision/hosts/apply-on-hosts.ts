@@ -1,6 +1,6 @@
 /**
- * Carries out the parts of hosts, on all of them at the same time. After a failure, finished steps stay, and the same command continues
- * from there.
+ * Carries out the parts of hosts, on all of them at the same time.
+ * After a failure, finished steps stay, and the same command continues from there.
  */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
@@ -20,8 +20,9 @@ export interface ApplyOnHostsOptions {
 }
 
 /**
- * No host starts a daemon while another still gets its programs. The supervisor of Apache Storm 2.8.3 ends after about 20 s without
- * ZooKeeper, and an upload can take much longer. Rejects with the first error when all hosts have finished.
+ * No host starts a daemon while another still gets its programs.
+ * The supervisor of Apache Storm 2.8.3 ends after about 20 s without ZooKeeper, and an upload can take much longer.
+ * Rejects with the first error when all hosts have finished.
  */
 export async function applyOnHosts(
   context: ProvisionContext,

@@ -15,7 +15,8 @@ export interface CallOptions {
 }
 
 /**
- * Rejects with the error of the other side, with SL-HOST-PROGRAM when the program is missing or does not answer, or with the host's error.
+ * Rejects with the error of the other side, with SL-HOST-PROGRAM when the program is missing or does not answer,
+ * or with the host's error.
  */
 export async function callNode<R extends NodeRequest>(
   host: Host,

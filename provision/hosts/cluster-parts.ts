@@ -11,7 +11,10 @@ export function openPartHost({ hosts }: ProvisionContext, { spec, number }: Clus
   return hosts.getHost(spec, number);
 }
 
-/** Returns the parts on hosts that the cluster had before, and no longer has. A host with a new name is still the same host. */
+/**
+ * Returns the parts on hosts that the cluster had before, and no longer has.
+ * A host with a new name is still the same host.
+ */
 export async function findAbandonedParts(context: ProvisionContext, layout: ClusterLayout): Promise<ClusterPart[]> {
   const parts = listPartsOnOtherHosts(layout, await readFormerSpecs(context, layout.spec.name));
   if (parts.length === 0) return [];
@@ -21,7 +24,10 @@ export async function findAbandonedParts(context: ProvisionContext, layout: Clus
   return parts.filter((_, index) => others[index] === null || !own.includes(others[index] ?? null));
 }
 
-/** Returns the same id by whatever name the host is reached. Null means that the folder is missing, or the host cannot be asked. */
+/**
+ * Returns the same id by whatever name the host is reached.
+ * Null means that the folder is missing, or the host cannot be asked.
+ */
 async function fetchFolderId(context: ProvisionContext, part: ClusterPart): Promise<string | null> {
   const script = 'cat /proc/sys/kernel/random/boot_id && stat -c "%d %i" "$1"';
   try {
@@ -50,8 +56,8 @@ function getPartLocation({ spec: { hosts }, number }: ClusterPart): string {
 }
 
 /**
- * Returns the cluster's earlier descriptions, one for each time that hosts got parts of it. Those whose parts are all removed are
- * forgotten.
+ * Returns the cluster's earlier descriptions, one for each time that hosts got parts of it.
+ * Those whose parts are all removed are forgotten.
  */
 export async function readFormerSpecs(context: ProvisionContext, name: string): Promise<ClusterSpec[]> {
   const text = await readTextIfExists(context.runtime.fs, getFormerSpecsPath(context, name));

@@ -5,9 +5,9 @@ import { toSshEntry } from "./host-pool.ts";
 import type { LocalUser } from "./ssh/target.ts";
 
 /**
- * Returns a folder that the users of these hosts can make: the tutorial's for root, and otherwise one in the user's usual home folder.
- * Users come from the hosts, from ~/.ssh/config, or from `localUser`, as with `ssh`. Null means that several ordinary users have no folder
- * in common, or the user's name does not fit into a plain path.
+ * Returns a folder that the users of these hosts can make: the tutorial's for root, and otherwise one in the user's
+ * usual home folder. Users come from the hosts, from ~/.ssh/config, or from `localUser`, as with `ssh`.
+ * Null means that several ordinary users have no folder in common, or the user's name does not fit into a plain path.
  */
 export async function chooseDefaultHome(
   fs: FileSystem,

@@ -1,6 +1,6 @@
 /**
- * `down` for a cluster on hosts. A host that cannot be reached keeps its part. The error names it, and the same command finishes the work
- * later.
+ * `down` for a cluster on hosts. A host that cannot be reached keeps its part.
+ * The error names it, and the same command finishes the work later.
  */
 
 import { isStormLabError, type StormLabError, suggest, verbatim } from "../../src/platform/base/index.ts";
@@ -80,7 +80,10 @@ export async function applyDownOnHosts(
   steps.reportDone(describeAction(removal));
 }
 
-/** Keeps the program where another cluster needs it, or where data is kept. Returns the parts whose hosts could not be reached. */
+/**
+ * Keeps the program where another cluster needs it, or where data is kept.
+ * Returns the parts whose hosts could not be reached.
+ */
 export async function removePrograms(
   context: ProvisionContext,
   parts: readonly ClusterPart[],
@@ -102,7 +105,10 @@ export async function removePrograms(
   return left;
 }
 
-/** The cluster's folder still exists only where the program could not be asked. Folders are removed only when they are empty. */
+/**
+ * The cluster's folder still exists only where the program could not be asked.
+ * Folders are removed only when they are empty.
+ */
 const removeScript = `rm -rf "$2"
 rmdir "$1/clusters" 2>/dev/null
 [ -d "$1/clusters" ] || { rm -rf "$1/bin/storm-lab" "$1/apache" "$1/cache"; rmdir "$1/bin" "$1"; } 2>/dev/null

@@ -1,6 +1,6 @@
 /**
- * Cuts the network between hosts for all programs, with firewall rules, where the logged-in user may do that. SSH still works, so that the
- * cut can be repaired. The rules vanish when the host restarts.
+ * Cuts the network between hosts for all programs, with firewall rules, where the logged-in user may do that.
+ * SSH still works, so that the cut can be repaired. The rules vanish when the host restarts.
  */
 import { createHash } from "node:crypto";
 import { computeGateState, type NetworkFault } from "../../src/runtime/index.ts";
@@ -8,8 +8,9 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 
 /**
- * $1: the chain of rules, then the names or addresses that are cut off. Only incoming packets are dropped: for an outgoing packet, the
- * sender would get an error, which a broken cable never gives. SSH is assumed to have the same port everywhere.
+ * $1: the chain of rules, then the names or addresses that are cut off. Only incoming packets are dropped:
+ * for an outgoing packet, the sender would get an error, which a broken cable never gives.
+ * SSH is assumed to have the same port everywhere.
  */
 const script = `
 PATH=$PATH:/usr/sbin:/sbin
@@ -33,7 +34,9 @@ for peer; do
 done
 `;
 
-/** Makes the firewalls match the faults exactly. `layout`: as the hosts see it. Returns the nodes whose firewalls cut. */
+/**
+ * Makes the firewalls match the faults exactly. `layout`: as the hosts see it. Returns the nodes whose firewalls cut.
+ */
 export async function applyFirewallRules(
   context: ProvisionContext,
   layout: ClusterLayout,

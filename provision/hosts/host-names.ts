@@ -1,6 +1,6 @@
 /**
- * Hosts must know each other by name; the tutorial writes the names into /etc/hosts. This finds missing names, and adds lines for them.
- * Each added line has a mark, by which it is found and removed again.
+ * Hosts must know each other by name; the tutorial writes the names into /etc/hosts. This finds missing names,
+ * and adds lines for them. Each added line has a mark, by which it is found and removed again.
  */
 import type { Host } from "../site/host.ts";
 
@@ -19,7 +19,10 @@ export interface MissingNames {
 
 const mark = "# storm-lab";
 
-/** $@: names. Debian writes the machine's own name with 127.0.1.1, which is useless for others. Source of the address: ssh(1). */
+/**
+ * $@: names. Debian writes the machine's own name with 127.0.1.1, which is useless for others.
+ * Source of the address: ssh(1).
+ */
 const probeScript = `
 echo "address $(echo "$SSH_CONNECTION" | cut -d ' ' -f 3)"
 for name; do

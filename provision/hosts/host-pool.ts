@@ -1,6 +1,6 @@
 /**
- * Connects to each host when it is first needed, over SSH or in its container, and keeps the connection until this process ends. Each
- * library is loaded only when it is needed.
+ * Connects to each host when it is first needed, over SSH or in its container, and keeps the connection until this
+ * process ends. Each library is loaded only when it is needed.
  */
 
 import { isStormLabError, must, type StormLabError } from "../../src/platform/base/index.ts";
@@ -14,7 +14,10 @@ import type { ConnectContext } from "./ssh/connection.ts";
 import type { SshEntry } from "./ssh/target.ts";
 
 interface HostAccess extends EngineAccess, Omit<ConnectContext, "name"> {
-  /** Called once for each cluster whose ports are called directly, because the login or the forwarding has failed with `reason`. */
+  /**
+   * Called once for each cluster whose ports are called directly, because the login or the forwarding has
+   * failed with `reason`.
+   */
   readonly onDirect?: (reason: StormLabError) => void;
 }
 
@@ -68,7 +71,8 @@ export class HostPool implements Hosts, AsyncDisposable {
     const { spec, number, name } = route;
     const connectFrom = (host: Host) => must(host.connect?.({ ...options, host: name }), "a way from a host over SSH");
     try {
-      // One login serves the whole cluster. But a host that is logged in reaches its own ports even if it is cut off from the others.
+      // One login serves the whole cluster. But a host that is logged in reaches its own ports even if it is cut
+      // off from the others.
       const own = this.#loggedIn.get(getHostKey(spec, number));
       return await connectFrom(own?.isLost === false ? own : await this.#openEntryHost(spec));
     } catch (error) {

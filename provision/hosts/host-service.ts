@@ -1,6 +1,6 @@
 /**
- * Makes a systemd unit that keeps a host's part of a cluster running, also after the host has booted. It needs systemd and a login as
- * root. The unit runs the host's own keep-running.sh and stop-all.sh.
+ * Makes a systemd unit that keeps a host's part of a cluster running, also after the host has booted.
+ * It needs systemd and a login as root. The unit runs the host's own keep-running.sh and stop-all.sh.
  */
 import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
@@ -32,8 +32,8 @@ export async function changeService(
 }
 
 /**
- * systemd ends only the script; stop-all.sh then ends the daemons in their order, also those that `up` has started. A worker that runs out
- * of memory must not end the unit. Source: systemd.service(5), systemd.kill(5).
+ * systemd ends only the script; stop-all.sh then ends the daemons in their order, also those that `up` has started.
+ * A worker that runs out of memory must not end the unit. Source: systemd.service(5), systemd.kill(5).
  */
 function buildSystemdUnit(cluster: string, folder: string): string {
   return `# Keeps this host's part of the cluster ${cluster} running. storm-lab up wrote this file; storm-lab down removes it.

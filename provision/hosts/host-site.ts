@@ -1,4 +1,7 @@
-/** The site of a cluster whose nodes have machines of their own. Each host does its part by itself; this machine tells it what. */
+/**
+ * The site of a cluster whose nodes have machines of their own.
+ * Each host does its part by itself; this machine tells it what.
+ */
 
 import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
@@ -83,7 +86,10 @@ export class HostSite implements Site {
     await applyDownOnHosts(this.#context, this.#layout, plan, options);
   }
 
-  /** On an unreachable host the processes are `lost`, since their state is unknown. Rejects when the wait for a host is aborted. */
+  /**
+   * On an unreachable host the processes are `lost`, since their state is unknown.
+   * Rejects when the wait for a host is aborted.
+   */
   async list(): Promise<ProcessRow[]> {
     return this.#onParts(async (part) => {
       const host = openPartHost(this.#context, part);
@@ -219,7 +225,10 @@ export class HostSite implements Site {
     return { ended, lost };
   }
 
-  /** Each host gets the rows of its node. Rejects with SL-HOST-LEFT if some have done their part, and another has failed. */
+  /**
+   * Each host gets the rows of its node. Rejects with SL-HOST-LEFT if some have done their part,
+   * and another has failed.
+   */
   async #change(
     rows: readonly ProcessRow[],
     change: { readonly do: "start" | "stop" } | { readonly do: "signal"; readonly signal: Signal },

@@ -1,6 +1,7 @@
 /**
- * The messages between the machine that controls a cluster and `storm-lab node` on each host. The request is JSON on standard input. The
- * answer is on standard output, one JSON text in each line: finished steps or records, then a result or an error.
+ * The messages between the machine that controls a cluster and `storm-lab node` on each host.
+ * The request is JSON on standard input. The answer is on standard output, one JSON text in each line:
+ * finished steps or records, then a result or an error.
  */
 
 import type { ErrorData } from "../../src/platform/base/index.ts";

@@ -1,6 +1,7 @@
 /**
- * Reads the output of a program on a host. The shell that starts the program first prints its process group, by which it can be ended. That
- * line does not belong to the program's output, and neither does what the user's start files print before it.
+ * Reads the output of a program on a host.
+ * The shell that starts the program first prints its process group, by which it can be ended.
+ * That line does not belong to the program's output, and neither does what the user's start files print before it.
  */
 import { StringDecoder } from "node:string_decoder";
 import { createLineSplitter } from "../../src/runtime/index.ts";

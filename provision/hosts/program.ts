@@ -26,8 +26,8 @@ function buildChecksumCommand(file: string, cache: string): [string, ...string[]
 }
 
 /**
- * Prints the checksum of the file $1, and stores it in the folder $2. Reading the whole file takes seconds on a busy machine, so this is
- * done again only when the file has changed.
+ * Prints the checksum of the file $1, and stores it in the folder $2.
+ * Reading the whole file takes seconds on a busy machine, so this is done again only when the file has changed.
  */
 const checksumScript = `[ -f "$1" ] || exit 1
 file=$(stat -Lc '%i %s %Z' "$1" 2>/dev/null)

@@ -1,4 +1,7 @@
-/** Reads from a host which node of a cluster it is. It needs only `sh`, so any version of storm-lab may have written the files. */
+/**
+ * Reads from a host which node of a cluster it is.
+ * It needs only `sh`, so any version of storm-lab may have written the files.
+ */
 import { readJson } from "../../src/platform/base/index.ts";
 import type { ClusterSpec, Engine } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
@@ -17,12 +20,18 @@ export interface HostState {
   readonly engine: Engine;
 }
 
-/** Prints the files $2 …, each followed by a NUL, and then the folders of Apache Storm that exist. `$1` is the cluster's folder. */
+/**
+ * Prints the files $2 …, each followed by a NUL, and then the folders of Apache Storm that exist.
+ * `$1` is the cluster's folder.
+ */
 const script = `folder=$1; shift
 for file; do cat "$file" || exit 1; printf '\\0'; done
 ls -d "$folder"/${getLogFolder("node*")} 2>/dev/null || :`;
 
-/** Returns null if the host has no complete node of the cluster. Rejects with the host's error if the connection is lost. */
+/**
+ * Returns null if the host has no complete node of the cluster.
+ * Rejects with the host's error if the connection is lost.
+ */
 export async function readHostState(host: Host, { home, name }: ClusterSpec): Promise<HostState | null> {
   const folder = `${home}/clusters/${name}`;
   const files = [getNodePartPath(folder), `${folder}/cluster.yaml`, getClientYamlPath(folder)];

@@ -1,4 +1,7 @@
-/** Runs `storm-lab node` on a host: it carries out one request, with the same code as on a machine that has a whole cluster. */
+/**
+ * Runs `storm-lab node` on a host: it carries out one request, with the same code as on a machine that
+ * has a whole cluster.
+ */
 import { assertNever, isStormLabError, readJson, toErrorData } from "../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";

@@ -1,6 +1,6 @@
 /**
- * Installs Apache's programs on the hosts of a cluster. This machine gets and packs each program once, and sends it to every host that
- * lacks it. It is stored in storm-lab's home folder there, and removed with the last cluster.
+ * Installs Apache's programs on the hosts of a cluster. This machine gets and packs each program once, and sends it to
+ * every host that lacks it. It is stored in storm-lab's home folder there, and removed with the last cluster.
  */
 import {
   type ApacheSoftware,
@@ -18,7 +18,10 @@ import type { Action, HostPart } from "../plan/actions.ts";
 import type { Host, UploadOptions } from "../site/host.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 
-/** Returns the home folders of programs that the host has. storm-lab itself may be missing there, so a plain command asks. */
+/**
+ * Returns the home folders of programs that the host has.
+ * storm-lab itself may be missing there, so a plain command asks.
+ */
 export async function listInstalledSoftware(
   host: Host,
   required: readonly ApacheSoftware[],
@@ -48,7 +51,9 @@ export async function planSoftwareHere(context: ProvisionContext, parts: readonl
   return missing.map((software) => ({ kind: "software", software }));
 }
 
-/** Returns all programs that this machine must have so that the hosts can get them. A given folder is the host's own. */
+/**
+ * Returns all programs that this machine must have so that the hosts can get them. A given folder is the host's own.
+ */
 export function listSoftwareToUpload(
   context: ProvisionContext,
   { software }: ClusterLayout,

@@ -1,6 +1,6 @@
 /**
- * `up` for a cluster whose nodes have their own machines. This machine makes a plan for each host from what the host reports, and the host
- * carries it out.
+ * `up` for a cluster whose nodes have their own machines.
+ * This machine makes a plan for each host from what the host reports, and the host carries it out.
  */
 
 import { isDeepStrictEqual } from "node:util";
@@ -40,7 +40,10 @@ interface PlannedPart extends HostPart {
   readonly isNew: boolean;
 }
 
-/** Reads and plans, but changes no cluster. `known`: the program, when the plan is made again after its machines were made. */
+/**
+ * Reads and plans, but changes no cluster.
+ * `known`: the program, when the plan is made again after its machines were made.
+ */
 export async function planUpOnHosts(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -105,7 +108,9 @@ export async function planUpOnHosts(
   return { layout, plan, withMachines };
 }
 
-/** The old hosts must know a new one before its daemons start, or they would refuse it. So their allow lists come first. */
+/**
+ * The old hosts must know a new one before its daemons start, or they would refuse it. So their allow lists come first.
+ */
 function separateAllowLists(planned: readonly PlannedPart[]): { allowLists: Action[]; parts: PlannedPart[] } {
   const comesFirst = (part: PlannedPart, action: Action) =>
     action.kind === "file" &&

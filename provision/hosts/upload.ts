@@ -1,6 +1,6 @@
 /**
- * Copies a file to a host, whole or not at all. It is written beside its place, compared, and then moved. An interrupted transfer is
- * continued.
+ * Copies a file to a host, whole or not at all. It is written beside its place, compared, and then moved.
+ * An interrupted transfer is continued.
  */
 import { must } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
@@ -14,8 +14,8 @@ interface Runner {
 }
 
 /**
- * $1: the file, $2: its SHA-256, $3: its mode or nothing. Prints how many bytes are there already, and how many kilobytes are free; or
- * that the file is complete.
+ * $1: the file, $2: its SHA-256, $3: its mode or nothing.
+ * Prints how many bytes are there already, and how many kilobytes are free; or that the file is complete.
  */
 const inspectScript = `if [ -f "$1" ] && echo "$2  $1" | sha256sum -c >/dev/null 2>&1; then
   [ -z "$3" ] || chmod "$3" "$1"

@@ -46,7 +46,10 @@ async function readProc({ fs }: Runtime): Promise<Map<number, string[]>> {
   return commands;
 }
 
-/** `ps` joins the arguments with spaces, and a path may have spaces. So this cuts only before an option or a class of Storm. */
+/**
+ * `ps` joins the arguments with spaces, and a path may have spaces.
+ * So this cuts only before an option or a class of Storm.
+ */
 function splitBsdCommands(): Map<number, string[]> {
   return new Map(
     listBsdProcesses().map(({ pid, command }) => [pid, command.split(/ (?=-|org\.apache\.)|(?<=LogWriter) /)]),

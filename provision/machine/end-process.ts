@@ -8,8 +8,8 @@ const stopTimeoutMs = 10_000;
 const stopPollMs = 20;
 
 /**
- * Sends SIGTERM, and SIGKILL after 10 s. The time in which a worker saves its results does not count. Resolves when the process has ended
- * and its file is removed.
+ * Sends SIGTERM, and SIGKILL after 10 s. The time in which a worker saves its results does not count.
+ * Resolves when the process has ended and its file is removed.
  */
 export async function endProcess(runtime: Runtime, target: ManagedProcess): Promise<void> {
   const { processes, timers } = runtime;

@@ -7,7 +7,10 @@ import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 /** A line of a Java stack trace. The exception before it says more. */
 export const javaFrame = /^\s+(?:at |\.\.\. \d+ )/;
 
-/** Reads why a daemon has ended. An error of storm-lab is taken apart; other output gives its last three lines, and no hint. */
+/**
+ * Reads why a daemon has ended. An error of storm-lab is taken apart; other output gives its last
+ * three lines, and no hint.
+ */
 export async function readExitReason(
   { fs }: Runtime,
   outputFile: string,

@@ -13,7 +13,10 @@ is_locked() {
 }
 `;
 
-/** Returns lines that keep keep-running.sh from starting a daemon until the script ends. `runFolder`: as the shell gets it. */
+/**
+ * Returns lines that keep keep-running.sh from starting a daemon until the script ends.
+ * `runFolder`: as the shell gets it.
+ */
 export function buildLockLines(runFolder: string): string {
   return `${lockFunction}
 # keep-running.sh starts nothing while this script runs.

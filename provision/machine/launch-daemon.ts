@@ -23,8 +23,9 @@ export interface LaunchedDaemon extends ManagedProcess {
 }
 
 /**
- * Resolves when the daemon has written its pid file, or has ended; before that, other commands cannot see it. The daemon writes the file
- * itself, so it is known even if this process dies. `detached`: it goes on when this process ends.
+ * Resolves when the daemon has written its pid file, or has ended; before that, other commands cannot see it.
+ * The daemon writes the file itself, so it is known even if this process dies.
+ * `detached`: it goes on when this process ends.
  */
 export async function launchDaemon(
   runtime: Runtime,
@@ -51,7 +52,9 @@ export async function launchDaemon(
 }
 
 const pidFilePollMs = 10;
-/** A daemon may be frozen before it writes the file. Then the caller goes on, and finds that the daemon does not serve. */
+/**
+ * A daemon may be frozen before it writes the file. Then the caller goes on, and finds that the daemon does not serve.
+ */
 const pidFileWaitMs = 60_000;
 
 /** Returns why nobody can listen there now. Null means that the port is free. */

@@ -1,6 +1,7 @@
 /**
- * Finds the processes of a cluster by the pid files in its folder. Each daemon writes its id, and beside it, in `….pid.identity`, what
- * tells it from a later process with the same id. So a signal only ever goes to the process that has written the file.
+ * Finds the processes of a cluster by the pid files in its folder.
+ * Each daemon writes its id, and beside it, in `….pid.identity`, what tells it from a later process with the same id.
+ * So a signal only ever goes to the process that has written the file.
  */
 
 import { defineError, exitCodes, formatKillCommand, suggest } from "../../src/platform/base/index.ts";
@@ -17,7 +18,10 @@ export interface ManagedProcess {
   readonly workerHome?: string;
 }
 
-/** A daemon does this first when it gets `--pid-file`. Throws SL-DAEMON-RUNS when another one runs, which would never be found again. */
+/**
+ * A daemon does this first when it gets `--pid-file`.
+ * Throws SL-DAEMON-RUNS when another one runs, which would never be found again.
+ */
 export async function writePidFile(runtime: Runtime, path: string): Promise<void> {
   const { pid } = runtime.processes;
   const other = await readPidFile(runtime, "other", path);

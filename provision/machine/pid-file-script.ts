@@ -1,4 +1,7 @@
-/** The functions that scripts use for pid files; managed-process.ts explains these. The identities are those of the real Runtime. */
+/**
+ * The functions that scripts use for pid files; managed-process.ts explains these.
+ * The identities are those of the real Runtime.
+ */
 export const pidFileFunctions = `# identity PID: what tells this process from a later one with the same number.
 identity() {
   if [ -d /proc/self ] && [ "$STORM_LAB_PLATFORM" != darwin ]; then

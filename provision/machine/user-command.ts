@@ -1,7 +1,7 @@
 /**
- * Puts the command `storm-lab` on a user's PATH, and takes it away again. It needs no root: the command is a script in `~/.local/bin` or
- * `~/bin`. If neither folder is on the PATH, one line in the shell's startup file adds the first. On Windows it is a `.cmd` file in a
- * folder of the user that is on the PATH already.
+ * Puts the command `storm-lab` on a user's PATH, and takes it away again. It needs no root: the command is a script in
+ * `~/.local/bin` or `~/bin`. If neither folder is on the PATH, one line in the shell's startup file adds the first.
+ * On Windows it is a `.cmd` file in a folder of the user that is on the PATH already.
  */
 
 import {
@@ -27,7 +27,10 @@ export interface UserCommandPlan {
   readonly home: string | undefined;
   /** The script `storm-lab`. */
   readonly file: string;
-  /** The line that puts the script's folder on the PATH, and the file that gets it. Null means that the folder is on the PATH already. */
+  /**
+   * The line that puts the script's folder on the PATH, and the file that gets it.
+   * Null means that the folder is on the PATH already.
+   */
   readonly startup: { readonly file: string; readonly line: string } | null;
 }
 
@@ -58,8 +61,8 @@ export async function planUserCommand(
 }
 
 /**
- * Writes the script, which starts `command`: Node and storm-lab's launcher, or the executable. A second call replaces the script, and adds
- * no second line.
+ * Writes the script, which starts `command`: Node and storm-lab's launcher, or the executable.
+ * A second call replaces the script, and adds no second line.
  */
 export async function addUserCommand(fs: FileSystem, plan: UserCommandPlan, command: readonly string[]): Promise<void> {
   const { file, startup } = plan;
@@ -76,7 +79,9 @@ export async function addUserCommand(fs: FileSystem, plan: UserCommandPlan, comm
     .finally(() => handle.close());
 }
 
-/** Removes what `addUserCommand` has written, also for another shell. Returns the files that were changed or removed. */
+/**
+ * Removes what `addUserCommand` has written, also for another shell. Returns the files that were changed or removed.
+ */
 export async function removeUserCommand(fs: FileSystem, environment: ShellEnvironment): Promise<string[]> {
   const changed: string[] = [];
   for (const file of listScripts(environment)) {

@@ -1,6 +1,6 @@
 /**
- * Turns what nimbus stores of a topology back into what was submitted. Nimbus adds its own keys and the cluster's keys, and another cluster
- * adds its own again. Changes of a rebalance stay. This code is pure.
+ * Turns what nimbus stores of a topology back into what was submitted. Nimbus adds its own keys and the cluster's keys,
+ * and another cluster adds its own again. Changes of a rebalance stay. This code is pure.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { ComponentCommon, StormBase, StormTopology } from "../../src/platform/wire/thrift/index.ts";

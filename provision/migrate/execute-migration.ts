@@ -1,4 +1,6 @@
-/** Carries out the steps of a migration. Each step may run again: it notices what an earlier attempt has already done. */
+/**
+ * Carries out the steps of a migration. Each step may run again: it notices what an earlier attempt has already done.
+ */
 
 import { allServices } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";

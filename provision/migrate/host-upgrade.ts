@@ -8,7 +8,9 @@ export function mayUpgradeHosts({ operations, from, to, layout }: Migration): bo
   return operations.site.installsProgram && from !== to && from === layout.spec.engine;
 }
 
-/** Returns the losses of `findMigrationLosses`, and the states in memory that the upgrade empties before they are saved. */
+/**
+ * Returns the losses of `findMigrationLosses`, and the states in memory that the upgrade empties before they are saved.
+ */
 export async function fetchAllLosses(migration: Migration, running: readonly RunningTopology[]): Promise<Loss[]> {
   const { context, name, formerFile, progress } = migration;
   const losses = findMigrationLosses(migration, running);

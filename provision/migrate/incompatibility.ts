@@ -32,7 +32,8 @@ export async function findIncompatibility(
       { isJava },
     );
     const cluster = new StormConf(migration.desiredLayout.spec.storm);
-    // The new nimbus gets the user's groupings, not the direct ones that Apache Storm has. It does not look at the module's name.
+    // The new nimbus gets the user's groupings, not the direct ones that Apache Storm has.
+    // It does not look at the module's name.
     const sent = description === null ? topology : topologyToThrift(description, "topology.ts");
     validateTopology(sent, { ...cluster.values, ...conf }, cluster);
     if (isJava) await requireJavaOnNodes(migration, running);

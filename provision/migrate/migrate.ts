@@ -55,8 +55,8 @@ export type MigrateResult =
   | { readonly outcome: "planned"; readonly plan: MigrationPlan };
 
 /**
- * Takes the cluster's lock. After a failure, the same call continues, and a call with the old engine goes back. Rejects with the errors of
- * `up`, and with SL-MIGRATE-… and SL-SAVEPOINT-… errors.
+ * Takes the cluster's lock. After a failure, the same call continues, and a call with the old engine goes back.
+ * Rejects with the errors of `up`, and with SL-MIGRATE-… and SL-SAVEPOINT-… errors.
  */
 export function migrateCluster(
   context: ProvisionContext,

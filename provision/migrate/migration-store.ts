@@ -1,6 +1,6 @@
 /**
- * Stores on disk what neither engine has during a migration: the topologies as they were submitted, and people's own blobs. Each file is
- * deleted when the cluster has its content again. So a migration that fails halfway loses nothing.
+ * Stores on disk what neither engine has during a migration: the topologies as they were submitted, and people's own
+ * blobs. Each file is deleted when the cluster has its content again. So a migration that fails halfway loses nothing.
  */
 import { readJson, writeJson } from "../../src/platform/base/index.ts";
 import { gzipThrift, StormTopology } from "../../src/platform/wire/thrift/index.ts";
@@ -13,7 +13,9 @@ export interface SavedTopology {
   readonly conf: Conf;
   readonly topology: StormTopology;
   readonly credentials?: Readonly<Record<string, string>>;
-  /** The states in SQLite move into this database if the migration to this engine goes on. Absent means that they stay. */
+  /**
+   * The states in SQLite move into this database if the migration to this engine goes on. Absent means that they stay.
+   */
   readonly stateMove?: { readonly engine: string; readonly database: string };
   /** The code archive, which Storm calls a jar. */
   readonly archive: Uint8Array<ArrayBuffer>;
@@ -54,7 +56,9 @@ export class MigrationStore {
       .sort();
   }
 
-  /** The conf file is written last. A topology without it does not count, so each is stored completely or not at all. */
+  /**
+   * The conf file is written last. A topology without it does not count, so each is stored completely or not at all.
+   */
   async keepTopology({ name, topology, archive, ...metadata }: SavedTopology): Promise<void> {
     // The topology has gone on since an earlier attempt took this savepoint.
     await this.#remove("topologies", `${name}${extensions.savepoint}`);

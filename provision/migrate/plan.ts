@@ -67,7 +67,9 @@ export interface MigrationPlan {
   readonly losses: readonly Loss[];
   /** The `host:port` of each DRPC server. They stay the same. */
   readonly drpcAddresses: readonly string[];
-  /** True means that topologies will need storm-lab on Apache Storm's nodes, and there is no executable to send there. */
+  /**
+   * True means that topologies will need storm-lab on Apache Storm's nodes, and there is no executable to send there.
+   */
   readonly lacksExecutable: boolean;
 }
 

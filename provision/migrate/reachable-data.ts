@@ -1,4 +1,7 @@
-/** Tries the databases and source files that the topologies will need on the other engine, while the old one still runs them. */
+/**
+ * Tries the databases and source files that the topologies will need on the other engine, while the old
+ * one still runs them.
+ */
 import { listStates } from "../../src/storm/stateful/identity/index.ts";
 import { canSave, probeState, requireSourceFiles, resolveComponents } from "../../src/storm/submit/index.ts";
 import { type DataProbe, stateKeys } from "../../src/storm/topology/index.ts";

@@ -28,8 +28,8 @@ export async function storeAgain({ kept }: Migration, client: NimbusClient): Pro
 }
 
 /**
- * Resolves when the topology has its slots, and has loaded its savepoint. If a topology of this name already runs, an earlier attempt has
- * submitted it, or has never killed it.
+ * Resolves when the topology has its slots, and has loaded its savepoint.
+ * If a topology of this name already runs, an earlier attempt has submitted it, or has never killed it.
  */
 export async function submitAgain(migration: Migration, cluster: ClusterConnection, name: string): Promise<void> {
   const { progress, context, kept, to } = migration;
@@ -69,7 +69,10 @@ async function submitKept(migration: Migration, client: NimbusClient, topology: 
   await client.calls.submitTopologyWithOpts({ name: topology.name, uploadedJarLocation, ...sent, options });
 }
 
-/** Waits until the active topologies work on Apache Storm, also those of an earlier attempt, and reports each. Throws SL-TOPOLOGY-START. */
+/**
+ * Waits until the active topologies work on Apache Storm, also those of an earlier attempt, and reports each.
+ * Throws SL-TOPOLOGY-START.
+ */
 export async function checkTupleFlow({ progress, context }: Migration, client: NimbusClient): Promise<void> {
   for (const name of (await client.calls.getTopologySummaries()).map((each) => each.name).sort()) {
     const { status, executors } = await client.calls.getTopologyInfoByName({ name });

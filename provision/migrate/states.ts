@@ -29,8 +29,8 @@ export function findMigrationLosses(
 }
 
 /**
- * Returns the conf with which the topology is submitted again. Without a SQLite file, it is no longer bound to a host. A later attempt may
- * name another database. One that goes back and names none returns to SQLite.
+ * Returns the conf with which the topology is submitted again. Without a SQLite file, it is no longer bound to a host.
+ * A later attempt may name another database. One that goes back and names none returns to SQLite.
  */
 export function getMigratedConf(
   { stateDatabase, to }: Pick<Migration, "stateDatabase" | "to">,
@@ -41,7 +41,10 @@ export function getMigratedConf(
   return { ...rest, [stateKeys.database]: stateDatabase ?? stateMove.database };
 }
 
-/** Throws SL-MIGRATE-STATE if a SQLite state would be left behind on its host, or could not move into the database of `--state`. */
+/**
+ * Throws SL-MIGRATE-STATE if a SQLite state would be left behind on its host, or could not move into the
+ * database of `--state`.
+ */
 export function requireMovableStates(migration: Migration, running: readonly RunningTopology[]): void {
   const { context, desiredLayout, stateDatabase, to } = migration;
   const inFiles = running.filter(({ sqliteFiles }) => sqliteFiles.length > 0);

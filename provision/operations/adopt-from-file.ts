@@ -13,9 +13,9 @@ import { findLocalClusterFile, readRunningFile, resolveClusterFile } from "./clu
 import { withClusterLock } from "./lock.ts";
 
 /**
- * Looks for the cluster of a file on its hosts, unless this machine knows it. `path` is the value of `--file`. Without it, ./cluster.yaml
- * counts if it describes the `named` cluster, or if this machine has no cluster. Returns the cluster's name. Null means that no file
- * counts.
+ * Looks for the cluster of a file on its hosts, unless this machine knows it. `path` is the value of `--file`.
+ * Without it, ./cluster.yaml counts if it describes the `named` cluster, or if this machine has no cluster.
+ * Returns the cluster's name. Null means that no file counts.
  */
 export async function adoptFromFile(
   provisionContext: ProvisionContext,
@@ -39,7 +39,10 @@ export async function adoptFromFile(
   return name;
 }
 
-/** Returns the file with its hosts in the order of their nodes, and warns if they had another. The caller holds the lock. */
+/**
+ * Returns the file with its hosts in the order of their nodes, and warns if they had another.
+ * The caller holds the lock.
+ */
 export async function adoptBeforeUp(
   context: ProvisionContext,
   name: string,
@@ -57,7 +60,10 @@ export async function adoptBeforeUp(
   return { ...file, text: editClusterFile(file.text, ["hosts"], hosts) };
 }
 
-/** Learns of hosts that another machine has added. `down` itself reports an unreadable file or a lost host. The caller holds the lock. */
+/**
+ * Learns of hosts that another machine has added. `down` itself reports an unreadable file or a lost host.
+ * The caller holds the lock.
+ */
 export async function adoptBeforeDown(provisionContext: ProvisionContext, name: string): Promise<void> {
   try {
     const { text, source } = await readRunningFile(provisionContext, name);

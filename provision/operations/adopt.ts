@@ -1,6 +1,6 @@
 /**
- * Learns a cluster from its hosts. They are the truth: another machine may have made or changed the cluster, and this one may have lost its
- * folder. Nothing on a host is changed here.
+ * Learns a cluster from its hosts. They are the truth: another machine may have made or changed the cluster,
+ * and this one may have lost its folder. Nothing on a host is changed here.
  */
 
 import { isDeepStrictEqual } from "node:util";
@@ -39,11 +39,11 @@ interface Member extends HostState {
 }
 
 /**
- * Records the cluster that the hosts of `spec` have, with its password, in this machine's folder. A cluster.yaml that is there already
- * stays. The caller holds the cluster's lock.
+ * Records the cluster that the hosts of `spec` have, with its password, in this machine's folder.
+ * A cluster.yaml that is there already stays. The caller holds the cluster's lock.
  *
- * Returns the hosts of `spec` in the order of their nodes if `spec` has them in another order, and otherwise null. Rejects with the error
- * of a host that cannot be reached.
+ * Returns the hosts of `spec` in the order of their nodes if `spec` has them in another order, and otherwise null.
+ * Rejects with the error of a host that cannot be reached.
  */
 export async function adoptCluster(
   context: ProvisionContext,
@@ -103,7 +103,9 @@ async function toOccupiedHost({ entry, nodeNumber, clusterFile, clientYaml }: Me
   return { host: entry.host, secret: readSecret(clientYaml), peers: peers.map(({ host }) => host) };
 }
 
-/** Returns the running cluster's hosts as this machine's file has them, since each machine has its own users and keys. */
+/**
+ * Returns the running cluster's hosts as this machine's file has them, since each machine has its own users and keys.
+ */
 function matchHosts(running: ClusterSpec, own: ClusterSpec, members: readonly Member[]): SshHostSpec[] {
   return running.hosts.map(
     (theirs, index) =>
@@ -118,7 +120,10 @@ function hasSameHosts(one: ClusterSpec, other: ClusterSpec): boolean {
   return isDeepStrictEqual(list(one), list(other));
 }
 
-/** Writes all files if this machine has none. Otherwise it writes only the storm.yaml for clients, if that has another password. */
+/**
+ * Writes all files if this machine has none. Otherwise it writes only the storm.yaml for clients,
+ * if that has another password.
+ */
 async function writeClientFiles(
   context: ProvisionContext,
   running: ClusterSpec,

@@ -47,13 +47,18 @@ export interface LaxHost {
 }
 
 interface DeployedLists {
-  /** What every host that answers permits. A host that was off can have missed only a removal, since an addition needs all hosts. */
+  /**
+   * What every host that answers permits. A host that was off can have missed only a removal,
+   * since an addition needs all hosts.
+   */
   readonly entries: readonly AllowEntry[];
   readonly hosts: readonly { readonly host: string; readonly entries: readonly AllowEntry[] }[];
   readonly lost: readonly { readonly node: string; readonly host: string; readonly error: StormLabError }[];
 }
 
-/** Returns the list as the nodes have it. Rejects with SL-CLUSTER-NONE, and with a host's error if none can be reached. */
+/**
+ * Returns the list as the nodes have it. Rejects with SL-CLUSTER-NONE, and with a host's error if none can be reached.
+ */
 export async function readAllowList(context: ProvisionContext, name: string): Promise<AllowResult> {
   const layout = await loadCluster(context, name);
   const deployed = await readDeployedLists(context, layout.spec);
@@ -72,9 +77,9 @@ export async function listLaxHosts(context: ProvisionContext, spec: ClusterSpec)
 }
 
 /**
- * Writes the changed list into cluster.yaml and to each node. It counts for the next connection. Other edits in the person's file wait for
- * the next `up`. A removal closes every host that answers. An addition rejects with the error of a host that cannot be reached, and then
- * nothing has changed. Rejects with SL-CLUSTER-NONE.
+ * Writes the changed list into cluster.yaml and to each node. It counts for the next connection.
+ * Other edits in the person's file wait for the next `up`. A removal closes every host that answers. An addition
+ * rejects with the error of a host that cannot be reached, and then nothing has changed. Rejects with SL-CLUSTER-NONE.
  */
 export async function changeAllowList(
   context: ProvisionContext,
@@ -138,7 +143,8 @@ function findLaxHosts(cluster: string, deployed: DeployedLists): LaxHost[] {
     const more = subtractAllowEntries(entries, deployed.entries);
     const [first] = more;
     if (first === undefined) return [];
-    // Any change gives all hosts the list that they have in common, so the command must only take nothing from that list.
+    // Any change gives all hosts the list that they have in common, so the command must only take
+    // nothing from that list.
     const kept = deployed.entries.find(({ from }) => from === first.from)?.services ?? [];
     const change = kept.length === 0 ? "--remove" : kept.map((service) => `--service ${service}`).join(" ");
     const command = `storm-lab allow ${first.from} ${change} --cluster ${cluster}`;

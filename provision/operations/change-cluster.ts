@@ -1,4 +1,7 @@
-/** The ways to bring a cluster up or to change it. Each takes the cluster's lock, chooses the wanted file, and calls `converge`. */
+/**
+ * The ways to bring a cluster up or to change it. Each takes the cluster's lock, chooses the wanted file,
+ * and calls `converge`.
+ */
 import type { Service } from "../../src/platform/base/index.ts";
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
@@ -22,12 +25,16 @@ import { withClusterLock } from "./lock.ts";
 const schedulerKey = ["storm", "storm.scheduler"];
 const defaultScheduler = "org.apache.storm.scheduler.DefaultScheduler";
 
-/** Which cluster is wanted. The optional values override its file, are checked like the file's own, and are written into it. */
+/**
+ * Which cluster is wanted. The optional values override its file, are checked like the file's own,
+ * and are written into it.
+ */
 export interface ClusterRequest {
   /** Null means the name in the file, or that of the only cluster. */
   readonly name: string | null;
   /**
-   * The path of the cluster's file. Null means that ./cluster.yaml if no name is given, else the existing cluster's file, else the default.
+   * The path of the cluster's file. Null means that ./cluster.yaml if no name is given, else the existing cluster's
+   * file, else the default.
    */
   readonly file: string | null;
   readonly pace?: string | undefined;
@@ -55,7 +62,9 @@ export async function up(
   return withClusterLock(context, name, () => converge(context, name, file, { fileName, ...options }, callbacks));
 }
 
-/** Starts what is stopped in a cluster. If there is none of this name, it creates one of the default size on free ports. */
+/**
+ * Starts what is stopped in a cluster. If there is none of this name, it creates one of the default size on free ports.
+ */
 export function ensureUp(context: ProvisionContext, name: string, callbacks: UpCallbacks): Promise<UpResult> {
   return withClusterLock(context, name, async () => {
     const exists = (await listClusterNames(context)).includes(name);
@@ -69,7 +78,10 @@ export function ensureUp(context: ProvisionContext, name: string, callbacks: UpC
   });
 }
 
-/** Restarts the nodes one by one with this program. Edits in the person's file wait for the next `up`. Rejects with SL-CLUSTER-NONE. */
+/**
+ * Restarts the nodes one by one with this program. Edits in the person's file wait for the next `up`.
+ * Rejects with SL-CLUSTER-NONE.
+ */
 export function upgrade(
   context: ProvisionContext,
   name: string,
@@ -93,11 +105,17 @@ const counts = {
 export interface ScaleChange {
   readonly role: keyof typeof counts;
   readonly count: number;
-  /** True means that `count` is added to the number in the file, and may be negative. False means that it replaces that number. */
+  /**
+   * True means that `count` is added to the number in the file, and may be negative.
+   * False means that it replaces that number.
+   */
   readonly isRelative: boolean;
 }
 
-/** Writes new counts into an existing cluster's file, and applies it. Rejects with SL-CLUSTER-NONE, and with the file's errors. */
+/**
+ * Writes new counts into an existing cluster's file, and applies it.
+ * Rejects with SL-CLUSTER-NONE, and with the file's errors.
+ */
 export function createScale(
   context: ProvisionContext,
   name: string,
@@ -116,7 +134,9 @@ export function createScale(
   });
 }
 
-/** Gives nimbus Storm's scheduler, and changes nothing else. Other edits in the person's file wait for the next `up`. */
+/**
+ * Gives nimbus Storm's scheduler, and changes nothing else. Other edits in the person's file wait for the next `up`.
+ */
 export function useDefaultScheduler(
   context: ProvisionContext,
   name: string,

@@ -18,8 +18,8 @@ interface PlacedComponent {
 }
 
 /**
- * Works like `chooseProcesses`. A `selector` that names no process may be a component's id, or `TOPOLOGY/ID`: then all workers with one of
- * its executors are returned. Throws SL-CLUSTER-TARGET.
+ * Works like `chooseProcesses`. A `selector` that names no process may be a component's id, or `TOPOLOGY/ID`: then all
+ * workers with one of its executors are returned. Throws SL-CLUSTER-TARGET.
  */
 export async function chooseProcessesOrComponent(
   runtime: Runtime,

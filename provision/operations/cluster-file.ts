@@ -12,8 +12,8 @@ export async function readRunningFile(provisionContext: ProvisionContext, name: 
 }
 
 /**
- * Returns the file that a person edits for an existing cluster. If it was deleted, or now describes another cluster, this is the copy in
- * the cluster's folder.
+ * Returns the file that a person edits for an existing cluster. If it was deleted, or now describes another cluster,
+ * this is the copy in the cluster's folder.
  */
 export async function readEditableFile(provisionContext: ProvisionContext, name: string): Promise<ClusterFile> {
   const copy = await readRunningFile(provisionContext, name);
@@ -24,7 +24,10 @@ export async function readEditableFile(provisionContext: ProvisionContext, name:
   return named === name ? resolveClusterFile(provisionContext, name, copy.source, text) : { ...copy, source: null };
 }
 
-/** If the file cannot be written, or belongs to another cluster, it is only a template. Changes are then kept in the cluster's folder. */
+/**
+ * If the file cannot be written, or belongs to another cluster, it is only a template.
+ * Changes are then kept in the cluster's folder.
+ */
 export async function resolveClusterFile(
   provisionContext: ProvisionContext,
   name: string,

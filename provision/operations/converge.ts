@@ -1,4 +1,6 @@
-/** Brings a cluster to the state that its cluster.yaml describes. `up`, `scale`, `upgrade` and `migrate` all end here. */
+/**
+ * Brings a cluster to the state that its cluster.yaml describes. `up`, `scale`, `upgrade` and `migrate` all end here.
+ */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { platform } from "../../src/runtime/index.ts";
@@ -24,11 +26,20 @@ export interface UpOptions {
   readonly dryRun?: boolean;
   /** True means that `confirmStops` is not called. Default: false. */
   readonly yes?: boolean;
-  /** True means that a running topology may lose its state. Default: it may not, and the error refers to `up`, which has the option. */
+  /**
+   * True means that a running topology may lose its state. Default: it may not, and the error refers to `up`,
+   * which has the option.
+   */
   readonly acceptStateLoss?: boolean | undefined;
-  /** True means that the caller has ended all topologies, so the cluster is not asked what the plan would lose. Default: false. */
+  /**
+   * True means that the caller has ended all topologies, so the cluster is not asked what the plan would lose.
+   * Default: false.
+   */
   readonly isEmpty?: boolean;
-  /** True means that after a failure, processes and files stay as they are. Default: the steps are undone where the site can do that. */
+  /**
+   * True means that after a failure, processes and files stay as they are.
+   * Default: the steps are undone where the site can do that.
+   */
   readonly retain?: boolean;
   /** True means that daemons and workers restart with this version of the program, node by node. Default: false. */
   readonly upgrade?: boolean;
@@ -53,13 +64,14 @@ export interface UpCallbacks {
   readonly signal: AbortSignal;
   readonly preflight: Preflight;
   /**
-   * Called before a plan stops or deletes anything. It rejects to refuse; then nothing has changed. `critical` lists the steps that need
-   * consent even when nobody can be asked: deletions, and on a cluster that others may use, restarts too.
+   * Called before a plan stops or deletes anything. It rejects to refuse; then nothing has changed.
+   * `critical` lists the steps that need consent even when nobody can be asked:
+   * deletions, and on a cluster that others may use, restarts too.
    */
   confirmStops(plan: Plan, critical: readonly Text[]): Promise<void>;
   /**
-   * Called before a plan lets in somebody whom the cluster refuses now. `action` names who that is. It rejects to refuse; then nothing
-   * has changed. `isAgreed`: the person has said yes to all questions, and is only told.
+   * Called before a plan lets in somebody whom the cluster refuses now. `action` names who that is. It rejects to
+   * refuse; then nothing has changed. `isAgreed`: the person has said yes to all questions, and is only told.
    */
   confirmOpening(action: Text, isAgreed: boolean): Promise<void>;
   /** Called before the first step. */
@@ -79,8 +91,9 @@ export interface UpResult {
 }
 
 /**
- * Changes only what differs from `desired`, and waits until the cluster works. The caller holds the cluster's lock. Rejects with the errors
- * of the file, of `preflight` and of hosts, and with SL-CLUSTER-MOVED, SL-STATE-LOSS, SL-PORT-BUSY, SL-DAEMON-ENDED and SL-UP-DEADLINE.
+ * Changes only what differs from `desired`, and waits until the cluster works. The caller holds the cluster's lock.
+ * Rejects with the errors of the file, of `preflight` and of hosts, and with SL-CLUSTER-MOVED, SL-STATE-LOSS,
+ * SL-PORT-BUSY, SL-DAEMON-ENDED and SL-UP-DEADLINE.
  */
 export async function converge(
   context: ProvisionContext,

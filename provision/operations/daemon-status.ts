@@ -1,6 +1,6 @@
 /**
- * Describes the daemons of a cluster, a sentence for each role. A daemon that does not answer this machine may still work, so that is "not
- * known" unless its process is known to be stopped or paused. This code is pure.
+ * Describes the daemons of a cluster, a sentence for each role. A daemon that does not answer this machine may still
+ * work, so that is "not known" unless its process is known to be stopped or paused. This code is pure.
  */
 
 import {

@@ -27,7 +27,10 @@ export interface DownOptions {
 export interface DownCallbacks {
   /** Called before data is deleted. It rejects to refuse; then nothing has changed. */
   confirmRemoval(plan: Plan): Promise<void>;
-  /** Opens connections that outlive those to the cluster's hosts. Called only for a cluster whose ZooKeeper is not its own. */
+  /**
+   * Opens connections that outlive those to the cluster's hosts.
+   * Called only for a cluster whose ZooKeeper is not its own.
+   */
   openClientContext(): ProvisionContext;
   /** Called before the first step, unless `confirmRemoval` has got the plan. */
   onPlan(plan: Plan): void;
@@ -40,8 +43,8 @@ export interface DownCallbacks {
 const zooKeeperTimeoutMs = 10_000;
 
 /**
- * Takes the cluster's lock, and returns the plan that was carried out. Rejects with SL-CLUSTER-NONE, SL-CLUSTER-BUSY, SL-STATE-LOSS and
- * SL-HOST-LEFT.
+ * Takes the cluster's lock, and returns the plan that was carried out.
+ * Rejects with SL-CLUSTER-NONE, SL-CLUSTER-BUSY, SL-STATE-LOSS and SL-HOST-LEFT.
  */
 export async function down(
   context: ProvisionContext,
@@ -67,8 +70,9 @@ export async function down(
 }
 
 /**
- * Returns a function that deletes what the cluster has stored in a ZooKeeper that is not its own, and warns if that does not answer. The
- * address is read now, while the cluster's files still exist. Null means that there is nothing to delete.
+ * Returns a function that deletes what the cluster has stored in a ZooKeeper that is not its own,
+ * and warns if that does not answer. The address is read now, while the cluster's files still exist.
+ * Null means that there is nothing to delete.
  */
 async function prepareRootRemoval(
   context: ProvisionContext,

@@ -1,6 +1,6 @@
 /**
- * Causes and ends faults in a cluster. Signals kill and stop processes. Network faults between nodes act inside the processes themselves,
- * and firewalls of hosts can also cut programs that do not belong to the cluster.
+ * Causes and ends faults in a cluster. Signals kill and stop processes. Network faults between nodes act inside the
+ * processes themselves, and firewalls of hosts can also cut programs that do not belong to the cluster.
  */
 import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
 import type { NetworkFault } from "../../src/runtime/index.ts";
@@ -18,8 +18,8 @@ export interface AddedFault {
 }
 
 /**
- * The fault lies between `a` and `b`; an empty `b` means all other nodes. Throws SL-CLUSTER-TARGET for an unknown node, and
- * SL-FAULT-APACHE.
+ * The fault lies between `a` and `b`; an empty `b` means all other nodes.
+ * Throws SL-CLUSTER-TARGET for an unknown node, and SL-FAULT-APACHE.
  */
 export async function addNetworkFault(
   context: ProvisionContext,
@@ -39,7 +39,10 @@ export async function addNetworkFault(
   return { fault, isForAll: [fault.a, fault.b].some((side) => side.every((name) => walled.has(name))) };
 }
 
-/** Network faults cannot act inside Apache's programs. Only a firewall between hosts can cut them, and nothing can slow them. */
+/**
+ * Network faults cannot act inside Apache's programs.
+ * Only a firewall between hosts can cut them, and nothing can slow them.
+ */
 function requireFaultSupport({ software }: ClusterLayout, { hasFirewalls }: Site, kind: NetworkFault["kind"]): void {
   // Kafka is beside the nodes, or behind their proxies, in which faults act.
   if (software.every(({ program }) => program === "apache-kafka") || (hasFirewalls && kind === "partition")) return;

@@ -1,6 +1,6 @@
 /**
- * Notices a host of another group's cluster in a cluster.yaml. In a class all machines may have one password and all clusters one name, so
- * a mistyped address leads to a login that works. This code is pure.
+ * Notices a host of another group's cluster in a cluster.yaml. In a class all machines may have one password and all
+ * clusters one name, so a mistyped address leads to a login that works. This code is pure.
  */
 import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
@@ -16,8 +16,9 @@ export interface OccupiedHost {
 }
 
 /**
- * Throws SL-CLUSTER-FOREIGN for a host whose cluster has nothing else in common with the file: this machine does not know its password, no
- * other host of the file has it, and the file names none of its other hosts. `answeredCount`: how many hosts of the file have answered.
+ * Throws SL-CLUSTER-FOREIGN for a host whose cluster has nothing else in common with the file: this machine does
+ * not know its password, no other host of the file has it, and the file names none of its other hosts.
+ * `answeredCount`: how many hosts of the file have answered.
  */
 export function refuseForeignHost(
   spec: ClusterSpec,

@@ -10,8 +10,9 @@ const highest = 32_000;
 const triesMax = 20;
 
 /**
- * Returns the first port of the block. No daemon uses that port. This process listens on it until it ends, so another storm-lab cannot
- * choose the same block while the daemons start. Other programs may still take a port, so `up` checks again. Throws SL-PORTS-TAKEN.
+ * Returns the first port of the block. No daemon uses that port.
+ * This process listens on it until it ends, so another storm-lab cannot choose the same block while the daemons start.
+ * Other programs may still take a port, so `up` checks again. Throws SL-PORTS-TAKEN.
  */
 export async function findFreePortBlock(runtime: Runtime): Promise<number> {
   const blocks = Math.floor((highest - lowest) / portsInBlock);

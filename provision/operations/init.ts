@@ -19,7 +19,10 @@ export interface InitRequest {
   readonly path: string | null;
 }
 
-/** Writes the file, and starts nothing. Unless the cluster `exists`, it also writes its folder with start-all.sh and stop-all.sh. */
+/**
+ * Writes the file, and starts nothing.
+ * Unless the cluster `exists`, it also writes its folder with start-all.sh and stop-all.sh.
+ */
 export async function saveCluster(context: ProvisionContext, request: InitRequest, exists: boolean): Promise<void> {
   const spec = await parseClusterFile(request.text, "cluster.yaml");
   const file = await writeClusterFile(context, request);

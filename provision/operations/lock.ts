@@ -5,8 +5,8 @@ import { getClusterFolder, type ProvisionContext } from "../site/provision-conte
 import { withFolderErrors } from "./folder-errors.ts";
 
 /**
- * Runs `work` while no other command changes the cluster. Takes over the lock of a command that has died. Rejects with SL-CLUSTER-BUSY and
- * SL-CLUSTER-FOLDER.
+ * Runs `work` while no other command changes the cluster. Takes over the lock of a command that has died.
+ * Rejects with SL-CLUSTER-BUSY and SL-CLUSTER-FOLDER.
  */
 export async function withClusterLock<T>(context: ProvisionContext, name: string, work: () => Promise<T>): Promise<T> {
   const { fs } = context.runtime;

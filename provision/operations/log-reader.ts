@@ -1,5 +1,6 @@
 /**
- * Reads one log together with its rotated files (`worker.log.1` is the previous one): the last entries, and those that are appended later.
+ * Reads one log together with its rotated files (`worker.log.1` is the previous one):
+ * the last entries, and those that are appended later.
  */
 import { splitLines } from "../../src/platform/base/index.ts";
 import { type FileHandle, type FileSystem, FsError } from "../../src/runtime/index.ts";
@@ -22,7 +23,10 @@ const head = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d[.,]\d{3}) (?:\d+ +\d+\t|(?:.*?\[)
 export class LogReader {
   readonly #fs: FileSystem;
   readonly #path: string;
-  /** Identifies the file that is being read, since a new file may take its name. The next field tells how far it was read. */
+  /**
+   * Identifies the file that is being read, since a new file may take its name.
+   * The next field tells how far it was read.
+   */
   #inode = "";
   #position = 0;
   /** A line whose end has not been written yet. */
@@ -50,8 +54,8 @@ export class LogReader {
   }
 
   /**
-   * Returns the entries that were appended since, whether they pass the filter or not. If the log was rotated, the rest of the old file
-   * comes first.
+   * Returns the entries that were appended since, whether they pass the filter or not.
+   * If the log was rotated, the rest of the old file comes first.
    */
   async readNew(): Promise<LogEntry[]> {
     const now = await this.#fs.stat(this.#path);
@@ -111,7 +115,8 @@ interface OpenFile extends AsyncDisposable {
 }
 
 /**
- * Null means that there is no such file. If the log is rotated while it is opened, it is opened again, so that `inode` belongs to `handle`.
+ * Null means that there is no such file. If the log is rotated while it is opened, it is opened again,
+ * so that `inode` belongs to `handle`.
  */
 async function openFile(fs: FileSystem, path: string): Promise<OpenFile | null> {
   for (let before = await fs.stat(path); before !== null; ) {

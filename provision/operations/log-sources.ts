@@ -18,8 +18,8 @@ export interface LogSource {
 }
 
 /**
- * Returns the logs that `selector` selects, or all. A topology's name selects the one that was submitted last, since lines of earlier ones
- * would be confusing. Throws SL-CLUSTER-TARGET.
+ * Returns the logs that `selector` selects, or all. A topology's name selects the one that was submitted last,
+ * since lines of earlier ones would be confusing. Throws SL-CLUSTER-TARGET.
  */
 export async function logSources(
   context: ProvisionContext,

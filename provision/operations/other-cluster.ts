@@ -9,8 +9,8 @@ import { readStormConf } from "../../src/storm/conf/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 
 /**
- * Returns the `host:port` of another cluster's nimbus. Null means that the cluster's own answers there, or none does, or the cluster has no
- * id.
+ * Returns the `host:port` of another cluster's nimbus. Null means that the cluster's own answers there, or none does,
+ * or the cluster has no id.
  */
 export async function findOtherNimbus(
   runtime: Runtime,

@@ -1,4 +1,7 @@
-/** Asks a cluster what it keeps, and adds to a plan what the plan would lose. A cluster that does not answer costs a few seconds. */
+/**
+ * Asks a cluster what it keeps, and adds to a plan what the plan would lose.
+ * A cluster that does not answer costs a few seconds.
+ */
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { listAllSqliteFiles, markSqliteFileLost } from "../../src/storm/topology/states.ts";
@@ -39,7 +42,10 @@ export async function withDownLosses(
   };
 }
 
-/** Tells ZooKeeper which files a plan has deleted, so that later commands say "lost". Without the record they say "unreachable". */
+/**
+ * Tells ZooKeeper which files a plan has deleted, so that later commands say "lost".
+ * Without the record they say "unreachable".
+ */
 export async function recordLostFiles(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -86,7 +92,10 @@ function hasStops(plan: Plan): boolean {
   return listSteps(plan).some(({ action }) => action.kind === "stop");
 }
 
-/** The cluster's file may be edited already, but a cluster on hosts records what they got last. Null means that the files are invalid. */
+/**
+ * The cluster's file may be edited already, but a cluster on hosts records what they got last.
+ * Null means that the files are invalid.
+ */
 function loadDeployedLayout(context: ProvisionContext, name: string): Promise<ClusterLayout | null> {
   const load = async () => {
     const last = (await readFormerSpecs(context, name)).at(-1);

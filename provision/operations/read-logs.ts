@@ -1,4 +1,7 @@
-/** Reads the logs of a cluster, merged by time. Where the nodes have machines of their own, each host reads its own logs. */
+/**
+ * Reads the logs of a cluster, merged by time.
+ * Where the nodes have machines of their own, each host reads its own logs.
+ */
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { pause } from "../../src/runtime/index.ts";
@@ -44,8 +47,8 @@ export interface NamedEntry {
 export type OnLogEntry = (entry: NamedEntry, isMerged: boolean) => void;
 
 /**
- * Calls `onEntry` for each entry, oldest first. For a topology that was just submitted, it waits for the first log. Rejects with
- * SL-CLUSTER-TARGET, and with a host's error if the logs may be there.
+ * Calls `onEntry` for each entry, oldest first. For a topology that was just submitted, it waits for the first log.
+ * Rejects with SL-CLUSTER-TARGET, and with a host's error if the logs may be there.
  */
 export async function readLogs(
   context: ProvisionContext,
@@ -82,7 +85,10 @@ async function resolveTopologyName(
   return topologies.find(({ name }) => name === source)?.id ?? source;
 }
 
-/** True means that the query names a young topology. A single host does not wait, since the workers may all be elsewhere. */
+/**
+ * True means that the query names a young topology.
+ * A single host does not wait, since the workers may all be elsewhere.
+ */
 async function isStarting(
   { runtime }: ProvisionContext,
   layout: ClusterLayout,

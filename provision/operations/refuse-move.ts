@@ -1,6 +1,6 @@
 /**
- * Refuses changes that would separate a cluster from its data: with another target, another folder on its hosts or another order of hosts,
- * it would be empty.
+ * Refuses changes that would separate a cluster from its data:
+ * with another target, another folder on its hosts or another order of hosts, it would be empty.
  */
 
 import { defineError, exitCodes, type StormLabError, suggest } from "../../src/platform/base/index.ts";
@@ -135,7 +135,10 @@ function engineChangedError({ name, engine }: ClusterSpec, before: Deployment): 
   );
 }
 
-/** Returns the engine whose state the nodes hold, whatever the cluster's file says. Null means that there is no such cluster yet. */
+/**
+ * Returns the engine whose state the nodes hold, whatever the cluster's file says.
+ * Null means that there is no such cluster yet.
+ */
 export async function readDeployedEngine(
   context: ProvisionContext,
   name: string,

@@ -1,4 +1,6 @@
-/** Looks for SQLite files in the folders that a plan removes. A state is there only if its user has chosen such a path. */
+/**
+ * Looks for SQLite files in the folders that a plan removes. A state is there only if its user has chosen such a path.
+ */
 import type { FileSystem } from "../../src/runtime/index.ts";
 import { getHostName } from "../cluster/node-part.ts";
 import { openPartHost } from "../hosts/cluster-parts.ts";

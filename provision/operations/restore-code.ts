@@ -1,4 +1,7 @@
-/** Repairs a cluster whose nimbuses have lost the code of a topology. Each supervisor that runs one of its workers has a copy. */
+/**
+ * Repairs a cluster whose nimbuses have lost the code of a topology.
+ * Each supervisor that runs one of its workers has a copy.
+ */
 
 import { isStormLabError, must } from "../../src/platform/base/index.ts";
 import { SettableBlobMeta } from "../../src/platform/wire/thrift/index.ts";
@@ -39,7 +42,10 @@ export async function findCodeCopies(
   return { holders, unreached };
 }
 
-/** Copies the code from the supervisor of the node `holder` into the blob store of each nimbus, which finds it there by itself. */
+/**
+ * Copies the code from the supervisor of the node `holder` into the blob store of each nimbus,
+ * which finds it there by itself.
+ */
 export async function restoreCode(
   context: ProvisionContext,
   layout: ClusterLayout,

@@ -1,6 +1,6 @@
 /**
- * Finds out what a cluster keeps. Nimbus knows the topologies. Without it ZooKeeper knows them, and without both the plan knows their
- * workers. Their components are then read from a supervisor's disk (docs/decisions/097).
+ * Finds out what a cluster keeps. Nimbus knows the topologies. Without it ZooKeeper knows them, and without both the
+ * plan knows their workers. Their components are then read from a supervisor's disk (docs/decisions/097).
  */
 import { gunzipSync } from "node:zlib";
 import type { Calls } from "../../src/network/rpc/index.ts";
@@ -56,7 +56,10 @@ export async function fetchStateFacts(
   return { topologies: read, files: stored === null ? null : files };
 }
 
-/** Returns the states in memory that end with these processes. Unless a supervisor's disk shows such a state, no daemon is asked. */
+/**
+ * Returns the states in memory that end with these processes.
+ * Unless a supervisor's disk shows such a state, no daemon is asked.
+ */
 export async function fetchWorkerLosses(
   context: ProvisionContext,
   layout: ClusterLayout,

@@ -192,7 +192,10 @@ export async function fetchNewestError(
   return `${newest.component === "__system" ? `worker ${newest.worker}` : newest.component}: ${newest.text}`;
 }
 
-/** A worker that lives has a process, and has told nimbus of its executors. On a host that cannot be reached, nimbus' word counts. */
+/**
+ * A worker that lives has a process, and has told nimbus of its executors.
+ * On a host that cannot be reached, nimbus' word counts.
+ */
 function findSilentSlots(
   { id, executors }: TopologyInfo,
   layout: ClusterLayout,

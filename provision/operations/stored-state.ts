@@ -40,7 +40,9 @@ export async function withClusterState(
 
 const queryTimeoutMs = 3000;
 
-/** Runs `query` on what the topologies keep in ZooKeeper. Null means that it has failed, or has not ended within 3 s. */
+/**
+ * Runs `query` on what the topologies keep in ZooKeeper. Null means that it has failed, or has not ended within 3 s.
+ */
 export async function queryTransactional<T>(
   runtime: Runtime,
   conf: StormConf,
@@ -62,7 +64,10 @@ export async function queryTransactional<T>(
   return answer;
 }
 
-/** Works like `queryTransactional`, with the storm.yaml of the cluster's clients. The caller has logged in to a jump host. */
+/**
+ * Works like `queryTransactional`, with the storm.yaml of the cluster's clients.
+ * The caller has logged in to a jump host.
+ */
 export async function queryClusterTransactional<T>(
   { runtime }: ProvisionContext,
   { clientYaml }: ClusterLayout,

@@ -30,7 +30,9 @@ export async function prepareChange(
   return (await createWritableSite(context, spec, clusterFile)).planUp(clusterFile);
 }
 
-/** Writes the cluster's folder with start-all.sh and stop-all.sh, and starts nothing. The cluster must not exist yet. */
+/**
+ * Writes the cluster's folder with start-all.sh and stop-all.sh, and starts nothing. The cluster must not exist yet.
+ */
 export async function writeClusterFolder(
   context: ProvisionContext,
   spec: ClusterSpec,

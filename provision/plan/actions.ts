@@ -28,7 +28,9 @@ export type Action =
     }
   /** All daemons start at the same time, and find each other. */
   | { readonly kind: "start"; readonly daemons: readonly Daemon[] }
-  /** A supervisor that was stopped with its workers starts them again, unless nimbus has given their tasks to others. */
+  /**
+   * A supervisor that was stopped with its workers starts them again, unless nimbus has given their tasks to others.
+   */
   | { readonly kind: "workers"; readonly node: Pick<Node, "name" | "folder">; readonly count: number }
   | { readonly kind: "verify"; readonly what: Text }
   /** All hosts do their parts at the same time. `down`: the cluster leaves them. */
@@ -53,7 +55,10 @@ export interface Plan {
   /** A sentence such as `create the cluster classroom` or `nothing to do`. */
   readonly summary: Text;
   readonly actions: readonly Action[];
-  /** What the actions lose or leave behind. Null means that ZooKeeper could not be asked, and no state is in danger. Default: nothing. */
+  /**
+   * What the actions lose or leave behind. Null means that ZooKeeper could not be asked, and no state is in danger.
+   * Default: nothing.
+   */
   readonly losses?: readonly Loss[] | null;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Keeps ZooKeeper's data when its ensemble grows. New servers have no data. If they were a majority, they could elect one of themselves,
- * and the old servers would take its empty tree. This code is pure.
+ * Keeps ZooKeeper's data when its ensemble grows. New servers have no data. If they were a majority,
+ * they could elect one of themselves, and the old servers would take its empty tree. This code is pure.
  */
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import { type Action, listSteps, type Plan } from "./actions.ts";

@@ -103,8 +103,8 @@ function describeFileLoss({ outcome, topology, path, host }: FileLoss): Text {
 }
 
 /**
- * Throws SL-STATE-LOSS if a running topology would or may lose a state. `isAccepted`: the value of `--accept-state-loss`; undefined: the
- * command has no such option, so the error names `up`.
+ * Throws SL-STATE-LOSS if a running topology would or may lose a state.
+ * `isAccepted`: the value of `--accept-state-loss`; undefined: the command has no such option, so the error names `up`.
  */
 export function requireConsent(cluster: string, losses: readonly Loss[], isAccepted: boolean | undefined): void {
   const refused = losses.filter(needsConsent);

@@ -1,4 +1,7 @@
-/** Finds the topologies, positions and states that a plan would lose or leave behind (docs/decisions/097). This code is pure. */
+/**
+ * Finds the topologies, positions and states that a plan would lose or leave behind (docs/decisions/097).
+ * This code is pure.
+ */
 import type { StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import {
   type Conf,
@@ -101,7 +104,9 @@ function leavesZooKeeper({ before, after }: ClusterChange): boolean {
   return former.length + desired.length > 0 && !former.some((server) => desired.includes(server));
 }
 
-/** Any worker of the topology counts, since nimbus may then give the other workers new tasks, which restarts them too. */
+/**
+ * Any worker of the topology counts, since nimbus may then give the other workers new tasks, which restarts them too.
+ */
 function stopsWorker({ id, slots }: TopologyStates, change: ClusterChange): boolean {
   const isStopped = listSteps(change.plan).some(
     ({ action }) => action.kind === "stop" && "topologyId" in action.process && action.process.topologyId === id,

@@ -1,6 +1,6 @@
 /**
- * Computes the actions that lead from the present state of a cluster to the wanted one. This code is pure, so the plan that is shown is the
- * one that is carried out.
+ * Computes the actions that lead from the present state of a cluster to the wanted one.
+ * This code is pure, so the plan that is shown is the one that is carried out.
  */
 
 import { allServices, pluralize, quoteShellArg, serviceTitles } from "../../src/platform/base/index.ts";
@@ -37,9 +37,9 @@ export interface Observed extends ObservedProcesses {
 }
 
 /**
- * Restarts daemons whose configuration has changed, stops unwanted ones with their workers, and starts missing ones. The plan is empty when
- * nothing has changed. `program`: `other` when the running daemons belong to another version of storm-lab; then all of them are restarted
- * with their workers.
+ * Restarts daemons whose configuration has changed, stops unwanted ones with their workers, and starts missing ones.
+ * The plan is empty when nothing has changed. `program`: `other` when the running daemons belong to another version of
+ * storm-lab; then all of them are restarted with their workers.
  */
 export function planUp(
   layout: ClusterLayout,
@@ -134,7 +134,10 @@ export function planUpgrade(layout: ClusterLayout, observed: ObservedProcesses):
   return { summary: describeUpgrade(layout), actions: [...planMissingDaemons(layout, observed), ...actions] };
 }
 
-/** Each wait of an upgrade needs all daemons, so the stopped ones start first. Workers without a supervisor have the old version, too. */
+/**
+ * Each wait of an upgrade needs all daemons, so the stopped ones start first.
+ * Workers without a supervisor have the old version, too.
+ */
 function planMissingDaemons(layout: ClusterLayout, observed: ObservedProcesses): Action[] {
   const daemons = layout.daemons.filter(({ id }) => !observed.running.has(id));
   if (daemons.length === 0) return [];

@@ -1,6 +1,6 @@
 /**
- * Carries out a plan, action by action. When one fails, or the user interrupts, the finished actions are undone in reverse order. So a
- * failed `up` leaves what was there before.
+ * Carries out a plan, action by action. When one fails, or the user interrupts, the finished actions are undone in
+ * reverse order. So a failed `up` leaves what was there before.
  */
 import { must } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";

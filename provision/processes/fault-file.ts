@@ -1,6 +1,6 @@
 /**
- * The file that lists the faults on the network between a cluster's nodes. The daemons watch it, and cut or slow their own connections
- * (`src/runtime/faults`), since there is no cable to pull between two processes.
+ * The file that lists the faults on the network between a cluster's nodes. The daemons watch it,
+ * and cut or slow their own connections (`src/runtime/faults`), since there is no cable to pull between two processes.
  */
 
 import { isService } from "../../src/platform/base/index.ts";
@@ -49,7 +49,10 @@ export async function writeFaults(
   await replaceFile(fs, path, Buffer.from(formatFaultFile(layout, faults)), `.${processes.pid}`);
 }
 
-/** ZooKeeper's servers share an address, so their ports identify them. A node with its own address is identified by that. */
+/**
+ * ZooKeeper's servers share an address, so their ports identify them.
+ * A node with its own address is identified by that.
+ */
 function listFaultNodes({ spec, nodes, daemons }: ClusterLayout): FaultPlan["nodes"] {
   const shared = new Set(
     daemons.flatMap(({ role, ports }) => (role === "zookeeper" ? ports.map(({ host }) => host) : [])),

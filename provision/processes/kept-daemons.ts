@@ -1,7 +1,8 @@
 /**
- * Tells keep-running.sh which daemons it must start again: each has an empty file `run/ID.keep`. The script and a command never act at the
- * same time. Each first creates its lock, `run/KIND.PID.IDENTITY.lock`, and then looks for the other's. The script gives way, and the
- * command waits. All these files are empty, and stopping only removes one, so that it works on a full disk.
+ * Tells keep-running.sh which daemons it must start again: each has an empty file `run/ID.keep`.
+ * The script and a command never act at the same time. Each first creates its lock, `run/KIND.PID.IDENTITY.lock`,
+ * and then looks for the other's. The script gives way, and the command waits.
+ * All these files are empty, and stopping only removes one, so that it works on a full disk.
  */
 import { FsError, listFolderIfExists, type Runtime, waitFor } from "../../src/runtime/index.ts";
 import { getKeepRunningPath } from "../cluster/keep-running-script.ts";

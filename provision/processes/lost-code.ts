@@ -1,7 +1,8 @@
 /**
- * Finds topologies whose code no nimbus has, as after the loss of a disk. A nimbus leads only with the code of every topology, so then none
- * leads. Apache's does not even start, because its check of ZooKeeper's ACLs needs each topology's conf. So the disks are read, and no
- * nimbus is asked. Source: LeaderListenerCallback and AclEnforcement of Storm 2.8.
+ * Finds topologies whose code no nimbus has, as after the loss of a disk.
+ * A nimbus leads only with the code of every topology, so then none leads.
+ * Apache's does not even start, because its check of ZooKeeper's ACLs needs each topology's conf.
+ * So the disks are read, and no nimbus is asked. Source: LeaderListenerCallback and AclEnforcement of Storm 2.8.
  */
 
 import {
@@ -40,7 +41,10 @@ const zooKeeperTimeoutMs = 3000;
 /** With one of these keys, the blobs are not where storm-lab puts them. */
 const blobStoreKeys = ["blobstore.dir", "nimbus.blobstore.class", "storm.local.dir"];
 
-/** `clientYaml`: a storm.yaml for this machine. Empty means that nothing is lost, or ZooKeeper or the host of a nimbus does not answer. */
+/**
+ * `clientYaml`: a storm.yaml for this machine.
+ * Empty means that nothing is lost, or ZooKeeper or the host of a nimbus does not answer.
+ */
 export async function findLostCode(
   runtime: Runtime,
   layout: ClusterLayout,

@@ -1,4 +1,6 @@
-/** Reads the present state of a cluster on this machine: the files of its folder, and the processes of its pid files. */
+/**
+ * Reads the present state of a cluster on this machine: the files of its folder, and the processes of its pid files.
+ */
 import { isLoopback, listFolderIfExists, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import { type DesiredFile, isSoftwareInstalled } from "../../src/tools/index.ts";
 import { requireFolderFormat } from "../cluster/folder-format.ts";
@@ -42,15 +44,17 @@ export async function observe(
 }
 
 /**
- * Apache's nimbus puts its own `storm.local.dir` into each topology's conf, and a worker makes that folder on its host. Such a folder was
- * never a node there.
+ * Apache's nimbus puts its own `storm.local.dir` into each topology's conf, and a worker makes that folder on its host.
+ * Such a folder was never a node there.
  */
 async function keepNodeFolders({ fs }: Runtime, folders: readonly string[]): Promise<string[]> {
   const entries = await Promise.all(folders.map((folder) => listFolderIfExists(fs, folder)));
   return folders.filter((_, index) => entries[index]?.join() !== "storm-local");
 }
 
-/** Leaves out daemons that move to the new address by themselves: those of storm-lab do, unless they listen on loopback. */
+/**
+ * Leaves out daemons that move to the new address by themselves: those of storm-lab do, unless they listen on loopback.
+ */
 async function findStuckDaemons(runtime: Runtime, { daemons }: ClusterLayout): Promise<string[]> {
   const isApache = (id: string) => daemons.some((daemon) => daemon.id === id && daemon.args.includes("--apache"));
   const stale = await findStaleListeners(runtime, daemons);

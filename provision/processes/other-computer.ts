@@ -1,6 +1,6 @@
 /**
- * Notices that a cluster of processes runs on another computer. In a classroom, all computers may share one home folder, and a pid file
- * means nothing on another computer.
+ * Notices that a cluster of processes runs on another computer.
+ * In a classroom, all computers may share one home folder, and a pid file means nothing on another computer.
  */
 import { defineError, exitCodes, formatRemoveCommand, suggest } from "../../src/platform/base/index.ts";
 import { readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
@@ -25,7 +25,8 @@ export async function releaseComputer({ runtime }: ProvisionContext, layout: Clu
 }
 
 /**
- * Returns the name of the computer that has started the daemons and has not stopped them. Null means that it is this one, or there is none.
+ * Returns the name of the computer that has started the daemons and has not stopped them.
+ * Null means that it is this one, or there is none.
  */
 export async function findOtherComputer(
   { runtime, hostName }: ProvisionContext,

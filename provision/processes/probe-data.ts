@@ -20,8 +20,9 @@ export async function probeData(runtime: Runtime, { databases, patterns }: Probe
 }
 
 /**
- * For a cluster that `up` has not made, whose hosts cannot be asked. It tries only the databases whose addresses mean the same here and on
- * `host`. Another machine may reach a Redis that this one does not, so it then rejects, like a host that cannot be asked.
+ * For a cluster that `up` has not made, whose hosts cannot be asked.
+ * It tries only the databases whose addresses mean the same here and on `host`.
+ * Another machine may reach a Redis that this one does not, so it then rejects, like a host that cannot be asked.
  */
 export async function probeDataFromClient(
   runtime: Runtime,

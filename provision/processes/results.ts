@@ -29,8 +29,9 @@ function mergeReports(saved: readonly SavedResults[]): WorkerReport {
 }
 
 /**
- * Returns the texts of `results.json`, one for each worker that has written it. With Apache Storm, each component's process writes one.
- * A file has only the largest entries of a large value. With `isWhole`, the others are fetched, as far as they still exist.
+ * Returns the texts of `results.json`, one for each worker that has written it.
+ * With Apache Storm, each component's process writes one. A file has only the largest entries of a large value.
+ * With `isWhole`, the others are fetched, as far as they still exist.
  */
 export async function readWorkerResults(
   context: ProvisionContext,

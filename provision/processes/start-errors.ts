@@ -24,8 +24,8 @@ export async function requireNewPorts(
 }
 
 /**
- * Throws SL-PORT-BUSY for the first taken port of these daemons. `workers`: the running ones by supervisor. Their ports do not count, since
- * a supervisor takes over its workers.
+ * Throws SL-PORT-BUSY for the first taken port of these daemons. `workers`: the running ones by supervisor.
+ * Their ports do not count, since a supervisor takes over its workers.
  */
 export async function requireFreePorts(
   { runtime, portHolder }: Pick<ProvisionContext, "runtime" | "portHolder">,
@@ -95,7 +95,10 @@ const commandMax = 60;
 /** A daemon with a full disk or a wrong configuration ends about this soon after it has written its pid file. */
 const survivalMs = 300;
 
-/** Throws SL-DAEMON-ENDED for a daemon that ends at once. It does not wait until they serve, which may need other daemons. */
+/**
+ * Throws SL-DAEMON-ENDED for a daemon that ends at once.
+ * It does not wait until they serve, which may need other daemons.
+ */
 export async function requireSurvival(runtime: Runtime, launched: readonly LaunchedDaemon[]): Promise<void> {
   if (launched.length === 0) return;
   const firstEnded = Promise.race(launched.map((daemon) => daemon.child.exited.then(() => daemon)));

@@ -35,7 +35,8 @@ export interface VerifyOptions {
   /** Throws when the user wants to stop. */
   readonly checkpoint?: () => void;
   /**
-   * True means that the command has changed nothing, so every ZooKeeper server of the cluster must serve. Default: a majority is enough.
+   * True means that the command has changed nothing, so every ZooKeeper server of the cluster must serve.
+   * Default: a majority is enough.
    */
   readonly isUnchanged?: boolean;
 }

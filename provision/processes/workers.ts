@@ -1,6 +1,6 @@
 /**
- * Finds the workers that a node's supervisor has recorded, in the files `storm-local/workers/<worker id>/pids/<pid>` as in Storm. A file
- * contains what tells the process from a later one with the same id; Apache Storm's files are empty.
+ * Finds the workers that a node's supervisor has recorded, in the files `storm-local/workers/<worker id>/pids/<pid>` as
+ * in Storm. A file contains what tells the process from a later one with the same id; Apache Storm's files are empty.
  */
 import { listFolderIfExists, type Runtime, readTextIfExists, waitFor } from "../../src/runtime/index.ts";
 import type { Node } from "../cluster/layout.ts";

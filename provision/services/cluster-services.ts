@@ -51,8 +51,8 @@ export async function prepareServiceDaemon(
 }
 
 /**
- * Kafka must also serve the topics in its folder, whose partitions have folders such as `lines-0`. The client hides Kafka's own topics,
- * such as `__consumer_offsets`.
+ * Kafka must also serve the topics in its folder, whose partitions have folders such as `lines-0`.
+ * The client hides Kafka's own topics, such as `__consumer_offsets`.
  */
 export async function isDaemonServing(runtime: Runtime, service: Service, folder: string): Promise<boolean> {
   const names = service === "kafka" ? await listFolderIfExists(runtime.fs, `${folder}/data`) : [];
@@ -60,7 +60,9 @@ export async function isDaemonServing(runtime: Runtime, service: Service, folder
   return isServing(runtime, service, topics);
 }
 
-/** InnoDB's new files survive `kill -9` only after one orderly end. A bootstrap without statements makes them, and ends. */
+/**
+ * InnoDB's new files survive `kill -9` only after one orderly end. A bootstrap without statements makes them, and ends.
+ */
 async function createMariaDbData({ fs, processes, timers }: Runtime, program: string, folder: string): Promise<void> {
   const work = `${folder}/new`;
   await fs.remove(work);

@@ -1,4 +1,7 @@
-/** Writes and reads the records of a topic in the Kafka of this machine. Kafka's jars on Maven Central have no console producer. */
+/**
+ * Writes and reads the records of a topic in the Kafka of this machine.
+ * Kafka's jars on Maven Central have no console producer.
+ */
 
 import {
   formatPartition,
@@ -43,8 +46,8 @@ export interface TopicSummary {
 }
 
 /**
- * Sends each line that is not empty as a record without a key, and returns their number. Nothing is compressed, since old clients cannot
- * read every codec. Throws SL-KAFKA-WRITE.
+ * Sends each line that is not empty as a record without a key, and returns their number.
+ * Nothing is compressed, since old clients cannot read every codec. Throws SL-KAFKA-WRITE.
  */
 export async function sendLines(
   { clock, timers }: Runtime,
@@ -75,7 +78,9 @@ export async function sendLines(
   }
 }
 
-/** Reports the records from the first one on. It commits no offset, so no spout misses a record. Throws SL-KAFKA-AWAY. */
+/**
+ * Reports the records from the first one on. It commits no offset, so no spout misses a record. Throws SL-KAFKA-AWAY.
+ */
 export function readRecords(
   { topic, follow, signal }: ReadOptions,
   onRecords: (records: readonly TopicRecord[]) => void,

@@ -31,8 +31,9 @@ export async function requireTopic(runtime: Runtime, topic: string): Promise<voi
 }
 
 /**
- * Creates the missing topics, and returns their names when they can be used. Each gets one partition, so its records keep their order.
- * Names that Kafka does not allow are left out. Throws SL-COMMAND-VALUE, SL-KAFKA-NONE and SL-KAFKA-AWAY.
+ * Creates the missing topics, and returns their names when they can be used.
+ * Each gets one partition, so its records keep their order. Names that Kafka does not allow are left out.
+ * Throws SL-COMMAND-VALUE, SL-KAFKA-NONE and SL-KAFKA-AWAY.
  */
 export function createTopics(runtime: Runtime, topics: readonly string[]): Promise<string[]> {
   const wanted = [...new Set(topics)].filter(isTopicName);

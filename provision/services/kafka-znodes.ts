@@ -14,7 +14,10 @@ const kafkaPaths = [
   ...["/isr_change_notification", "/latest_producer_id_block", "/log_dir_event_notification", markedPath],
 ];
 
-/** Reserves Kafka's znodes in a ZooKeeper that outlives this run. Throws SL-SERVICE-ZOOKEEPER if any belongs to somebody else. */
+/**
+ * Reserves Kafka's znodes in a ZooKeeper that outlives this run.
+ * Throws SL-SERVICE-ZOOKEEPER if any belongs to somebody else.
+ */
 export async function claimKafkaZnodes(client: ZooKeeperClient, runtime: Runtime): Promise<void> {
   const { processes } = runtime;
   await removeAbandonedZnodes(client, runtime);
@@ -42,8 +45,8 @@ export async function removeKafkaZnodes(client: ZooKeeperClient): Promise<void> 
 }
 
 /**
- * Removes the znodes of a broker at our address, whose port is free. After `kill -9` they would stay until its session expires, and a new
- * broker ends when it finds them.
+ * Removes the znodes of a broker at our address, whose port is free.
+ * After `kill -9` they would stay until its session expires, and a new broker ends when it finds them.
  */
 export async function removeDeadBroker(client: ZooKeeperClient): Promise<void> {
   const read = async (path: string) => (await client.getData(path))?.data?.toString() ?? "";

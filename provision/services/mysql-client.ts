@@ -1,4 +1,7 @@
-/** Creates databases and loads .sql files, with MariaDB's own client. It changes no server but one that storm-lab has started. */
+/**
+ * Creates databases and loads .sql files, with MariaDB's own client.
+ * It changes no server but one that storm-lab has started.
+ */
 import { decodeText, getServiceAddress, serviceHost, servicePorts, verbatim } from "../../src/platform/base/index.ts";
 import { createLineSplitter, type Runtime, readBytesIfExists, stretchTimeout } from "../../src/runtime/index.ts";
 import { sqlError } from "./errors.ts";
@@ -34,8 +37,8 @@ export async function hasDatabase(runtime: Runtime, name: string): Promise<boole
 }
 
 /**
- * Runs the file's statements, and returns MariaDB's message for each that has failed. Those before the first USE go to `database`; null
- * means one with the file's name. Throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
+ * Runs the file's statements, and returns MariaDB's message for each that has failed. Those before the first USE go to
+ * `database`; null means one with the file's name. Throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
  */
 export async function loadSql(runtime: Runtime, file: SqlFile, database: string | null): Promise<string[]> {
   if (!(await isOwnServer(runtime)))

@@ -16,7 +16,10 @@ export interface PrivateRedisOptions {
   readonly signal: AbortSignal;
 }
 
-/** Returns the port on loopback. The server saves nothing, and ends with `scope`. Throws SL-SERVICE-MISSING and SL-SERVICE-START. */
+/**
+ * Returns the port on loopback. The server saves nothing, and ends with `scope`.
+ * Throws SL-SERVICE-MISSING and SL-SERVICE-START.
+ */
 export async function startPrivateRedis(runtime: Runtime, scope: Scope, options: PrivateRedisOptions): Promise<number> {
   const program = await requireServiceProgram(runtime, "redis-server");
   const listener = await runtime.net.listen({ host: serviceHost, port: 0 }, (socket) => socket.destroy());

@@ -7,7 +7,10 @@ export type Server = keyof typeof servicePorts;
 
 const responseTimeoutMs = 2000;
 
-/** What a client says first, and how the server's answer begins. MySQL speaks first: after four bytes comes its protocol's version. */
+/**
+ * What a client says first, and how the server's answer begins. MySQL speaks first:
+ * after four bytes comes its protocol's version.
+ */
 const greetings = {
   redis: { request: "PING\r\n", response: /^(?:\+PONG|-NOAUTH)/ },
   mysql: { request: "", response: /^.{4}\n/s },

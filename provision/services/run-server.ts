@@ -1,4 +1,6 @@
-/** Runs one server for the time of a run. It ends with this process, however that ends. Ctrl-C stops the topology first. */
+/**
+ * Runs one server for the time of a run. It ends with this process, however that ends. Ctrl-C stops the topology first.
+ */
 
 import { serviceTitles } from "../../src/platform/base/index.ts";
 import { createLineSplitter, type Runtime, type Scope, systemFeatures, waitFor } from "../../src/runtime/index.ts";
@@ -24,7 +26,9 @@ export interface RunServerOptions extends ServerCommand {
 const startTimeoutMs = 90_000;
 const pollMs = 100;
 
-/** The input of the shell ends with this process. A subshell then kills its process group, in which only the server is. */
+/**
+ * The input of the shell ends with this process. A subshell then kills its process group, in which only the server is.
+ */
 const lifelineScript = 'exec 3<&0; (read -r _ <&3; kill -9 0) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-';
 
 /** Resolves when the server serves. The scope kills it, since its data are not kept. Throws SL-SERVICE-START. */

@@ -40,8 +40,9 @@ const pollMs = 200;
 const zooKeeperTimeoutMs = 5000;
 
 /**
- * Resolves when all services serve at their addresses. They end with `scope`, which the caller also closes after a failure. `signal` only
- * ends the start. Throws SL-SERVICE-MISSING, SL-SERVICE-PORT, SL-SERVICE-START, SL-SERVICE-ZOOKEEPER, SL-APACHE-JAVA and SL-APACHE-MAVEN.
+ * Resolves when all services serve at their addresses. They end with `scope`, which the caller also closes
+ * after a failure. `signal` only ends the start. Throws SL-SERVICE-MISSING, SL-SERVICE-PORT, SL-SERVICE-START,
+ * SL-SERVICE-ZOOKEEPER, SL-APACHE-JAVA and SL-APACHE-MAVEN.
  */
 export async function startServices(
   context: ServicesContext,

@@ -1,4 +1,6 @@
-/** Makes the commands that start the servers. Each runs in a folder of its own, and keeps its data in `data` below that. */
+/**
+ * Makes the commands that start the servers. Each runs in a folder of its own, and keeps its data in `data` below that.
+ */
 
 import { type Service, serviceHost, servicePorts } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
@@ -49,8 +51,8 @@ function listKafkaArgs(home: string): string[] {
 }
 
 /**
- * Many programs send the password of their author's Redis, and a Redis without one answers with an error. With these options AUTH is the
- * command ECHO, which never fails. The server has no ECHO then.
+ * Many programs send the password of their author's Redis, and a Redis without one answers with an error.
+ * With these options AUTH is the command ECHO, which never fails. The server has no ECHO then.
  */
 export const anyPasswordArgs = ["--rename-command", "AUTH", "", "--rename-command", "ECHO", "AUTH"] as const;
 
@@ -66,7 +68,8 @@ function listMariaDbArgs(data: string): string[] {
     ...[`--datadir=${data}`, `--bind-address=${serviceHost}`, `--port=${servicePorts.mysql}`],
     // The path of a socket has at most 107 bytes, so it is relative to the data.
     ...["--socket=mysql.sock", "--pid-file=mysql.pid", "--console", `--report-host=${mysqlMark}`],
-    // The server then starts on an empty folder, and takes the user and password of any program. It opens no file of the user's for them.
+    // The server then starts on an empty folder, and takes the user and password of any program.
+    // It opens no file of the user's for them.
     ...["--skip-grant-tables", `--secure-file-priv=${data}`],
     // MariaDB refuses to run as root without this, and ignores it for other users.
     "--user=root",

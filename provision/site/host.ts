@@ -1,6 +1,6 @@
 /**
- * The interface of a machine that has a node of a cluster, however it is reached. No process of storm-lab waits there. It needs only the
- * storm-lab executable, and a way to run it.
+ * The interface of a machine that has a node of a cluster, however it is reached. No process of storm-lab waits there.
+ * It needs only the storm-lab executable, and a way to run it.
  */
 import type { Readable, Writable } from "node:stream";
 import type { Text } from "../../src/platform/i18n/index.ts";
@@ -18,13 +18,19 @@ export interface Host extends AsyncDisposable {
   /** True means that the connection has ended. Open a new one to go on. */
   readonly isLost: boolean;
   /**
-   * Runs a program with exactly these arguments; no shell splits them. Resolves when it has ended, whatever its exit code. Rejects when the
-   * host is lost. Aborting `signal` ends the program and rejects, too.
+   * Runs a program with exactly these arguments; no shell splits them. Resolves when it has ended,
+   * whatever its exit code. Rejects when the host is lost. Aborting `signal` ends the program and rejects, too.
    */
   run(argv: readonly string[], options?: RunOptions): Promise<RunResult>;
-  /** Gives a person a shell there until it ends. Returns its exit code. Null means that a signal has ended it, or the host was lost. */
+  /**
+   * Gives a person a shell there until it ends. Returns its exit code.
+   * Null means that a signal has ended it, or the host was lost.
+   */
   openShell(terminal: UserTerminal): Promise<number | null>;
-  /** Makes `remote` equal to `local`, whole or not at all. An interrupted transfer is continued. Does nothing when the checksums agree. */
+  /**
+   * Makes `remote` equal to `local`, whole or not at all. An interrupted transfer is continued.
+   * Does nothing when the checksums agree.
+   */
   upload(local: string, remote: string, options?: UploadOptions): Promise<void>;
   /** Connects from the host, like `Net`. Only hosts that may have others behind them need it. */
   connect?(options: ConnectOptions): Promise<Socket>;
@@ -99,11 +105,14 @@ export interface Hosts {
   /** Returns the address by which this machine reaches a node over SSH. The other nodes may use another name. */
   resolveAddress(spec: ClusterSpec, number: number): Promise<string>;
   /**
-   * Connects to a daemon through SSH, from one of the cluster's hosts, so that its owner needs no place on the allow list. Knows the
-   * addresses that `resolveAddress` has returned. Null means that this machine must connect directly.
+   * Connects to a daemon through SSH, from one of the cluster's hosts, so that its owner needs no place on the allow
+   * list. Knows the addresses that `resolveAddress` has returned. Null means that this machine must connect directly.
    */
   connect(options: ConnectOptions): Promise<Socket | null>;
-  /** Logs in to a cluster on hosts, so that `connect` need not ask or wait for a login. False means that the cluster is called directly. */
+  /**
+   * Logs in to a cluster on hosts, so that `connect` need not ask or wait for a login.
+   * False means that the cluster is called directly.
+   */
   enter(spec: ClusterSpec): Promise<boolean>;
   /** Returns what `make` would do; empty for machines that are simply there. */
   findMissing(layout: ClusterLayout): Promise<readonly MissingMachine[]>;

@@ -23,8 +23,8 @@ export interface ProvisionContext {
   /** The storm-lab executable, for hosts that have nothing of storm-lab. Null means that there is none. */
   readonly executable: string | null;
   /**
-   * Builds the executable unless it is up to date, and returns its path. Absent means that it cannot be built here, or the user has named
-   * one.
+   * Builds the executable unless it is up to date, and returns its path.
+   * Absent means that it cannot be built here, or the user has named one.
    */
   readonly buildExecutable?: (() => Promise<string>) | undefined;
   /** The machines of clusters that run elsewhere. */

@@ -1,6 +1,7 @@
 /**
- * The site of a cluster: the machines that its nodes are on, and what can be done there. One kind has all nodes as processes of this
- * machine, the other has them on hosts. `createSite` chooses, so nothing else needs to know where a cluster lives.
+ * The site of a cluster: the machines that its nodes are on, and what can be done there.
+ * One kind has all nodes as processes of this machine, the other has them on hosts.
+ * `createSite` chooses, so nothing else needs to know where a cluster lives.
  */
 
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
@@ -15,7 +16,10 @@ import type { RunOptions, RunResult, UserTerminal } from "./host.ts";
 export interface Site {
   /** Apache's programs that this machine must have so that the cluster can run. */
   readonly software: readonly ApacheSoftware[];
-  /** The Java that the nodes run. `local`: this machine's. `image`: a copy of that. `host`: each host's own, which it may lack. */
+  /**
+   * The Java that the nodes run. `local`: this machine's. `image`: a copy of that.
+   * `host`: each host's own, which it may lack.
+   */
   readonly javaSource: "local" | "image" | "host";
   /** True means that the nodes read Apache's programs where this machine has downloaded them. */
   readonly sharesDownloads: boolean;
@@ -23,7 +27,10 @@ export interface Site {
   readonly installsProgram: boolean;
   /** True means that firewalls can partition the nodes, whatever programs run there. */
   readonly hasFirewalls: boolean;
-  /** The cluster's layout if this process can read its nodes' files, pid files and ports itself. Null means that only the nodes can. */
+  /**
+   * The cluster's layout if this process can read its nodes' files, pid files and ports itself.
+   * Null means that only the nodes can.
+   */
   readonly localLayout: ClusterLayout | null;
   /** Plans what brings the cluster to the state in its file, and changes nothing. `clusterFile`: the file's text. */
   planUp(clusterFile: string, options?: PlanUpOptions): Promise<PreparedUp>;
@@ -40,9 +47,15 @@ export interface Site {
   list(): Promise<ProcessRow[]>;
   /** Returns the processes that can hold ports of this machine. It contacts no other machine. */
   listPortHolders(): Promise<ProcessRow[]>;
-  /** Rejects with SL-PORT-BUSY if `desired` needs a further port that is taken. Nodes on other machines check when their daemons start. */
+  /**
+   * Rejects with SL-PORT-BUSY if `desired` needs a further port that is taken.
+   * Nodes on other machines check when their daemons start.
+   */
   requireNewPorts(desired: ClusterLayout): Promise<void>;
-  /** Runs the doctor on each node's own machine. An unreachable one has its error as the answer. `withFiles`: for a report. */
+  /**
+   * Runs the doctor on each node's own machine. An unreachable one has its error as the answer.
+   * `withFiles`: for a report.
+   */
   examineNodes(withFiles: boolean): Promise<{ readonly host: string; readonly answer: unknown }[]>;
   /** Looks at databases and files on the node with this address. Rejects when that cannot be reached. */
   probeData(address: string, request: ProbeRequest): Promise<ProbeResponse>;
@@ -66,13 +79,13 @@ export interface Site {
   /** Gives access to the files on a node's machine. Rejects when that cannot be reached. */
   openFiles(node: Node): Promise<NodeFiles>;
   /**
-   * Lets a person work on a node. `line`: a command; null: a shell. Returns the exit code. Null means that it was ended by a signal, or
-   * lost.
+   * Lets a person work on a node. `line`: a command; null: a shell. Returns the exit code.
+   * Null means that it was ended by a signal, or lost.
    */
   runOnNode(node: Node, line: string | null, options: WorkOptions): Promise<number | null>;
   /**
-   * Runs a storm-lab command on every host, which acts on the host's own node. Null means that all nodes are here, so the command is for
-   * this process. Rejects when no host can be reached.
+   * Runs a storm-lab command on every host, which acts on the host's own node.
+   * Null means that all nodes are here, so the command is for this process. Rejects when no host can be reached.
    */
   runOnHosts(argv: readonly string[], options: Pick<RunOptions, "onLine" | "signal">): Promise<HostsRunResult | null>;
 }
@@ -86,7 +99,10 @@ export interface NodeFiles {
 }
 
 export interface PlanUpOptions {
-  /** True means that the daemons and workers of this machine restart with this program. On hosts that happens anyway when it is needed. */
+  /**
+   * True means that the daemons and workers of this machine restart with this program.
+   * On hosts that happens anyway when it is needed.
+   */
   readonly upgrade?: boolean;
   /** The nodes that cannot be reached, and get no part of the plan. Default: none. */
   readonly lostNodes?: readonly string[];

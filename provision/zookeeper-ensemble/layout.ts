@@ -1,5 +1,6 @@
 /**
- * The layout of the tutorial's ensemble on one machine: its folders and ports, and each server's zoo.cfg. This code is pure.
+ * The layout of the tutorial's ensemble on one machine: its folders and ports, and each server's zoo.cfg.
+ * This code is pure.
  *
  *   zk-cluster/8001/{conf/zoo.cfg, bin/zkServer.sh, logs/}   zk-data/8001/{data/myid, log/}   and so for 8002, 8003 …
  */
@@ -42,13 +43,16 @@ export const serversMax = 9;
 export const clusterFolder = "zk-cluster";
 
 const tutorialPorts = { client: 2180, quorum: 8000, election: 9000 } as const;
-/** The ports when each server has a machine. Source: ZooKeeper Administrator's Guide, "Clustered (Multi-Server) Setup". */
+/**
+ * The ports when each server has a machine. Source: ZooKeeper Administrator's Guide, "Clustered (Multi-Server) Setup".
+ */
 const machinePorts = { clientPort: 2181, quorumPort: 2888, electionPort: 3888 } as const;
 const portsPerBlock = 10;
 
 export interface EnsembleOptions {
   /**
-   * With P, clients use the ports from P+1, the quorum those from P+11, and the election those from P+21. Null means the tutorial's ports.
+   * With P, clients use the ports from P+1, the quorum those from P+11, and the election those from P+21.
+   * Null means the tutorial's ports.
    */
   readonly portBase: number | null;
   readonly tickTimeMs: number;
@@ -58,7 +62,10 @@ export interface EnsembleOptions {
   readonly apacheHome?: string | null;
   /** The machine of each server; absent: all are on this one. */
   readonly hosts?: readonly string[];
-  /** True means that all servers have the same port for clients, since Apache Storm knows only one. Each server then needs its own host. */
+  /**
+   * True means that all servers have the same port for clients, since Apache Storm knows only one.
+   * Each server then needs its own host.
+   */
   readonly isOnePort?: boolean;
 }
 

@@ -34,8 +34,8 @@ export interface EnsembleOptions {
 }
 
 /**
- * Writes the files if they do not exist, and starts the servers that do not run. After a failure it stops these again. Throws
- * SL-ZK-ENSEMBLE-EXISTS, SL-ZK-ENSEMBLE-START and SL-ZK-ENSEMBLE-QUORUM.
+ * Writes the files if they do not exist, and starts the servers that do not run. After a failure it stops these again.
+ * Throws SL-ZK-ENSEMBLE-EXISTS, SL-ZK-ENSEMBLE-START and SL-ZK-ENSEMBLE-QUORUM.
  */
 export async function launchEnsemble(
   runtime: Runtime,
@@ -102,7 +102,10 @@ export function fetchEnsembleStatus(runtime: Runtime, { servers }: EnsembleLayou
   return Promise.all(servers.map((server) => fetchServerStatus(runtime, server)));
 }
 
-/** Resolves when a majority of the ensemble serves, and every one of `servers` either belongs to it or is still starting. */
+/**
+ * Resolves when a majority of the ensemble serves, and every one of `servers` either belongs to it
+ * or is still starting.
+ */
 async function awaitQuorum(
   runtime: Runtime,
   layout: EnsembleLayout,

@@ -1,5 +1,6 @@
 /**
- * Makes the zkServer.sh beside each server's configuration. It accepts the same commands as ZooKeeper's own, so the tutorial's lines work.
+ * Makes the zkServer.sh beside each server's configuration. It accepts the same commands as ZooKeeper's own,
+ * so the tutorial's lines work.
  */
 
 import { formatBatchFile } from "../../src/platform/base/index.ts";

@@ -58,7 +58,9 @@ export async function fetchServerStatus(runtime: Runtime, server: EnsembleServer
   return { id, role, pid, client, quorum, election, dataDir };
 }
 
-/** Returns the process in the pid file, if it still is this server. The system may have given its id to another process. */
+/**
+ * Returns the process in the pid file, if it still is this server. The system may have given its id to another process.
+ */
 export async function findRunningPid(runtime: Runtime, server: EnsembleServer): Promise<number | null> {
   return (await findServerProcess(runtime, server))?.pid ?? null;
 }

@@ -11,7 +11,10 @@ interface Manifest {
   readonly repository?: string | { readonly url: string };
 }
 
-/** `folders`: the packages' folders. Throws for a package that has no licence file, and names no licence whose text is known. */
+/**
+ * `folders`: the packages' folders. Throws for a package that has no licence file, and names no licence
+ * whose text is known.
+ */
 export function collectLicences(folders: readonly string[]): Uint8Array {
   return Buffer.from(folders.flatMap(readLicences).join(""));
 }

@@ -70,7 +70,10 @@ const sshWithoutNativeParts: Plugin = {
   },
 };
 
-/** Loads ZeroMQ's native part from the executable. The package's exports are listed, since a module's exports must be known by name. */
+/**
+ * Loads ZeroMQ's native part from the executable.
+ * The package's exports are listed, since a module's exports must be known by name.
+ */
 function embeddedZeromqPlugin(root: string): Plugin {
   const names = Object.keys(zeromq).filter((name) => /^\w+$/.test(name) && name !== "default");
   const exports = `import zeromq from "zeromq";\nexport const { ${names.join(", ")} } = zeromq;\n`;

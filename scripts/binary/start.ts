@@ -1,6 +1,6 @@
 /**
- * The executable runs this first. The program's chunks lie inside the executable, under names below its own path, where no file can exist.
- * They are loaded from there when needed, as from a disk.
+ * The executable runs this first. The program's chunks lie inside the executable, under names below its own path,
+ * where no file can exist. They are loaded from there when needed, as from a disk.
  */
 import { isAscii } from "node:buffer";
 import { statSync } from "node:fs";

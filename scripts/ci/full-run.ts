@@ -19,8 +19,8 @@ export class FullRun {
   readonly #startMs = performance.now();
 
   /**
-   * Goes on with the run in `folder` if it was stopped on the same commit without changes, or if `resume` says so. Then only what has
-   * passed is kept. Otherwise a new run begins.
+   * Goes on with the run in `folder` if it was stopped on the same commit without changes, or if `resume` says so.
+   * Then only what has passed is kept. Otherwise a new run begins.
    */
   constructor(folder: string, commit: string, resume: boolean) {
     this.#folder = folder;

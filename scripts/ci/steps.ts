@@ -8,7 +8,8 @@ export interface Step {
   readonly title: string;
   readonly command: readonly [program: string, ...args: string[]];
   /**
-   * True means that the command is the test runner, which takes `--results FILE`. False means that its last line is `N passed, N failed`.
+   * True means that the command is the test runner, which takes `--results FILE`.
+   * False means that its last line is `N passed, N failed`.
    */
   readonly runsTestFiles: boolean;
 }
@@ -23,7 +24,10 @@ export interface StepOptions {
 /** How many lines of a failure are returned. */
 const failureLines = 8;
 
-/** Prints the step's output, and returns the beginning of each failure in it. A step that fails always leaves a failed result. */
+/**
+ * Prints the step's output, and returns the beginning of each failure in it.
+ * A step that fails always leaves a failed result.
+ */
 export async function runStep(step: Step, { cwd, resultsFile, write }: StepOptions): Promise<string[]> {
   const before = readResults(resultsFile);
   if (before.some(({ name }) => name === step.title)) return [];

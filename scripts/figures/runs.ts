@@ -1,4 +1,7 @@
-/** The figures of the book's runs. Each follows from a seed: the walks are played here, and the others are read from their golden texts. */
+/**
+ * The figures of the book's runs. Each follows from a seed:
+ * the walks are played here, and the others are read from their golden texts.
+ */
 import { must } from "../../src/platform/base/index.ts";
 import { createTranslator, type Language } from "../../src/platform/i18n/index.ts";
 import { type Row, renderSvg } from "../../src/teaching/checker/index.ts";

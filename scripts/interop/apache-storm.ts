@@ -74,13 +74,19 @@ export async function prepareApacheStorm(options: ApacheStormOptions): Promise<A
 
 const smallJvm = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"];
 
-/** Starting Log4j is most of what Storm's LogWriter does. With this, it passes what the worker prints on to the supervisor's log. */
+/**
+ * Starting Log4j is most of what Storm's LogWriter does.
+ * With this, it passes what the worker prints on to the supervisor's log.
+ */
 const plainLogger = [
   "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory",
   "-Dlog4j2.simplelogLevel=INFO",
 ];
 
-/** Lines of storm.yaml for workers that leave the cores to the other processes. Storm wakes each idle executor every millisecond. */
+/**
+ * Lines of storm.yaml for workers that leave the cores to the other processes.
+ * Storm wakes each idle executor every millisecond.
+ */
 export const smallWorkers = {
   "worker.childopts": smallJvm.join(" "),
   "topology.worker.logwriter.childopts": [...smallJvm, ...plainLogger].join(" "),

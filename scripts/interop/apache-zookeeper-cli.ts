@@ -1,6 +1,7 @@
 /**
- * Runs Apache ZooKeeper by hand: `node scripts/interop/apache-zookeeper-cli.ts [--servers N] [--ports P1,P2,…] [--folder DIR]` starts the
- * servers, prints how to reach them and who leads, and ends them at Ctrl-C.
+ * Runs Apache ZooKeeper by hand:
+ * `node scripts/interop/apache-zookeeper-cli.ts [--servers N] [--ports P1,P2,…] [--folder DIR]` starts the servers,
+ * prints how to reach them and who leads, and ends them at Ctrl-C.
  */
 import { once } from "node:events";
 import { parseArgs } from "node:util";

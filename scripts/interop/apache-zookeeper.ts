@@ -1,6 +1,6 @@
 /**
- * Runs Apache ZooKeeper servers on loopback. The contract suite and the benchmarks compare storm-lab's servers with them, and mixed
- * ensembles contain both.
+ * Runs Apache ZooKeeper servers on loopback. The contract suite and the benchmarks compare storm-lab's servers with
+ * them, and mixed ensembles contain both.
  */
 
 import { type ChildProcess, spawn } from "node:child_process";
@@ -52,8 +52,8 @@ export interface ApacheServer {
   /** Starts the process. `waitUntilServing` waits until it answers. */
   start(): void;
   /**
-   * Resolves when the server answers clients. Rejects after `deadlineMs` (default 30 s), or when the process ends, with the last lines of
-   * its log.
+   * Resolves when the server answers clients. Rejects after `deadlineMs` (default 30 s), or when the process ends,
+   * with the last lines of its log.
    */
   waitUntilServing(deadlineMs?: number): Promise<void>;
   /** Sends SIGKILL. Resolves when the process has ended. */

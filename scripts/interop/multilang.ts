@@ -1,4 +1,7 @@
-/** Installs other people's multilang adapters: Storm's own for Python, Ruby and JavaScript, and streamparse with pystorm. */
+/**
+ * Installs other people's multilang adapters: Storm's own for Python, Ruby and JavaScript,
+ * and streamparse with pystorm.
+ */
 import { readdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { createRealRuntime } from "../../src/runtime/index.ts";
@@ -18,6 +21,7 @@ export async function unpackStormAdapters(directory: string): Promise<void> {
 
 /** Returns the folder with streamparse's commands, `sparse` and `streamparse_run`, and a `python3` that has it. */
 export async function installStreamparse(): Promise<string> {
-  // streamparse needs two packages that it does not declare: pkg_resources for versions, and msgpack, which pystorm then uses.
+  // streamparse needs two packages that it does not declare: pkg_resources for versions, and msgpack,
+  // which pystorm then uses.
   return dirname(await installPythonPackages("streamparse", "5.0.1", ["setuptools==69.5.1", "msgpack==1.2.4"]));
 }

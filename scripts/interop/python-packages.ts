@@ -9,7 +9,10 @@ import { timeouts } from "../../test/kit/timeouts.ts";
 
 const run = promisify(execFile);
 
-/** Returns a Python interpreter that has the packages. The first call on a machine installs them with the ordinary `pip`. */
+/**
+ * Returns a Python interpreter that has the packages.
+ * The first call on a machine installs them with the ordinary `pip`.
+ */
 export async function installPythonPackages(
   name: string,
   version: string,
@@ -30,8 +33,8 @@ export async function installPythonPackages(
     const args = [...pip, "--disable-pip-version-check", `${name}==${version}`, ...further];
     await run("python3", args, { timeout: timeouts.job });
     await writeFile(join(work, "installed"), "");
-    // The environment's commands contain the path of their folder, so the folder must not move. Two runs may install at the same time; the
-    // first to finish wins. A cleanup may have left a link to nothing.
+    // The environment's commands contain the path of their folder, so the folder must not move.
+    // Two runs may install at the same time; the first to finish wins. A cleanup may have left a link to nothing.
     if (!(await isPresent())) await rm(folder, { force: true });
     await symlink(work, folder);
   } catch (error) {

@@ -1,6 +1,7 @@
 /**
- * Records how Apache Storm's own schedulers place topologies on small clusters. `node scripts/interop/storm-schedules.ts` writes the
- * fixture of test/unit/storm/scheduler again, by test/interop/schedule/storm-schedules.java. It needs Java and Maven.
+ * Records how Apache Storm's own schedulers place topologies on small clusters.
+ * `node scripts/interop/storm-schedules.ts` writes the fixture of test/unit/storm/scheduler again,
+ * by test/interop/schedule/storm-schedules.java. It needs Java and Maven.
  */
 
 import { execFile } from "node:child_process";

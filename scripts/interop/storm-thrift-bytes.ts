@@ -1,6 +1,7 @@
 /**
- * Records the Thrift bytes that Apache Storm's own classes write. `node scripts/interop/storm-thrift-bytes.ts` writes the fixtures of
- * test/unit/platform/wire/thrift again, by test/interop/thrift/golden-bytes.java. It needs Java and Maven.
+ * Records the Thrift bytes that Apache Storm's own classes write. `node scripts/interop/storm-thrift-bytes.ts` writes
+ * the fixtures of test/unit/platform/wire/thrift again, by test/interop/thrift/golden-bytes.java.
+ * It needs Java and Maven.
  */
 
 import { execFile } from "node:child_process";

@@ -15,8 +15,8 @@ export interface ShellRun {
 }
 
 /**
- * Types `commands` into one shell that is connected to `server`, then quits it. After `deadlineMs` the shell is killed, and the code is
- * null.
+ * Types `commands` into one shell that is connected to `server`, then quits it.
+ * After `deadlineMs` the shell is killed, and the code is null.
  */
 export async function runZooKeeperMain(
   server: string,

@@ -15,7 +15,10 @@ const operators: Readonly<Record<string, string>> = {
   ...{ "&&": "||", "||": "&&", "+": "-", "-": "+", "+=": "-=", "-=": "+=" },
 };
 
-/** Returns every change of an operator or a boolean, every `if` that never holds, and every call whose statement is left out. */
+/**
+ * Returns every change of an operator or a boolean, every `if` that never holds, and every call whose
+ * statement is left out.
+ */
 export function findMutants(source: string): Mutant[] {
   const tree = ts.createSourceFile("source.ts", source, ts.ScriptTarget.Latest, true);
   const mutants: Mutant[] = [];

@@ -48,7 +48,9 @@ async function bundle(root: string, options: BuildOptions) {
   return { code: (outputFiles[0]?.text ?? "").replaceAll("<!--", "\\x3c!--"), inputs: metafile?.inputs ?? {} };
 }
 
-/** Puts a browser's means in the place of Node's modules. The simulated world imports the others, but never calls them. */
+/**
+ * Puts a browser's means in the place of Node's modules. The simulated world imports the others, but never calls them.
+ */
 function browserShimsPlugin(root: string): Plugin {
   const resolveShim = (name: string) => join(root, "scripts", "playground", name);
   const packages: Readonly<Record<string, string>> = { "node:buffer": "buffer", "node:path": "path-browserify" };

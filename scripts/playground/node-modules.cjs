@@ -1,6 +1,6 @@
 /**
- * Stands for all of Node's modules in the playground, and has what the simulated daemons call. This is CommonJS, so that other names may
- * be imported, too. They are undefined.
+ * Stands for all of Node's modules in the playground, and has what the simulated daemons call.
+ * This is CommonJS, so that other names may be imported, too. They are undefined.
  */
 const { Buffer } = require("buffer");
 const { gunzipSync, gzipSync, inflateSync } = require("fflate");

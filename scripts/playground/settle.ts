@@ -1,7 +1,7 @@
 /**
- * Takes the place of src/runtime/real/settle.ts in a browser, which has no `process.nextTick`. A browser lets all promises settle
- * after each listener of an event. So one message to many listeners gives many settled turns. Source: HTML, "clean up after running
- * script".
+ * Takes the place of src/runtime/real/settle.ts in a browser, which has no `process.nextTick`.
+ * A browser lets all promises settle after each listener of an event.
+ * So one message to many listeners gives many settled turns. Source: HTML, "clean up after running script".
  */
 
 const listeners = 256;

@@ -1,6 +1,7 @@
 /**
- * Bundles the program and the package. They share chunks, so that a topology and the program that runs it meet in the same classes. Most
- * packages stay outside; a role that is imported lazily stays a chunk of its own. An entry point is an ES module that loads its chunk.
+ * Bundles the program and the package. They share chunks, so that a topology and the program that runs it meet in
+ * the same classes. Most packages stay outside; a role that is imported lazily stays a chunk of its own.
+ * An entry point is an ES module that loads its chunk.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";

@@ -1,6 +1,7 @@
 /**
- * Turns a chunk of esbuild, an ES module, into a script that V8 can cache and `loader.ts` can run. Each line keeps its number, so the
- * source map stays valid. An import becomes a constant, so no module may change a variable that it exports.
+ * Turns a chunk of esbuild, an ES module, into a script that V8 can cache and `loader.ts` can run.
+ * Each line keeps its number, so the source map stays valid.
+ * An import becomes a constant, so no module may change a variable that it exports.
  */
 import { Script } from "node:vm";
 import { type Export, type Import, init, parse } from "es-module-lexer";

@@ -1,7 +1,7 @@
 /**
- * Keeps V8's bytecode of the chunks that a command has loaded, in one file for each command. It is taken after the command has run, so it
- * includes the functions that were called; Node's own compile cache has only the top level of each file. The cache is optional: a folder
- * that cannot be written, or a file that V8 rejects, costs only time.
+ * Keeps V8's bytecode of the chunks that a command has loaded, in one file for each command. It is taken after the
+ * command has run, so it includes the functions that were called; Node's own compile cache has only the top level of
+ * each file. The cache is optional: a folder that cannot be written, or a file that V8 rejects, costs only time.
  */
 import type { Script } from "node:vm";
 

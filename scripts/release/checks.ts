@@ -1,4 +1,6 @@
-/** Checks each file of a release outside the clone. A check throws if it fails, and otherwise returns what it has shown. */
+/**
+ * Checks each file of a release outside the clone. A check throws if it fails, and otherwise returns what it has shown.
+ */
 import assert from "node:assert/strict";
 import { globSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -21,7 +23,10 @@ export function checkExecutable(file: string, folder: string, version: string, a
   return arch === process.arch ? checkCommand(file, folder, version) : `it is for ${arch}, and was not run`;
 }
 
-/** Unpacks a bundle with the system's tar or unzip. A bundle for another system cannot run here, so only its Node is looked at. */
+/**
+ * Unpacks a bundle with the system's tar or unzip.
+ * A bundle for another system cannot run here, so only its Node is looked at.
+ */
 export function checkBundle(file: string, folder: string, version: string, system: string): string {
   if (file.endsWith(".zip")) runTool("unzip", ["-q", file], folder);
   else runTool("tar", ["xzf", file], folder);

@@ -1,6 +1,7 @@
 /**
- * Makes labs/02-word-count/text/text.txt.br: a novel, the yearly addresses of the United States' presidents up to 1900 and four Chinese
- * classics, in lines of at most 78 characters. Run it with `node scripts/text/make-text.ts`; npm and tar fetch the texts.
+ * Makes labs/02-word-count/text/text.txt.br: a novel, the yearly addresses of the United States' presidents
+ * up to 1900 and four Chinese classics, in lines of at most 78 characters.
+ * Run it with `node scripts/text/make-text.ts`; npm and tar fetch the texts.
  */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,6 +1,6 @@
 /**
- * Installs what the tests under Wine and those of old Storms need, from Debian, npm, conda-forge and Maven Central. Each part stays in the
- * system's temporary folder for later runs.
+ * Installs what the tests under Wine and those of old Storms need, from Debian, npm, conda-forge and Maven Central.
+ * Each part stays in the system's temporary folder for later runs.
  */
 
 import { createHash } from "node:crypto";

@@ -9,7 +9,10 @@ const clusterFileCommands: ReadonlySet<string> = new Set(["init", "up", "status"
 /** These keys of `--conf` do so, too. Others are a topology's. */
 const addressKeys = /^(nimbus|drpc|storm\.zookeeper)\./;
 
-/** Returns the command line with the address options in `options` that its command takes. One that has such options already stays. */
+/**
+ * Returns the command line with the address options in `options` that its command takes.
+ * One that has such options already stays.
+ */
 export function withClusterOptions(
   commandLine: string,
   options: ParsedInput["options"],
@@ -32,7 +35,10 @@ export function withClusterOptions(
   return words.toSpliced(subcommand === undefined ? 2 : 3, 0, ...added).join(" ");
 }
 
-/** Returns the options of a typed command as hints need them. Paths are absolute, since a hint may be typed later in another folder. */
+/**
+ * Returns the options of a typed command as hints need them.
+ * Paths are absolute, since a hint may be typed later in another folder.
+ */
 export function resolveHintOptions(
   name: string,
   options: ParsedInput["options"],

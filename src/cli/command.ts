@@ -1,6 +1,6 @@
 /**
- * Defines what a command is. Each command is one file in `commands/` and one line in `command-table.ts`. The file holds the texts for help,
- * and imports the code that does the work only when the command runs.
+ * Defines what a command is. Each command is one file in `commands/` and one line in `command-table.ts`.
+ * The file holds the texts for help, and imports the code that does the work only when the command runs.
  */
 
 import type { Language, Text } from "../platform/i18n/index.ts";
@@ -17,11 +17,17 @@ export interface CommandSpec {
   readonly helpGroup?: Text;
   /** True means that the command is not in the list, because only the program itself starts it. */
   readonly hidden?: boolean;
-  /** Help and docs/commands.md show them, and a test parses each. Hidden commands and commands without `run` may have none. */
+  /**
+   * Help and docs/commands.md show them, and a test parses each.
+   * Hidden commands and commands without `run` may have none.
+   */
   readonly examples?: readonly ExampleSpec[];
   readonly args?: readonly ArgumentSpec[];
   readonly options?: readonly OptionSpec[];
-  /** True means that the words after the first argument are passed on as `rest`, except options of the command in their long form. */
+  /**
+   * True means that the words after the first argument are passed on as `rest`, except options of the
+   * command in their long form.
+   */
   readonly takesRest?: boolean;
   /** True means that what follows the first argument is a command line for another program, and `rest` is all of it. */
   readonly takesLine?: boolean;
@@ -49,11 +55,14 @@ export type CompletionKind = "file" | "cluster" | "process" | "topology" | "erro
 
 export interface OptionSpec {
   /**
-   * Such as `-w, --workers <count>`, or `--background` for a switch. With `takesRest`, `--cluster [name]` may lack its value, which is then
-   * empty.
+   * Such as `-w, --workers <count>`, or `--background` for a switch.
+   * With `takesRest`, `--cluster [name]` may lack its value, which is then empty.
    */
   readonly flags: string;
-  /** Another program's spelling, such as zkCli's `-server`. It stands for the long flag, also if a global option is spelt the same. */
+  /**
+   * Another program's spelling, such as zkCli's `-server`.
+   * It stands for the long flag, also if a global option is spelt the same.
+   */
   readonly alias?: string;
   readonly summary: Text;
   /** Converts and checks the value. Without it the value is a string, or a boolean for a switch. */
@@ -66,7 +75,9 @@ export interface OptionSpec {
   readonly completes?: CompletionKind;
   /** True means that the option may be given several times, and its value is a list. */
   readonly repeatable?: boolean;
-  /** True means that the option stays in `rest`, and whoever gets `rest` reads it. Help and completion still show it. */
+  /**
+   * True means that the option stays in `rest`, and whoever gets `rest` reads it. Help and completion still show it.
+   */
   readonly passedOn?: boolean;
 }
 
@@ -120,16 +131,25 @@ export interface CommandContext {
   readonly stdout: Terminal;
   readonly stderr: Terminal;
   /**
-   * Aborted by the first Ctrl-C or SIGTERM, when the terminal is closed, and when nobody reads the output any more. The command then ends
-   * in an orderly way and returns, and the exit code tells of the interruption. A second Ctrl-C ends the process at once.
+   * Aborted by the first Ctrl-C or SIGTERM, when the terminal is closed, and when nobody reads the output any more.
+   * The command then ends in an orderly way and returns, and the exit code tells of the interruption.
+   * A second Ctrl-C ends the process at once.
    */
   readonly interrupted: AbortSignal;
-  /** For commands that run other people's code: `claim` is asked about each uncaught error before it ends the process. */
+  /**
+   * For commands that run other people's code: `claim` is asked about each uncaught error before it ends the process.
+   */
   claimErrors(claim: ErrorClaim): void;
   /** For the same commands: `claim` is called when such code ends the process. Null takes it back. */
   claimExit(claim: ExitClaim | null): void;
-  /** Adds to a command line the options that lead to the cluster of this command, or to `cluster`. Null means the only one. */
+  /**
+   * Adds to a command line the options that lead to the cluster of this command, or to `cluster`.
+   * Null means the only one.
+   */
   formatCommand(commandLine: string, cluster?: string | null): string;
-  /** Opens the real runtime of this process. It may be called only once. `name` is the process's name in logs, such as `nimbus`. */
+  /**
+   * Opens the real runtime of this process. It may be called only once.
+   * `name` is the process's name in logs, such as `nimbus`.
+   */
   openRuntime(options: Omit<RealRuntimeOptions, "self">): Runtime;
 }

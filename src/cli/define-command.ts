@@ -1,4 +1,7 @@
-/** Infers the types of a command's arguments and options from their declaration. `parse-input.ts` makes values of these types. */
+/**
+ * Infers the types of a command's arguments and options from their declaration.
+ * `parse-input.ts` makes values of these types.
+ */
 import type { ArgumentSpec, CommandContext, CommandSpec, OptionSpec, ValueType } from "./command.ts";
 
 /** What `run` gets. `Arg` and `Option` are unions of declarations. */
@@ -43,8 +46,8 @@ interface Declaration<Name, Arg, Option, Sub>
 }
 
 /**
- * Declares a command whose `run` gets typed values. If `run` calls a function that takes a `CommandInput` of this command, write the return
- * type of `run`. Otherwise the type of the command would depend on itself.
+ * Declares a command whose `run` gets typed values. If `run` calls a function that takes a `CommandInput` of this
+ * command, write the return type of `run`. Otherwise the type of the command would depend on itself.
  */
 export function defineCommand<
   const Name extends string,

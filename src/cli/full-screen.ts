@@ -1,4 +1,6 @@
-/** Decides whether a command may fill the terminal, and in which colours. It also gives the terminal back at the end. */
+/**
+ * Decides whether a command may fill the terminal, and in which colours. It also gives the terminal back at the end.
+ */
 import type { CommandContext } from "./command.ts";
 
 /** Returns true if a person looks at the terminal, and keys can be read. */

@@ -1,4 +1,7 @@
-/** Turns Ctrl-C, SIGTERM, a closed terminal and a reader that has gone away into one AbortSignal for the running command. */
+/**
+ * Turns Ctrl-C, SIGTERM, a closed terminal and a reader that has gone away into one AbortSignal for
+ * the running command.
+ */
 export interface Interruption {
   readonly signal: AbortSignal;
   /** The exit code for the interruption, by the shell's convention. Undefined means that there was none. */
@@ -6,8 +9,8 @@ export interface Interruption {
 }
 
 /**
- * A shell, npm and the launcher may each pass on the same Ctrl-C. Signals within this time count as one press. A person's second press
- * comes later.
+ * A shell, npm and the launcher may each pass on the same Ctrl-C. Signals within this time count as one press.
+ * A person's second press comes later.
  */
 const samePressMs = 300;
 
@@ -37,7 +40,8 @@ export function watchForInterruption(
   };
   process.on("SIGINT", () => interrupt(interruptedExitCode));
   process.on("SIGTERM", () => interrupt(terminatedExitCode));
-  // The shell, the kernel and each failed write all tell of the same closed terminal, so none of them counts as a second press.
+  // The shell, the kernel and each failed write all tell of the same closed terminal, so none of them
+  // counts as a second press.
   let timeout: AbortSignal | null = null;
   const hangUp = (): void => {
     if (timeout !== null) return;
@@ -45,7 +49,8 @@ export function watchForInterruption(
     timeout.addEventListener("abort", () => endNow(hangupExitCode));
     if (exitCode === undefined) interrupt(hangupExitCode);
   };
-  // Node removes the effect of nohup. A program that does not write to a terminal can ignore that the terminal is closed.
+  // Node removes the effect of nohup.
+  // A program that does not write to a terminal can ignore that the terminal is closed.
   process.on("SIGHUP", process.stdout.isTTY === true ? hangUp : () => {});
   process.stdout.on("error", (error: NodeJS.ErrnoException) => {
     if (isHangup(process.stdout, error)) return hangUp();
@@ -66,8 +71,8 @@ export function watchForInterruption(
 }
 
 /**
- * Lets a closed terminal end the process at once, from now on. It is for a command that has nothing to clean up, and that runs user
- * code: a listener is never called while that code does not return.
+ * Lets a closed terminal end the process at once, from now on. It is for a command that has nothing to clean up,
+ * and that runs user code: a listener is never called while that code does not return.
  */
 export function exitAtHangup(process: NodeJS.Process): void {
   if (process.stdout.isTTY === true) process.removeAllListeners("SIGHUP");

@@ -80,12 +80,17 @@ function formatCommand(commandLine: string, cluster?: string | null): string {
   return isThroughNpm ? withShellCommand(command) : command;
 }
 
-/** A user who starts storm-lab through npm may have no command of that name. Everybody else has just typed one, or an alias. */
+/**
+ * A user who starts storm-lab through npm may have no command of that name.
+ * Everybody else has just typed one, or an alias.
+ */
 function withShellCommand(commandLine: string): string {
   return commandLine.replace(/^storm-lab(?= )/, () => getShellCommand());
 }
 
-/** Tells a person once what Ctrl-C does. A process that storm-lab has started leaves this to the one in the foreground. */
+/**
+ * Tells a person once what Ctrl-C does. A process that storm-lab has started leaves this to the one in the foreground.
+ */
 function printCtrlCNotice(): void {
   if (interruption.exitCode !== interruptedExitCode || !stderr.interactive) return;
   stderr.write(`\n${getCommandTranslator({ globals: errorGlobals })("stopping")}\n`);

@@ -1,4 +1,7 @@
-/** Converts the text of arguments and options to their declared types. `define-command.ts` has the same rules for the compiler. Pure. */
+/**
+ * Converts the text of arguments and options to their declared types.
+ * `define-command.ts` has the same rules for the compiler. Pure.
+ */
 import type { ArgumentSpec, CommandSpec, OptionSpec, ParsedInput } from "./command.ts";
 
 /** A value as commander gives it. */

@@ -35,8 +35,9 @@ export interface Invocation {
 }
 
 /**
- * Returns the command that `words` call. Returns undefined if they only asked for help, which was printed. Throws `SL-USAGE`, with the most
- * similar known word if there is one. Throws `SL-COMMAND-VALUE` for a value that does not fit its declaration.
+ * Returns the command that `words` call. Returns undefined if they only asked for help, which was printed.
+ * Throws `SL-USAGE`, with the most similar known word if there is one.
+ * Throws `SL-COMMAND-VALUE` for a value that does not fit its declaration.
  */
 export async function parseCommandLine(
   argv: readonly string[],

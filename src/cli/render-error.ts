@@ -1,4 +1,7 @@
-/** Prints an error for people in three lines (what, why, what to try), and for programs as JSON. A stack comes only if it was asked for. */
+/**
+ * Prints an error for people in three lines (what, why, what to try), and for programs as JSON.
+ * A stack comes only if it was asked for.
+ */
 
 import {
   bugError,

@@ -1,6 +1,6 @@
 /**
- * Puts the words of a command line into the order in which commander understands them. What stands behind the file of a program or a
- * topology belongs to that, as it was typed. So does the line of `storm-lab ssh node2 df -h`. Pure.
+ * Puts the words of a command line into the order in which commander understands them. What stands behind the file of a
+ * program or a topology belongs to that, as it was typed. So does the line of `storm-lab ssh node2 df -h`. Pure.
  */
 import type { CommandSpec, OptionSpec, ParsedInput } from "./command.ts";
 import { globalOptionSpecs } from "./global-options.ts";
@@ -33,8 +33,8 @@ export function reorderArgs(argv: readonly string[], table: readonly CommandSpec
 }
 
 /**
- * Turns `help lab start` into `lab start --help`, since commander's `help` takes only one name. Before a name that does not exist, it only
- * removes `help`. So the name gets the usual error, with the most similar command.
+ * Turns `help lab start` into `lab start --help`, since commander's `help` takes only one name. Before a name that does
+ * not exist, it only removes `help`. So the name gets the usual error, with the most similar command.
  */
 export function rewriteHelpArgs(argv: readonly string[], table: readonly CommandSpec[]): readonly string[] {
   const above = findCommand(argv, table);
@@ -66,8 +66,8 @@ export function expandAliases(argv: readonly string[], table: readonly CommandSp
 }
 
 /**
- * Finds the word that stands where only a subcommand may, with the names that it could mean. Commander would call it an argument too many,
- * if the command also runs without a subcommand.
+ * Finds the word that stands where only a subcommand may, with the names that it could mean.
+ * Commander would call it an argument too many, if the command also runs without a subcommand.
  */
 export function findUnknownSubcommand(argv: readonly string[], table: readonly CommandSpec[]) {
   const { name, spec } = findCommand(argv, table);
@@ -77,7 +77,10 @@ export function findUnknownSubcommand(argv: readonly string[], table: readonly C
   return word === undefined || word.startsWith("-") ? null : { word, names: spec.subcommands.map((sub) => sub.name) };
 }
 
-/** Finds options that the file's program got because they stand behind it in their short form. Returns each with its long form. */
+/**
+ * Finds options that the file's program got because they stand behind it in their short form.
+ * Returns each with its long form.
+ */
 export function findMisplacedShortOptions({
   spec,
   input,

@@ -14,13 +14,18 @@ export function onPath(program: string, folders = listPathFolders(process.env)):
   return folders.flatMap((folder) => listProgramFiles(join(folder, program))).find(existsSync) ?? null;
 }
 
-/** Returns true if the user's shell finds `storm-lab`. npm and npx add folders to PATH that only their own children see. */
+/**
+ * Returns true if the user's shell finds `storm-lab`. npm and npx add folders to PATH that only their own children see.
+ */
 export function isUserCommand(path = process.env.PATH ?? ""): boolean {
   const own = listPathFolders({ PATH: path }).filter((folder) => !`${folder}/`.includes("/node_modules/"));
   return onPath("storm-lab", own) !== null;
 }
 
-/** Returns what starts storm-lab in the user's shell, in any folder. It is never npx, which would ask the npm registry for the name. */
+/**
+ * Returns what starts storm-lab in the user's shell, in any folder.
+ * It is never npx, which would ask the npm registry for the name.
+ */
 export function getShellCommand(): string {
   return isUserCommand() ? "storm-lab" : formatTypedCommand(listTypedCommand(getProgramFile()), process.env);
 }

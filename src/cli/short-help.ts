@@ -1,4 +1,7 @@
-/** Writes what `storm-lab help` shows: the commands that most people need, on one screen of 24 lines and 80 columns. Pure. */
+/**
+ * Writes what `storm-lab help` shows: the commands that most people need, on one screen of 24 lines
+ * and 80 columns. Pure.
+ */
 import type { Language, Text } from "../platform/i18n/index.ts";
 import { helpGroups, helpTexts } from "./help-texts.ts";
 

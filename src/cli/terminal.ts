@@ -10,8 +10,8 @@ const hideCursor = "\u001b[?25l";
 const showCursor = "\u001b[?25h";
 
 /**
- * Colours are on for a terminal, unless NO_COLOR is set or `allowColours` is false. FORCE_COLOR turns them on elsewhere. Writing does
- * nothing after the reader has gone.
+ * Colours are on for a terminal, unless NO_COLOR is set or `allowColours` is false.
+ * FORCE_COLOR turns them on elsewhere. Writing does nothing after the reader has gone.
  */
 export function openTerminal(stream: NodeJS.WriteStream, allowColours: boolean): Terminal {
   // Other people's code may replace `stream.write`, and so may storm-lab.

@@ -26,7 +26,10 @@ const commanderMessages: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** The commands of `storm` that have another name in storm-lab, with their arguments. Source: Storm's `bin/storm.py`, 2.8. */
+/**
+ * The commands of `storm` that have another name in storm-lab, with their arguments.
+ * Source: Storm's `bin/storm.py`, 2.8.
+ */
 const stormsCommands: Readonly<Record<string, string>> = {
   jar: "submit APP.jar CLASS",
   "drpc-client": "drpc call FUNCTION ARGUMENT",
@@ -36,8 +39,8 @@ const stormsCommands: Readonly<Record<string, string>> = {
 };
 
 /**
- * `message` is commander's message, with its suggestion on a second line. `commanderCode` is the code of commander's error. `names` are
- * the names of the command that was understood, if any.
+ * `message` is commander's message, with its suggestion on a second line.
+ * `commanderCode` is the code of commander's error. `names` are the names of the command that was understood, if any.
  */
 export function usageError(message: string, commanderCode: string, names: readonly string[]): StormLabError {
   const isHelp = commanderCode === "commander.help";

@@ -1,6 +1,6 @@
 /**
- * Catches, line by line, what other people's code prints in this process. storm-lab itself writes to the terminal past this catch. So
- * printed lines do not mix with a table on the screen, nor with JSON for other programs.
+ * Catches, line by line, what other people's code prints in this process. storm-lab itself writes to the terminal past
+ * this catch. So printed lines do not mix with a table on the screen, nor with JSON for other programs.
  */
 import { createLineSplitter } from "../runtime/index.ts";
 

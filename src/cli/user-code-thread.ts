@@ -1,4 +1,7 @@
-/** Prepares a thread that tries a user's code once. The first thread sends one message, gets an answer, and ends the thread. */
+/**
+ * Prepares a thread that tries a user's code once. The first thread sends one message, gets an answer,
+ * and ends the thread.
+ */
 import { parentPort, workerData } from "node:worker_threads";
 import { must } from "../platform/base/index.ts";
 import { Channel, createRealRuntime, getSelfCommand, startLoopWatchdog } from "../runtime/index.ts";
@@ -15,7 +18,10 @@ interface ThreadGuard {
   onHang(here: Error): void;
 }
 
-/** The channel receives only one message. It then keeps the thread alive no longer, so code that waits for nothing ends the thread. */
+/**
+ * The channel receives only one message. It then keeps the thread alive no longer, so code that waits for
+ * nothing ends the thread.
+ */
 export function connectToFirstThread<Remote, Local extends object>(): Channel<Remote, Local> {
   const port = must(parentPort, "a channel to the first thread");
   return new Channel({

@@ -1,6 +1,6 @@
 /**
- * The table of a server's connections bounds their number and checks them regularly. When the table is full, the connection that has been
- * silent longest makes room for a new one, so idle clients keep nobody out.
+ * The table of a server's connections bounds their number and checks them regularly. When the table is full,
+ * the connection that has been silent longest makes room for a new one, so idle clients keep nobody out.
  */
 
 import { RequestBufferBudget } from "./request-buffer-budget.ts";
@@ -137,7 +137,10 @@ export class ConnectionTable {
     this.#checkTimer = this.#runtime.timers.every(this.#options.checkIntervalMs, () => this.#checkConnections());
   }
 
-  /** Makes room for one more connection. Returns false if all clients wait for answers, and `newcomer` has to go. The log tells both. */
+  /**
+   * Makes room for one more connection. Returns false if all clients wait for answers, and `newcomer` has to go.
+   * The log tells both.
+   */
   admit(newcomer: Pick<Socket, "remoteAddress" | "remotePort">): boolean {
     const { connectionsMax } = this.#options;
     while (this.#connections.size >= connectionsMax) {

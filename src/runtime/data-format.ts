@@ -1,4 +1,7 @@
-/** Each kind of data that storm-lab stores has a format number. Raise it with any change that a released version would misread. */
+/**
+ * Each kind of data that storm-lab stores has a format number.
+ * Raise it with any change that a released version would misread.
+ */
 import { defineError, exitCodes } from "../platform/base/index.ts";
 
 export const dataFormats = {
@@ -10,7 +13,10 @@ export const dataFormats = {
   classRecord: 1,
 } as const;
 
-/** Throws SL-DATA-FORMAT unless `found` is this version's number, or its text. `place` names the file or database, without a password. */
+/**
+ * Throws SL-DATA-FORMAT unless `found` is this version's number, or its text.
+ * `place` names the file or database, without a password.
+ */
 export function requireDataFormat(kind: keyof typeof dataFormats, found: unknown, place: string): void {
   const format = String(found).trim();
   const known = dataFormats[kind];

@@ -3,8 +3,8 @@ import { dirname, join } from "../platform/base/paths.ts";
 import type { FileSystem, Runtime } from "./runtime.ts";
 
 /**
- * Returns the files below `folder`, relative to it, depth first and in the order of their names. Symbolic links are followed. A missing
- * folder has no files. Files and folders whose name is `excluded` are left out at every depth.
+ * Returns the files below `folder`, relative to it, depth first and in the order of their names. Symbolic links
+ * are followed. A missing folder has no files. Files and folders whose name is `excluded` are left out at every depth.
  */
 export async function listFiles(fs: FileSystem, folder: string, excluded: string | null = null): Promise<string[]> {
   if ((await fs.stat(folder))?.kind !== "directory") return [];
@@ -32,7 +32,10 @@ export interface TemporaryFolder extends AsyncDisposable {
   readonly path: string;
 }
 
-/** Creates an empty folder in the temporary directory, for its owner alone (0700). The name is `prefix` and 16 random digits. */
+/**
+ * Creates an empty folder in the temporary directory, for its owner alone (0700).
+ * The name is `prefix` and 16 random digits.
+ */
 export async function createTemporaryFolder(
   { fs, random }: Pick<Runtime, "fs" | "random">,
   prefix: string,

@@ -1,6 +1,7 @@
 /**
- * The Runtime is the only way to time, random numbers, sockets, files, databases, processes, threads and the log. `real/` implements it
- * with Node. `simulated/` implements it with virtual time, and with a network and disks that fail, all determined by one seed.
+ * The Runtime is the only way to time, random numbers, sockets, files, databases, processes, threads and the log.
+ * `real/` implements it with Node. `simulated/` implements it with virtual time, and with a network and disks that
+ * fail, all determined by one seed.
  */
 
 export {

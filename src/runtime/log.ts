@@ -1,4 +1,6 @@
-/** Log lines: one line each, levels, plain text for people and JSON for programs. Where they go is the sink's matter. */
+/**
+ * Log lines: one line each, levels, plain text for people and JSON for programs. Where they go is the sink's matter.
+ */
 
 import { escapeControls } from "../platform/base/index.ts";
 import type { Log, LogLevel } from "./runtime.ts";

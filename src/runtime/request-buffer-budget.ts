@@ -1,6 +1,6 @@
 /**
- * Bounds the unfinished requests of all of a server's connections together. Above the bound, one connection at a time may finish its
- * request; the others are read again when there is room.
+ * Bounds the unfinished requests of all of a server's connections together.
+ * Above the bound, one connection at a time may finish its request; the others are read again when there is room.
  */
 export class RequestBufferBudget<C extends { resume(): void }> {
   readonly #max: number;

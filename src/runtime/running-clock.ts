@@ -2,8 +2,9 @@
 import type { Clock } from "./runtime.ts";
 
 /**
- * A monotonic clock that skips pauses of this process, such as the sleep of a laptop that runs virtual machines. Whoever was paused has
- * heard nothing, so that time says nothing about the others. The clock has no timer: its owner must read it once in each period.
+ * A monotonic clock that skips pauses of this process, such as the sleep of a laptop that runs virtual machines.
+ * Whoever was paused has heard nothing, so that time says nothing about the others.
+ * The clock has no timer: its owner must read it once in each period.
  *
  * @example
  * const clock = new RunningClock(runtime.clock, monitorMs);

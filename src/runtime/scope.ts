@@ -1,4 +1,7 @@
-/** A scope owns resources, timers and background tasks, and ends them together. Trio's nurseries and Go's errgroup are the models. */
+/**
+ * A scope owns resources, timers and background tasks, and ends them together.
+ * Trio's nurseries and Go's errgroup are the models.
+ */
 import { getErrorMessage } from "../platform/base/index.ts";
 import type { Log, Timer, Timers } from "./runtime.ts";
 
@@ -11,8 +14,9 @@ export interface RunningDaemon {
 }
 
 /**
- * Closing has three steps. The signal is aborted and the timers are cancelled, at once. The resources are closed, the last one first.
- * Then the tasks are awaited; so a task must end when the signal is aborted, or when the resource that it waits for is closed.
+ * Closing has three steps. The signal is aborted and the timers are cancelled, at once.
+ * The resources are closed, the last one first. Then the tasks are awaited; so a task must end when the signal is
+ * aborted, or when the resource that it waits for is closed.
  *
  * @example
  * const scope = new Scope(runtime);
@@ -48,15 +52,18 @@ export class Scope implements AsyncDisposable {
   }
 
   /**
-   * Settles when the scope has closed. It rejects with the first error of a task, or else of a resource. If nobody has asked for it by
-   * then, a task's error goes to the log.
+   * Settles when the scope has closed. It rejects with the first error of a task, or else of a resource.
+   * If nobody has asked for it by then, a task's error goes to the log.
    */
   get ended(): Promise<void> {
     this.#isWatched = true;
     return this.#ended;
   }
 
-  /** Returns `resource`, and closes it with the scope. If it comes too late, it is closed at once, and the signal's reason is thrown. */
+  /**
+   * Returns `resource`, and closes it with the scope.
+   * If it comes too late, it is closed at once, and the signal's reason is thrown.
+   */
   own<T>(resource: T, close: (resource: T) => unknown): T {
     this.defer(() => close(resource));
     return resource;
@@ -81,7 +88,10 @@ export class Scope implements AsyncDisposable {
     this.#resources.defer(run);
   }
 
-  /** Runs `task` in the background, unless the scope is closing. If it fails, the scope fails. It must not await `close`. */
+  /**
+   * Runs `task` in the background, unless the scope is closing. If it fails, the scope fails.
+   * It must not await `close`.
+   */
   spawn(task: () => unknown): void {
     if (!this.signal.aborted) this.#track(runTask(task).catch((error: unknown) => this.fail(error)));
   }
@@ -103,8 +113,8 @@ export class Scope implements AsyncDisposable {
   }
 
   /**
-   * Runs the task that opens the scope's resources, and returns its result. If it fails, or if the scope is closed meanwhile, this
-   * rejects once everything is closed.
+   * Runs the task that opens the scope's resources, and returns its result.
+   * If it fails, or if the scope is closed meanwhile, this rejects once everything is closed.
    */
   async start<T>(open: () => T | Promise<T>): Promise<T> {
     this.signal.throwIfAborted();
@@ -117,13 +127,18 @@ export class Scope implements AsyncDisposable {
     return opening;
   }
 
-  /** Closes the scope, and lets `ended` reject. Once the scope is closing, an error is a consequence of that, and is dropped. */
+  /**
+   * Closes the scope, and lets `ended` reject.
+   * Once the scope is closing, an error is a consequence of that, and is dropped.
+   */
   fail(error: unknown): void {
     if (!this.signal.aborted) this.#taskErrors.push(error);
     this.#beginClose();
   }
 
-  /** Idempotent. Every resource is closed, even if another one fails to; then this rejects with the first such error. */
+  /**
+   * Idempotent. Every resource is closed, even if another one fails to; then this rejects with the first such error.
+   */
   async close(): Promise<void> {
     this.#beginClose();
     await this.#closed.promise;

@@ -5,7 +5,10 @@ import type { FileSystem, Runtime } from "./runtime.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Windows starts these without a shell's help, or with cmd's. Maven and npm have a script for `sh` beside their `.cmd` file. */
+/**
+ * Windows starts these without a shell's help, or with cmd's.
+ * Maven and npm have a script for `sh` beside their `.cmd` file.
+ */
 const windowsEndings = [".com", ".exe", ".bat", ".cmd"];
 
 /** Returns the folders in their order. Windows allows quotes around a folder. */

@@ -8,8 +8,8 @@ const diskCodes = ["ENOSPC", "EDQUOT"];
 const fileCodes = ["EMFILE", "ENFILE"];
 
 /**
- * Returns the shortage, with what the system said, found in the error or in one of its causes. Returns null if the error is of another
- * kind.
+ * Returns the shortage, with what the system said, found in the error or in one of its causes.
+ * Returns null if the error is of another kind.
  */
 export function toShortageError(error: unknown): StormLabError | null {
   for (let at = error; at instanceof Error; at = at.cause) {

@@ -1,4 +1,7 @@
-/** Says what this operating system offers. Other modules ask for the feature that they need, and not for the system's name. */
+/**
+ * Says what this operating system offers. Other modules ask for the feature that they need,
+ * and not for the system's name.
+ */
 import { isWindows } from "../platform/base/index.ts";
 
 export interface SystemFeatures {

@@ -1,28 +1,42 @@
-/** The part of the Runtime that gives a process more threads. They share nothing but the memory that they send to each other. */
+/**
+ * The part of the Runtime that gives a process more threads.
+ * They share nothing but the memory that they send to each other.
+ */
 
 export interface Threads {
   /** The cores that this process may use. */
   readonly cores: number;
-  /** Starts storm-lab's program for threads, with a Runtime of its own. `processes.parentChannel` is its end of the channel. */
+  /**
+   * Starts storm-lab's program for threads, with a Runtime of its own.
+   * `processes.parentChannel` is its end of the channel.
+   */
   start(options: ThreadOptions): Thread;
   /**
-   * Calls `woken` once, in a later turn: after a `notify` of this cell, or without one if the cell no longer holds `seen` now. Waiting does
-   * not keep a process alive.
+   * Calls `woken` once, in a later turn: after a `notify` of this cell, or without one if the cell no longer holds
+   * `seen` now. Waiting does not keep a process alive.
    */
   wait(cells: Int32Array, index: number, seen: number, woken: () => void): void;
   /** Wakes those who wait for this cell. Change the cell first. */
   notify(cells: Int32Array, index: number): void;
-  /** Tunes V8's compiler and its allocation for the path of a tuple, in all threads. Code that is loaded afterwards loads more slowly. */
+  /**
+   * Tunes V8's compiler and its allocation for the path of a tuple, in all threads.
+   * Code that is loaded afterwards loads more slowly.
+   */
   tuneCompiler(): void;
-  /** Returns the memory of this thread and its process, garbage included. Returns null if the simulated world has no memory. */
+  /**
+   * Returns the memory of this thread and its process, garbage included.
+   * Returns null if the simulated world has no memory.
+   */
   readMemory(): MemoryUsage | null;
   /** Collects all garbage of this thread. It takes the longer the more objects live: about a second for a gigabyte. */
   collectGarbage(): void;
-  /** Prints a line for another thread, as if code of this thread had printed it. The simulated world has no such output. */
+  /**
+   * Prints a line for another thread, as if code of this thread had printed it. The simulated world has no such output.
+   */
   print(stream: "stdout" | "stderr", line: string): void;
   /**
-   * Reports each call that works only in a process's first thread, until the returned function is called. The simulated world has no such
-   * calls.
+   * Reports each call that works only in a process's first thread, until the returned function is called.
+   * The simulated world has no such calls.
    */
   watchMainThreadCalls(listener: MainThreadCallListener): () => void;
 }

@@ -9,7 +9,10 @@ export interface WaitOptions {
   readonly intervalMs: number | ((waitedMs: number) => number);
   /** Counts from the start, or from the last progress. Infinity: only the check or the signal ends the wait. */
   readonly timeoutMs: number;
-  /** True means that the timeout factor does not apply, because the user or a protocol has set the timeout. Default false. */
+  /**
+   * True means that the timeout factor does not apply, because the user or a protocol has set the timeout.
+   * Default false.
+   */
   readonly isExact?: boolean;
   /** Read after each check. Whenever the value has changed, the timeout begins anew. */
   readonly progress?: () => number | string | null;
@@ -19,8 +22,9 @@ export interface WaitOptions {
 type NotYet = undefined | null | false;
 
 /**
- * Calls `check` until it returns something other than undefined, null or false, and returns that. Returns undefined after the timeout,
- * or when the signal is aborted: the caller knows which error helps then. It checks at least once. An error of `check` ends the wait.
+ * Calls `check` until it returns something other than undefined, null or false, and returns that.
+ * Returns undefined after the timeout, or when the signal is aborted: the caller knows which error helps then.
+ * It checks at least once. An error of `check` ends the wait.
  * Unless the timeout is exact, the last check begins after it. So one slow check does not use it up.
  *
  * @example

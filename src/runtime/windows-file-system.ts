@@ -2,7 +2,9 @@
 import { pause } from "./pause.ts";
 import { type FileSystem, FsError, type Timers } from "./runtime.ts";
 
-/** Windows refuses to replace or remove what is open. A reader, an indexer or a virus scanner holds a file for a moment. */
+/**
+ * Windows refuses to replace or remove what is open. A reader, an indexer or a virus scanner holds a file for a moment.
+ */
 const busy = { codes: ["EPERM", "EBUSY", "EACCES"], attempts: 40, firstPauseMs: 5, pauseMsMax: 100 };
 
 export function adaptToWindows(fs: FileSystem, timers: Timers): FileSystem {

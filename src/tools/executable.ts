@@ -20,8 +20,8 @@ export async function requireProgram({
 }
 
 /**
- * Returns the processor that the program is for, as `uname -m` names it. Returns null if it is no Linux program. Source: elf(5),
- * `e_machine`.
+ * Returns the processor that the program is for, as `uname -m` names it. Returns null if it is no Linux program.
+ * Source: elf(5), `e_machine`.
  */
 export async function readProcessorType({ fs }: Runtime, executable: string): Promise<string | null> {
   const header = Buffer.alloc(20);

@@ -1,6 +1,6 @@
 /**
- * Other people's programs on this machine: runs a tool, finds Java, fetches from Maven, and installs and starts Apache's software
- * (`apache/`). Both Java topologies and provisioning need these.
+ * Other people's programs on this machine: runs a tool, finds Java, fetches from Maven, and installs and starts
+ * Apache's software (`apache/`). Both Java topologies and provisioning need these.
  */
 export { addStormLabToPath } from "./add-to-path.ts";
 export { type ArtifactRequest, getAvailableArtifacts } from "./apache/available-artifacts.ts";

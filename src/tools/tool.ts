@@ -10,7 +10,10 @@ export interface ToolRun {
 
 const linesKept = 20;
 
-/** Returns null when this machine has no such program. `onLine` gets each line of both outputs at once. `env`: further variables. */
+/**
+ * Returns null when this machine has no such program. `onLine` gets each line of both outputs at once.
+ * `env`: further variables.
+ */
 export async function runTool(
   { processes }: Pick<Runtime, "processes">,
   program: string,

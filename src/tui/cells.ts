@@ -48,7 +48,9 @@ export function toPlainText(line: Line): string {
   return line.map(({ text }) => text).join("");
 }
 
-/** Colours only help: the views also show every style by a mark. A projector swallows dark grey (90) and faint text (2). */
+/**
+ * Colours only help: the views also show every style by a mark. A projector swallows dark grey (90) and faint text (2).
+ */
 const sgr: Readonly<Record<Theme, Readonly<Record<Style, string>>>> = {
   dark: {
     plain: "0",

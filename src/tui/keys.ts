@@ -1,4 +1,7 @@
-/** What keys do alike on the dashboard and on the class board: moving through rows, typing, and menus. This code is pure. */
+/**
+ * What keys do alike on the dashboard and on the class board: moving through rows, typing, and menus.
+ * This code is pure.
+ */
 import { displayWidth } from "../platform/i18n/index.ts";
 import { type Line, type Span, span } from "./cells.ts";
 

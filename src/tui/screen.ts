@@ -1,6 +1,6 @@
 /**
- * The terminal. Keys are read with blessed, and only this file uses that package. The output uses only sequences of ECMA-48 and xterm, so
- * no terminfo is needed.
+ * The terminal. Keys are read with blessed, and only this file uses that package.
+ * The output uses only sequences of ECMA-48 and xterm, so no terminfo is needed.
  */
 import program from "blessed/lib/program.js";
 

@@ -1,6 +1,6 @@
 /**
- * Each topology of the corpus says in a comment what `storm-lab check` must find: `// check: holds GUARANTEE`, `// check: unknown`, or
- * `// check: fails CAUSE in COMPONENT, …`.
+ * Each topology of the corpus says in a comment what `storm-lab check` must find:
+ * `// check: holds GUARANTEE`, `// check: unknown`, or `// check: fails CAUSE in COMPONENT, …`.
  */
 import assert from "node:assert/strict";
 import type { CheckReport } from "../../src/teaching/topology-check/index.ts";

@@ -1,4 +1,7 @@
-/** A DRPC function: how many different people follow those who have posted a page. With the argument `shuffle` it counts some twice. */
+/**
+ * A DRPC function: how many different people follow those who have posted a page.
+ * With the argument `shuffle` it counts some twice.
+ */
 import {
   BaseBasicBolt,
   BaseBatchBolt,

@@ -1,4 +1,7 @@
-/** Asks a state of Trident without a `groupBy`, so only one of its partitions answers. It has its own LocalCluster and LocalDRPC. */
+/**
+ * Asks a state of Trident without a `groupBy`, so only one of its partitions answers.
+ * It has its own LocalCluster and LocalDRPC.
+ */
 import { LocalCluster, LocalDRPC } from "storm-lab";
 import { FixedBatchSpout, MapGet, MemoryMapStateFactory, Sum, TridentTopology } from "storm-lab/trident";
 

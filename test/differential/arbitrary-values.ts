@@ -2,7 +2,10 @@
 import fc from "fast-check";
 import type { EncodedValue } from "./values.ts";
 
-/** Values that are easily confused. Some are equal in Java although they are written differently, and others only look alike. */
+/**
+ * Values that are easily confused. Some are equal in Java although they are written differently,
+ * and others only look alike.
+ */
 export const awkwardValues: readonly EncodedValue[] = [
   ...["a", "b", "", "1", "null", "[1]", "Aa", "BB", "词"],
   ...[null, true, 0, 1, -1, 1.5, 4_294_967_296],

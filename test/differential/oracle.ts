@@ -1,4 +1,7 @@
-/** Starts Apache Storm's LocalCluster in one Java process, and has it run descriptions. storm/Oracle.java is the other side. */
+/**
+ * Starts Apache Storm's LocalCluster in one Java process, and has it run descriptions.
+ * storm/Oracle.java is the other side.
+ */
 import { type ChildProcessWithoutNullStreams, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { globSync } from "node:fs";
@@ -60,7 +63,9 @@ export class Oracle implements AsyncDisposable {
     this.#closed = once(this.#java, "close");
   }
 
-  /** Returns Storm's outcome. Rejects if the run does not end, or if Java does. Calls beyond `runs` wait for their turn. */
+  /**
+   * Returns Storm's outcome. Rejects if the run does not end, or if Java does. Calls beyond `runs` wait for their turn.
+   */
   async run(suite: Pick<AnySuite, "javaClass">, description: unknown): Promise<Outcome<unknown>> {
     const id = ++this.#lastId;
     const answered = new Promise<Response>((resolve) => this.#pending.set(id, resolve));

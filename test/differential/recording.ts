@@ -23,7 +23,10 @@ export function readRecording(suite: AnySuite): Map<string, RecordedAnswer> {
   return new Map(answers.map((answer) => [answer.title, answer]));
 }
 
-/** Runs each example twice on Storm, and writes the answers. Throws if Storm does not agree with itself, since that is no example. */
+/**
+ * Runs each example twice on Storm, and writes the answers.
+ * Throws if Storm does not agree with itself, since that is no example.
+ */
 export async function writeRecording(oracle: Oracle, suite: AnySuite): Promise<void> {
   const record = async ([title, description]: [string, unknown]) => {
     const [outcome, again] = await Promise.all([oracle.run(suite, description), oracle.run(suite, description)]);

@@ -62,8 +62,9 @@ export async function searchDifferences(
 }
 
 /**
- * Returns the smallest description that still differs, with its mismatches. fast-check tries one candidate at a time, but a run on Storm
- * takes seconds. So each round asks fast-check which candidates come next, and runs them all at once.
+ * Returns the smallest description that still differs, with its mismatches.
+ * fast-check tries one candidate at a time, but a run on Storm takes seconds.
+ * So each round asks fast-check which candidates come next, and runs them all at once.
  */
 export async function shrinkDifference(oracle: StormSide, suite: AnySuite, seed: number): Promise<string> {
   const verdicts = new Map<string, Verdict | null>();

@@ -3,7 +3,10 @@ import type { Arbitrary } from "fast-check";
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 
-/** How a run has ended. `error`: the topology was refused, or a component threw. The message is only shown, never compared. */
+/**
+ * How a run has ended. `error`: the topology was refused, or a component threw.
+ * The message is only shown, never compared.
+ */
 export type Outcome<Result> = { readonly result: Result } | { readonly error: string };
 
 /** The parts of a result that are compared one by one, by a name such as `fate of row 3`. */
@@ -23,13 +26,16 @@ export interface Suite<Description, Result> {
   /** Returns what Storm determines of either side's result. It leaves out what depends on a race or on chance. */
   observe(description: Description, result: Result): Observations;
   /**
-   * Recognizes allowed differences. Each name is the id of a row in `differences/`. A test demands an example that shows each of them.
-   * Keep them narrow: whatever one accepts is hidden.
+   * Recognizes allowed differences. Each name is the id of a row in `differences/`.
+   * A test demands an example that shows each of them. Keep them narrow: whatever one accepts is hidden.
    */
   readonly allowed: Readonly<Record<string, (mismatch: Mismatch<Description, Result>) => boolean>>;
 }
 
-/** One observation that differs. If only one side ends with an error, `name` is `error`, and the values are true and false. */
+/**
+ * One observation that differs. If only one side ends with an error, `name` is `error`,
+ * and the values are true and false.
+ */
 export interface Mismatch<Description, Result> {
   readonly description: Description;
   readonly name: string;

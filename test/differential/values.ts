@@ -1,6 +1,6 @@
 /**
- * Writes the values of tuples as JSON, so that both sides read the same value. storm/Json.java is the counterpart. A whole number is a
- * `Long` in Java, any other a `Double`, and an object a `Map`.
+ * Writes the values of tuples as JSON, so that both sides read the same value. storm/Json.java is the counterpart.
+ * A whole number is a `Long` in Java, any other a `Double`, and an object a `Map`.
  */
 
 export type EncodedValue =
@@ -42,7 +42,9 @@ export function encodeValue(value: unknown): EncodedValue {
   return { map: entries.map(([key, item]) => [encodeValue(key), encodeValue(item)]) };
 }
 
-/** Returns the same text for values that Java calls equal. It does not use storm-lab's own rule, which is under test. */
+/**
+ * Returns the same text for values that Java calls equal. It does not use storm-lab's own rule, which is under test.
+ */
 export function formatValue(value: EncodedValue): string {
   if (value === null || typeof value !== "object") return JSON.stringify(value);
   if ("long" in value) return value.long;

@@ -1,4 +1,7 @@
-/** Checks TypeScript topologies that read Kafka. Their records come from a list here; test/interop/check has a real broker. */
+/**
+ * Checks TypeScript topologies that read Kafka.
+ * Their records come from a list here; test/interop/check has a real broker.
+ */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { describe, it } from "node:test";

@@ -1,4 +1,7 @@
-/** Compares the default run of `check` with `--exhaustive`, on planted mistakes. `npm run soak -- check` takes 300 of them. */
+/**
+ * Compares the default run of `check` with `--exhaustive`, on planted mistakes.
+ * `npm run soak -- check` takes 300 of them.
+ */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";

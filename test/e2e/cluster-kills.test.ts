@@ -1,4 +1,6 @@
-/** Kills every kind of process of a cluster under a tracked word count. STORM_LAB_CLUSTER_KILL_SECONDS sets the length. */
+/**
+ * Kills every kind of process of a cluster under a tracked word count. STORM_LAB_CLUSTER_KILL_SECONDS sets the length.
+ */
 import { join } from "node:path";
 import { test } from "node:test";
 import { repositoryRoot, timeouts } from "../kit/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Kills processes of a cluster with kill -9, one at a time and in pairs, while a tracked word count reads a finite text. In the end
- * every sentence is acked, and every word that was counted too often is explained by a replay.
+ * Kills processes of a cluster with kill -9, one at a time and in pairs, while a tracked word count reads a
+ * finite text. In the end every sentence is acked, and every word that was counted too often is explained by a replay.
  */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** Makes clusters of real processes for tests. Each has a home folder and ports of its own, and is removed with the test. */
+/**
+ * Makes clusters of real processes for tests.
+ * Each has a home folder and ports of its own, and is removed with the test.
+ */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -73,7 +76,10 @@ export class ClusterHome implements AsyncDisposable {
     return startStormLab(args, { cwd: this.directory.path, env, ...(input === undefined ? {} : { input }) });
   }
 
-  /** Linux shares the processor among sessions, and each daemon has one. Many commands in the test's own session would starve. */
+  /**
+   * Linux shares the processor among sessions, and each daemon has one.
+   * Many commands in the test's own session would starve.
+   */
   startInOwnSession(args: readonly string[]): RunningProcess {
     return startStormLab(args, { cwd: this.directory.path, env: this.env, detached: true });
   }
@@ -201,7 +207,10 @@ export async function createClusterHome(): Promise<ClusterHome> {
   return new ClusterHome(await createTemporaryDirectory());
 }
 
-/** Apache ZooKeeper's server can be told where to listen, but Apache Storm's daemons and their workers cannot. Our Java workers can. */
+/**
+ * Apache ZooKeeper's server can be told where to listen, but Apache Storm's daemons and their workers cannot.
+ * Our Java workers can.
+ */
 function openSockets(pid: number): readonly ListeningSocket[] {
   // A process that is ending has no command line: Linux frees its memory before it closes its sockets.
   const command = readTextOrEmpty(`/proc/${pid}/cmdline`);
@@ -210,7 +219,9 @@ function openSockets(pid: number): readonly ListeningSocket[] {
   return findListeningSockets(pid).filter(({ isLoopback }) => !isLoopback);
 }
 
-/** The system gives the ids of ended processes to others, which have another start. Source: proc_pid_stat(5), field 22. */
+/**
+ * The system gives the ids of ended processes to others, which have another start. Source: proc_pid_stat(5), field 22.
+ */
 function readStartTime(pid: number): string {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "latin1");

@@ -1,6 +1,8 @@
 /** A project of two files for the tests of `storm-lab dev`. */
 
-/** The spout emits the text of `text.mjs` once. The bolt keeps a count in SQLite, and prints each count with the text. */
+/**
+ * The spout emits the text of `text.mjs` once. The bolt keeps a count in SQLite, and prints each count with the text.
+ */
 export function writeTopology(name: string, database: string): string {
   return `import { BaseRichSpout, BaseStatefulBolt, TopologyBuilder } from "storm-lab";
 import { text } from "./text.mjs";

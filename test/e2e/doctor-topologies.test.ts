@@ -10,7 +10,10 @@ import { type ReportedFinding, readFindings } from "./doctor-findings.ts";
 
 const ackDelayMs = 3500;
 
-/** `broken` dies at each start, because a file is missing. `slow` acks late, and `forgetful` never does. `careless` reports an error. */
+/**
+ * `broken` dies at each start, because a file is missing. `slow` acks late, and `forgetful` never does.
+ * `careless` reports an error.
+ */
 const topologies = `
 import { readFileSync } from "node:fs";
 import { BaseRichBolt, BaseRichSpout, Config, TopologyBuilder } from ${JSON.stringify(join(repositoryRoot, "dist/index.js"))};

@@ -1,4 +1,7 @@
-/** Breaks a real cluster in several ways, one after the other, and checks the doctor's findings. A healthy cluster gives none. */
+/**
+ * Breaks a real cluster in several ways, one after the other, and checks the doctor's findings.
+ * A healthy cluster gives none.
+ */
 import assert from "node:assert/strict";
 import { cp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";

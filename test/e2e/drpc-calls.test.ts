@@ -1,6 +1,7 @@
 /**
- * Makes many calls at two real servers. One is killed with kill -9 again and again, and connections to topologies break. Every call must
- * get its own answer. STORM_LAB_DRPC_CALLS sets the number of calls, and `npm run soak -- drpc-calls` makes a million.
+ * Makes many calls at two real servers.
+ * One is killed with kill -9 again and again, and connections to topologies break. Every call must get its own answer.
+ * STORM_LAB_DRPC_CALLS sets the number of calls, and `npm run soak -- drpc-calls` makes a million.
  */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";

@@ -1,4 +1,7 @@
-/** Tests the DRPC labs: here without a server, and on a cluster over Thrift and HTTP, while workers and the server are killed. */
+/**
+ * Tests the DRPC labs: here without a server, and on a cluster over Thrift and HTTP, while workers and
+ * the server are killed.
+ */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { describe, it } from "node:test";

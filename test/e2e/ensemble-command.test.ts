@@ -1,5 +1,6 @@
 /**
- * Runs `storm-lab zookeeper ensemble` from a shell, and checks the tutorial's folders, the real processes, and that nothing is left behind.
+ * Runs `storm-lab zookeeper ensemble` from a shell, and checks the tutorial's folders, the real processes,
+ * and that nothing is left behind.
  */
 import assert from "node:assert/strict";
 import { readdir, readFile, stat } from "node:fs/promises";

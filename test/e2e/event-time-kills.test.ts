@@ -1,6 +1,7 @@
 /**
- * Checks that windows, sessions and joins in event time give exact rows, while a file grows, processes are killed with kill -9, and the
- * topology is rebalanced, gets other numbers of tasks, and is restored from savepoints. STORM_LAB_EVENT_TIME_SECONDS repeats all of that.
+ * Checks that windows, sessions and joins in event time give exact rows, while a file grows, processes are killed with
+ * kill -9, and the topology is rebalanced, gets other numbers of tasks, and is restored from savepoints.
+ * STORM_LAB_EVENT_TIME_SECONDS repeats all of that.
  */
 import { test } from "node:test";
 import { pause, SeededRandom } from "../../src/runtime/index.ts";

@@ -1,4 +1,7 @@
-/** The user's bolt throws beside those of storm-lab's own spouts and bolts that hold something open. That error must be the only one. */
+/**
+ * The user's bolt throws beside those of storm-lab's own spouts and bolts that hold something open.
+ * That error must be the only one.
+ */
 import { describe, it } from "node:test";
 import { assertFirstError } from "./first-error.ts";
 

@@ -1,4 +1,7 @@
-/** Topologies that count the lines of a file, and append `RUN TOTAL` to another file for each. Arguments: kind, folder, run, tasks. */
+/**
+ * Topologies that count the lines of a file, and append `RUN TOTAL` to another file for each.
+ * Arguments: kind, folder, run, tasks.
+ */
 import { appendFileSync } from "node:fs";
 import {
   BaseStatefulBolt,

@@ -1,4 +1,7 @@
-/** Submits topologies again under their names, on a cluster of real processes: they go on and say so, or start anew with --fresh. */
+/**
+ * Submits topologies again under their names, on a cluster of real processes:
+ * they go on and say so, or start anew with --fresh.
+ */
 import assert from "node:assert/strict";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,7 +1,7 @@
 /**
- * Attacks every port of a running cluster, while a tracked word count and function calls go on. Nothing may be lost, no process may end,
- * memory may not grow, and other clients are served as before. STORM_LAB_HOSTILE_SECONDS sets the length, and `npm run soak -- hostile`
- * takes ten minutes.
+ * Attacks every port of a running cluster, while a tracked word count and function calls go on.
+ * Nothing may be lost, no process may end, memory may not grow, and other clients are served as before.
+ * STORM_LAB_HOSTILE_SECONDS sets the length, and `npm run soak -- hostile` takes ten minutes.
  */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -28,8 +28,8 @@ const callEveryMs = 20;
 /** The maximum growth of a process's memory during all attacks. */
 const grownMiBMax = 60;
 /**
- * The slowest calls may take three times as long as without attacks. In a short run on a busy machine one slow turn decides, so the limit
- * there is higher.
+ * The slowest calls may take three times as long as without attacks.
+ * In a short run on a busy machine one slow turn decides, so the limit there is higher.
  */
 const slowerMax = 3;
 const shortRunMs = 500;

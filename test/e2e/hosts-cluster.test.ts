@@ -1,4 +1,7 @@
-/** Tests a cluster whose nodes have machines of their own. The machine that manages the cluster tells each host its part. */
+/**
+ * Tests a cluster whose nodes have machines of their own.
+ * The machine that manages the cluster tells each host its part.
+ */
 import assert from "node:assert/strict";
 import { chmod, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * Tests a fresh clone, with the machine's oldest Node first on PATH and npm's scripts disabled. Whatever command a new user types first
- * must work, and several at once must not disturb each other.
+ * Tests a fresh clone, with the machine's oldest Node first on PATH and npm's scripts disabled.
+ * Whatever command a new user types first must work, and several at once must not disturb each other.
  */
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, statSync } from "node:fs";

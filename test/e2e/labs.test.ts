@@ -11,7 +11,8 @@ import { assertEveryStageHolds } from "./verified-lab.ts";
 const labsAtOnce = 3;
 
 describe("storm-lab lab verify", { concurrency: labsAtOnce }, () => {
-  // test/hosts has the lab that needs machines of the student's own, and test/interop has those that need Apache Storm or Kafka.
+  // test/hosts has the lab that needs machines of the student's own, and test/interop has those that need
+  // Apache Storm or Kafka.
   for (const { id, needs, programs = [] } of labTable.filter(
     ({ id, machines }) => machines === undefined && !["real-thing", "pipeline"].includes(id),
   )) {

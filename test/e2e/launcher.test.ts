@@ -1,6 +1,6 @@
 /**
- * Starts the command in bin/ directly, by a symlink, from any folder, and with an older Node. These are all older ones on PATH, and always
- * the current one that claims to be Node 20.
+ * Starts the command in bin/ directly, by a symlink, from any folder, and with an older Node.
+ * These are all older ones on PATH, and always the current one that claims to be Node 20.
  */
 import assert from "node:assert/strict";
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";

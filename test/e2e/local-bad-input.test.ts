@@ -1,4 +1,7 @@
-/** Tests a user's mistakes with `storm-lab local`. Each gives one error of three lines, its exit code, and no stack of storm-lab. */
+/**
+ * Tests a user's mistakes with `storm-lab local`. Each gives one error of three lines, its exit code,
+ * and no stack of storm-lab.
+ */
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";

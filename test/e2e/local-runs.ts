@@ -1,4 +1,7 @@
-/** Runs `storm-lab local` for tests. It writes topology files, reads the last line as JSON, and finds the processes of a run. */
+/**
+ * Runs `storm-lab local` for tests. It writes topology files, reads the last line as JSON,
+ * and finds the processes of a run.
+ */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
@@ -36,8 +39,8 @@ export async function runLocalJson(
 }
 
 /**
- * Writes a topology. Spout "s" emits 0 … 4 in field "v", replays what fails, and says when it is done. Bolt "b" has two executors and is
- * `class Bolt extends Base`, whose `execute` acks. `wire` may add to the builder.
+ * Writes a topology. Spout "s" emits 0 … 4 in field "v", replays what fails, and says when it is done.
+ * Bolt "b" has two executors and is `class Bolt extends Base`, whose `execute` acks. `wire` may add to the builder.
  */
 export async function writeTopologyFile(
   directory: TemporaryDirectory,
@@ -76,7 +79,10 @@ export default () => {
   return path;
 }
 
-/** Checks that standard error ends with the three lines of an error, without colours. Stack frames of user code may follow. */
+/**
+ * Checks that standard error ends with the three lines of an error, without colours.
+ * Stack frames of user code may follow.
+ */
 export function assertThreeLines(stderr: string, code: string): void {
   const lines = stderr.trimEnd().split("\n");
   const first = lines.findIndex((line) => line.startsWith(`✗ ${code} `));

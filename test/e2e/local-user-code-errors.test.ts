@@ -1,4 +1,7 @@
-/** Checks that errors of user code outside of components' methods are reported as the user's, in this process and in a worker. */
+/**
+ * Checks that errors of user code outside of components' methods are reported as the user's,
+ * in this process and in a worker.
+ */
 
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";

@@ -5,7 +5,10 @@ import { describe, it } from "node:test";
 import { createTemporaryDirectory } from "../kit/index.ts";
 import { runLocalJson } from "./local-runs.ts";
 
-/** Puts 5 numbers into windows of 2, and these into a window of one minute. The message timeout is longer than this test may take. */
+/**
+ * Puts 5 numbers into windows of 2, and these into a window of one minute.
+ * The message timeout is longer than this test may take.
+ */
 const topology = `import { BaseRichSpout, BaseWindowedBolt, Count, Duration, TopologyBuilder } from "storm-lab";
 class Numbers extends BaseRichSpout {
   left = [1, 2, 3, 4, 5];

@@ -1,4 +1,6 @@
-/** Tests `storm-lab ui` with `logviewer.cleanup.*`: which files it deletes in a real folder of logs, and which it keeps. */
+/**
+ * Tests `storm-lab ui` with `logviewer.cleanup.*`: which files it deletes in a real folder of logs, and which it keeps.
+ */
 import assert from "node:assert/strict";
 import { mkdir, readdir, rename, stat, utimes, writeFile } from "node:fs/promises";
 import { it } from "node:test";

@@ -1,4 +1,7 @@
-/** Takes the disk of nimbus away while a word count runs, and repairs the cluster as its hints say. Both engines must pass. */
+/**
+ * Takes the disk of nimbus away while a word count runs, and repairs the cluster as its hints say.
+ * Both engines must pass.
+ */
 
 import assert from "node:assert/strict";
 import { rm } from "node:fs/promises";

@@ -1,6 +1,6 @@
 /**
- * Counts many distinct words into a changelog on a cluster, while workers are killed with kill -9. Then the topology is replaced by one
- * with another number of tasks. STORM_LAB_KEYS sets the number of words.
+ * Counts many distinct words into a changelog on a cluster, while workers are killed with kill -9.
+ * Then the topology is replaced by one with another number of tasks. STORM_LAB_KEYS sets the number of words.
  */
 import assert from "node:assert/strict";
 import { rename, writeFile } from "node:fs/promises";

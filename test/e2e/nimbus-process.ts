@@ -28,7 +28,8 @@ export class NimbusProcess {
   }
 
   /**
-   * `name` is the name of its file and its local directory in the folder. `conf` holds lines of storm.yaml, besides the classroom's pace.
+   * `name` is the name of its file and its local directory in the folder.
+   * `conf` holds lines of storm.yaml, besides the classroom's pace.
    */
   static async prepare(
     folder: TemporaryDirectory,

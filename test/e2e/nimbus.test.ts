@@ -1,4 +1,7 @@
-/** Tests `storm-lab nimbus` with real processes: it is killed and started again, another one takes over, and clients misbehave. */
+/**
+ * Tests `storm-lab nimbus` with real processes: it is killed and started again, another one takes over,
+ * and clients misbehave.
+ */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { createConnection } from "node:net";

@@ -1,6 +1,6 @@
 /**
- * Attackers that reach every port of a cluster and break its protocols with garbage, incomplete messages, endless messages or silence. A
- * seed decides what they do.
+ * Attackers that reach every port of a cluster and break its protocols with garbage, incomplete messages,
+ * endless messages or silence. A seed decides what they do.
  */
 import { pause, type SeededRandom, type Socket } from "../../src/runtime/index.ts";
 import { runtime } from "./zookeeper-process.ts";

@@ -1,4 +1,6 @@
-/** Runs `npm start` without a terminal, and submits a topology by hand. A cluster must count the same words for both. */
+/**
+ * Runs `npm start` without a terminal, and submits a topology by hand. A cluster must count the same words for both.
+ */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";

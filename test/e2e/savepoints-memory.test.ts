@@ -1,4 +1,7 @@
-/** Writes and restores a savepoint on a terminal, and one of ten times as many keys. STORM_LAB_KEYS sets the larger number. */
+/**
+ * Writes and restores a savepoint on a terminal, and one of ten times as many keys.
+ * STORM_LAB_KEYS sets the larger number.
+ */
 import assert from "node:assert/strict";
 import { readFile, rm, stat, writeFile } from "node:fs/promises";
 import { it } from "node:test";

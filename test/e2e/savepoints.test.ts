@@ -1,4 +1,7 @@
-/** Moves word counts from one state to another with savepoints, on a cluster of real processes. STORM_LAB_KEYS sets the number of words. */
+/**
+ * Moves word counts from one state to another with savepoints, on a cluster of real processes.
+ * STORM_LAB_KEYS sets the number of words.
+ */
 import assert from "node:assert/strict";
 import { copyFile, readdir, readFile, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";

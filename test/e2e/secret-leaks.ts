@@ -1,4 +1,6 @@
-/** Gives a cluster one secret wherever it takes one, and looks for it in everything that the cluster sends or writes. */
+/**
+ * Gives a cluster one secret wherever it takes one, and looks for it in everything that the cluster sends or writes.
+ */
 import assert from "node:assert/strict";
 import { glob, readFile, stat, writeFile } from "node:fs/promises";
 import { unzipSync } from "fflate";

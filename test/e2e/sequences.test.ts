@@ -1,4 +1,7 @@
-/** The bounded form of the soak `sequences`, as far as it needs only Node. test/interop/engines/sequences.test.ts has the rest. */
+/**
+ * The bounded form of the soak `sequences`, as far as it needs only Node.
+ * test/interop/engines/sequences.test.ts has the rest.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseSequence, type Sequence, selectSequences } from "../kit/sequences/sequence.ts";

@@ -1,4 +1,6 @@
-/** Checks what a running `storm-lab docs topologies/02-groupings --lang zh` serves. Each form of installation must pass. */
+/**
+ * Checks what a running `storm-lab docs topologies/02-groupings --lang zh` serves. Each form of installation must pass.
+ */
 import assert from "node:assert/strict";
 import { type RunningProcess, timeouts } from "../kit/index.ts";
 

@@ -1,5 +1,6 @@
 /**
- * Checks that windows and states survive kill -9. Each acked sentence is in the state, and none is there more often than it was emitted.
+ * Checks that windows and states survive kill -9.
+ * Each acked sentence is in the state, and none is there more often than it was emitted.
  */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,6 @@
-/** Reads the examples of docs/topologies.md and of its tasks, and has the code that their fragments take for granted. */
+/**
+ * Reads the examples of docs/topologies.md and of its tasks, and has the code that their fragments take for granted.
+ */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,6 @@
-/** Tests `list`, `kill`, `activate`, `deactivate`, `rebalance` and `get-errors`, with a running nimbus and without one. */
+/**
+ * Tests `list`, `kill`, `activate`, `deactivate`, `rebalance` and `get-errors`, with a running nimbus and without one.
+ */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";

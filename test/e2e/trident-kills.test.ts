@@ -1,6 +1,6 @@
 /**
- * Checks that words are counted exactly once, while workers, supervisors, nimbuses and ZooKeeper servers are killed with kill -9. The
- * counts are in SQLite. STORM_LAB_TRIDENT_KILL_SECONDS sets the length.
+ * Checks that words are counted exactly once, while workers, supervisors, nimbuses and ZooKeeper servers are killed
+ * with kill -9. The counts are in SQLite. STORM_LAB_TRIDENT_KILL_SECONDS sets the length.
  */
 
 import { test } from "node:test";

@@ -1,4 +1,7 @@
-/** Extends a text while every process of its cluster is killed. In the end, each word is counted as often as the text contains it. */
+/**
+ * Extends a text while every process of its cluster is killed.
+ * In the end, each word is counted as often as the text contains it.
+ */
 import assert from "node:assert/strict";
 import { appendFile, mkdir } from "node:fs/promises";
 import type { TestContext } from "node:test";

@@ -1,4 +1,7 @@
-/** Tests `storm-lab ui` of a real cluster: the fields of Storm's paths, the actions, the events, and the clients that it refuses. */
+/**
+ * Tests `storm-lab ui` of a real cluster: the fields of Storm's paths, the actions, the events,
+ * and the clients that it refuses.
+ */
 import assert from "node:assert/strict";
 import { connect } from "node:net";
 import { userInfo } from "node:os";

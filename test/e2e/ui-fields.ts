@@ -1,6 +1,6 @@
 /**
- * The fields in the answers of Storm's UI. Source: Storm's documentation of the REST API and UIHelpers, 2.8. `[]` marks a list, and `/` a
- * field inside another.
+ * The fields in the answers of Storm's UI. Source: Storm's documentation of the REST API and UIHelpers, 2.8.
+ * `[]` marks a list, and `/` a field inside another.
  */
 import assert from "node:assert/strict";
 import type { UiComponent, UiResponses, UiTopology } from "../../src/storm/client/index.ts";
@@ -99,7 +99,10 @@ availGenerics totalGenerics bugtracker-url central-log-url".split(" "),
   "history/summary": ["topo-history"],
 };
 
-/** Checks what a real UI of Storm 2.8.3 answers, where its documentation says something else or nothing. One topology must run. */
+/**
+ * Checks what a real UI of Storm 2.8.3 answers, where its documentation says something else or nothing.
+ * One topology must run.
+ */
 export async function assertLikeStormUi(url: string): Promise<void> {
   const get = async <T>(path: string) => (await (await fetch(`${url}/api/v1/${path}`)).json()) as T;
   const [{ id } = { id: "" }] = (await get<UiResponses["topology/summary"]>("topology/summary")).topologies;

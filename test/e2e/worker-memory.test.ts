@@ -8,7 +8,10 @@ import { assertThreeLines, startLocal, writeTopologyFile } from "./local-runs.ts
 /** Each value takes about 100 KB: outside V8's heap, or inside it. */
 const values = { buffers: "new Uint8Array(100_000).fill(1)", objects: "new Array(12_500).fill(0.5)" };
 
-/** The first task of "b" adds 20 MB a second to the state "seen", until it has `keysMax` keys. It never acks, so a local run goes on. */
+/**
+ * The first task of "b" adds 20 MB a second to the state "seen", until it has `keysMax` keys.
+ * It never acks, so a local run goes on.
+ */
 function writeGrowing(directory: TemporaryDirectory, value: string, keysMax: number, conf = "{}"): Promise<string> {
   const bolt = `
   prepare(_conf, context) {

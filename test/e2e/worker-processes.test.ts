@@ -1,4 +1,7 @@
-/** Tests the workers of a cluster as real processes. They are killed and started again, and a new supervisor finds them again. */
+/**
+ * Tests the workers of a cluster as real processes.
+ * They are killed and started again, and a new supervisor finds them again.
+ */
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { describe, it } from "node:test";

@@ -85,7 +85,10 @@ describe("storm-lab zk", () => {
     assert.equal(await runText("delete", "/mortal"), "deleted /mortal\n");
   });
 
-  /** Returns the lines of the output, without the empty ones and the heading of an event, and the first line of each error. */
+  /**
+   * Returns the lines of the output, without the empty ones and the heading of an event,
+   * and the first line of each error.
+   */
   async function runScript(exitCode: number, ...lines: string[]): Promise<{ output: string[]; errors: string[] }> {
     await using child = startStormLab(["zk", "-server", address], { env: plain, input: lines.join("\r\n") });
     await child.assertExit(exitCode, timeouts.process);

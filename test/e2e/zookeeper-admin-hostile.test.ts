@@ -1,4 +1,6 @@
-/** Sends bad requests to the admin port. Each is answered or closed, and neither other callers nor clients have to wait. */
+/**
+ * Sends bad requests to the admin port. Each is answered or closed, and neither other callers nor clients have to wait.
+ */
 import assert from "node:assert/strict";
 import { connect, type Socket } from "node:net";
 import { describe, it } from "node:test";

@@ -1,4 +1,7 @@
-/** Sends bad requests to the client port. Each is answered or closed, other clients are served, and the server's memory stays bounded. */
+/**
+ * Sends bad requests to the client port. Each is answered or closed, other clients are served,
+ * and the server's memory stays bounded.
+ */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";

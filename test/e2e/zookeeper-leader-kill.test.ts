@@ -1,6 +1,6 @@
 /**
- * Kills the leader of three real servers with kill -9 again and again while clients write. No server may lose an acknowledged write, and
- * another leader serves within two seconds. STORM_LAB_KILL_SECONDS sets the length.
+ * Kills the leader of three real servers with kill -9 again and again while clients write. No server may lose an
+ * acknowledged write, and another leader serves within two seconds. STORM_LAB_KILL_SECONDS sets the length.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,4 +1,7 @@
-/** Tests one server as a real process: it works, it ends in an orderly way, and it keeps acknowledged writes through kill -9. */
+/**
+ * Tests one server as a real process: it works, it ends in an orderly way, and it keeps acknowledged
+ * writes through kill -9.
+ */
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { get } from "node:http";

@@ -1,4 +1,7 @@
-/** Tests the typical problems of ZooKeeper tutorials. Each gives one error of three lines with a hint, and the right exit code. */
+/**
+ * Tests the typical problems of ZooKeeper tutorials. Each gives one error of three lines with a hint,
+ * and the right exit code.
+ */
 import assert from "node:assert/strict";
 import { readFile, rename, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";

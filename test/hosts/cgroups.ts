@@ -12,7 +12,10 @@ export function getCgroupPath(name: string): string {
   return join(process.env.STORM_LAB_TEST_CGROUP ?? "", `storm-lab-test-${process.pid}-${name}`);
 }
 
-/** Removes the group of each controller, since some machines have separate ones. The kernel permits it once the last process is gone. */
+/**
+ * Removes the group of each controller, since some machines have separate ones.
+ * The kernel permits it once the last process is gone.
+ */
 export async function removeCgroup(name: string): Promise<void> {
   const folders = ["", ...(await readdir(cgroups))].map((folder) => join(cgroups, folder, name));
   const remove = async (): Promise<true | undefined> => {

@@ -1,4 +1,7 @@
-/** The contract of a cluster, whatever its nodes are. The commands are the same, typed on the machine that manages the cluster. */
+/**
+ * The contract of a cluster, whatever its nodes are.
+ * The commands are the same, typed on the machine that manages the cluster.
+ */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { buildWordCountJar } from "../interop/word-count-jar.ts";

@@ -1,6 +1,7 @@
 /**
- * A container engine that belongs to one test: Docker or Podman in namespaces of its own. So its processes, networks, mounts and firewall
- * rules always disappear with it. It has no network to the outside, so nothing can come from a registry.
+ * A container engine that belongs to one test: Docker or Podman in namespaces of its own.
+ * So its processes, networks, mounts and firewall rules always disappear with it.
+ * It has no network to the outside, so nothing can come from a registry.
  */
 import { mkdir, writeFile } from "node:fs/promises";
 import {
@@ -29,8 +30,8 @@ export interface ContainerEngine extends AsyncDisposable {
 }
 
 /**
- * The shell is the first process of the namespace. It adopts processes that the engine leaves behind, and when it ends, all of them end.
- * Engines store addresses and names below /run.
+ * The shell is the first process of the namespace. It adopts processes that the engine leaves behind, and when it ends,
+ * all of them end. Engines store addresses and names below /run.
  */
 const script = `ip link set lo up && mount -t tmpfs run /run || exit 1
 while :; do

@@ -3,7 +3,10 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type RunningProcess, startProcess } from "../kit/index.ts";
 
-/** Only this program and those that it starts see the other list of users. Only they see their changes to the list of hosts. */
+/**
+ * Only this program and those that it starts see the other list of users.
+ * Only they see their changes to the list of hosts.
+ */
 const script = 'mount --bind "$1" /etc/passwd; mount --bind "$2" /etc/hosts; shift 2; exec "$@"';
 
 export function startAtHome(home: string, args: readonly string[]): RunningProcess {

@@ -1,4 +1,7 @@
-/** Tests how the containers of a cluster reach each other and this machine, and how they are found again. It works for every engine. */
+/**
+ * Tests how the containers of a cluster reach each other and this machine, and how they are found again.
+ * It works for every engine.
+ */
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { after, before, it } from "node:test";
@@ -34,7 +37,8 @@ export function describeNodesInContainers(kind: EngineKind): void {
   });
 
   /**
-   * In these containers, `storm-lab` is just Node, since it can listen, connect and wait. `at` is the address on which node1 is published.
+   * In these containers, `storm-lab` is just Node, since it can listen, connect and wait.
+   * `at` is the address on which node1 is published.
    */
   const open = async ({ cluster = "c1", at = "127.0.0.1" } = {}): Promise<[Host, Host]> => {
     const nodes = [

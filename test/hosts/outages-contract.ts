@@ -1,6 +1,7 @@
 /**
- * Runs a tracked word count on three machines. Meanwhile a cable is pulled, a machine is switched off, and another version of the program
- * takes over. In the end every sentence is acked. STORM_LAB_CUT_SECONDS sets how long the cable is pulled.
+ * Runs a tracked word count on three machines. Meanwhile a cable is pulled, a machine is switched off,
+ * and another version of the program takes over. In the end every sentence is acked.
+ * STORM_LAB_CUT_SECONDS sets how long the cable is pulled.
  */
 import assert from "node:assert/strict";
 import { chmod, mkdir } from "node:fs/promises";

@@ -1,6 +1,6 @@
 /**
- * Tests Podman's containers. The suites share a file, so that one runs after the other: every Podman has the same cgroup, and the end of
- * one suite removes the empty groups in it, also that of a container which is just starting.
+ * Tests Podman's containers. The suites share a file, so that one runs after the other: every Podman has the same
+ * cgroup, and the end of one suite removes the empty groups in it, also that of a container which is just starting.
  */
 import { describe } from "node:test";
 import { describeHostInContainer } from "./host-in-container.ts";

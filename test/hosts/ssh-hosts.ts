@@ -1,6 +1,7 @@
 /**
- * Machines for logins, each with a network, processes, users and a disk of its own, connected by a switch. They are kernel namespaces that
- * live as long as the test. If the test is killed, the kernel removes them with their cables and processes.
+ * Machines for logins, each with a network, processes, users and a disk of its own, connected by a switch.
+ * They are kernel namespaces that live as long as the test.
+ * If the test is killed, the kernel removes them with their cables and processes.
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -40,8 +41,8 @@ export interface SshHostMachine {
   /** Resolves when somebody can log in. */
   powerOn(): Promise<void>;
   /**
-   * Gives the machine an address that none has had, as DHCP does, also while it is off. The name stays. The /etc/hosts of all hosts follow,
-   * and so does the one of this machine in `startNamedHosts`.
+   * Gives the machine an address that none has had, as DHCP does, also while it is off. The name stays.
+   * The /etc/hosts of all hosts follow, and so does the one of this machine in `startNamedHosts`.
    */
   changeAddress(): void;
   /** Gives the running machine a second address, from which its connections leave. */
@@ -183,7 +184,9 @@ function startMachine(
   return startProcess("setpriv", ["--pdeathsig", "KILL", "sh", "-c", inCgroup, "sh", getCgroup(number), ...argv]);
 }
 
-/** systemd makes groups for its services below its own group. On some machines, this is one group for each controller. */
+/**
+ * systemd makes groups for its services below its own group. On some machines, this is one group for each controller.
+ */
 const inCgroup = `for folder in /sys/fs/cgroup /sys/fs/cgroup/*/; do
   [ -e "$folder/cgroup.procs" ] && mkdir -p "$folder/$1" && echo $$ >"$folder/$1/cgroup.procs"
 done 2>/dev/null

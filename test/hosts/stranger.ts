@@ -1,5 +1,6 @@
 /**
- * Sends one harmless request to each port from a chosen address, and prints what came back as JSON. It uses only Node's own sockets.
+ * Sends one harmless request to each port from a chosen address, and prints what came back as JSON.
+ * It uses only Node's own sockets.
  * Arguments: the local address, then `HOST PORT` for each port, or `HOST PORT java` for that of a Java worker.
  */
 import { connect } from "node:net";
@@ -10,12 +11,17 @@ const http = Buffer.from("GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection
 const zeromq = Buffer.from("ff00000000000000017f03", "hex");
 /** What a Java worker sends after its tuples. Source: ControlMessage.EOB_MESSAGE of Storm 2.8. */
 const endOfBatch = Buffer.from("ff37", "hex");
-/** Server 9 begins to observe: type 16, zxid 0, then its id, protocol and configuration. Source: ZooKeeper's Learner. */
+/**
+ * Server 9 begins to observe: type 16, zxid 0, then its id, protocol and configuration. Source: ZooKeeper's Learner.
+ */
 const observerInfo = Buffer.from(
   `00000010${"0".repeat(16)}00000014${"9".padStart(16, "0")}00010000${"0".repeat(16)}ffffffff`,
   "hex",
 );
-/** Server 9 names its election port: the protocol's version, its id, and its address. Source: ZooKeeper's QuorumCnxManager. */
+/**
+ * Server 9 names its election port: the protocol's version, its id, and its address.
+ * Source: ZooKeeper's QuorumCnxManager.
+ */
 const electionHello = Buffer.concat([
   Buffer.from(`ffffffffffff0000${"9".padStart(16, "0")}0000000e`, "hex"),
   Buffer.from("127.0.0.1:3888"),

@@ -1,4 +1,7 @@
-/** Two users share a server, and one has a cluster at Storm's usual ports. A network namespace keeps these ports free for the test. */
+/**
+ * Two users share a server, and one has a cluster at Storm's usual ports.
+ * A network namespace keeps these ports free for the test.
+ */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { solution } from "../e2e/local-runs.ts";

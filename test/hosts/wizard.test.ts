@@ -1,4 +1,7 @@
-/** Runs `storm-lab init` on a terminal, from machines that nobody has logged in to before, up to a running cluster on them. */
+/**
+ * Runs `storm-lab init` on a terminal, from machines that nobody has logged in to before,
+ * up to a running cluster on them.
+ */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";

@@ -1,4 +1,7 @@
-/** Runs Apache Storm's nimbus and one supervisor with one slot, on an ensemble of storm-lab. The nodes have no storm-lab program. */
+/**
+ * Runs Apache Storm's nimbus and one supervisor with one slot, on an ensemble of storm-lab.
+ * The nodes have no storm-lab program.
+ */
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { prepareApacheStorm } from "../../scripts/interop/apache-storm.ts";
@@ -30,7 +33,10 @@ export class ApacheCluster implements AsyncDisposable {
     this.#parts.use(directory);
   }
 
-  /** `conf` holds further lines of storm.yaml. `version` is the version of Apache Storm. Without it, all tests use the same one. */
+  /**
+   * `conf` holds further lines of storm.yaml. `version` is the version of Apache Storm.
+   * Without it, all tests use the same one.
+   */
   static async start(conf: Readonly<Record<string, unknown>> = {}, version?: string): Promise<ApacheCluster> {
     if (version === undefined) await useClassArchive();
     const [thriftPort = 0, supervisorPort = 0, slot = 0] = await findFreePorts(3);
@@ -112,8 +118,8 @@ export class ApacheCluster implements AsyncDisposable {
 }
 
 /**
- * Starts a daemon again when it ends, as Storm's manual demands. Apache's supervisor ends itself when a topology is killed while it
- * downloads the code.
+ * Starts a daemon again when it ends, as Storm's manual demands.
+ * Apache's supervisor ends itself when a topology is killed while it downloads the code.
  */
 function supervise(start: () => RunningProcess): AsyncDisposable {
   let daemon = start();

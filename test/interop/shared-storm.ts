@@ -1,4 +1,7 @@
-/** Lets the Java processes of all test files share Storm's jars, and start from one archive of their classes (class data sharing). */
+/**
+ * Lets the Java processes of all test files share Storm's jars, and start from one archive of their classes
+ * (class data sharing).
+ */
 import { mkdir, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { apacheStormVersion, fetchStormJars } from "../../scripts/interop/apache-storm-jars.ts";
@@ -7,7 +10,10 @@ import { openClassArchive } from "../../src/storm/java/index.ts";
 import { findLocalJava } from "../../src/tools/index.ts";
 import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
 
-/** Each Java process that this test file starts from now on uses the archive, if its class path begins with `fetchStormJars()`. */
+/**
+ * Each Java process that this test file starts from now on uses the archive, if its class path
+ * begins with `fetchStormJars()`.
+ */
 export async function useClassArchive(): Promise<void> {
   const real = createRealRuntime({ name: "class-archive", self: { command: [] } });
   const java = await findLocalJava(real);

@@ -1,5 +1,6 @@
 /**
- * Imitates Apache Storm's blob store as callers see it. A key exists as soon as an upload begins, and has its content when the upload ends.
+ * Imitates Apache Storm's blob store as callers see it.
+ * A key exists as soon as an upload begins, and has its content when the upload ends.
  */
 import type { Handlers } from "../../src/network/rpc/index.ts";
 import { KeyAlreadyExistsException, KeyNotFoundException, type Nimbus } from "../../src/platform/wire/thrift/index.ts";

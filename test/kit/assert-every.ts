@@ -1,8 +1,14 @@
-/** Asserts something of all items of a list. `assert.ok(list.every(…))` cannot fail for an empty list, so tests use this instead. */
+/**
+ * Asserts something of all items of a list. `assert.ok(list.every(…))` cannot fail for an empty list,
+ * so tests use this instead.
+ */
 import assert from "node:assert/strict";
 import { inspect } from "node:util";
 
-/** Fails if `items` is empty, or if `holds` is false for one of them. The message names that item, after `what` if it is given. */
+/**
+ * Fails if `items` is empty, or if `holds` is false for one of them.
+ * The message names that item, after `what` if it is given.
+ */
 export function assertEvery<T>(items: Iterable<T>, holds: (item: T, index: number) => unknown, what?: string): void {
   const prefix = what === undefined ? "" : `${what}: `;
   let index = 0;

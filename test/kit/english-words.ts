@@ -8,7 +8,10 @@ const kept = new Set(
   ].flatMap((line) => line.split(" ")),
 );
 
-/** Returns each Latin word of two letters or more, once. `names` are further words that may stay, such as a topology's components. */
+/**
+ * Returns each Latin word of two letters or more, once.
+ * `names` are further words that may stay, such as a topology's components.
+ */
 export function findEnglishWords(text: string, names: readonly string[] = []): string[] {
   const allowed = new Set(names.map((name) => name.toLowerCase()));
   const words = text.match(/[A-Za-z]{2,}|(?<=\d ?)[dhms]\b/g) ?? [];

@@ -1,6 +1,6 @@
 /**
- * Reads scenarios from texts that hold each action with its result. A block is a line with a verb and its words, lines of input, `----`,
- * and the output up to the next empty line. All other lines are prose.
+ * Reads scenarios from texts that hold each action with its result. A block is a line with a verb and its words,
+ * lines of input, `----`, and the output up to the next empty line. All other lines are prose.
  *
  *     spell loudly
  *     storm

@@ -1,6 +1,7 @@
 /**
- * Checks for leaks after the tests of a file. scripts/test.ts loads it before every test file. No timer, socket, child process, file watch
- * or worker thread may be left. A process with a leak is ended, so that the leak is a failure and never a hang.
+ * Checks for leaks after the tests of a file. scripts/test.ts loads it before every test file.
+ * No timer, socket, child process, file watch or worker thread may be left.
+ * A process with a leak is ended, so that the leak is a failure and never a hang.
  * An error that nobody has handled is a failure, too. Node only notes one that it cannot assign to a running test.
  */
 
@@ -20,7 +21,8 @@ for (const event of ["uncaughtException", "unhandledRejection"]) process.on(even
 
 after(() => {
   endUnlessEnded(timeouts.command, "its own hooks did not end");
-  // Hooks run in the order in which they were made. This one is made after the file's own hooks, which may close things.
+  // Hooks run in the order in which they were made.
+  // This one is made after the file's own hooks, which may close things.
   file.runInAsyncScope(() => after(checkLeaks));
 });
 

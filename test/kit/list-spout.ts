@@ -1,4 +1,7 @@
-/** A spout that emits a tracked list, replays what fails, and says when nothing is left. The list and the record are in the test. */
+/**
+ * A spout that emits a tracked list, replays what fails, and says when nothing is left.
+ * The list and the record are in the test.
+ */
 import type { BaseRichSpout } from "../../src/index.ts";
 import { spout } from "./scripted-components.ts";
 

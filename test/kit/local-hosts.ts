@@ -1,6 +1,6 @@
 /**
- * Makes hosts from folders of this machine. Each has an address of its own, and a mount namespace shows each its own folder at `home`, so
- * all have the same paths. Tests can use them like hosts, without a login.
+ * Makes hosts from folders of this machine. Each has an address of its own, and a mount namespace shows each its own
+ * folder at `home`, so all have the same paths. Tests can use them like hosts, without a login.
  */
 
 import { spawn, spawnSync } from "node:child_process";

@@ -1,6 +1,6 @@
 /**
- * Provides ports that belong to one test process. A program may open its port a minute after the test has chosen it. Until then no other
- * test and no outgoing connection may take the port.
+ * Provides ports that belong to one test process. A program may open its port a minute after the test has chosen it.
+ * Until then no other test and no outgoing connection may take the port.
  */
 import { createServer, type Server } from "node:net";
 
@@ -31,7 +31,10 @@ export async function findFreePort(): Promise<number> {
   return port;
 }
 
-/** Returns the first port of a whole free block, for `--ports` or `--port-base`. It belongs to this process until it ends. */
+/**
+ * Returns the first port of a whole free block, for `--ports` or `--port-base`.
+ * It belongs to this process until it ends.
+ */
 export function findFreeBlock(): Promise<number> {
   return claimBlock(async (first) => {
     for (let port = first + 1; port < first + blockPorts; port++) if (!(await isFree(port))) return false;
@@ -39,7 +42,9 @@ export function findFreeBlock(): Promise<number> {
   });
 }
 
-/** Keeps others from the block of a running cluster's port. Otherwise they could take it while the cluster is stopped. */
+/**
+ * Keeps others from the block of a running cluster's port. Otherwise they could take it while the cluster is stopped.
+ */
 export async function reserveBlock(port: number): Promise<Disposable> {
   const claim = port < firstPort ? null : await listen(port - (port % blockPorts));
   claim?.unref();

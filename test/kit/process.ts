@@ -1,4 +1,7 @@
-/** Runs real processes in tests: it starts one, waits for a line, kills it by its id, reads its output, and checks how it has ended. */
+/**
+ * Runs real processes in tests: it starts one, waits for a line, kills it by its id, reads its output,
+ * and checks how it has ended.
+ */
 
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
@@ -32,13 +35,17 @@ const windowsRuntime = isWindows ? await import("../../src/runtime/index.ts") : 
 
 export const repositoryRoot = join(import.meta.dirname, "..", "..");
 
-/** Use it as `await using child = startProcess(…)`. The process is killed and gone at the end, whatever happens in the test. */
+/**
+ * Use it as `await using child = startProcess(…)`.
+ * The process is killed and gone at the end, whatever happens in the test.
+ */
 export function startProcess(program: string, args: readonly string[], options: ProcessOptions = {}): RunningProcess {
   return new RunningProcess(program, args, options);
 }
 
 /**
- * Returns the words that start the command: this checkout's launcher with the Node of the tests, or the file that STORM_LAB_PROGRAM names.
+ * Returns the words that start the command: this checkout's launcher with the Node of the tests,
+ * or the file that STORM_LAB_PROGRAM names.
  */
 export function getStormLabCommand(): [string, ...string[]] {
   const { STORM_LAB_PROGRAM: program = "" } = process.env;
@@ -84,7 +91,10 @@ export class RunningProcess implements AsyncDisposable {
     return this.#stderr;
   }
 
-  /** Resolves with the first matching line of either stream. It may have come already. Rejects after `silentMs` without any output. */
+  /**
+   * Resolves with the first matching line of either stream. It may have come already.
+   * Rejects after `silentMs` without any output.
+   */
   async waitForLine(pattern: RegExp, silentMs: number): Promise<RegExpExecArray> {
     const { promise, resolve, reject } = Promise.withResolvers<RegExpExecArray>();
     const fail = (why: string) =>

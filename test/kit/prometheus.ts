@@ -1,5 +1,6 @@
 /**
- * Reads a daemon's metrics for Prometheus, and refuses everything that the format does not permit, since no other parser is available here.
+ * Reads a daemon's metrics for Prometheus, and refuses everything that the format does not permit,
+ * since no other parser is available here.
  * Source: Prometheus, Exposition formats, text-based format 0.0.4.
  */
 import assert from "node:assert/strict";

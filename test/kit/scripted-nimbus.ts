@@ -1,6 +1,6 @@
 /**
- * A nimbus whose every step is written in the test that uses it. It leads, writes the data of a nimbus, serves blobs, and receives
- * heartbeats.
+ * A nimbus whose every step is written in the test that uses it. It leads, writes the data of a nimbus, serves blobs,
+ * and receives heartbeats.
  */
 import { gzipSync } from "node:zlib";
 import { serveThrift } from "../../src/network/rpc/index.ts";

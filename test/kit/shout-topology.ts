@@ -1,4 +1,7 @@
-/** Answers the function `shout` on both engines. With the argument `own-grouping` it uses a grouping that Apache Storm cannot run. */
+/**
+ * Answers the function `shout` on both engines.
+ * With the argument `own-grouping` it uses a grouping that Apache Storm cannot run.
+ */
 import {
   BaseBasicBolt,
   type BasicOutputCollector,

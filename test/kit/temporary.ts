@@ -9,7 +9,9 @@ export interface TemporaryDirectory extends AsyncDisposable {
   join(...parts: string[]): string;
 }
 
-/** Use it as `await using dir = await temporaryDirectory()`. The folder is removed with its contents when the test ends. */
+/**
+ * Use it as `await using dir = await temporaryDirectory()`. The folder is removed with its contents when the test ends.
+ */
 export async function createTemporaryDirectory(): Promise<TemporaryDirectory> {
   const path = toSlashes(await mkdtemp(join(tmpdir(), "storm-lab-test-")));
   // scripts/reaper.ts removes the folders of an interrupted run.

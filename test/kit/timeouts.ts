@@ -1,13 +1,17 @@
-/** The time limits of all tests, in one table. A test names what it waits for; `test/tidy` refuses a limit of 10 s or more elsewhere. */
+/**
+ * The time limits of all tests, in one table.
+ * A test names what it waits for; `test/tidy` refuses a limit of 10 s or more elsewhere.
+ */
 
 /**
- * How many times longer than on a fast, idle machine a step may take: STORM_LAB_TIMEOUT_FACTOR, at least 1. `npm test` measures the machine
- * and sets the variable, unless it is set already. Default: 1.
+ * How many times longer than on a fast, idle machine a step may take: STORM_LAB_TIMEOUT_FACTOR, at least 1.
+ * `npm test` measures the machine and sets the variable, unless it is set already. Default: 1.
  */
 export const timeoutFactor = parseTimeoutFactor(process.env.STORM_LAB_TIMEOUT_FACTOR);
 
 /**
- * The limits in milliseconds, with the factor. They end a test that hangs, and assert no speed. Virtual time needs none of them.
+ * The limits in milliseconds, with the factor. They end a test that hangs, and assert no speed.
+ * Virtual time needs none of them.
  *
  * @example await child.assertExit(0, timeouts.command);
  */

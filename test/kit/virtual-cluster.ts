@@ -1,4 +1,7 @@
-/** A LocalCluster in a simulated world. Topologies run on virtual time, and the same seed always gives exactly the same run. */
+/**
+ * A LocalCluster in a simulated world. Topologies run on virtual time, and the same seed always gives
+ * exactly the same run.
+ */
 
 import {
   type Conf,

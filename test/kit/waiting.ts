@@ -17,8 +17,9 @@ export async function withDeadline<T>(promise: Promise<T>, timeoutMs: number, wh
 const betweenLooksMs = { min: 20, cheap: 100, max: 2000 } as const;
 
 /**
- * Looks again and again until there is a value. It is for things without an event: another process's file, port or state. A look that
- * starts a command is expensive, and would keep a whole core busy. So the pause grows with the wait, and with the time that a look takes.
+ * Looks again and again until there is a value. It is for things without an event:
+ * another process's file, port or state. A look that starts a command is expensive, and would keep a whole core busy.
+ * So the pause grows with the wait, and with the time that a look takes.
  */
 export async function eventually<T>(
   look: () => Promise<T | undefined> | T | undefined,
@@ -46,7 +47,10 @@ export interface Counted<A extends unknown[], R> {
   verify(): void;
 }
 
-/** Counts the calls of `call`. One call too many throws at once, and `verify()` at the end of the test finds a missing one. */
+/**
+ * Counts the calls of `call`. One call too many throws at once, and `verify()` at the end of the test
+ * finds a missing one.
+ */
 export function mustCall<A extends unknown[], R>(call: (...args: A) => R, times = 1): Counted<A, R> {
   const { promise, resolve } = Promise.withResolvers<void>();
   let calls = 0;

@@ -1,6 +1,6 @@
 /**
- * Counts words byte by byte, without the labs' code, so that tests can check a word count. A word is the text between U+0020, line feeds
- * and the ends of the text. A carriage return before a line feed or at the end belongs to no word.
+ * Counts words byte by byte, without the labs' code, so that tests can check a word count. A word is the text between
+ * U+0020, line feeds and the ends of the text. A carriage return before a line feed or at the end belongs to no word.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";

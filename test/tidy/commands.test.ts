@@ -142,7 +142,9 @@ function findHints(tree: ts.Node): string[] {
   return texts;
 }
 
-/** Where each occurrence can have its own hint, that of the definition is a general sentence. It has a test of its own. */
+/**
+ * Where each occurrence can have its own hint, that of the definition is a general sentence. It has a test of its own.
+ */
 function isGeneralHint({ parent: definition }: ts.PropertyAssignment): boolean {
   const find = (name: string) => definition.properties.find((property) => property.name?.getText() === name);
   const described = find("describe");

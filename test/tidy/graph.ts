@@ -4,7 +4,9 @@ import { canImportInternals, findModule, isEntryPoint } from "./modules.ts";
 import type { SourceFile } from "./repository.ts";
 import { type Import, listImports, walk } from "./rule.ts";
 
-/** Returns cycles of files that need each other to load, each as the list of its files. Imports of types do not count. */
+/**
+ * Returns cycles of files that need each other to load, each as the list of its files. Imports of types do not count.
+ */
 export function findImportCycles(files: readonly SourceFile[]): string[][] {
   return findCycles(new Map(files.map((file) => [file.path, listEagerImports(file)])));
 }
@@ -39,7 +41,9 @@ function findCycles(edges: ReadonlyMap<string, readonly string[]>): string[][] {
   return circles;
 }
 
-/** Returns every file that is loaded with this one, and the file itself. Lazy imports and imports of types do not count. */
+/**
+ * Returns every file that is loaded with this one, and the file itself. Lazy imports and imports of types do not count.
+ */
 export function listLoadedFiles(files: readonly SourceFile[], path: string): string[] {
   const edges = new Map(files.map((file) => [file.path, listEagerImports(file)]));
   const found = new Set([path]);
@@ -48,9 +52,9 @@ export function listLoadedFiles(files: readonly SourceFile[], path: string): str
 }
 
 /**
- * Returns unused exports as `path: name`, and files that nothing imports or starts. What a test imports is not used by that, except what it
- * takes through the entry point of another module, or from the tests' own folders. The files in `free` are for everybody, or started by
- * their path.
+ * Returns unused exports as `path: name`, and files that nothing imports or starts.
+ * What a test imports is not used by that, except what it takes through the entry point of another module,
+ * or from the tests' own folders. The files in `free` are for everybody, or started by their path.
  */
 export function findUnusedExports(files: readonly SourceFile[], free: readonly string[]): string[] {
   const edges = new Map(files.map((file) => [file.path, listImports(file)]));

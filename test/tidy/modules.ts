@@ -1,4 +1,7 @@
-/** The modules of the code, and which modules each may import. `npm run docs` writes this table into docs/architecture.md. */
+/**
+ * The modules of the code, and which modules each may import.
+ * `npm run docs` writes this table into docs/architecture.md.
+ */
 
 export interface Module {
   /** A folder, or a file if the module has only one. */
@@ -418,7 +421,10 @@ export function isEntryPoint(module: Module, path: string): boolean {
   return path === module.path || module.entryPoints.some((entryPoint) => path === `${module.path}/${entryPoint}`);
 }
 
-/** Tests of one module, and benchmarks of single functions, may import its inner files. Tests of the whole program may not. */
+/**
+ * Tests of one module, and benchmarks of single functions, may import its inner files.
+ * Tests of the whole program may not.
+ */
 export function canImportInternals(path: string, module: Module): boolean {
   if (path.startsWith("bench/micro/")) return true;
   const folder = module.path.replace(/^src\//, "");

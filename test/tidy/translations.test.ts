@@ -1,4 +1,7 @@
-/** Checks that each page for students, teachers and installers has a Chinese translation, and that none is older than its original. */
+/**
+ * Checks that each page for students, teachers and installers has a Chinese translation, and that none is
+ * older than its original.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { findTranslationProblems, recordDigest, renderGeneratedPart } from "../../scripts/translations.ts";

@@ -1,4 +1,7 @@
-/** Tests the board of a class in a real terminal: a student joins, the server dies, a message is sent, and the terminal is restored. */
+/**
+ * Tests the board of a class in a real terminal: a student joins, the server dies, a message is sent,
+ * and the terminal is restored.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createClusterHome } from "../e2e/cluster-processes.ts";

@@ -1,5 +1,6 @@
 /**
- * Tests the dashboard in a real terminal with a real cluster: every view, a killed worker, a cluster that goes away, and all ways to end.
+ * Tests the dashboard in a real terminal with a real cluster: every view, a killed worker, a cluster that goes away,
+ * and all ways to end.
  */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";

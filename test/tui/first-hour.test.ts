@@ -1,7 +1,8 @@
 /**
- * Plays a new user's first hour, from `npm start` to the end of lab 2, in two terminals. The commands are read from the screen. What the
- * lab leaves to the student is written below. `STORM_LAB_TRANSCRIPT=1 npm run tui -- first-hour` also plays it in Chinese, and
- * writes docs/first-hour.md and its translation again. Then run `npm run translated -- docs/first-hour.zh.md`.
+ * Plays a new user's first hour, from `npm start` to the end of lab 2, in two terminals.
+ * The commands are read from the screen. What the lab leaves to the student is written below.
+ * `STORM_LAB_TRANSCRIPT=1 npm run tui -- first-hour` also plays it in Chinese, and writes docs/first-hour.md and its
+ * translation again. Then run `npm run translated -- docs/first-hour.zh.md`.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
@@ -146,7 +147,10 @@ async function predict({ left, t }: LabTerminals, answer: string): Promise<void>
   left.type(enter);
 }
 
-/** Makes the edits, and then runs the commands in the step's text. If it has none, the commands of the previous step are used. */
+/**
+ * Makes the edits, and then runs the commands in the step's text.
+ * If it has none, the commands of the previous step are used.
+ */
 async function doStep({ left, right, t, folder }: LabTerminals, step: number, edits: readonly Edit[]): Promise<void> {
   await left.waitFor(new RegExp(t("step", { step })));
   for (const [file, from, to] of edits) {

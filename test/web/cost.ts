@@ -3,7 +3,8 @@ import { readFile } from "node:fs/promises";
 import type { Page, TestBrowser } from "./browser.ts";
 
 /**
- * Measures from now on: the longest time between two frames, and the longest task that has kept the page from drawing for more than 50 ms.
+ * Measures from now on: the longest time between two frames, and the longest task that has kept the page from drawing
+ * for more than 50 ms.
  */
 export interface Frames {
   readonly longestGapMs: number;

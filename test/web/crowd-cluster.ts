@@ -1,8 +1,9 @@
 /**
- * Runs a cluster far larger than this machine for a browser on this machine: `crowd-cluster.ts SUPERVISORS TOPOLOGIES WORKERS`. ZooKeeper,
- * nimbus, supervisors, workers and the ui daemon are storm-lab's own, in a simulated world whose time follows real time. A real socket is
- * connected to the simulated ui's port. If the machine is too slow, the world is only late and does not notice it. The program prints its
- * address. At SIGUSR2 it kills every fourth worker.
+ * Runs a cluster far larger than this machine for a browser on this machine:
+ * `crowd-cluster.ts SUPERVISORS TOPOLOGIES WORKERS`. ZooKeeper, nimbus, supervisors, workers and the ui daemon are
+ * storm-lab's own, in a simulated world whose time follows real time. A real socket is connected to the simulated
+ * ui's port. If the machine is too slow, the world is only late and does not notice it. The program prints its address.
+ * At SIGUSR2 it kills every fourth worker.
  */
 import { readFile } from "node:fs/promises";
 import { createServer, type Socket as RealSocket } from "node:net";
@@ -47,7 +48,8 @@ async function startCluster(): Promise<void> {
     ...{ topologies, workers, slots: topologies * workers },
   });
   await world.finish(student.begin(), { what: "every topology is submitted", deadlineMs: upMsMax });
-  // Nodes start last. So one round of the scheduler assigns everything, and supervisors need not read hundreds of intermediate assignments.
+  // Nodes start last. So one round of the scheduler assigns everything, and supervisors need not read hundreds
+  // of intermediate assignments.
   for (const host of cluster.supervisorHosts) cluster.start(host);
   await runUntil(() => cluster.workers.length === topologies * workers, "every worker runs");
 }

@@ -1,7 +1,8 @@
 /**
- * Opens the page for a cluster of 200 supervisors and 100 topologies. Every daemon is storm-lab's own, in a simulated world that a real
- * browser reaches over a real socket (crowd-cluster.ts); this machine could not run a tenth of them as real processes. How long a frame
- * takes depends on the machine's other work, so this test only reports it; `npm run soak -- page-crowd` compares it with a limit.
+ * Opens the page for a cluster of 200 supervisors and 100 topologies. Every daemon is storm-lab's own,
+ * in a simulated world that a real browser reaches over a real socket (crowd-cluster.ts); this machine could
+ * not run a tenth of them as real processes. How long a frame takes depends on the machine's other work,
+ * so this test only reports it; `npm run soak -- page-crowd` compares it with a limit.
  */
 import assert from "node:assert/strict";
 import { join } from "node:path";

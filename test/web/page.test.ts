@@ -1,6 +1,6 @@
 /**
- * Tests the page in a real browser with a real cluster. It is always up to date without a reload, in two languages, and runs nothing that
- * others have written.
+ * Tests the page in a real browser with a real cluster. It is always up to date without a reload, in two languages,
+ * and runs nothing that others have written.
  */
 import assert from "node:assert/strict";
 import { mkdtemp } from "node:fs/promises";
@@ -58,7 +58,8 @@ describe("the page", { skip: webSkipped }, () => {
     await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, { ...still, locale: "zh-CN" });
-    // Names of nodes, of the topology, of Storm's states and groupings, of commands and of formats are the same in both languages.
+    // Names of nodes, of the topology, of Storm's states and groupings, of commands and of formats are the
+    // same in both languages.
     const names =
       "recorded word count re split default acker system metrics tick init ACTIVE shuffle fields English log".split(
         " ",

@@ -1,4 +1,7 @@
-/** Kafka runs on Windows, beside a run and beside a cluster. It renames and deletes no open file, so it comes back after a kill. */
+/**
+ * Kafka runs on Windows, beside a run and beside a cluster.
+ * It renames and deletes no open file, so it comes back after a kill.
+ */
 import assert from "node:assert/strict";
 import { cp, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -17,7 +20,8 @@ describe("Kafka on Windows", { skip: windowsSkipped }, () => {
   let windows: Windows;
   before(async () => {
     windows = await startWindows({ hasJava: true, hasOwnNetwork: true });
-    // Nothing can be downloaded in that network. So a build here fetches the jars, also into Maven's folder, which Windows shares.
+    // Nothing can be downloaded in that network. So a build here fetches the jars, also into Maven's folder,
+    // which Windows shares.
     const labHome = join(windows.drive, "downloads");
     await linkStorm(labHome);
     await symlink(await fetchKafka(), resolveKafka(labHome).home);

@@ -1,4 +1,7 @@
-/** A laptop with Windows, played by Wine. It has a built clone of storm-lab, and a user whose name has a space and Chinese letters. */
+/**
+ * A laptop with Windows, played by Wine. It has a built clone of storm-lab, and a user whose name has a space
+ * and Chinese letters.
+ */
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -64,8 +67,8 @@ export const stormLabCommand = [windowsNode, "D:\\storm-lab\\bin\\storm-lab.mjs"
 const throughFile = 'file=$1; shift; "$@" </dev/null >"$file" 2>&1; code=$?; cat "$file"; exit $code';
 
 /**
- * `hasJava`: a JDK and Maven are installed, and Maven has this machine's repository. `hasOwnNetwork`: its programs have a loopback of their
- * own, and no other network.
+ * `hasJava`: a JDK and Maven are installed, and Maven has this machine's repository.
+ * `hasOwnNetwork`: its programs have a loopback of their own, and no other network.
  */
 export async function startWindows({
   hasJava = false,

@@ -1,4 +1,7 @@
-/* Counts words in Flink's keyed state. These are operators, since a function can neither list its keys nor see a checkpoint coming. */
+/*
+ * Counts words in Flink's keyed state. These are operators, since a function can neither list its keys nor see
+ * a checkpoint coming.
+ */
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +23,9 @@ import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 
 abstract class KeyedCounter<T> extends AbstractStreamOperator<Void> implements OneInputStreamOperator<T, Void>, BoundedOneInput {
     private final String folder;
-    /** True: the job fails if it ends without a checkpoint, since it has then not done the work that it is measured for. */
+    /**
+     * True: the job fails if it ends without a checkpoint, since it has then not done the work that it is measured for.
+     */
     private final boolean needsCheckpoint;
     private final ValueStateDescriptor<Long> descriptor = new ValueStateDescriptor<>("count", Types.LONG);
     private transient ValueState<Long> count;
@@ -106,7 +111,10 @@ class SumCounter extends KeyedCounter<Tuple2<String, Long>> {
     }
 }
 
-/** Adds up equal words before they change tasks, as Trident does in each batch. It is empty at each checkpoint, so it needs no state. */
+/**
+ * Adds up equal words before they change tasks, as Trident does in each batch.
+ * It is empty at each checkpoint, so it needs no state.
+ */
 class Combiner extends AbstractStreamOperator<Tuple2<String, Long>>
         implements OneInputStreamOperator<String, Tuple2<String, Long>>, BoundedOneInput {
     private final int wordsMax;

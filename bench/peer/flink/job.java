@@ -1,6 +1,8 @@
-/* The word count for Flink, with its JobManager and TaskManager in this process. The arguments are pairs of a key and its value: Flink's
- * own settings, and those of the benchmark, which begin with "peer.". ../flink.ts gives them. With "peer.role", the process is only
- * one of the two, or it runs a query with windows to its end. */
+/*
+ * The word count for Flink, with its JobManager and TaskManager in this process. The arguments are pairs of a key and
+ * its value: Flink's own settings, and those of the benchmark, which begin with "peer.". ../flink.ts gives them.
+ * With "peer.role", the process is only one of the two, or it runs a query with windows to its end.
+ */
 import java.util.Map;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.functions.OpenContext;

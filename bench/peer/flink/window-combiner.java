@@ -13,7 +13,10 @@ import org.apache.flink.streaming.api.windowing.assigners.EventTimeSessionWindow
 import org.apache.flink.streaming.api.windowing.windows.TimeWindow;
 import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 
-/** Adds up by slice of time and key until the next watermark or checkpoint, as the local aggregation of Flink's SQL does. */
+/**
+ * Adds up by slice of time and key until the next watermark or checkpoint, as the local aggregation
+ * of Flink's SQL does.
+ */
 class SliceCombiner<T> extends AbstractStreamOperator<T> implements OneInputStreamOperator<T, T> {
     private final long sliceMs;
     private final KeySelector<T, Object> key;

@@ -1,4 +1,7 @@
-/* The six queries of ../windows/query.ts on Flink's DataStream API, with incremental aggregates. It prints the result as JSON. */
+/*
+ * The six queries of ../windows/query.ts on Flink's DataStream API, with incremental aggregates.
+ * It prints the result as JSON.
+ */
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Locale;

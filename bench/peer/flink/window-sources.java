@@ -1,4 +1,7 @@
-/* The events of a query as a stream of Flink: from the generators, or from Kafka. It also measures the second half of the run. */
+/*
+ * The events of a query as a stream of Flink: from the generators, or from Kafka.
+ * It also measures the second half of the run.
+ */
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +87,10 @@ final class WindowSources {
         return done;
     }
 
-    /** Returns the processor time of this process without Java's compilers, since a job that runs for days does not pay for them. */
+    /**
+     * Returns the processor time of this process without Java's compilers, since a job that runs for days
+     * does not pay for them.
+     */
     private static long readTicks() throws IOException {
         long ticks = parseTicks(Files.readString(Path.of("/proc/self/stat")));
         for (File thread : new File("/proc/self/task").listFiles()) {

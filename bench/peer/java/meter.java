@@ -1,4 +1,7 @@
-/* What one task of a measured topology has done, written into a file of its own twice a second, off the task's thread. As ../meter.ts. */
+/*
+ * What one task of a measured topology has done, written into a file of its own twice a second, off the task's thread.
+ * As ../meter.ts.
+ */
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -20,7 +20,9 @@ class Sentences {
         return join(IntStream.range(0, DISTINCT_WORDS).toArray()).toArray(new String[0]);
     }
 
-    /** The same words in several random orders. The tasks of a process share them, so that they take little of its heap. */
+    /**
+     * The same words in several random orders. The tasks of a process share them, so that they take little of its heap.
+     */
     static synchronized String[] scattered() {
         if (scattered != null) return scattered;
         int[] words = IntStream.range(0, DISTINCT_WORDS).toArray();

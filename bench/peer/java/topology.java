@@ -1,5 +1,7 @@
-/* The measured topologies for Apache Storm, wired as in ../topology.ts. The argument is a TopologyOptions (../options.ts) as JSON; with
- * "local" behind it the topology runs in this process. */
+/*
+ * The measured topologies for Apache Storm, wired as in ../topology.ts.
+ * The argument is a TopologyOptions (../options.ts) as JSON; with "local" behind it the topology runs in this process.
+ */
 import java.util.Map;
 import net.minidev.json.JSONValue;
 import org.apache.storm.Config;

@@ -1,4 +1,6 @@
-/** Counts events by key in one of Storm's windowed bolts, with acks. The arguments are the number of events and of keys. */
+/**
+ * Counts events by key in one of Storm's windowed bolts, with acks. The arguments are the number of events and of keys.
+ */
 import {
   BaseBasicBolt,
   BaseRichSpout,

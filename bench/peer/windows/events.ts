@@ -1,6 +1,6 @@
 /**
- * Makes the events of the Yahoo Streaming Benchmark and of Nexmark, from their published descriptions. An event is a pure function of its
- * index. ../flink/window-events.java is the same in Java.
+ * Makes the events of the Yahoo Streaming Benchmark and of Nexmark, from their published descriptions.
+ * An event is a pure function of its index. ../flink/window-events.java is the same in Java.
  */
 
 export const baseMs = 1_699_999_200_000;
@@ -15,7 +15,10 @@ export const personKind = 0;
 export const auctionKind = 1;
 export const bidKind = 2;
 
-/** `id`: of the person, of the auction, or the bid's auction. `person`: the seller or the bidder. `amount`: the reserve or the price. */
+/**
+ * `id`: of the person, of the auction, or the bid's auction. `person`: the seller or the bidder.
+ * `amount`: the reserve or the price.
+ */
 export const nexmarkFields = ["kind", "time", "id", "person", "amount", "category", "name", "city", "state"] as const;
 export type NexmarkEvent = readonly [number, number, number, number, number, number, string, string, string];
 
@@ -40,7 +43,10 @@ export const campaignOfAd: ReadonlyMap<string, string> = new Map(
   ads.map((ad, index) => [ad, campaigns[(index / 10) | 0]!]),
 );
 
-/** Of 50 events, 1 is a person, 3 are auctions and 46 are bids. Most of them name a hot person, and half of the bids a hot auction. */
+/**
+ * Of 50 events, 1 is a person, 3 are auctions and 46 are bids.
+ * Most of them name a hot person, and half of the bids a hot auction.
+ */
 export function createNexmarkEvent(index: number): NexmarkEvent {
   const epoch = (index / 50) | 0;
   const offset = index - epoch * 50;

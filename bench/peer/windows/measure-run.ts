@@ -21,7 +21,9 @@ export interface MeasuredRun {
 const lookMs = 20;
 const looksPerMemoryReading = 5;
 
-/** Rejects with the program's errors if it fails, or takes too long. No other child of this process may end meanwhile. */
+/**
+ * Rejects with the program's errors if it fails, or takes too long. No other child of this process may end meanwhile.
+ */
 export async function measureRun([program = "", ...args]: readonly string[], folder: string): Promise<MeasuredRun> {
   const beforeSeconds = await readChildrenCpuSeconds();
   const child = spawn(program, args, { cwd: folder, stdio: ["ignore", "pipe", "pipe"], timeout: timeoutMs });

@@ -19,7 +19,10 @@ export interface Query {
   readonly slideMs: number;
   /** Only for storm-lab: the events that each of the two spout tasks emits in one batch. */
   readonly batchSize: number;
-  /** Only for `yahoo`: the events come at their own pace, from this time of the wall clock on. Default: as fast as they are taken. */
+  /**
+   * Only for `yahoo`: the events come at their own pace, from this time of the wall clock on.
+   * Default: as fast as they are taken.
+   */
   readonly startMs?: number;
   /** Only for `yahoo`: the events are JSON in the topic `ads` of this broker. Default: each side makes them itself. */
   readonly broker?: string;
@@ -39,7 +42,10 @@ export const halfFile = "half";
 /** An engine needs the first seconds to start, and the end of the input closes the last window. */
 const untimedMs = { first: 3000, last: 1000 };
 
-/** Returns the time since the event was due that lets the watermark pass `endMs`. Null means that this window is not timed. */
+/**
+ * Returns the time since the event was due that lets the watermark pass `endMs`.
+ * Null means that this window is not timed.
+ */
 export function measureWaitMs({ startMs, events }: Query, endMs: number, nowMs: number): number | null {
   const dueMs = endMs + lagMs - disorderMs - baseMs;
   if (startMs === undefined || dueMs < untimedMs.first || dueMs > (events * 1000) / adRate - untimedMs.last)

@@ -1,6 +1,6 @@
 /**
- * The six queries in Trident, exactly once on disk. The arguments are a `Query` as JSON, and a folder. ../flink/window-job.java has the
- * same for Flink.
+ * The six queries in Trident, exactly once on disk. The arguments are a `Query` as JSON, and a folder.
+ * ../flink/window-job.java has the same for Flink.
  */
 import { join } from "node:path";
 import {

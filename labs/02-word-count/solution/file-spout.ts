@@ -1,6 +1,6 @@
 /**
- * Emits the lines of a file, each once, however many tasks read it: every task reads the whole file and takes every n-th line.
- * Lines are tracked: the line number is the message id, and a line that fails is emitted again.
+ * Emits the lines of a file, each once, however many tasks read it: every task reads the whole file and takes every
+ * n-th line. Lines are tracked: the line number is the message id, and a line that fails is emitted again.
  */
 import { createReadStream } from "node:fs";
 import { type Duplex, pipeline, type Readable } from "node:stream";
@@ -75,7 +75,10 @@ export class FileSpout extends BaseRichSpout {
     this.collector.emit([line], lineNumber);
   }
 
-  /** Every task sees all bytes. So the task that owns the file's first invalid line warns, and the others know that it does. */
+  /**
+   * Every task sees all bytes. So the task that owns the file's first invalid line warns,
+   * and the others know that it does.
+   */
   private warnOnce(): void {
     if (this.warned) return;
     this.warned = true;

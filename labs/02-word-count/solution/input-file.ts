@@ -8,7 +8,10 @@ import { StormLabError } from "storm-lab";
 /** A message in English and in Chinese. */
 type Text = { en: string; zh: string };
 
-/** Returns an absolute path. Throws SL-TOPOLOGY-ARGUMENT, SL-FILE-MISSING, SL-FILE-DIRECTORY, SL-FILE-PIPE and SL-FILE-UNREADABLE. */
+/**
+ * Returns an absolute path. Throws SL-TOPOLOGY-ARGUMENT, SL-FILE-MISSING, SL-FILE-DIRECTORY,
+ * SL-FILE-PIPE and SL-FILE-UNREADABLE.
+ */
 export function inputFile(args: readonly string[]): string {
   const path = resolve(inputArgument(args) ?? bundledText());
   checkReadable(path);

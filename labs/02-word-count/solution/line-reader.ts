@@ -1,6 +1,6 @@
 /**
- * Cuts bytes into lines, and then decodes each line. So no character is cut in two, a line may have any length, and a task that shares the
- * file with others decodes only its own lines.
+ * Cuts bytes into lines, and then decodes each line. So no character is cut in two, a line may have any length,
+ * and a task that shares the file with others decodes only its own lines.
  */
 import { isUtf8 } from "node:buffer";
 

@@ -9,8 +9,8 @@ import { SplitBolt } from "./split-bolt.ts";
 import { WordCountBolt } from "./word-count-bolt.ts";
 
 /**
- * Arguments: `--input FILE`; without it, the few lines that come with the lab are counted. The last bolt prints its whole map for each
- * word, so a long text makes a very long output.
+ * Arguments: `--input FILE`; without it, the few lines that come with the lab are counted.
+ * The last bolt prints its whole map for each word, so a long text makes a very long output.
  */
 export default function wordCount(args: readonly string[]): TopologyDefinition {
   const { input } = parseArgs({ args: [...args], options: { input: { type: "string" } } }).values;
@@ -28,7 +28,8 @@ export default function wordCount(args: readonly string[]): TopologyDefinition {
 }
 
 /**
- * `submit` packs a file that the code names in this way, so every worker has it. 代码这样写出的文件，submit 会一起打包。
+ * `submit` packs a file that the code names in this way, so every worker has it.
+ * 代码这样写出的文件，submit 会一起打包。
  * The second place is that in storm-lab's own folder `labs/`.
  */
 function sampleText(): string {

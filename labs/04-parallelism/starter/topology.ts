@@ -1,4 +1,7 @@
-/** Numbers, and work on them: 2 workers, 2 executors for the work, 4 tasks. 2 个 worker，work 有 2 个 executor、4 个 task。 */
+/**
+ * Numbers, and work on them: 2 workers, 2 executors for the work, 4 tasks.
+ * 2 个 worker，work 有 2 个 executor、4 个 task。
+ */
 import { Config, TopologyBuilder, type TopologyDefinition } from "storm-lab";
 import { NumberSpout } from "./number-spout.ts";
 import { WorkBolt } from "./work-bolt.ts";

@@ -1,4 +1,7 @@
-/** Counts what its task has done; begins at 0 when its worker begins. 数一数自己这个 task 做了多少；worker 重新启动就从 0 开始。 */
+/**
+ * Counts what its task has done; begins at 0 when its worker begins.
+ * 数一数自己这个 task 做了多少；worker 重新启动就从 0 开始。
+ */
 import { BaseBasicBolt, type Conf, type TopologyContext } from "storm-lab";
 
 export class WorkBolt extends BaseBasicBolt {

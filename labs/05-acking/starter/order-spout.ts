@@ -1,4 +1,7 @@
-/** Twenty orders. The message id of each is its number: by it Storm tells what became of it. 二十个订单，编号就是消息 id。 */
+/**
+ * Twenty orders. The message id of each is its number: by it Storm tells what became of it.
+ * 二十个订单，编号就是消息 id。
+ */
 import {
   BaseRichSpout,
   type Conf,

@@ -1,6 +1,7 @@
 /**
- * A small social network: who tweeted a page, and who follows whom. It is made up from a seed, the same for everybody and every time: a
- * person's followers are computed when they are asked for, so the million and more of edges take no memory.
+ * A small social network: who tweeted a page, and who follows whom.
+ * It is made up from a seed, the same for everybody and every time:
+ * a person's followers are computed when they are asked for, so the million and more of edges take no memory.
  *
  * 一个小型社交网络：谁转发了某个网址，谁关注了谁。它由一个种子生成，每次、每台机器都一样；粉丝在被问到时才计算，
  * 所以一百多万条边不占内存。
@@ -32,7 +33,10 @@ export function tweetersOf(url: string): number[] {
   return visited(skewed(fewestTweeters, mostTweeters, mixed(page, 4)), mixed(page, 5), mixed(page, 6));
 }
 
-/** How many people have a page before their eyes: the followers of all that tweeted it, each counted once. In one loop, for comparison. */
+/**
+ * How many people have a page before their eyes: the followers of all that tweeted it, each counted once.
+ * In one loop, for comparison.
+ */
 export function reachOf(url: string): number {
   return new Set(tweetersOf(url).flatMap(followersOf)).size;
 }

@@ -1,6 +1,6 @@
 /**
- * Counts followers, each once. Many tasks share the work: fields grouping by request and follower brings the same follower of a request
- * always to the same task, so what each of them has counted may be added.
+ * Counts followers, each once. Many tasks share the work: fields grouping by request and follower brings the same
+ * follower of a request always to the same task, so what each of them has counted may be added.
  *
  * 对粉丝去重计数。多个 task 分担：按（请求, 粉丝）分组，同一请求的同一粉丝总到同一个 task，因此各 task 的结果可以相加。
  */

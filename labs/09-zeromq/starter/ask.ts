@@ -1,4 +1,7 @@
-/** Asks two questions at once, and reads the first answer only after a second. 同时问两个问题，一秒之后才去读第一个答案。 */
+/**
+ * Asks two questions at once, and reads the first answer only after a second.
+ * 同时问两个问题，一秒之后才去读第一个答案。
+ */
 import { setTimeout } from "node:timers/promises";
 import { Request } from "storm-lab/zeromq";
 import { questions } from "./places.ts";

@@ -1,4 +1,7 @@
-/** Hands out large tasks as fast as it can, and reports every second how many went out. 尽快分发很大的任务，每秒报告发出了多少个。 */
+/**
+ * Hands out large tasks as fast as it can, and reports every second how many went out.
+ * 尽快分发很大的任务，每秒报告发出了多少个。
+ */
 import { Push } from "storm-lab/zeromq";
 import { flood } from "./places.ts";
 

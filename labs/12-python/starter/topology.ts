@@ -1,4 +1,7 @@
-/** Sentences, split into words by a Python program, counted: for ever. 句子由一个 Python 程序拆成单词，再计数，永不停止。 */
+/**
+ * Sentences, split into words by a Python program, counted: for ever.
+ * 句子由一个 Python 程序拆成单词，再计数，永不停止。
+ */
 import { scheduler } from "node:timers/promises";
 import {
   BaseBasicBolt,

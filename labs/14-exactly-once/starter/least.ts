@@ -1,4 +1,7 @@
-/** At least once: a line is crossed off when it is acked; until then it comes again. 至少一次：ack 之后才划掉，否则会重发。 */
+/**
+ * At least once: a line is crossed off when it is acked; until then it comes again.
+ * 至少一次：ack 之后才划掉，否则会重发。
+ */
 import {
   BaseRichSpout,
   type Conf,

@@ -1,4 +1,7 @@
-/** At most once: a line is crossed off, then it is sent, and nobody asks what became of it. 至多一次：先划掉，再发送，不问结果。 */
+/**
+ * At most once: a line is crossed off, then it is sent, and nobody asks what became of it.
+ * 至多一次：先划掉，再发送，不问结果。
+ */
 import {
   BaseRichSpout,
   type Conf,

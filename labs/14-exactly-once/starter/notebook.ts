@@ -1,4 +1,7 @@
-/** A file that outlives the worker: how far a run is, and what it has counted. worker 崩溃后仍在的文件：读到哪里，数了多少。 */
+/**
+ * A file that outlives the worker: how far a run is, and what it has counted.
+ * worker 崩溃后仍在的文件：读到哪里，数了多少。
+ */
 import { resolve } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { TopologyContext } from "storm-lab";

@@ -1,4 +1,7 @@
-/** Exactly once: lines come in batches with a number, and a state knows which batch it has. 恰好一次：一批一批，每批有编号。 */
+/**
+ * Exactly once: lines come in batches with a number, and a state knows which batch it has.
+ * 恰好一次：一批一批，每批有编号。
+ */
 import type { Conf, TopologyContext, TopologyDefinition } from "storm-lab";
 import {
   type IPartitionedTridentSpout,

@@ -7,15 +7,19 @@ export interface Frequent {
 }
 
 /**
- * Each sender calls this when it starts. `frequent` begins with the most frequent word. The function that you return gets each word,
- * and returns its task: 0 to `tasks` - 1. 每个发送方启动时调用一次；`frequent` 从高到低排列。返回的函数为每个词给出 task 编号。
+ * Each sender calls this when it starts. `frequent` begins with the most frequent word.
+ * The function that you return gets each word, and returns its task: 0 to `tasks` - 1.
+ * 每个发送方启动时调用一次；`frequent` 从高到低排列。返回的函数为每个词给出 task 编号。
  */
 export function grouping(tasks: number, frequent: Frequent[]): (word: string) => number {
   let turn = 0;
   return (word) => turn++ % tasks;
 }
 
-/** Returns a large whole number that looks random, but is always the same for a word. 看起来随机，但同一个词总是得到同一个整数。 */
+/**
+ * Returns a large whole number that looks random, but is always the same for a word.
+ * 看起来随机，但同一个词总是得到同一个整数。
+ */
 export function hash(word: string): number {
   let number = 0;
   for (const letter of word) number = Math.imul(number ^ (number >>> 15) ^ letter.charCodeAt(0), 0x9e3779b1);

@@ -1,4 +1,7 @@
-/** Two senders in two workers, and three bolts that count the same text. 两个 worker 里的两个发送方，三个 bolt 数同一段文本。 */
+/**
+ * Two senders in two workers, and three bolts that count the same text.
+ * 两个 worker 里的两个发送方，三个 bolt 数同一段文本。
+ */
 import {
   BaseBasicBolt,
   BaseRichSpout,

@@ -1,4 +1,7 @@
-/** Adds up the payments of each shop, and publishes the balances. One checkpoint saves a balance together with the ids in it. */
+/**
+ * Adds up the payments of each shop, and publishes the balances.
+ * One checkpoint saves a balance together with the ids in it.
+ */
 import {
   BaseStatefulBolt,
   type Conf,

@@ -14,7 +14,10 @@ interface Pair {
   readonly cents?: number;
 }
 
-/** The halves that have come, by their ride. A whole pair stays: its emit may get lost, and then only one half is replayed. */
+/**
+ * The halves that have come, by their ride. A whole pair stays:
+ * its emit may get lost, and then only one half is replayed.
+ */
 type Pairs = KeyValueState<string, Pair>;
 
 export class PairBolt extends BaseStatefulBolt<Pairs> {

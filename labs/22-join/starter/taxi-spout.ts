@@ -11,7 +11,8 @@ import {
 type Kind = "ride" | "fare";
 
 /**
- * Emits the lines of one kind: a ride as `ride, driver`, or a fare as `ride, cents`. A line that fails is emitted again.
+ * Emits the lines of one kind: a ride as `ride, driver`, or a fare as `ride, cents`.
+ * A line that fails is emitted again.
  * 只发出一种行：行程是 `ride, driver`，车费是 `ride, cents`。失败的行会重发。
  */
 export class TaxiSpout extends BaseRichSpout {

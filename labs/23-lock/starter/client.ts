@@ -1,4 +1,7 @@
-/** The calls of node-zookeeper-client that this lab needs, as promises. 本实验用到的 node-zookeeper-client 调用，改成了 Promise。 */
+/**
+ * The calls of node-zookeeper-client that this lab needs, as promises.
+ * 本实验用到的 node-zookeeper-client 调用，改成了 Promise。
+ */
 import { CreateMode, createClient, type PackageClient } from "storm-lab/zookeeper";
 
 const servers = "127.0.0.1:2181";

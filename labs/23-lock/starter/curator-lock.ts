@@ -1,5 +1,6 @@
 /**
- * Curator exists only for Java. This class names its nodes and orders the queue as Curator's InterProcessMutex does. It has no retries.
+ * Curator exists only for Java. This class names its nodes and orders the queue as Curator's InterProcessMutex does.
+ * It has no retries.
  *
  * Curator 只有 Java 版。这个类给节点命名、给队列排序的方式与 Curator 的 InterProcessMutex 相同，但不会重试。
  */

@@ -1,4 +1,7 @@
-/** Takes your lock, and keeps it until the program is killed. The argument is a name. 获得你的锁，一直持有到程序被杀掉。参数是名字。 */
+/**
+ * Takes your lock, and keeps it until the program is killed. The argument is a name.
+ * 获得你的锁，一直持有到程序被杀掉。参数是名字。
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import { HandLock } from "./hand-lock.ts";
 import { Seller } from "./seller.ts";

@@ -1,5 +1,6 @@
 /**
- * A seller has a session of its own, and records each of its turns in a node. The checks read these nodes, so leave this file as it is.
+ * A seller has a session of its own, and records each of its turns in a node.
+ * The checks read these nodes, so leave this file as it is.
  *
  * 每个售票员有自己的会话，每次获得锁都记录在一个节点里。实验的检查要读这些节点，请不要修改这个文件。
  */
@@ -20,7 +21,9 @@ export class Seller {
     this.name = name;
   }
 
-  /** Records who has the lock, and the nodes of the queue. Returns the record's path. 记录谁获得了锁，以及队列里的节点。 */
+  /**
+   * Records who has the lock, and the nodes of the queue. Returns the record's path. 记录谁获得了锁，以及队列里的节点。
+   */
   async beginTurn(folder: string): Promise<string> {
     const words = [this.name, this.client.sessionId, ...(await this.client.getChildren("/lock"))];
     return this.client.create(`${folder}/turn-`, "PERSISTENT_SEQUENTIAL", words.join(" "));

@@ -1,4 +1,7 @@
-/** The finished parts of the pipeline. An order is a line such as Wuhan,3: a city, and how many cups. 现成的部件。订单形如 Wuhan,3：城市和杯数。 */
+/**
+ * The finished parts of the pipeline. An order is a line such as Wuhan,3: a city, and how many cups.
+ * 现成的部件。订单形如 Wuhan,3：城市和杯数。
+ */
 import {
   BaseBasicBolt,
   type BasicOutputCollector,
@@ -60,7 +63,10 @@ export function parse(tuple: TridentTuple, collector: TridentCollector): void {
   emitOrder(tuple.getString(0), collector);
 }
 
-/** Gets a city and its total, and publishes all totals. storm-lab draws them as bars. 收到城市和总数，发布所有总数，由 storm-lab 画成条形图。 */
+/**
+ * Gets a city and its total, and publishes all totals. storm-lab draws them as bars.
+ * 收到城市和总数，发布所有总数，由 storm-lab 画成条形图。
+ */
 export class Chart implements TridentFunction {
   private readonly totals = new Map<string, number>();
 

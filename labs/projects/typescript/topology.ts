@@ -1,4 +1,7 @@
-/** Counts the words of a text. The first argument is a file that each supervisor's machine has. Without it, the lines below are counted. */
+/**
+ * Counts the words of a text. The first argument is a file that each supervisor's machine has.
+ * Without it, the lines below are counted.
+ */
 import { readFileSync } from "node:fs";
 import {
   BaseBasicBolt,

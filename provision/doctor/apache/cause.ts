@@ -1,11 +1,13 @@
-/** Defines what the doctor can notice in a zoo.cfg or storm.yaml, and what follows from it for Apache's own programs. */
+/**
+ * Defines what the doctor can notice in a zoo.cfg or storm.yaml, and what follows from it for Apache's own programs.
+ */
 
 import type { TextValues } from "../../../src/platform/i18n/index.ts";
 import type { CauseId, causeTexts } from "../texts/cause-texts.ts";
 
 /**
- * `fails`: Apache's program does not start. `no-clients`: it runs, but opens no port for clients. `depends`: the file alone does not tell
- * whether it starts. `mistake`: it starts, but probably does not do what the user meant.
+ * `fails`: Apache's program does not start. `no-clients`: it runs, but opens no port for clients. `depends`: the file
+ * alone does not tell whether it starts. `mistake`: it starts, but probably does not do what the user meant.
  */
 export type Effect = "fails" | "no-clients" | "depends" | "mistake";
 
@@ -28,7 +30,9 @@ export function isCondition(cause: Cause): cause is Cause & { readonly id: (type
   return conditionIds.some((id) => id === cause.id);
 }
 
-/** The values that the texts of a cause need besides the `Known` ones, as an argument. It is optional if they need none. */
+/**
+ * The values that the texts of a cause need besides the `Known` ones, as an argument. It is optional if they need none.
+ */
 export type CauseValues<Id extends CauseId, Known extends string = never> = [Missing<Id, Known>] extends [never]
   ? [values?: Cause["values"]]
   : [values: Cause["values"] & Record<Missing<Id, Known>, string | number>];
@@ -64,7 +68,10 @@ export function findTemplateVariable(text: string): string | null {
   return variable.exec(text)?.[0] ?? null;
 }
 
-/** Returns the first character that only looks like a quote, a colon, a comma or a space. Word processors and input methods write them. */
+/**
+ * Returns the first character that only looks like a quote, a colon, a comma or a space.
+ * Word processors and input methods write them.
+ */
 export function findLookalike(text: string): { readonly character: string; readonly meant: string } | null {
   const character = /[“”‘’：，＝；\u00a0\u3000]/.exec(text)?.[0];
   if (character === undefined) return null;

@@ -1,7 +1,7 @@
 /**
- * Reads YAML as SnakeYAML does, which is Storm's parser. It differs from our parser: it takes no tab between tokens, demands no indent
- * inside quotes and brackets, and has fewer spellings of booleans and numbers. This code is pure. Source: ScannerImpl and Resolver of
- * SnakeYAML 2; an interop test compares the two.
+ * Reads YAML as SnakeYAML does, which is Storm's parser. It differs from our parser: it takes no tab between tokens,
+ * demands no indent inside quotes and brackets, and has fewer spellings of booleans and numbers. This code is pure.
+ * Source: ScannerImpl and Resolver of SnakeYAML 2; an interop test compares the two.
  */
 import { isRecord } from "../../../src/platform/base/index.ts";
 import { parseYaml, type YamlPath, type YamlText } from "../../../src/storm/conf/index.ts";
@@ -40,7 +40,10 @@ const plainInBlock = /(?:[^\s:]|[\u00a0\u3000]|:(?!\s|$)|[ \t]+(?![ \t#]))+[ \t]
 const plainInFlow = /(?:[^\s:,[\]{}]|[\u00a0\u3000]|:(?![\s,[\]{}]|$)|[ \t]+(?![ \t#]))+[ \t]*/y;
 const deepIndent = " ".repeat(40);
 
-/** Finds tabs and tags between tokens. Returns the text with the spaces that our parser demands, and with the same lines. */
+/**
+ * Finds tabs and tags between tokens. Returns the text with the spaces that our parser demands,
+ * and with the same lines.
+ */
 function scanTokens(source: string): { text: string; tabAt: number | null; tagAt: number | null } {
   const result = { text: "", tabAt: null as number | null, tagAt: null as number | null };
   let depth = 0;

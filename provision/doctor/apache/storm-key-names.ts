@@ -1,4 +1,7 @@
-/** Finds the keys of a storm.yaml that only older versions of Storm read, and files that are not Storm's. This code is pure. */
+/**
+ * Finds the keys of a storm.yaml that only older versions of Storm read, and files that are not Storm's.
+ * This code is pure.
+ */
 import { knownKeys } from "../../../src/storm/conf/index.ts";
 import { type Cause, createCause, findTemplateVariable } from "./cause.ts";
 import { stormKeyRules } from "./storm-key-rules.ts";

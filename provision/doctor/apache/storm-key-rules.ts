@@ -1,6 +1,6 @@
 /**
- * Lists the type that Apache Storm 2.8.3 demands for each key. Source: the annotations of Config and DaemonConfig. An interop test compares
- * the list with them.
+ * Lists the type that Apache Storm 2.8.3 demands for each key. Source: the annotations of Config and DaemonConfig.
+ * An interop test compares the list with them.
  */
 import type { ValueRuleName } from "./storm-value-rules.ts";
 

@@ -1,4 +1,7 @@
-/** Lists the plugin classes in the jars of Apache Storm 2.8.3, without `org.apache.storm.`. An interop test loads each of them. */
+/**
+ * Lists the plugin classes in the jars of Apache Storm 2.8.3, without `org.apache.storm.`.
+ * An interop test loads each of them.
+ */
 
 const names = `
   assignments.InMemoryAssignmentBackend blobstore.LocalFsBlobStore blobstore.LocalModeClientBlobStore blobstore.NimbusBlobStore

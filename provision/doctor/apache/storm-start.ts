@@ -1,6 +1,6 @@
 /**
- * Checks what Apache Storm's daemons need at their start, beyond the types of values. This code is pure. Source: Nimbus.launch, and the
- * constructors of Nimbus and Supervisor, in Storm 2.8.3.
+ * Checks what Apache Storm's daemons need at their start, beyond the types of values. This code is pure.
+ * Source: Nimbus.launch, and the constructors of Nimbus and Supervisor, in Storm 2.8.3.
  */
 
 import { isRecord } from "../../../src/platform/base/index.ts";

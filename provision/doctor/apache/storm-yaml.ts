@@ -1,6 +1,6 @@
 /**
- * Says what Apache Storm's nimbus does with the text of a storm.yaml. This code is pure. Source: Utils.findAndReadConfigFile and
- * ConfigValidation.validateFields of Storm 2.8.3.
+ * Says what Apache Storm's nimbus does with the text of a storm.yaml. This code is pure.
+ * Source: Utils.findAndReadConfigFile and ConfigValidation.validateFields of Storm 2.8.3.
  */
 
 import { isRecord, truncateText } from "../../../src/platform/base/index.ts";
@@ -34,7 +34,10 @@ export function judgeStormYaml(text: string): JudgedStormYaml {
   return { causes, values: isUsable ? values : null };
 }
 
-/** Returns whether a YAML file of any name is meant for Storm's daemons. A file of Flux or Compose has Storm's keys only further down. */
+/**
+ * Returns whether a YAML file of any name is meant for Storm's daemons.
+ * A file of Flux or Compose has Storm's keys only further down.
+ */
 export function hasStormKeys(text: string): boolean {
   const keys = [...text.matchAll(/^([ \t]*)["']?([A-Za-z][\w.-]*)["']?[ \t]*[:：=]/gm)];
   const indent = Math.min(...keys.map(([, spaces = ""]) => spaces.length));

@@ -1,6 +1,6 @@
 /**
- * Says what Apache ZooKeeper does with the text of a zoo.cfg. This code is pure. Source: java.util.Properties, QuorumPeerConfig and
- * ZooKeeperServerMain of ZooKeeper 3.9 and 3.10.
+ * Says what Apache ZooKeeper does with the text of a zoo.cfg. This code is pure.
+ * Source: java.util.Properties, QuorumPeerConfig and ZooKeeperServerMain of ZooKeeper 3.9 and 3.10.
  */
 import { type Property, parseProperties } from "../../../src/platform/base/index.ts";
 import { isLoopback } from "../../../src/runtime/index.ts";

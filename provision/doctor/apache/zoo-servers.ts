@@ -1,6 +1,6 @@
 /**
- * Reads the lines `server.N`, `group.N` and `weight.N` as Apache ZooKeeper does. This code is pure. Source: QuorumPeer.QuorumServer,
- * QuorumMaj and QuorumHierarchical of ZooKeeper 3.9.
+ * Reads the lines `server.N`, `group.N` and `weight.N` as Apache ZooKeeper does. This code is pure.
+ * Source: QuorumPeer.QuorumServer, QuorumMaj and QuorumHierarchical of ZooKeeper 3.9.
  */
 import type { Property } from "../../../src/platform/base/index.ts";
 import type { ZooConfig } from "../../../src/zookeeper/index.ts";

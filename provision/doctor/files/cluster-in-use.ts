@@ -12,7 +12,10 @@ const portKeys: Readonly<Record<string, string>> = {
   "drpc.servers": "drpc.port",
 };
 
-/** Returns whether a daemon of the cluster listens, a daemon has run on this machine, or the file names this machine's address. */
+/**
+ * Returns whether a daemon of the cluster listens, a daemon has run on this machine, or the file names
+ * this machine's address.
+ */
 export async function isClusterInUse(
   runtime: Runtime,
   machine: Machine,

@@ -1,4 +1,7 @@
-/** Judges a zoo.cfg or storm.yaml: by the rules of Apache's programs, by what this machine has, and by storm-lab's own limits. */
+/**
+ * Judges a zoo.cfg or storm.yaml: by the rules of Apache's programs, by what this machine has,
+ * and by storm-lab's own limits.
+ */
 import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
 import { fillStoredText } from "../../../src/platform/i18n/index.ts";
 import {
@@ -65,7 +68,9 @@ export async function judgeYamlFile(
   return { ...toJudgedFile(file, "storm.yaml", all, listYamlRefusals(text, file)), values };
 }
 
-/** Why storm-lab's own daemons do not take a file. `isReported`: a cause has the same line, and its fix helps them too. */
+/**
+ * Why storm-lab's own daemons do not take a file. `isReported`: a cause has the same line, and its fix helps them too.
+ */
 interface Refusal {
   readonly error: StormLabError;
   readonly isReported: boolean;

@@ -1,4 +1,7 @@
-/** Talks with a component's process like a worker, but patiently. Wrong answers and silence are reported, and do not end the process. */
+/**
+ * Talks with a component's process like a worker, but patiently.
+ * Wrong answers and silence are reported, and do not end the process.
+ */
 import { must } from "../../../src/platform/base/index.ts";
 import {
   type ChildMessage,

@@ -1,6 +1,7 @@
 /**
- * Does with a component in another language what a worker would do: the handshake, a heartbeat and a tuple, or a spout's commands. A file
- * does not say whether it is a spout or a bolt. So if it does not answer as one of them, it is tried as the other.
+ * Does with a component in another language what a worker would do:
+ * the handshake, a heartbeat and a tuple, or a spout's commands. A file does not say whether it is a spout or a bolt.
+ * So if it does not answer as one of them, it is tried as the other.
  */
 import type { Runtime } from "../../../src/runtime/index.ts";
 import type { Finding } from "../finding.ts";

@@ -3,7 +3,10 @@ import { escapeControls } from "../../../src/platform/base/index.ts";
 import { type ClusterLayout, createSite, findCodeCopies, findLostCode, type ProvisionContext } from "../../index.ts";
 import { error, type Finding } from "../finding.ts";
 
-/** Returns the findings of one cluster. If lost code is why no nimbus leads, its findings replace the one that only says so. */
+/**
+ * Returns the findings of one cluster.
+ * If lost code is why no nimbus leads, its findings replace the one that only says so.
+ */
 export async function withLostCode(
   context: ProvisionContext,
   layout: ClusterLayout,

@@ -1,4 +1,7 @@
-/** Finds out what is wrong with the daemons of a Storm cluster and with its topologies, from facts about them. This code is pure. */
+/**
+ * Finds out what is wrong with the daemons of a Storm cluster and with its topologies, from facts about them.
+ * This code is pure.
+ */
 import { quoteTypedArg } from "../../../src/platform/base/index.ts";
 import { formatRaiseArgs } from "../../../src/storm/conf/index.ts";
 import { findAwaitedFiles, formatRecoveryOptions, formatSqliteFile } from "../../../src/storm/topology/states.ts";
@@ -81,7 +84,9 @@ function checkStateFiles(topology: TopologyFacts, facts: ServiceFacts, reach: Cl
   });
 }
 
-/** Free slots on other hosts do not help a topology that must run on one host. Null means that that is not its trouble. */
+/**
+ * Free slots on other hosts do not help a topology that must run on one host. Null means that that is not its trouble.
+ */
 function checkOnlyHost(
   topology: TopologyFacts,
   supervisors: ServiceFacts["supervisors"],

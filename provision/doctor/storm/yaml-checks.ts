@@ -40,7 +40,9 @@ function checkShared(yamls: readonly YamlFacts[]): Finding[] {
   );
 }
 
-/** Two supervisors have the same id if a machine was cloned, or if they share a folder. Nimbus then takes them for one. */
+/**
+ * Two supervisors have the same id if a machine was cloned, or if they share a folder. Nimbus then takes them for one.
+ */
 function checkIds(yamls: readonly YamlFacts[]): Finding[] {
   const first = new Map<string, string>();
   return yamls.flatMap(({ name, file, supervisorId }) => {

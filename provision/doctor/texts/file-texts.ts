@@ -1,4 +1,6 @@
-/** The texts of findings about files that the user names, apart from those with which Apache's programs do not start. */
+/**
+ * The texts of findings about files that the user names, apart from those with which Apache's programs do not start.
+ */
 import type { DoctorText } from "./doctor-text.ts";
 
 export const fileTexts = {

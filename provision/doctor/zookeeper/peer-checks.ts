@@ -3,7 +3,10 @@ import { isLoopback } from "../../../src/runtime/index.ts";
 import { error, type Finding, warning } from "../finding.ts";
 import type { OwnHost, PeerFacts } from "./peer-facts.ts";
 
-/** Debian and Ubuntu map a machine's own name to 127.0.1.1. Peers that refuse connections then usually have the same fault. */
+/**
+ * Debian and Ubuntu map a machine's own name to 127.0.1.1.
+ * Peers that refuse connections then usually have the same fault.
+ */
 export function checkPeers(peers: readonly PeerFacts[], ownHosts: readonly OwnHost[] = []): Finding[] {
   const remote = peers.filter(({ address }) => address !== null && address !== "0.0.0.0" && !isLoopback(address));
   const loopback = ownHosts.flatMap(({ host, address, configFile }) =>

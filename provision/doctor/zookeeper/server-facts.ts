@@ -1,4 +1,6 @@
-/** Collects the facts about one ZooKeeper server, storm-lab's or Apache's: its zoo.cfg, its data folder and its answers. */
+/**
+ * Collects the facts about one ZooKeeper server, storm-lab's or Apache's: its zoo.cfg, its data folder and its answers.
+ */
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { ignoreDenied, listFolderIfExists, NetError, type Runtime } from "../../../src/runtime/index.ts";
 import { loadZooKeeperServer, sendFourLetterWord, type ZooConfig } from "../../../src/zookeeper/index.ts";
@@ -48,8 +50,9 @@ export interface ConfigProblem extends Problem {
 
 export interface ServerResponse {
   /**
-   * `absent`: nobody listens. `silent`: somebody listens but never answers. `closed`: connections are closed without an answer. `looking`:
-   * the server runs but does not serve. `mute`: the server may not answer. Otherwise it is the server's mode.
+   * `absent`: nobody listens. `silent`: somebody listens but never answers.
+   * `closed`: connections are closed without an answer. `looking`: the server runs but does not serve.
+   * `mute`: the server may not answer. Otherwise it is the server's mode.
    */
   readonly state: "absent" | "silent" | "closed" | "looking" | "mute" | ServingMode;
   /** The counters of `mntr`. Null means that the server does not tell them. */

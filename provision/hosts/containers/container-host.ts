@@ -1,5 +1,6 @@
 /**
- * A node in a container, with the interface of all hosts. The engine starts programs, so no process of storm-lab waits in the container.
+ * A node in a container, with the interface of all hosts.
+ * The engine starts programs, so no process of storm-lab waits in the container.
  */
 import { Readable } from "node:stream";
 import { exitCodes } from "../../../src/platform/base/index.ts";
@@ -12,9 +13,14 @@ import { uploadFile } from "../upload.ts";
 import type { Engine, Execution, OutputHandlers } from "./engine.ts";
 import { containerLostError } from "./errors.ts";
 
-/** The engine cannot end a single program. So the shell prints the id of its process group, which can then get signals. */
+/**
+ * The engine cannot end a single program. So the shell prints the id of its process group, which can then get signals.
+ */
 const announced = ["/bin/sh", "-c", `echo "${groupMark}$$"; exec "$@"`, "sh"];
-/** The same for programs with input. Something must read the input that the program leaves, since the engine waits seconds for that. */
+/**
+ * The same for programs with input. Something must read the input that the program leaves, since the engine
+ * waits seconds for that.
+ */
 const announcedReader = [
   "/bin/sh",
   "-c",
@@ -31,7 +37,10 @@ done`;
 /** The exit code may come later than the end of the output. */
 const exitCodePollMs = 10;
 const exitCodeWaitMs = 10_000;
-/** A stopped container may cause these exit codes: 128 plus the number of SIGKILL, and the errors of the command `podman`. */
+/**
+ * A stopped container may cause these exit codes:
+ * 128 plus the number of SIGKILL, and the errors of the command `podman`.
+ */
 const doubtfulCodes = [137, 125, 255];
 
 export class ContainerHost implements Host {
@@ -150,8 +159,8 @@ export class ContainerHost implements Host {
 }
 
 /**
- * The engine reports 128 plus the signal's number, like a shell. 130 does not count: storm-lab itself ends with it after an interruption,
- * in good order.
+ * The engine reports 128 plus the signal's number, like a shell.
+ * 130 does not count: storm-lab itself ends with it after an interruption, in good order.
  */
 function isSignalExitCode(code: number): boolean {
   return code > 128 && code < 160 && code !== exitCodes.interrupted;

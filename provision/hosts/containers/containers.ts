@@ -1,6 +1,6 @@
 /**
- * Runs the nodes of a cluster as containers on one machine. Each has a container and a volume, and they find each other by name on a
- * network. Nothing is stored here: the engine's labels show what belongs to a cluster.
+ * Runs the nodes of a cluster as containers on one machine. Each has a container and a volume, and they find each other
+ * by name on a network. Nothing is stored here: the engine's labels show what belongs to a cluster.
  */
 
 import { createHash } from "node:crypto";
@@ -58,8 +58,8 @@ export interface ContainersOptions extends EngineAccess {
 const imageName = "localhost/storm-lab-node";
 
 /**
- * Publishes the ports that clients use, with the same numbers as in a cluster of processes. storm-lab's own nodes get this machine's Java,
- * too, if it has one that runs Java topologies.
+ * Publishes the ports that clients use, with the same numbers as in a cluster of processes.
+ * storm-lab's own nodes get this machine's Java, too, if it has one that runs Java topologies.
  */
 export async function buildContainersOptions(access: EngineAccess, layout: ClusterLayout): Promise<ContainersOptions> {
   const { spec, nodes, daemons, software } = layout;
@@ -96,7 +96,10 @@ export async function reachContainer(options: Omit<ContainersOptions, "nodes">, 
   return new ContainerHost(runtime, engine, { name, home }, container.Id);
 }
 
-/** Starts or resumes the container of a node. Rejects with SL-CONTAINER-ENGINE, SL-CONTAINER-PORT, and SL-HOST-LOST if there is none. */
+/**
+ * Starts or resumes the container of a node. Rejects with SL-CONTAINER-ENGINE, SL-CONTAINER-PORT,
+ * and SL-HOST-LOST if there is none.
+ */
 export async function wakeContainer(access: EngineAccess, cluster: string, node: string): Promise<void> {
   const engine = await connectEngine(access);
   const container = await engine.inspectContainer(getContainerName(cluster, node));
@@ -176,8 +179,8 @@ function describePendingAction(desired: DesiredContainer, container: ContainerFa
 }
 
 /**
- * Creates missing containers, starts stopped ones, replaces those that differ, and leaves the others alone. Rejects with
- * SL-CONTAINER-ENGINE, SL-CONTAINER-IMAGE, SL-CONTAINER-PORT, SL-CONTAINER-PROGRAM and SL-CONTAINER-REFUSED.
+ * Creates missing containers, starts stopped ones, replaces those that differ, and leaves the others alone. Rejects
+ * with SL-CONTAINER-ENGINE, SL-CONTAINER-IMAGE, SL-CONTAINER-PORT, SL-CONTAINER-PROGRAM and SL-CONTAINER-REFUSED.
  */
 export async function makeContainers(
   options: ContainersOptions,
@@ -272,8 +275,8 @@ async function endContainer(engine: Engine, id: string): Promise<void> {
 }
 
 /**
- * Looks and creates until the thing is there. A name may be taken shortly before another command's work is visible, or before the removal
- * of the last one is.
+ * Looks and creates until the thing is there. A name may be taken shortly before another command's work is visible,
+ * or before the removal of the last one is.
  */
 async function pollUntilFound<T>(runtime: Runtime, what: string, poll: () => Promise<T | null>): Promise<T> {
   const intervalMs = (waitedMs: number) => Math.min(waitedMs, pollIntervalMs);
@@ -288,11 +291,17 @@ const pollIntervalMs = 50;
 export interface RemoveContainersOptions extends EngineAccess {
   /** Removes only the container and the volume of this node. */
   readonly node?: string;
-  /** True means that volumes stay for later containers of the same names, and daemons end in good order first. Default false. */
+  /**
+   * True means that volumes stay for later containers of the same names, and daemons end in good order first.
+   * Default false.
+   */
   readonly keepData?: boolean;
 }
 
-/** Removes everything of the cluster. Does nothing when there is nothing. Rejects with SL-CONTAINER-ENGINE and SL-CONTAINER-REFUSED. */
+/**
+ * Removes everything of the cluster. Does nothing when there is nothing.
+ * Rejects with SL-CONTAINER-ENGINE and SL-CONTAINER-REFUSED.
+ */
 export async function removeContainers(cluster: string, options: RemoveContainersOptions): Promise<void> {
   const { runtime, node, keepData = false } = options;
   const engine = await connectEngine(options);

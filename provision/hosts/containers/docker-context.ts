@@ -1,4 +1,7 @@
-/** Reads which engine the command `docker` uses. Docker Desktop, Colima and Docker without root set a context. Source: docker 28.2. */
+/**
+ * Reads which engine the command `docker` uses. Docker Desktop, Colima and Docker without root set a context.
+ * Source: docker 28.2.
+ */
 import { createHash } from "node:crypto";
 import { readTextIfExists } from "../../../src/runtime/index.ts";
 import type { EngineAccess } from "./engine.ts";
@@ -6,8 +9,8 @@ import type { DockerContext } from "./engine-address.ts";
 import { unknownContextError } from "./errors.ts";
 
 /**
- * DOCKER_HOST overrides DOCKER_CONTEXT, and that overrides `currentContext` in config.json. Null means that no context counts, or the
- * default one. Throws SL-CONTAINER-ENGINE if the context does not exist.
+ * DOCKER_HOST overrides DOCKER_CONTEXT, and that overrides `currentContext` in config.json.
+ * Null means that no context counts, or the default one. Throws SL-CONTAINER-ENGINE if the context does not exist.
  */
 export async function readDockerContext({
   runtime,

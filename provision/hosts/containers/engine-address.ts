@@ -5,7 +5,9 @@ export type EngineEnvironment = Readonly<Record<string, string | undefined>>;
 
 export type EngineAddress =
   | { readonly kind: "socket"; readonly path: string }
-  /** DOCKER_HOST names no local socket. dockerode reads the variable, and the certificates that belong to it, by itself. */
+  /**
+   * DOCKER_HOST names no local socket. dockerode reads the variable, and the certificates that belong to it, by itself.
+   */
   | { readonly kind: "environment"; readonly host: string }
   /** A Docker context names no local socket. */
   | { readonly kind: "context"; readonly host: string; readonly tls: DockerContext["tls"] };
@@ -19,7 +21,10 @@ export interface DockerContext {
   readonly tls: { readonly ca?: string; readonly cert?: string; readonly key?: string };
 }
 
-/** Returns the addresses in the order in which they are tried. DOCKER_HOST, if set, is the only one, and so is a context. */
+/**
+ * Returns the addresses in the order in which they are tried.
+ * DOCKER_HOST, if set, is the only one, and so is a context.
+ */
 export function listEngineAddresses(
   environment: EngineEnvironment,
   context: DockerContext | null = null,

@@ -48,7 +48,9 @@ const imageLabel = "storm-lab.image";
 /** The information that is needed to reach an engine. */
 export interface EngineAccess {
   readonly runtime: Runtime;
-  /** This process's variables: DOCKER_HOST, DOCKER_CONTEXT, DOCKER_CONFIG and XDG_RUNTIME_DIR say where the engine is. */
+  /**
+   * This process's variables: DOCKER_HOST, DOCKER_CONTEXT, DOCKER_CONFIG and XDG_RUNTIME_DIR say where the engine is.
+   */
   readonly environment: EngineEnvironment;
   /** The user whose known_hosts identify the machine in `DOCKER_HOST=ssh://…`. */
   readonly localUser: LocalUser;
@@ -160,7 +162,10 @@ export class Engine {
     if (failure !== undefined) throw engineRefusedError(failure);
   }
 
-  /** Returns the images that were imported here, even those that have lost their name. A user's image may have inherited the label. */
+  /**
+   * Returns the images that were imported here, even those that have lost their name.
+   * A user's image may have inherited the label.
+   */
   async listImportedImages(repository: string): Promise<string[]> {
     const rows = await this.#request(this.#docker.listImages({ filters: { label: [imageLabel] } }));
     const isOwn = (tag: string) => tag.startsWith(`${repository}:`) || tag.startsWith("<none>");
@@ -263,8 +268,8 @@ export class Engine {
   }
 
   /**
-   * Connects a person's terminal to a program in a container until the program ends. Returns its exit code. Null means that the engine does
-   * not know it.
+   * Connects a person's terminal to a program in a container until the program ends. Returns its exit code.
+   * Null means that the engine does not know it.
    */
   async join(id: string, argv: string[], env: string[], terminal: UserTerminal): Promise<number | null> {
     const attached = { AttachStdin: true, AttachStdout: true, AttachStderr: true, Tty: true };

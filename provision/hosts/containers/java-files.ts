@@ -1,4 +1,7 @@
-/** Selects the parts of this machine's Java that nodes need for Apache's programs. Compilers, graphics and sound are left out. */
+/**
+ * Selects the parts of this machine's Java that nodes need for Apache's programs.
+ * Compilers, graphics and sound are left out.
+ */
 import type { Runtime } from "../../../src/runtime/index.ts";
 
 export interface JavaFiles {

@@ -1,6 +1,6 @@
 /**
- * Builds the image for nodes from this machine's files: the storm-lab executable, a shell with the usual tools, Python, and their shared
- * libraries. It needs no registry, and the same files always make the same image.
+ * Builds the image for nodes from this machine's files: the storm-lab executable, a shell with the usual tools, Python,
+ * and their shared libraries. It needs no registry, and the same files always make the same image.
  */
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
@@ -24,7 +24,9 @@ const nodeHome = "/export/server/storm-lab";
 
 /** Nobody can work on a node without these tools. */
 export const neededTools = "bash cat chmod cut dirname env mkdir mv nohup rm sed sh sha256sum sleep wc".split(" ");
-/** Further tools for people who look around, and for the scripts of a cluster. Those that this machine has are included. */
+/**
+ * Further tools for people who look around, and for the scripts of a cluster. Those that this machine has are included.
+ */
 const furtherTools = `awk base64 basename cp date dd df du echo false find free grep gzip head
   hostname id ip kill less ln ls mktemp nc nice printf ps pwd readlink rmdir seq setsid
   sort ss stat stty tail tar tee test timeout touch tr true uname uniq xargs yes`.split(/\s+/);
@@ -85,7 +87,10 @@ async function findTools({ fs }: Runtime): Promise<Map<string, string>> {
   return found;
 }
 
-/** Finds libraries with `ldd`, for the program, the tools, and the files of Java and Python. Those may lack some until they run. */
+/**
+ * Finds libraries with `ldd`, for the program, the tools, and the files of Java and Python.
+ * Those may lack some until they run.
+ */
 async function findLibraries(
   runtime: Runtime,
   program: string,

@@ -1,9 +1,10 @@
 /** The script that is the first process of a container. */
 
 /**
- * It runs `$1`, the path of keep-running.sh, as soon as `up` has written that file. `$2` is the node's name. While it waits, the shell
- * adopts processes that have lost their parents. When the engine stops the container, it asks all others to end and ends last, since the
- * container ends with its first process. The engine's `StopTimeout` limits how long it may wait.
+ * It runs `$1`, the path of keep-running.sh, as soon as `up` has written that file. `$2` is the node's name.
+ * While it waits, the shell adopts processes that have lost their parents. When the engine stops the container,
+ * it asks all others to end and ends last, since the container ends with its first process.
+ * The engine's `StopTimeout` limits how long it may wait.
  */
 export const initScript = `end_all() {
   trap '' TERM INT

@@ -1,12 +1,14 @@
 /**
- * Runs programs in a container with the command `podman`. Podman's API keeps two `conmon` processes for five minutes after each program,
- * and the command keeps none. Source: containers.conf(5), `exit_command_delay`.
+ * Runs programs in a container with the command `podman`. Podman's API keeps two `conmon` processes for five minutes
+ * after each program, and the command keeps none. Source: containers.conf(5), `exit_command_delay`.
  */
 import { must } from "../../../src/platform/base/index.ts";
 import { runTool } from "../../../src/tools/index.ts";
 import type { EngineAccess, Execution, OutputHandlers } from "./engine.ts";
 
-/** False means that the command is missing, or has other containers than the engine, for example those of another user. */
+/**
+ * False means that the command is missing, or has other containers than the engine, for example those of another user.
+ */
 export async function isKnownToPodman(access: EngineAccess, container: string): Promise<boolean> {
   const args = ["container", "exists", container];
   return (await runTool(access.runtime, "podman", args, () => {}, getPathVariable(access)))?.code === 0;

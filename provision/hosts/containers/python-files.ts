@@ -1,4 +1,7 @@
-/** Selects this machine's Python with its standard library, for components in Python. Packages, tests and graphics are left out. */
+/**
+ * Selects this machine's Python with its standard library, for components in Python.
+ * Packages, tests and graphics are left out.
+ */
 import { basename } from "../../../src/platform/base/paths.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 
@@ -14,7 +17,10 @@ export interface PythonFiles {
 const unneeded =
   /^(?:__pycache__|config-.*|(?:site|dist)-packages|tests?|idlelib|tkinter|turtledemo|ensurepip|lib2to3|pydoc_data|_tkinter.*|_test.*)$/;
 
-/** Takes the system's Python, since those of pyenv and conda depend on their user's folders. Null means that the system has none. */
+/**
+ * Takes the system's Python, since those of pyenv and conda depend on their user's folders.
+ * Null means that the system has none.
+ */
 export async function collectPythonFiles({ fs }: Pick<Runtime, "fs">): Promise<PythonFiles | null> {
   const program = await fs.realPath("/usr/bin/python3");
   const version = /\d+\.\d+/.exec(basename(program ?? ""))?.[0];

@@ -1,6 +1,6 @@
 /**
- * Collects facts about the machines for a cluster, before storm-lab is installed there. All machines are asked at the same time, for a
- * limited time.
+ * Collects facts about the machines for a cluster, before storm-lab is installed there.
+ * All machines are asked at the same time, for a limited time.
  */
 
 import { isService, isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";

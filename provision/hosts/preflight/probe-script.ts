@@ -1,11 +1,12 @@
 /**
- * A script for any `sh` that asks a host for facts before storm-lab is installed there. It prints one fact in each line, with its name
- * first. Where a program is missing, its facts are missing.
+ * A script for any `sh` that asks a host for facts before storm-lab is installed there.
+ * It prints one fact in each line, with its name first. Where a program is missing, its facts are missing.
  */
 
 /**
- * $1: STORM_LAB_HOME on the host. $2: the host's own address. $3: the ports that daemons will need, separated by spaces. The rest:
- * `node2/HOST/PORT`, where other nodes will listen. Sources: proc(5), proc_net_tcp(5): state 0A means listening.
+ * $1: STORM_LAB_HOME on the host. $2: the host's own address. $3:
+ * the ports that daemons will need, separated by spaces. The rest: `node2/HOST/PORT`, where other nodes will listen.
+ * Sources: proc(5), proc_net_tcp(5): state 0A means listening.
  */
 export const probeScript = `
 echo "time $(date +%s.%N)"

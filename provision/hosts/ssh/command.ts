@@ -1,7 +1,7 @@
 /**
- * Runs one program on a host. SSH passes only a line to the user's shell, and shells have different quotes. So the line is always the same:
- * a short `sh` script that prints the program's process group, by which it can be ended, and reads from standard input what to run. So
- * nobody else on the host sees the environment.
+ * Runs one program on a host. SSH passes only a line to the user's shell, and shells have different quotes.
+ * So the line is always the same: a short `sh` script that prints the program's process group,
+ * by which it can be ended, and reads from standard input what to run. So nobody else on the host sees the environment.
  */
 import { pipeline, Readable } from "node:stream";
 import { getErrorMessage, isStormLabError, quoteShellArg } from "../../../src/platform/base/index.ts";

@@ -1,4 +1,6 @@
-/** Reads a user's `~/.ssh/config` for one host, like ssh. Settings that would weaken the check of host keys are ignored. */
+/**
+ * Reads a user's `~/.ssh/config` for one host, like ssh. Settings that would weaken the check of host keys are ignored.
+ */
 
 export interface SshConfig {
   readonly hostName?: string;
@@ -82,7 +84,10 @@ function parseSettings(text: string): { key: string; args: string[] }[] {
   });
 }
 
-/** `hostName`: what an earlier `HostName` has made of `host`. Only ssh itself can check other criteria, so their settings are ignored. */
+/**
+ * `hostName`: what an earlier `HostName` has made of `host`.
+ * Only ssh itself can check other criteria, so their settings are ignored.
+ */
 function matchApplies(
   [keyword = "", patterns = "", ...more]: readonly string[],
   host: string,

@@ -148,8 +148,8 @@ function openConnection(
 }
 
 /**
- * Opens a channel; `open` gets a callback for it. A host that has just ended the last program it allows may refuse the next for a moment,
- * so the call is repeated.
+ * Opens a channel; `open` gets a callback for it.
+ * A host that has just ended the last program it allows may refuse the next for a moment, so the call is repeated.
  */
 export async function openChannel<T>(
   runtime: Runtime,

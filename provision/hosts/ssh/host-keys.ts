@@ -1,4 +1,6 @@
-/** Checks that a machine is the right one: compares its host key with known_hosts, and asks a person about a new one. */
+/**
+ * Checks that a machine is the right one: compares its host key with known_hosts, and asks a person about a new one.
+ */
 
 import { pushAll, type StormLabError } from "../../../src/platform/base/index.ts";
 import { dirname } from "../../../src/platform/base/paths.ts";
@@ -70,8 +72,8 @@ export async function openHostKeyCheck(runtime: Runtime, target: Target, accept:
 }
 
 /**
- * Checks the host's key when a connection begins. The SSH library asks again each time the session keys are renewed (RFC 4253, 9), and
- * breaks the connection unless it gets an answer at once. So the accepted key is remembered.
+ * Checks the host's key when a connection begins. The SSH library asks again each time the session keys are renewed
+ * (RFC 4253, 9), and breaks the connection unless it gets an answer at once. So the accepted key is remembered.
  */
 export function createHostVerifier(check: HostKeyCheck, onRefused: (reason: Error) => void): HostVerifier {
   let accepted: Uint8Array | null = null;

@@ -25,7 +25,10 @@ grep -qF -- "$1" .ssh/authorized_keys && exit 0
 [ -z "$(tail -c 1 .ssh/authorized_keys)" ] || echo >>.ssh/authorized_keys
 cat >>.ssh/authorized_keys`;
 
-/** Asks for a password at most once. A second call changes nothing. Rejects when the host does not accept the key afterwards. */
+/**
+ * Asks for a password at most once. A second call changes nothing.
+ * Rejects when the host does not accept the key afterwards.
+ */
 export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
   const { runtime } = options;
   const target = await resolveTarget(runtime.fs, options.localUser, options);

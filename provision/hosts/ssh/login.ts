@@ -19,7 +19,10 @@ export interface Secret {
 export type AskSecret = (secret: Secret) => Promise<string | null>;
 
 export interface Login {
-  /** `accepted`: the methods that the host accepts. Null means not asked yet. False means that there is nothing more to try. */
+  /**
+   * `accepted`: the methods that the host accepts. Null means not asked yet.
+   * False means that there is nothing more to try.
+   */
   next(accepted: readonly string[] | null): Promise<LoginTry | false>;
   createRefusedError(): StormLabError;
 }

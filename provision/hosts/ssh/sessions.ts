@@ -15,7 +15,8 @@ export class Sessions {
   }
 
   /**
-   * Waits for a free place. Returns false when none came in time, or when `signal` was aborted. After true, the caller must call `leave`.
+   * Waits for a free place. Returns false when none came in time, or when `signal` was aborted.
+   * After true, the caller must call `leave`.
    */
   async enter(signal: AbortSignal): Promise<boolean> {
     if (this.#count >= sessionsMax) {

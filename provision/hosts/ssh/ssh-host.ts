@@ -11,11 +11,16 @@ import { connectFrom } from "./forwarded-socket.ts";
 import type { Channel } from "./library.ts";
 import { type LocalUser, resolveTarget, type SshEntry } from "./target.ts";
 
-/** Without `askSecret` there are no secrets. Without `acceptHostKey`, a machine that was never seen before is refused. */
+/**
+ * Without `askSecret` there are no secrets. Without `acceptHostKey`, a machine that was never seen before is refused.
+ */
 export interface SshHostOptions extends SshEntry, Partial<ConnectContext> {
   readonly runtime: Runtime;
   readonly name: string;
-  /** STORM_LAB_HOME on the host, relative to the user's home folder. It is created when it is missing. Default `.storm-lab`. */
+  /**
+   * STORM_LAB_HOME on the host, relative to the user's home folder. It is created when it is missing.
+   * Default `.storm-lab`.
+   */
   readonly home?: string;
   readonly localUser: LocalUser;
 }

@@ -1,4 +1,7 @@
-/** Decides where and as whom to log in: the values of cluster.yaml, completed by the user's ssh configuration, like `ssh NAME`. */
+/**
+ * Decides where and as whom to log in: the values of cluster.yaml, completed by the user's ssh
+ * configuration, like `ssh NAME`.
+ */
 import { join } from "../../../src/platform/base/paths.ts";
 import type { FileSystem } from "../../../src/runtime/index.ts";
 import type { SshConfig } from "./config.ts";
@@ -79,7 +82,10 @@ export async function resolveTarget(fs: FileSystem, me: LocalUser, entry: SshEnt
   };
 }
 
-/** Returns the host from which the target is reached: the last of the list, which is itself reached through those before it. */
+/**
+ * Returns the host from which the target is reached:
+ * the last of the list, which is itself reached through those before it.
+ */
 async function resolveLastJump(
   fs: FileSystem,
   me: LocalUser,

@@ -1,6 +1,6 @@
 /**
- * Handles `--apache` of the daemons: this process becomes Apache's own program. It keeps its process id. So pid files, `ps`, `down`, the
- * one-key scripts and systemd work as before.
+ * Handles `--apache` of the daemons: this process becomes Apache's own program. It keeps its process id.
+ * So pid files, `ps`, `down`, the one-key scripts and systemd work as before.
  */
 
 import { join, resolve } from "../../platform/base/paths.ts";

@@ -1,4 +1,7 @@
-/** `storm-lab blobstore` keeps files in a cluster for its topologies, with the subcommands and options of `storm blobstore`. */
+/**
+ * `storm-lab blobstore` keeps files in a cluster for its topologies, with the subcommands and
+ * options of `storm blobstore`.
+ */
 import type { OptionSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
 import { integer } from "./option-values.ts";

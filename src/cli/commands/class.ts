@@ -1,4 +1,7 @@
-/** `storm-lab class …` connects a classroom that does labs together, and shows its teacher a board of everybody's progress. */
+/**
+ * `storm-lab class …` connects a classroom that does labs together, and shows its teacher a board
+ * of everybody's progress.
+ */
 
 import type { BoardOrder, ClassFault } from "../../teaching/classroom/index.ts";
 import type { OptionSpec } from "../command.ts";

@@ -1,4 +1,6 @@
-/** `storm-lab completion SHELL` prints the script that completes commands in a shell. That script then asks `complete`. */
+/**
+ * `storm-lab completion SHELL` prints the script that completes commands in a shell. That script then asks `complete`.
+ */
 
 import type { CommandContext, CommandSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";

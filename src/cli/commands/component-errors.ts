@@ -12,8 +12,8 @@ const texts = {
 } as const;
 
 /**
- * Returns the newest error of each component, with its age, its worker and all its lines. The oldest of them comes first, since it often
- * causes the others. Returns "" if there is none.
+ * Returns the newest error of each component, with its age, its worker and all its lines.
+ * The oldest of them comes first, since it often causes the others. Returns "" if there is none.
  *
  * @param errors The errors of nimbus's `TopologyInfo`: by component, the newest first.
  * @param nowMs The time since 1970.

@@ -1,4 +1,6 @@
-/** `storm-lab drpc bench` measures how many calls a second a function answers, and how long each takes for its clients. */
+/**
+ * `storm-lab drpc bench` measures how many calls a second a function answers, and how long each takes for its clients.
+ */
 
 import { exitCodes } from "../../platform/base/index.ts";
 import type { DRPCBenchmarkReport } from "../../storm/client/index.ts";

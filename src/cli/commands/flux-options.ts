@@ -1,4 +1,7 @@
-/** The options for a topology in YAML. The code that reads the file takes them from the words after the file, here and on every worker. */
+/**
+ * The options for a topology in YAML. The code that reads the file takes them from the words after the file,
+ * here and on every worker.
+ */
 import type { OptionSpec } from "../command.ts";
 
 export const fluxOptions = [

@@ -1,6 +1,6 @@
 /**
- * Reads the options of `submit` that concern jars. `--artifacts` and `--artifactRepositories` have the form of `storm jar`. Source: Storm's
- * `bin/storm.py` and AetherUtils, 2.8.
+ * Reads the options of `submit` that concern jars. `--artifacts` and `--artifactRepositories` have the form
+ * of `storm jar`. Source: Storm's `bin/storm.py` and AetherUtils, 2.8.
  */
 
 import { commandValueError, quoteTypedArg, type StormLabError, verbatim } from "../../platform/base/index.ts";

@@ -28,7 +28,10 @@ export interface JavaProgramFiles {
   readonly workingFolder: string | null;
 }
 
-/** Asks on a terminal which program of a folder is meant. Without an answer it returns `name`, and the build lists the commands. */
+/**
+ * Asks on a terminal which program of a folder is meant.
+ * Without an answer it returns `name`, and the build lists the commands.
+ */
 export async function askForProgram(context: CommandContext, name: ProgramName): Promise<ProgramName> {
   if (name.path.endsWith(".jar") || !canPrompt(context) || process.stdin.isTTY !== true) return name;
   const choices = await listProgramChoices(realFileSystem, name);

@@ -92,7 +92,10 @@ async function readFileLines({ fs }: Runtime, file: string): Promise<string[]> {
   return splitLines(decodeText(bytes));
 }
 
-/** Yields whole lines as soon as they have come. A pipe on Windows may bring GBK, so bytes are cut before they are decoded. */
+/**
+ * Yields whole lines as soon as they have come.
+ * A pipe on Windows may bring GBK, so bytes are cut before they are decoded.
+ */
 async function* readInput(signal: AbortSignal): AsyncGenerator<string[]> {
   let rest = Buffer.alloc(0);
   try {

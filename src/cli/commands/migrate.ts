@@ -1,4 +1,6 @@
-/** `storm-lab migrate ENGINE` moves a cluster to the other engine, and back. The topologies and the ZooKeeper data stay. */
+/**
+ * `storm-lab migrate ENGINE` moves a cluster to the other engine, and back. The topologies and the ZooKeeper data stay.
+ */
 
 import { defineCommand } from "../define-command.ts";
 import { acceptStateLossOption, clusterOption, dryRunOption, yesOption } from "./cluster/provision-context.ts";

@@ -5,8 +5,8 @@ import { defineError, exitCodes } from "../../platform/base/index.ts";
 const headBytes = 256;
 
 /**
- * Call it before the work begins. A file that starts with `mayGo` was written by an earlier run of the command, and may be replaced. Throws
- * SL-FILE-EXISTS.
+ * Call it before the work begins. A file that starts with `mayGo` was written by an earlier run of the command,
+ * and may be replaced. Throws SL-FILE-EXISTS.
  */
 export async function requireNewFile(file: string, mayGo: RegExp | null = null): Promise<void> {
   await using before = await open(file, "r").catch((error: NodeJS.ErrnoException) => {

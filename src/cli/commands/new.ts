@@ -1,4 +1,7 @@
-/** `storm-lab new java NAME` and `storm-lab new typescript NAME` write a project that builds and runs as it is; `new lab` a lab. */
+/**
+ * `storm-lab new java NAME` and `storm-lab new typescript NAME` write a project that builds and runs as it
+ * is; `new lab` a lab.
+ */
 
 import { formatCdCommand, quoteTypedArg } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";

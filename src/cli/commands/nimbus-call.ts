@@ -29,8 +29,8 @@ export async function withNimbus<T>(
 }
 
 /**
- * Warns about keys that storm-lab's own engine does not honour. Apache Storm does, so the cluster is asked first which engine it has.
- * Throws SL-CONF-REFUSED.
+ * Warns about keys that storm-lab's own engine does not honour.
+ * Apache Storm does, so the cluster is asked first which engine it has. Throws SL-CONF-REFUSED.
  */
 export async function checkConfForEngine(
   context: CommandContext,

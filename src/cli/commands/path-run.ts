@@ -51,8 +51,8 @@ export async function runRemove(context: CommandContext): Promise<void> {
 }
 
 /**
- * Returns the lines that say what this terminal still needs, which may be none. Returns null if the command was not added. A failure is
- * only a warning, since an alias works too.
+ * Returns the lines that say what this terminal still needs, which may be none.
+ * Returns null if the command was not added. A failure is only a warning, since an alias works too.
  */
 export async function offerUserCommand(context: CommandContext): Promise<string | null> {
   try {

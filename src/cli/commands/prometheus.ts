@@ -1,4 +1,7 @@
-/** `up` starts Prometheus with this command. The process becomes Prometheus and keeps its id, so its pid file stays right. */
+/**
+ * `up` starts Prometheus with this command. The process becomes Prometheus and keeps its id,
+ * so its pid file stays right.
+ */
 
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";

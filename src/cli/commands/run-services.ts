@@ -47,8 +47,8 @@ export async function startRunServices(
 }
 
 /**
- * Creates the `databases` that a program names, and loads the files. The first database gets the tables of a file that names none. If the
- * program names none either, they go into one with the file's name.
+ * Creates the `databases` that a program names, and loads the files. The first database gets the tables of a file that
+ * names none. If the program names none either, they go into one with the file's name.
  */
 export async function prepareDatabases(
   context: CommandContext,

@@ -1,6 +1,6 @@
 /**
- * `storm-lab simulate --step` steps through a simulated world: on a terminal with single keys, else with lines of standard input. If a file
- * is named, the choices are saved there after each step.
+ * `storm-lab simulate --step` steps through a simulated world: on a terminal with single keys,
+ * else with lines of standard input. If a file is named, the choices are saved there after each step.
  */
 import { createInterface } from "node:readline";
 import { createTranslator } from "../../platform/i18n/index.ts";
@@ -27,7 +27,10 @@ import { KeyReader } from "../key-reader.ts";
 export interface StepOptions {
   readonly scene: SceneName;
   readonly seed: number;
-  /** The file with the choices. Existing ones are replayed first, and new ones are added. Null means that nothing is saved. */
+  /**
+   * The file with the choices. Existing ones are replayed first, and new ones are added.
+   * Null means that nothing is saved.
+   */
   readonly file: string | null;
 }
 

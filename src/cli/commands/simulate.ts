@@ -1,6 +1,6 @@
 /**
- * `storm-lab simulate` runs a whole cluster on virtual time, with faults, and prints a timeline. The same seed always gives the same
- * timeline.
+ * `storm-lab simulate` runs a whole cluster on virtual time, with faults, and prints a timeline.
+ * The same seed always gives the same timeline.
  */
 
 import { exitCodes } from "../../platform/base/index.ts";

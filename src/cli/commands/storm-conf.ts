@@ -40,7 +40,10 @@ export const confOptions = [
   },
 ] as const satisfies readonly OptionSpec[];
 
-/** The options of commands that talk to a cluster. A cluster that `up` has made is found by its name, or because it is the only one. */
+/**
+ * The options of commands that talk to a cluster. A cluster that `up` has made is found by its name,
+ * or because it is the only one.
+ */
 export const clientOptions = [...confOptions, clusterOption] as const satisfies readonly OptionSpec[];
 
 /** The options of commands that only need a cluster's place. */
@@ -76,8 +79,8 @@ export function parseConfSource({ options: { config, cluster, conf = [], dryRun 
 type ConfReaderKind = "daemon" | "client" | "standalone";
 
 /**
- * Reads the configuration of a daemon or a client. Warnings go to standard error. A daemon's keys are checked for storm-lab's own engine if
- * they begin with `family`.
+ * Reads the configuration of a daemon or a client. Warnings go to standard error.
+ * A daemon's keys are checked for storm-lab's own engine if they begin with `family`.
  */
 export async function readConf(
   context: CommandContext,
@@ -92,8 +95,8 @@ export async function readConf(
 }
 
 /**
- * Warns about the keys that begin with `family` and have no effect on storm-lab's own engine. Throws SL-CONF-REFUSED for a key that it
- * cannot honour.
+ * Warns about the keys that begin with `family` and have no effect on storm-lab's own engine.
+ * Throws SL-CONF-REFUSED for a key that it cannot honour.
  */
 export function reportConfProblems(
   context: CommandContext,
@@ -121,7 +124,10 @@ export interface ClientContext {
   readonly ifOwn: OwnEngineProblems;
 }
 
-/** Opens what commands need to talk to a cluster's daemons. `name` is the process's name in logs. Throws SL-CLUSTER-OTHER. */
+/**
+ * Opens what commands need to talk to a cluster's daemons. `name` is the process's name in logs.
+ * Throws SL-CLUSTER-OTHER.
+ */
 export function openClient(context: CommandContext, input: ConfInput, name: string): Promise<ClientContext> {
   return openClientFrom(context, parseConfSource(input), name);
 }
@@ -139,7 +145,9 @@ export async function openClientFrom(
   return client;
 }
 
-/** Throws SL-CLUSTER-OTHER. A nimbus that was started by hand is at Storm's default address, and is used with a warning. */
+/**
+ * Throws SL-CLUSTER-OTHER. A nimbus that was started by hand is at Storm's default address, and is used with a warning.
+ */
 async function checkClusterId(context: CommandContext, { runtime, conf, file }: ClientContext): Promise<void> {
   const { clusterIdKey, fetchClusterId } = await import("../../network/rpc/index.ts");
   const id = conf.get(clusterIdKey);
@@ -212,9 +220,9 @@ export function listDaemonConfFiles({ STORM_CONF_DIR: confDir = "" }: NodeJS.Pro
 }
 
 /**
- * Finds the storm.yaml of the cluster that is meant. A cluster that is named comes first, then a file where Storm looks for one, then the
- * cluster that every command means. Null means that the options say where the cluster is, or nothing does; then Storm's defaults count.
- * Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
+ * Finds the storm.yaml of the cluster that is meant. A cluster that is named comes first, then a file where Storm
+ * looks for one, then the cluster that every command means. Null means that the options say where the cluster is,
+ * or nothing does; then Storm's defaults count. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
  */
 export async function findClientConfFile(
   context: CommandContext,

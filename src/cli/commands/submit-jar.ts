@@ -67,7 +67,10 @@ export interface JavaSubmission
   readonly sqlFiles?: readonly string[];
 }
 
-/** Builds the program if need be, runs it, and prints what it reports. Returns its topologies; none after an interruption. */
+/**
+ * Builds the program if need be, runs it, and prints what it reports.
+ * Returns its topologies; none after an interruption.
+ */
 export async function submitJavaProgram(
   context: CommandContext,
   { runtime, cluster, file, isForwarded }: ClientContext,

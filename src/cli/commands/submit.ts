@@ -1,4 +1,6 @@
-/** `storm-lab submit FILE [args]` submits a topology file, or a program that submits a topology itself, to a cluster. */
+/**
+ * `storm-lab submit FILE [args]` submits a topology file, or a program that submits a topology itself, to a cluster.
+ */
 
 import { defineCommand } from "../define-command.ts";
 import { acceptStateLossOption } from "./cluster/provision-context.ts";

@@ -101,7 +101,8 @@ async function runHealthCheck(
 }
 
 /**
- * A worker reads the same configuration as its supervisor. All users of the machine can see a process's arguments, so secrets are left out.
+ * A worker reads the same configuration as its supervisor. All users of the machine can see a process's arguments,
+ * so secrets are left out.
  */
 function buildWorkerArgs(
   { options }: OptionsInput<(typeof confOptions)[number]>,

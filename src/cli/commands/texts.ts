@@ -1,6 +1,6 @@
 /**
- * The texts that commands show to people. Data for programs (`-o json`), lines whose English is exactly that of Storm's own commands
- * (list, kill, activate, monitor …), and logs are elsewhere.
+ * The texts that commands show to people. Data for programs (`-o json`), lines whose English is exactly that of Storm's
+ * own commands (list, kill, activate, monitor …), and logs are elsewhere.
  */
 import {
   type Catalogue,

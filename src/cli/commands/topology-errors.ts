@@ -1,4 +1,7 @@
-/** `storm-lab get-errors NAME` prints the newest error of each component: readable on a terminal, and otherwise as Storm's JSON. */
+/**
+ * `storm-lab get-errors NAME` prints the newest error of each component:
+ * readable on a terminal, and otherwise as Storm's JSON.
+ */
 import { escapeControls } from "../../platform/base/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { withNimbus } from "./nimbus-call.ts";

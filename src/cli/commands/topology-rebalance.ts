@@ -1,4 +1,7 @@
-/** `storm-lab rebalance NAME` changes the numbers of workers and executors, the resources and the conf, with Storm's options. */
+/**
+ * `storm-lab rebalance NAME` changes the numbers of workers and executors, the resources and the conf,
+ * with Storm's options.
+ */
 
 import { getErrorMessage, isRecord, readJson, verbatim, writeJson } from "../../platform/base/index.ts";
 import type { RebalanceOptions } from "../../platform/wire/thrift/index.ts";

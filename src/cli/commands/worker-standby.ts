@@ -1,4 +1,7 @@
-/** Lets a worker that was started as a standby wait for its topology. The other side is storm/supervisor/standby-workers.ts. */
+/**
+ * Lets a worker that was started as a standby wait for its topology.
+ * The other side is storm/supervisor/standby-workers.ts.
+ */
 import { Channel, type Runtime, waitForAbort } from "../../runtime/index.ts";
 import type { StandbyProcess } from "../../storm/supervisor/index.ts";
 

@@ -35,8 +35,8 @@ export const workerCommand = defineCommand({
 });
 
 /**
- * The size at which worker.log is rotated, and the number of old files. Storm's log4j2 keeps the same number, but each is ten times as
- * large and compressed.
+ * The size at which worker.log is rotated, and the number of old files.
+ * Storm's log4j2 keeps the same number, but each is ten times as large and compressed.
  */
 const logBytesMax = 10 * 1024 * 1024;
 const logsKeptMax = 9;

@@ -1,4 +1,7 @@
-/** `storm-lab zk` reads and changes the data of a ZooKeeper by hand, storm-lab's or Apache's. Without a subcommand it is a shell. */
+/**
+ * `storm-lab zk` reads and changes the data of a ZooKeeper by hand, storm-lab's or Apache's.
+ * Without a subcommand it is a shell.
+ */
 
 import { defineCommand } from "../define-command.ts";
 import { connectionOptions } from "./zk/zk-options.ts";

@@ -1,4 +1,7 @@
-/** Finds words that are not in the table of commands: existing clusters, their processes, running topologies and error codes. */
+/**
+ * Finds words that are not in the table of commands:
+ * existing clusters, their processes, running topologies and error codes.
+ */
 
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "../../platform/base/paths.ts";
@@ -9,8 +12,8 @@ import type { CommandContext, CompletionKind } from "../command.ts";
 const nimbusTimeoutMs = 2000;
 
 /**
- * `argv` is the whole line, which may name a cluster. If something cannot be found out, nothing is offered, since a shell cannot show an
- * error.
+ * `argv` is the whole line, which may name a cluster. If something cannot be found out, nothing is offered,
+ * since a shell cannot show an error.
  */
 export async function listDynamicCandidates(
   kind: CompletionKind,

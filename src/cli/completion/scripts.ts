@@ -1,4 +1,7 @@
-/** The script with which each shell asks the program. `complete` prints a word, a tab and its meaning in each line, or `:files`. */
+/**
+ * The script with which each shell asks the program.
+ * `complete` prints a word, a tab and its meaning in each line, or `:files`.
+ */
 
 export const completionScripts: Readonly<Record<"bash" | "zsh" | "fish" | "powershell", string>> = {
   // bash 3 of macOS has no compopt.
@@ -47,7 +50,8 @@ function __storm_lab_complete
 end
 complete -c storm-lab -f -a '(__storm_lab_complete)'
 `,
-  // Without a result, PowerShell offers files. Version 5.1 passes on no empty argument, and a function drops a bare `--`.
+  // Without a result, PowerShell offers files.
+  // Version 5.1 passes on no empty argument, and a function drops a bare `--`.
   powershell: `# storm-lab: completion for PowerShell. In $PROFILE:  storm-lab completion powershell | Out-String | Invoke-Expression
 Register-ArgumentCompleter -Native -CommandName storm-lab -ScriptBlock {
   param($typed, $command, $cursor)

@@ -1,6 +1,6 @@
 /**
- * A bolt that writes tuples to a sink. While one batch is being written, the next one collects. So batches grow when the sink is
- * slow, and no tuple waits for others.
+ * A bolt that writes tuples to a sink. While one batch is being written, the next one collects.
+ * So batches grow when the sink is slow, and no tuple waits for others.
  */
 import {
   BaseRichBolt,
@@ -41,7 +41,9 @@ export abstract class BatchWriterBolt<T> extends BaseRichBolt {
   /** Acks or fails each tuple, and never rejects. */
   protected abstract write(batch: readonly Entry<T>[]): Promise<void>;
 
-  /** Opens the connection. A bolt for a database throws SL-DATABASE-ADDRESS, SL-DATABASE-AWAY and SL-DATABASE-REFUSED. */
+  /**
+   * Opens the connection. A bolt for a database throws SL-DATABASE-ADDRESS, SL-DATABASE-AWAY and SL-DATABASE-REFUSED.
+   */
   override async prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
     this.context = toSystemContext(context);
     this.collector = collector;

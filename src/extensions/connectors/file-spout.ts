@@ -45,12 +45,14 @@ class EmittedLine {
 }
 
 /**
- * Emits `line` and `file`, its path, for each line of the files that a pattern names: a folder, a path, or one with `*` and `?`.
+ * Emits `line` and `file`, its path, for each line of the files that a pattern names:
+ * a folder, a path, or one with `*` and `?`.
  *
- * The spout's tasks share the files, so each task must see all of them: on one machine, or in a folder that all machines have. Renamed
- * files are read to their end, and new ones are found within a second. A failed line is emitted again, ever less often. ZooKeeper keeps
- * how far all lines are acked, under the names of topology and spout. A restarted worker, or a topology that is submitted again, continues
- * there; `submit --fresh` starts anew. `storm-lab local` ends when every file is read.
+ * The spout's tasks share the files, so each task must see all of them: on one machine, or in a folder that all
+ * machines have. Renamed files are read to their end, and new ones are found within a second. A failed line is emitted
+ * again, ever less often. ZooKeeper keeps how far all lines are acked, under the names of topology and spout.
+ * A restarted worker, or a topology that is submitted again, continues there; `submit --fresh` starts anew.
+ * `storm-lab local` ends when every file is read.
  * If a task comes to a host without these files, the whole topology moves back.
  *
  * @example

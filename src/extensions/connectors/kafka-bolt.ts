@@ -21,9 +21,9 @@ export interface KafkaBoltConfig {
 const requestCharactersMax = 300_000;
 
 /**
- * Writes a record for each tuple, and acks the tuple when Kafka has it. Texts and null are written as they are, and other values as JSON.
- * A key goes to the same partition as from Java. If Kafka does not take the record, the tuple fails and SL-KAFKA-WRITE is reported. So a
- * record may be written more than once.
+ * Writes a record for each tuple, and acks the tuple when Kafka has it. Texts and null are written as they are,
+ * and other values as JSON. A key goes to the same partition as from Java. If Kafka does not take the record,
+ * the tuple fails and SL-KAFKA-WRITE is reported. So a record may be written more than once.
  *
  * @example
  * new KafkaBolt({ bootstrapServers: "localhost:9092", topic: "counts", keyField: "word", messageField: "count" });

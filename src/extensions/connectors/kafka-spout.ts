@@ -52,10 +52,10 @@ class EmittedRecord {
 }
 
 /**
- * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, the last two as texts, or null. Like Storm's spout, it deals the
- * partitions to its tasks, emits failed records again with growing delays, and commits to Kafka how far all are acked. `storm-lab local`
- * stays until Ctrl-C. The spout reports a missing topic and records that Kafka has deleted, and reads on. The constructor throws
- * SL-KAFKA-CONFIG.
+ * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, the last two as texts, or null.
+ * Like Storm's spout, it deals the partitions to its tasks, emits failed records again with growing delays,
+ * and commits to Kafka how far all are acked. `storm-lab local` stays until Ctrl-C. The spout reports a missing topic
+ * and records that Kafka has deleted, and reads on. The constructor throws SL-KAFKA-CONFIG.
  *
  * @example
  * new KafkaSpout({ bootstrapServers: "localhost:9092", topics: ["words"], groupId: "word-count" });
@@ -79,7 +79,10 @@ export class KafkaSpout extends BaseRichSpout {
     return declarer.declare(["topic", "partition", "offset", "key", "value"]);
   }
 
-  /** Returns the conf keys by which the spout's lag is looked up, and by which `submit` knows that it continues where it stopped. */
+  /**
+   * Returns the conf keys by which the spout's lag is looked up, and by which `submit` knows that it
+   * continues where it stopped.
+   */
   getComponentConfiguration(): Conf {
     return { ...createLagConf(this.config), ...createKafkaSourceConf(this.config), [stateKeys.kind]: "kafka" };
   }

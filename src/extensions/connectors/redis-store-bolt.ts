@@ -11,7 +11,8 @@ export type RedisDataType = "STRING" | "HASH" | "LIST" | "SET" | "SORTED_SET" | 
 const withAdditionalKey: ReadonlySet<RedisDataType> = new Set(["HASH", "SORTED_SET", "GEO"]);
 
 /**
- * Names a type of Redis. `additionalKey` is the key in Redis of a `HASH`, `SORTED_SET` or `GEO`. Throws SL-REDIS-MAPPER when it is missing.
+ * Names a type of Redis. `additionalKey` is the key in Redis of a `HASH`, `SORTED_SET` or `GEO`.
+ * Throws SL-REDIS-MAPPER when it is missing.
  *
  * @example
  * new RedisDataTypeDescription("HASH", "wordCount");
@@ -22,7 +23,10 @@ export class RedisDataTypeDescription {
   /** The Redis key that holds all entries. `HASH`, `SORTED_SET` and `GEO` need it. Default: empty. */
   readonly additionalKey: string;
 
-  /** `additionalKey` is the Redis key that holds all entries. Throws SL-REDIS-MAPPER if a `HASH`, `SORTED_SET` or `GEO` has none. */
+  /**
+   * `additionalKey` is the Redis key that holds all entries.
+   * Throws SL-REDIS-MAPPER if a `HASH`, `SORTED_SET` or `GEO` has none.
+   */
   constructor(dataType: RedisDataType, additionalKey = "") {
     if (additionalKey === "" && withAdditionalKey.has(dataType)) throw missingAdditionalKeyError(dataType);
     this.dataType = dataType;

@@ -1,4 +1,7 @@
-/** Delays the replays of a record that keeps failing. Source of the delays: the default retry service of storm-kafka-client 2.8.3. */
+/**
+ * Delays the replays of a record that keeps failing. Source of the delays:
+ * the default retry service of storm-kafka-client 2.8.3.
+ */
 import type { Timer, Timers } from "../../runtime/index.ts";
 
 const basePeriodMs = 2;
@@ -17,7 +20,9 @@ export class RetryBackoff {
     return this.waiting.size === 0;
   }
 
-  /** Calls `retry` at once after the first failure. Then the delays are 4 ms, 8 ms, 16 ms and so on, up to ten seconds. */
+  /**
+   * Calls `retry` at once after the first failure. Then the delays are 4 ms, 8 ms, 16 ms and so on, up to ten seconds.
+   */
   schedule(failures: number, retry: () => void): void {
     if (failures <= 1) {
       retry();

@@ -4,7 +4,8 @@ import type { Tuple } from "../../storm/topology/index.ts";
 import { DatabaseWriterBolt } from "./writer-bolt.ts";
 
 /**
- * Inserts a row for each tuple into a file of SQLite. A replayed tuple is inserted again, unless the query prevents that.
+ * Inserts a row for each tuple into a file of SQLite.
+ * A replayed tuple is inserted again, unless the query prevents that.
  *
  * @example
  * new SqliteInsertBolt("sqlite:/data/counts.db").withTableName("counts");
@@ -14,7 +15,9 @@ export class SqliteInsertBolt extends DatabaseWriterBolt {
   private tableName = "tuples";
   private insertQuery: string | null = null;
 
-  /** Sets the table, whose columns are the tuple's fields. A missing table is created, without types. Default `tuples`. */
+  /**
+   * Sets the table, whose columns are the tuple's fields. A missing table is created, without types. Default `tuples`.
+   */
   withTableName(tableName: string): this {
     this.tableName = tableName;
     return this;

@@ -7,8 +7,8 @@ import { BatchWriterBolt, type Entry } from "./batch-writer-bolt.ts";
 type Batch = readonly Entry<readonly Statement[]>[];
 
 /**
- * Acks a tuple when the database has it. If the database is away or refuses the tuple, the tuple fails and the error is reported. So a
- * tuple may be written more than once.
+ * Acks a tuple when the database has it. If the database is away or refuses the tuple, the tuple fails and the error
+ * is reported. So a tuple may be written more than once.
  */
 export abstract class DatabaseWriterBolt extends BatchWriterBolt<readonly Statement[]> {
   private readonly address: string;

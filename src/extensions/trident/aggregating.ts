@@ -1,4 +1,7 @@
-/** Adds aggregations to a stream. Where an aggregator's results can be combined, each partition adds up its own tuples first. */
+/**
+ * Adds aggregations to a stream. Where an aggregator's results can be combined, each partition adds up
+ * its own tuples first.
+ */
 import { addOperation, addPassThrough, copyForTask, type Flow, select, withFields, withRepartition } from "./flow.ts";
 import { type AnyAggregator, type CombinerAggregator, isCombiner } from "./operations.ts";
 import type { Repartition } from "./plan/node.ts";
@@ -18,7 +21,10 @@ export function aggregatePartitions(flow: Flow, spec: AggregateSpec): Flow {
   return addAggregation(addCombinerInits(flow, [spec]), [spec], null, false);
 }
 
-/** Storm calls the `init` of each combiner in an operation that adds the result's field to the stream. So that field must be new. */
+/**
+ * Storm calls the `init` of each combiner in an operation that adds the result's field to the stream.
+ * So that field must be new.
+ */
 function addCombinerInits(flow: Flow, specs: readonly AggregateSpec[]): Flow {
   const combiners = specs.filter(({ aggregator }) => isCombiner(aggregator));
   withFields(
@@ -59,8 +65,9 @@ export function aggregateBatch(flow: Flow, specs: readonly AggregateSpec[], grou
 }
 
 /**
- * Combines each task's part of a batch by key, and sends the results to the tasks that have the keys. A `CombinePersistStep` must follow,
- * which also does the work of Storm's second aggregation. `groupedBy` has at least one field.
+ * Combines each task's part of a batch by key, and sends the results to the tasks that have the keys.
+ * A `CombinePersistStep` must follow, which also does the work of Storm's second aggregation.
+ * `groupedBy` has at least one field.
  */
 export function combinePartitions(flow: Flow, spec: AggregateSpec, groupedBy: readonly string[]): Flow {
   const initialized = addCombinerInits(flow, [spec]);

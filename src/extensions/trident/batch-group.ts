@@ -28,8 +28,8 @@ export class BatchProgress implements Batch {
   isOver = false;
   failure: Error | null = null;
   /**
-   * One message is acked only after everything has come. If the task dies and restarts meanwhile, this message fails, and the batch is
-   * replayed. Otherwise nobody would notice what the task has forgotten.
+   * One message is acked only after everything has come. If the task dies and restarts meanwhile, this message fails,
+   * and the batch is replayed. Otherwise nobody would notice what the task has forgotten.
    */
   held: Tuple | null = null;
   /** Tuples sent to each task. */

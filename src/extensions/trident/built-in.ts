@@ -1,4 +1,7 @@
-/** These operations are useful in nearly every Trident topology. Source: org.apache.storm.trident.operation.builtin of Storm 2.8. */
+/**
+ * These operations are useful in nearly every Trident topology.
+ * Source: org.apache.storm.trident.operation.builtin of Storm 2.8.
+ */
 import type { CombinerAggregator, Filter, TridentCollector } from "./operations.ts";
 import type { ReadOnlyMapState } from "./state/state.ts";
 import type { TridentTuple } from "./trident-tuple.ts";

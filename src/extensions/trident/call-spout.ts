@@ -1,6 +1,6 @@
 /**
- * Turns each call of a DRPC function into a batch of one tuple, and tells each task of the next component how many tuples it gets. Source:
- * RichSpoutBatchTriggerer of Storm 2.8.
+ * Turns each call of a DRPC function into a batch of one tuple, and tells each task of the next component how many
+ * tuples it gets. Source: RichSpoutBatchTriggerer of Storm 2.8.
  */
 import { DRPCSpout } from "../../storm/drpc/topology/index.ts";
 import {

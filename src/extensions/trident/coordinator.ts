@@ -1,6 +1,7 @@
 /**
- * Trident's coordinator makes each batch count once, by transactions: it begins several batches at a time, and commits them one after the
- * other. A batch has a transaction id, which a replay keeps, and an attempt, which a replay raises. There are three messages:
+ * Trident's coordinator makes each batch count once, by transactions: it begins several batches at a time, and commits
+ * them one after the other. A batch has a transaction id, which a replay keeps, and an attempt, which a replay raises.
+ * There are three messages:
  *
  * - `batch` tells the sources to emit a batch. When its tuple tree is complete, the batch is processed.
  * - `commit` tells the states to write it. When its tuple tree is complete, the batch is committed.
@@ -10,12 +11,16 @@
  *
  * Invariants:
  *
- * 1. Batches are committed in the order of their ids, one at a time. So a state needs to remember only its last one (state/map-state.ts).
+ * 1. Batches are committed in the order of their ids, one at a time.
+ *    So a state needs to remember only its last one (state/map-state.ts).
  * 2. A transaction whose commit is recorded never begins again.
- * 3. The attempt and metadata of a batch are recorded before any task hears of it. So a new coordinator replays the same batch.
- * 4. The record is replaced only if it is still the one that this coordinator knows. So a replaced coordinator begins no more batches.
+ * 3. The attempt and metadata of a batch are recorded before any task hears of it.
+ *    So a new coordinator replays the same batch.
+ * 4. The record is replaced only if it is still the one that this coordinator knows.
+ *    So a replaced coordinator begins no more batches.
  *
- * The record is one node of ZooKeeper: the next transaction to commit, and the attempt and metadata of each transaction under way.
+ * The record is one node of ZooKeeper: the next transaction to commit, and the attempt and metadata of each
+ * transaction under way.
  * Source: MasterBatchCoordinator and TridentSpoutCoordinator of Storm 2.8. docs/book/04-exactly-once.md explains it.
  */
 import { assert, defineError, exitCodes } from "../../platform/base/index.ts";
@@ -180,7 +185,10 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     return listStreamPositionPaths(this.given.map(({ streamId }) => streamId));
   }
 
-  /** The batches under way are committed while a savepoint waits. The sources keep their positions below the ids of their streams. */
+  /**
+   * The batches under way are committed while a savepoint waits.
+   * The sources keep their positions below the ids of their streams.
+   */
   private joinSavepoints(): void {
     this.context.savepoints.add({
       keepsRunning: true,
@@ -279,7 +287,9 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     return true;
   }
 
-  /** A source may write to ZooKeeper. After an outage it does so only if no other coordinator has taken over meanwhile. */
+  /**
+   * A source may write to ZooKeeper. After an outage it does so only if no other coordinator has taken over meanwhile.
+   */
   private callSource<T>(call: () => T | Promise<T>): Promise<T> {
     const { runtime, transactional } = this.context;
     return retryDuringOutage(runtime, async (isRetry) => {
@@ -312,7 +322,10 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   }
 }
 
-/** ZooKeeper holds another coordinator's text: this worker was taken for dead, or a second topology reads the same stream. */
+/**
+ * ZooKeeper holds another coordinator's text: this worker was taken for dead, or a second topology
+ * reads the same stream.
+ */
 const coordinatorReplacedError = defineError({
   code: "SL-TRIDENT-COORDINATOR",
   meaning: {

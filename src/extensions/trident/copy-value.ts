@@ -1,4 +1,7 @@
-/** Copies the values of aggregators. An aggregator may change its value in place, and a replay must still find the value as it was. */
+/**
+ * Copies the values of aggregators. An aggregator may change its value in place, and a replay must still find
+ * the value as it was.
+ */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { copyComponent } from "../../storm/topology/index.ts";
 
@@ -6,8 +9,9 @@ const immutableValues = new WeakSet<object>();
 const isCopyableByPrototype = new WeakMap<object, boolean>();
 
 /**
- * Returns a deep copy, in which instances keep their classes. Some parts are shared instead: the members of a Set and the keys of a Map,
- * which are found by identity, and objects that cannot be copied since they hold functions or `#private` members.
+ * Returns a deep copy, in which instances keep their classes.
+ * Some parts are shared instead: the members of a Set and the keys of a Map, which are found by identity,
+ * and objects that cannot be copied since they hold functions or `#private` members.
  */
 export function copyValue<T>(value: T): T {
   if (typeof value !== "object" || value === null || immutableValues.has(value)) return value;

@@ -7,7 +7,9 @@ interface Best {
   values: Values | null;
 }
 
-/** Skips tuples whose `field` is null, and keeps the last of several equal values. Emits nothing if no tuple is left. */
+/**
+ * Skips tuples whose `field` is null, and keeps the last of several equal values. Emits nothing if no tuple is left.
+ */
 export function createExtremeAggregator(extreme: "min" | "max", field: string, index: number): Aggregator<Best> {
   const sign = extreme === "min" ? 1 : -1;
   return {

@@ -31,7 +31,10 @@ export function chooseBatchPartition(txid: number, partitions: number): number {
   return txid % partitions;
 }
 
-/** Gives a user's grouping the values that it gets in Storm: the attempt at the batch is one value, and the stream's fields follow. */
+/**
+ * Gives a user's grouping the values that it gets in Storm: the attempt at the batch is one value,
+ * and the stream's fields follow.
+ */
 export function adaptCustomGrouping(grouping: CustomStreamGrouping): CustomStreamGrouping {
   const { refreshLoad } = grouping;
   return {

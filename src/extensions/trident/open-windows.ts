@@ -1,12 +1,15 @@
 /**
- * A window by time is completed by the first batch after its end. Storm's sources go on with empty batches, and ours stop when they are
- * exhausted. So the coordinator begins empty batches itself, for as long as a window may be open. No empty batch closes a window in event
- * time, except the last one of a local run.
+ * A window by time is completed by the first batch after its end. Storm's sources go on with empty batches, and ours
+ * stop when they are exhausted. So the coordinator begins empty batches itself, for as long as a window may be open.
+ * No empty batch closes a window in event time, except the last one of a local run.
  */
 import type { Clock } from "../../runtime/index.ts";
 import type { TupleHolder } from "../../storm/topology/index.ts";
 
-/** A batch that no source is asked for. `last` also completes the windows whose time is not over: a local run ends with it. */
+/**
+ * A batch that no source is asked for. `last` also completes the windows whose time is not over:
+ * a local run ends with it.
+ */
 export type EmptyBatch = "empty" | "last";
 
 /** The windows that the batches of a coordinator pass. */
@@ -24,7 +27,10 @@ export class OpenWindows implements TupleHolder {
   readonly #clock: Clock;
   readonly #passed: PassedWindows;
   readonly #longestMs: number;
-  /** The number of windows by the clock that may still hold tuples. One may feed the next, so they are waited for one after the other. */
+  /**
+   * The number of windows by the clock that may still hold tuples.
+   * One may feed the next, so they are waited for one after the other.
+   */
   #timed = 0;
   #needsLastBatch = false;
   /** A batch that begins after this time empties one more window operation. */

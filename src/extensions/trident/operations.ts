@@ -1,6 +1,6 @@
 /**
- * These are the operations that a user can pass to a Trident stream. An operation with one method and nothing to prepare may be a plain
- * function. Source: the operations of Storm 2.8 (org.apache.storm.trident.operation).
+ * These are the operations that a user can pass to a Trident stream. An operation with one method and nothing to
+ * prepare may be a plain function. Source: the operations of Storm 2.8 (org.apache.storm.trident.operation).
  */
 import type { MaybeAsync } from "../../platform/base/index.ts";
 import type { Conf, TopologyContext, Values } from "../../storm/topology/index.ts";
@@ -8,7 +8,10 @@ import type { TridentTuple } from "./trident-tuple.ts";
 
 /** Emits the values of a Trident operation. */
 export interface TridentCollector {
-  /** Emits one tuple, with one value for each output field of the operation. The batch is tracked as a whole, so there are no anchors. */
+  /**
+   * Emits one tuple, with one value for each output field of the operation.
+   * The batch is tracked as a whole, so there are no anchors.
+   */
   emit(values: Values): void;
   /** Shows an error in the UI and the log, like Storm's `reportError`. The task goes on, and no tuple fails. */
   reportError(error: Error): void;
@@ -22,8 +25,9 @@ export interface Operation {
 }
 
 /**
- * Emits values that are added to the tuple. Each emit makes one tuple; a tuple without an emit is dropped. A returned promise is awaited at
- * the end of the batch, so the calls for different tuples overlap. Throw `FailedException` to replay the batch.
+ * Emits values that are added to the tuple. Each emit makes one tuple; a tuple without an emit is dropped.
+ * A returned promise is awaited at the end of the batch, so the calls for different tuples overlap.
+ * Throw `FailedException` to replay the batch.
  */
 export interface TridentFunction extends Operation {
   /** Processes one tuple, which has only the input fields. It is Storm's `Function.execute`. */
@@ -36,13 +40,16 @@ export interface Filter extends Operation {
   isKeep(tuple: TridentTuple): boolean;
 }
 
-/** Makes a value of each tuple, and combines two values into one. Each partition combines its own values before it sends anything. */
+/**
+ * Makes a value of each tuple, and combines two values into one.
+ * Each partition combines its own values before it sends anything.
+ */
 export interface CombinerAggregator<T> {
   /** Returns the value of a single tuple, such as 1 for a count. */
   init(tuple: TridentTuple): T;
   /**
-   * Combines two values into one. The result must not depend on the order in which values are combined. It may change `first` and return
-   * it, unless that has functions or `#private` members: Trident cannot copy those for a replay.
+   * Combines two values into one. The result must not depend on the order in which values are combined. It may change
+   * `first` and return it, unless that has functions or `#private` members: Trident cannot copy those for a replay.
    */
   combine(first: T, second: T): T;
   /** The value for no tuples at all. It may be null, as for a minimum: the first value is then taken as it is. */
@@ -54,8 +61,8 @@ export interface ReducerAggregator<T> {
   /** Returns the value before the first tuple. */
   init(): T;
   /**
-   * Returns the value after one more tuple. It may change `before` and return it, unless that has functions or `#private` members: Trident
-   * cannot copy those for a replay.
+   * Returns the value after one more tuple. It may change `before` and return it, unless that has functions or
+   * `#private` members: Trident cannot copy those for a replay.
    */
   reduce(before: T, tuple: TridentTuple): T;
 }

@@ -6,7 +6,10 @@ import { pause, type Runtime } from "../../runtime/index.ts";
 const outageMsMax = 600_000;
 const retryMs = 500;
 
-/** Calls `work` until ZooKeeper answers it, so it must be idempotent. Rejects with any other error, and when the outage lasts too long. */
+/**
+ * Calls `work` until ZooKeeper answers it, so it must be idempotent.
+ * Rejects with any other error, and when the outage lasts too long.
+ */
 export async function retryDuringOutage<T>(
   { clock, log, timers }: Pick<Runtime, "clock" | "log" | "timers">,
   work: (isRetry: boolean) => Promise<T>,

@@ -1,4 +1,7 @@
-/** The connection of one HTTP client. Requests are answered one after the other; the next is read when the last is answered. */
+/**
+ * The connection of one HTTP client. Requests are answered one after the other; the next is read when
+ * the last is answered.
+ */
 
 import {
   encodeHttpHead,
@@ -40,8 +43,9 @@ export interface HttpBytes {
 }
 
 /**
- * Answers once, now or later. The returned function runs when the client ends its side before the answer. The request then gets no answer,
- * since a client that only reads looks the same as one that has left. Null means that the request is answered anyway.
+ * Answers once, now or later. The returned function runs when the client ends its side before the answer.
+ * The request then gets no answer, since a client that only reads looks the same as one that has left.
+ * Null means that the request is answered anyway.
  */
 export type HttpHandler = (
   request: HttpRequest,

@@ -1,8 +1,8 @@
 /**
- * Decides who may send HTTP requests to a daemon; every daemon has this guard. A browser on this machine shows pages of strangers, and any
- * of them can send requests here. So a request must name the daemon by an address or by one of its own names, since a foreign page can
- * point its own name at this address. And it must not come from another page. Source: OWASP, "Cross-Site Request Forgery Prevention"; Fetch
- * standard, `Origin`; Fetch Metadata, `Sec-Fetch-Site`.
+ * Decides who may send HTTP requests to a daemon; every daemon has this guard. A browser on this machine shows pages of
+ * strangers, and any of them can send requests here. So a request must name the daemon by an address or by one of its
+ * own names, since a foreign page can point its own name at this address. And it must not come from another page.
+ * Source: OWASP, "Cross-Site Request Forgery Prevention"; Fetch standard, `Origin`; Fetch Metadata, `Sec-Fetch-Site`.
  */
 import type { HttpRequest } from "../../platform/wire/http/index.ts";
 import { errorResponse, type HttpResponse } from "./connection.ts";
@@ -41,7 +41,10 @@ export function forbiddenResponse(message: string): HttpResponse {
   return errorResponse(403, message, "Forbidden");
 }
 
-/** Nobody can register these names on the internet, where foreign pages come from. Source: RFC 6762, RFC 8375, ICANN's `.internal`. */
+/**
+ * Nobody can register these names on the internet, where foreign pages come from.
+ * Source: RFC 6762, RFC 8375, ICANN's `.internal`.
+ */
 const privateName = /^[\w-]+$|\.(?:local|lan|internal|home\.arpa)$/;
 
 function isOwnName(host: string, names: readonly string[], isOpen: boolean): boolean {

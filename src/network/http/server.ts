@@ -26,7 +26,10 @@ export interface HttpServerOptions {
   readonly bodyBytesMax: number;
   /** One more closes the connection that has been silent longest, unless its client waits for an answer. */
   readonly connectionsMax: number;
-  /** The most bytes of all unfinished requests. Above it, one connection at a time may finish its request. Default 32 MiB. */
+  /**
+   * The most bytes of all unfinished requests. Above it, one connection at a time may finish its request.
+   * Default 32 MiB.
+   */
   readonly unfinishedBytesMax?: number;
   readonly handler: HttpHandler;
   /** The daemon's names in lower case, besides its addresses and `localhost`. */

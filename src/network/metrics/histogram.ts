@@ -1,7 +1,12 @@
-/** A histogram counts how many values were at most as large as each of its bounds. The bounds are fixed, so it never grows. */
+/**
+ * A histogram counts how many values were at most as large as each of its bounds.
+ * The bounds are fixed, so it never grows.
+ */
 
 export interface Distribution {
-  /** For each bound, in ascending order, how many values were at most that large. `count` is the number of all values. */
+  /**
+   * For each bound, in ascending order, how many values were at most that large. `count` is the number of all values.
+   */
   readonly buckets: readonly (readonly [bound: number, count: number])[];
   readonly sum: number;
   readonly count: number;
@@ -14,7 +19,10 @@ export const secondsBounds: readonly number[] = [
 
 export class Histogram {
   readonly #bounds: readonly number[];
-  /** How many values lie in each bucket: above the previous bound, and at most at this one. The last bucket has no upper bound. */
+  /**
+   * How many values lie in each bucket: above the previous bound, and at most at this one.
+   * The last bucket has no upper bound.
+   */
   readonly #counts: number[];
   #sum = 0;
 

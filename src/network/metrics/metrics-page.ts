@@ -11,8 +11,8 @@ export interface MetricsResponse {
 }
 
 /**
- * Call it when the daemon starts; the returned function answers requests. `own` is read for each answer, but only once for requests that
- * come at the same time.
+ * Call it when the daemon starts; the returned function answers requests.
+ * `own` is read for each answer, but only once for requests that come at the same time.
  */
 export function createMetricsPage(
   runtime: Runtime,

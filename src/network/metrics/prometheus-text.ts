@@ -1,6 +1,6 @@
 /**
- * Writes metrics in Prometheus's text format, always in the same order. Label values must be escaped: topologies, components and functions
- * may have any name. Source: Prometheus, Exposition formats, text-based format 0.0.4.
+ * Writes metrics in Prometheus's text format, always in the same order. Label values must be escaped: topologies,
+ * components and functions may have any name. Source: Prometheus, Exposition formats, text-based format 0.0.4.
  */
 import { assert, compareText } from "../../platform/base/index.ts";
 import type { Labels, MetricFamily, Series } from "./families.ts";

@@ -1,6 +1,6 @@
 /**
- * The client's side of a connection. Many calls can be open at once; the sequence id matches answers to calls. An answer that matches no
- * call ends the connection, since nothing on it can be trusted then.
+ * The client's side of a connection. Many calls can be open at once; the sequence id matches answers to calls.
+ * An answer that matches no call ends the connection, since nothing on it can be trusted then.
  */
 
 import { FrameDecoder, getErrorMessage, verbatim } from "../../platform/base/index.ts";
@@ -200,7 +200,9 @@ export class ClientConnection {
     call.resolve(result);
   }
 
-  /** A daemon that refuses this machine's address answers only the first call, so the refusal counts for all open calls. */
+  /**
+   * A daemon that refuses this machine's address answers only the first call, so the refusal counts for all open calls.
+   */
   #readException(): Error {
     const error = readApplicationException(this.#reader);
     const refusal = parseRefusal(error.serverMessage);
@@ -219,7 +221,10 @@ export class ClientConnection {
     return call;
   }
 
-  /** One timer serves all calls. It fires at the earliest timeout, and if that call has ended, it is set for the next one. */
+  /**
+   * One timer serves all calls. It fires at the earliest timeout, and if that call has ended,
+   * it is set for the next one.
+   */
   #armTimer(dueMs: number): void {
     this.#timer?.cancel();
     this.#timerMs = dueMs;

@@ -1,10 +1,16 @@
-/** Finds out whose nimbus is at an address. A stopped cluster leaves its ports free, and on a shared server another one may take them. */
+/**
+ * Finds out whose nimbus is at an address. A stopped cluster leaves its ports free, and on a shared server
+ * another one may take them.
+ */
 
 import { Nimbus } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { connectThrift } from "./connect.ts";
 
-/** `up` writes this key into the storm.yaml of the daemons and of the clients. The nimbus of either engine returns it with its conf. */
+/**
+ * `up` writes this key into the storm.yaml of the daemons and of the clients.
+ * The nimbus of either engine returns it with its conf.
+ */
 export const clusterIdKey = "storm-lab.cluster.id";
 
 interface AnsweringNimbus {

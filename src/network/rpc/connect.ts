@@ -30,8 +30,8 @@ export interface ThriftClient<M extends Methods> extends AsyncDisposable {
 }
 
 /**
- * A call rejects with an exception that the method declares (`NotAliveException.is(error)`), with a failure of the server
- * (`isApplicationError(error)`), or with `SL-RPC-…` when there was no answer.
+ * A call rejects with an exception that the method declares (`NotAliveException.is(error)`), with a failure of the
+ * server (`isApplicationError(error)`), or with `SL-RPC-…` when there was no answer.
  */
 export type Calls<M extends Methods> = {
   readonly [N in keyof M]: Caller<ArgumentsOf<M[N]>, ResultOf<M[N]>>;
@@ -76,7 +76,10 @@ export async function connectThrift<const M extends Methods>(options: ConnectOpt
 }
 
 const connectTimeoutMs = 10_000;
-/** The timeout is Storm's for nimbus (storm.thrift.socket.timeout.ms). The size of a frame is Thrift's own limit (TConfiguration). */
+/**
+ * The timeout is Storm's for nimbus (storm.thrift.socket.timeout.ms).
+ * The size of a frame is Thrift's own limit (TConfiguration).
+ */
 const defaults: ClientLimits = { timeoutMs: 600_000, maxFrameBytes: 16_384_000, callsMax: 16_384 };
 
 function createCalls<M extends Methods>(service: Service<M>, connection: ClientConnection): Calls<M> {

@@ -1,10 +1,15 @@
-/** What a handler sees of a call besides its arguments: who made it, and whether somebody still waits for the answer. */
+/**
+ * What a handler sees of a call besides its arguments: who made it, and whether somebody still waits for the answer.
+ */
 import type { MessageHead, Method } from "../../platform/wire/thrift/index.ts";
 
 export interface IncomingCall {
   /** All calls of one connection have the same object. */
   readonly connection: CallerConnection;
-  /** Calls the listener once when the client leaves before it gets an answer, or at once when it has left. One listener for each call. */
+  /**
+   * Calls the listener once when the client leaves before it gets an answer, or at once when it has left.
+   * One listener for each call.
+   */
   onClientGone(listener: () => void): void;
 }
 

@@ -1,6 +1,6 @@
 /**
- * storm-lab's nimbus adds its version to the configuration that it returns. Clients recognize it by that. It is no key of storm.yaml, so a
- * file that both clusters share cannot confuse them.
+ * storm-lab's nimbus adds its version to the configuration that it returns. Clients recognize it by that.
+ * It is no key of storm.yaml, so a file that both clusters share cannot confuse them.
  */
 export const ownNimbusKey = "storm-lab.version";
 

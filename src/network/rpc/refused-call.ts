@@ -1,4 +1,7 @@
-/** Answers the first call of a client that is not on the allow list. Stock clients show the message of a TApplicationException. */
+/**
+ * Answers the first call of a client that is not on the allow list.
+ * Stock clients show the message of a TApplicationException.
+ */
 
 import {
   type MessageHead,

@@ -1,4 +1,7 @@
-/** A Thrift server: one of Storm's services on one port, framed, in the binary protocol, like Storm's SimpleTransportPlugin. */
+/**
+ * A Thrift server: one of Storm's services on one port, framed, in the binary protocol,
+ * like Storm's SimpleTransportPlugin.
+ */
 
 import {
   type ArgumentsOf,
@@ -33,8 +36,8 @@ export type Handlers<M extends Methods> = {
 };
 
 /**
- * Answers a call. A thrown exception that the method declares goes to the caller; any other error becomes INTERNAL_ERROR. Null instead of a
- * result gives the caller MISSING_RESULT, as with Storm.
+ * Answers a call. A thrown exception that the method declares goes to the caller; any other error
+ * becomes INTERNAL_ERROR. Null instead of a result gives the caller MISSING_RESULT, as with Storm.
  */
 export type Handler<A, R> = (args: A, call: IncomingCall) => R | null | Promise<R | null>;
 

@@ -1,7 +1,7 @@
 /**
- * One client of a Thrift server. Each call is answered as soon as it is done, with the call's sequence id, so a slow call holds up no
- * other. A client that uses the same id for all calls (Python's, C++'s) cannot tell answers apart. Such calls therefore run one after the
- * other, as in Storm's own server.
+ * One client of a Thrift server. Each call is answered as soon as it is done, with the call's sequence id, so a slow
+ * call holds up no other. A client that uses the same id for all calls (Python's, C++'s) cannot tell answers apart.
+ * Such calls therefore run one after the other, as in Storm's own server.
  */
 
 import { FrameDecoder, getErrorMessage } from "../../platform/base/index.ts";
@@ -86,8 +86,8 @@ export class ServerConnection extends TableConnection {
   }
 
   /**
-   * The client sends no more, but may still read: for `stallMs` it gets answers to its calls. Calls that listen for the client's departure
-   * end now, since a client that only reads looks the same as one that has left.
+   * The client sends no more, but may still read: for `stallMs` it gets answers to its calls. Calls that listen for the
+   * client's departure end now, since a client that only reads looks the same as one that has left.
    */
   protected onClientEnd(): void {
     this.#endTick = this.table.tick;
@@ -317,7 +317,10 @@ export class ServerConnection extends TableConnection {
     this.#send(frame);
   }
 
-  /** Returns what `write` writes as a frame, or null when it returns false. Throws `SL-THRIFT-VALUE` for a value that does not fit. */
+  /**
+   * Returns what `write` writes as a frame, or null when it returns false.
+   * Throws `SL-THRIFT-VALUE` for a value that does not fit.
+   */
   #encodeFrame(write: () => unknown): Buffer | null {
     const { writer } = this.#server;
     writer.truncate(0);

@@ -1,15 +1,18 @@
 /** These limits bound what clients can cost a Thrift server. */
 
 export interface ServerLimits {
-  /** A longer call ends its connection. Default 1 MiB, as in Storm for nimbus, supervisor and DRPC (`*.max_buffer_size`). */
+  /**
+   * A longer call ends its connection.
+   * Default 1 MiB, as in Storm for nimbus, supervisor and DRPC (`*.max_buffer_size`).
+   */
   readonly maxFrameBytes: number;
   /** One more closes the connection that has been silent longest, without an open call. */
   readonly connectionsMax: number;
   /** The most open calls of one connection. With so many, nothing more is read from it. */
   readonly callsPerConnectionMax: number;
   /**
-   * The most bytes of all open calls: above it nothing is read. It also bounds all unfinished frames: above it, one connection at a time
-   * may finish its frame.
+   * The most bytes of all open calls: above it nothing is read. It also bounds all unfinished frames:
+   * above it, one connection at a time may finish its frame.
    */
   readonly heldBytesMax: number;
   /** The most bytes of answers that one client has not read; above it the connection is closed. */

@@ -4,7 +4,10 @@ export function formatCsv(rows: readonly (readonly (string | number)[])[]): stri
   return rows.map((row) => `${row.map(formatCell).join(",")}\r\n`).join("");
 }
 
-/** Returns the cells of each line. Spreadsheets also write tabs or semicolons, so the most frequent of the three separates the cells. */
+/**
+ * Returns the cells of each line. Spreadsheets also write tabs or semicolons, so the most frequent of the three
+ * separates the cells.
+ */
 export function parseCsv(text: string): string[][] {
   const unquoted = text.replaceAll(/"[^"]*"/g, "");
   const [separator] = ["\t", ";", ","].sort((a, b) => unquoted.split(b).length - unquoted.split(a).length);

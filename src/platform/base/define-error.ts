@@ -4,7 +4,10 @@ import type { ErrorCode } from "./error-code.ts";
 import { type ErrorParts, isStormLabError, StormLabError } from "./errors.ts";
 import type { Hint } from "./hint.ts";
 
-/** `npm run docs` reads `code`, `meaning` and `hint` from the source for `explain` and docs/errors.md, so they must be literals. */
+/**
+ * `npm run docs` reads `code`, `meaning` and `hint` from the source for `explain` and docs/errors.md,
+ * so they must be literals.
+ */
 interface ErrorDefinition extends Pick<ErrorParts, "exitCode" | "retriable"> {
   readonly code: `SL-${Uppercase<string>}`;
   /** What the code means, without the values of one occurrence. */
@@ -27,8 +30,8 @@ export interface ErrorFactory<Values extends readonly unknown[] = [occurrence: E
 }
 
 /**
- * Returns the function that makes this error. It takes the parameters of `describe`. A code that several places throw in different words
- * has no `describe`, and its function takes an `ErrorOccurrence`.
+ * Returns the function that makes this error. It takes the parameters of `describe`.
+ * A code that several places throw in different words has no `describe`, and its function takes an `ErrorOccurrence`.
  */
 export function defineError<Values extends readonly unknown[] = [occurrence: ErrorOccurrence]>(
   definition: ErrorDefinition & { readonly describe?: (...values: Values) => ErrorOccurrence },

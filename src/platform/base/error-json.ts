@@ -11,7 +11,10 @@ export interface ErrorJson {
   readonly trace: readonly string[];
 }
 
-/** Returns the error at the end of a command's standard error. A very long line may come in pieces. Returns null if there is none. */
+/**
+ * Returns the error at the end of a command's standard error. A very long line may come in pieces.
+ * Returns null if there is none.
+ */
 export function findErrorJson(lines: readonly string[]): ErrorJson | null {
   const start = lines.findLastIndex((line) => line.startsWith('{"error":'));
   let text = "";

@@ -6,7 +6,10 @@ export function verbatim(text: string): Text {
   return { en: text, zh: text };
 }
 
-/** Returns a text that can follow a Chinese character. A Latin word or a number needs a space there, and a Chinese word does not. */
+/**
+ * Returns a text that can follow a Chinese character.
+ * A Latin word or a number needs a space there, and a Chinese word does not.
+ */
 export function padLatinStart(text: string): string {
   return /^[!-~]/.test(text) ? ` ${text}` : text;
 }

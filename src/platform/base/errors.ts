@@ -47,8 +47,8 @@ export interface ErrorParts {
 }
 
 /**
- * The error that all of storm-lab throws. `message` says what happened, `why` the usual cause, and `hint` what to try. Tell errors apart by
- * `code`: they may come from another process.
+ * The error that all of storm-lab throws. `message` says what happened, `why` the usual cause, and `hint` what to try.
+ * Tell errors apart by `code`: they may come from another process.
  *
  * @example
  * await new DRPCClient("localhost").execute("reach").catch((error: StormLabError) => {

@@ -1,11 +1,11 @@
 /**
- * Makes texts of other people harmless for terminals, such as the words that are counted. Characters that would control a terminal are
- * shown instead.
+ * Makes texts of other people harmless for terminals, such as the words that are counted.
+ * Characters that would control a terminal are shown instead.
  */
 
 /**
- * Controls (C0, DEL, C1), separators of lines and paragraphs, and characters that change the direction of writing. Joiners stay: scripts
- * and emoji need them.
+ * Controls (C0, DEL, C1), separators of lines and paragraphs, and characters that change the direction of writing.
+ * Joiners stay: scripts and emoji need them.
  */
 const steering = /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
 const steeringButTabs = /(?!\t)[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;

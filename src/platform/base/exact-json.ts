@@ -1,5 +1,6 @@
 /**
- * Reads and writes JSON as Storm does, where JavaScript would silently change a value: whole numbers beyond 2⁵³ become `bigint`.
+ * Reads and writes JSON as Storm does, where JavaScript would silently change a value:
+ * whole numbers beyond 2⁵³ become `bigint`.
  */
 
 /** A cheap test: only texts that may hold such a number are read the slow way. */
@@ -30,8 +31,8 @@ export function writeJson(message: unknown, indent?: number): string {
 }
 
 /**
- * Works like `writeJson`, but keeps the numbers that JSON would write as null. NaN is the bare `NaN` of Python and of Storm. An infinity is
- * `1e999`, which is valid JSON.
+ * Works like `writeJson`, but keeps the numbers that JSON would write as null.
+ * NaN is the bare `NaN` of Python and of Storm. An infinity is `1e999`, which is valid JSON.
  */
 export function writePythonJson(message: unknown): string {
   if (isPlain(message)) return formatPlain(message);

@@ -1,6 +1,6 @@
 /**
- * Cuts a byte stream into frames: four bytes of length, then the body. Thrift and ZooKeeper send such frames. It holds at most one
- * unfinished frame and what arrived with it. A frame is copied only if it came in pieces.
+ * Cuts a byte stream into frames: four bytes of length, then the body. Thrift and ZooKeeper send such frames.
+ * It holds at most one unfinished frame and what arrived with it. A frame is copied only if it came in pieces.
  */
 
 export class FrameDecoder {
@@ -40,7 +40,10 @@ export class FrameDecoder {
     return this.bytes.length - this.#at + this.#chunkBytes;
   }
 
-  /** Returns true when a whole frame is there. The frame stays until `take`. For an impossible length it returns false and sets `fault`. */
+  /**
+   * Returns true when a whole frame is there. The frame stays until `take`.
+   * For an impossible length it returns false and sets `fault`.
+   */
   find(): boolean {
     const length = this.peekInt();
     if (length === null) return false;
@@ -67,7 +70,9 @@ export class FrameDecoder {
     return this.bytes.subarray(this.start, this.end);
   }
 
-  /** Adds `bytes` and hands over each frame that is complete. Returns false if `fault` says why the stream cannot go on. */
+  /**
+   * Adds `bytes` and hands over each frame that is complete. Returns false if `fault` says why the stream cannot go on.
+   */
   decode(bytes: Uint8Array, onFrame: (body: Buffer) => void): boolean {
     this.push(bytes);
     for (let body = this.next(); body !== null; body = this.next()) onFrame(body);

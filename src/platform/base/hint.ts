@@ -1,4 +1,7 @@
-/** A hint says what to try, and has its commands as data. So no program has to find them in the sentence. This code is pure. */
+/**
+ * A hint says what to try, and has its commands as data. So no program has to find them in the sentence.
+ * This code is pure.
+ */
 import type { Language, Text } from "../i18n/index.ts";
 
 export interface Hint extends Text {

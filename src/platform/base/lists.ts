@@ -1,4 +1,7 @@
-/** A spread such as `push(...items)` makes one argument of each item, and overflows the stack at about 120,000. These take any number. */
+/**
+ * A spread such as `push(...items)` makes one argument of each item, and overflows the stack at about 120,000.
+ * These take any number.
+ */
 
 /** Adds the items to the end of the list. */
 export function pushAll<T>(list: T[], items: Iterable<NoInfer<T>>): void {
@@ -18,7 +21,10 @@ export function findMin(numbers: Iterable<number>): number {
   for (const number of numbers) min = Math.min(min, number);
   return min;
 }
-/** Orders texts by their UTF-16 code units, as Java does. Unlike `localeCompare`, it gives the same order on every machine. */
+/**
+ * Orders texts by their UTF-16 code units, as Java does.
+ * Unlike `localeCompare`, it gives the same order on every machine.
+ */
 export function compareText(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;

@@ -1,6 +1,6 @@
 /**
- * A map keyed by 64-bit ids that are held as two 32-bit integers: no BigInt, no text keys, no boxing. Open addressing with
- * linear probing; ids are random, so their low bits serve as the hash.
+ * A map keyed by 64-bit ids that are held as two 32-bit integers: no BigInt, no text keys, no boxing.
+ * Open addressing with linear probing; ids are random, so their low bits serve as the hash.
  */
 const initialCapacity = 64;
 

@@ -1,8 +1,8 @@
 /** A misspelt word is answered with the word that was probably meant. */
 
 /**
- * The candidate with the smallest edit distance (letters to put in, take out or change; case does not count), if it is at most
- * `distanceMax`; null when none is near enough to be meant.
+ * The candidate with the smallest edit distance (letters to put in, take out or change; case does not count),
+ * if it is at most `distanceMax`; null when none is near enough to be meant.
  */
 export function findNearest(input: string, candidates: readonly string[], distanceMax: number): string | null {
   let best: string | null = null;

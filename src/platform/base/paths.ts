@@ -1,6 +1,7 @@
 /**
- * Paths of storm-lab have slashes on every system, such as `D:/labs/words`. Windows understands them, zoo.cfg keeps them, and code
- * may cut and compare a path at `/`. These functions stand in for those of `node:path`. Decision 079 says why.
+ * Paths of storm-lab have slashes on every system, such as `D:/labs/words`.
+ * Windows understands them, zoo.cfg keeps them, and code may cut and compare a path at `/`.
+ * These functions stand in for those of `node:path`. Decision 079 says why.
  */
 import path from "node:path";
 import { isWindows } from "./shell.ts";
@@ -8,7 +9,10 @@ import { isWindows } from "./shell.ts";
 /** The character between the folders of PATH, and of a Java class path. */
 export const delimiter: string = path.delimiter;
 
-/** Converts a path that comes from the system or the user. Only Windows has others, and its terminals differ in the drive's case. */
+/**
+ * Converts a path that comes from the system or the user.
+ * Only Windows has others, and its terminals differ in the drive's case.
+ */
 export function toSlashes(native: string): string {
   return isWindows ? native.replaceAll("\\", "/").replace(/^[a-z]:/, (drive) => drive.toUpperCase()) : native;
 }
@@ -17,7 +21,9 @@ export function join(...parts: string[]): string {
   return toSlashes(path.join(...parts));
 }
 
-/** A path that begins with one slash gets no drive on Windows: it may be a path on a host, or in the simulated world. */
+/**
+ * A path that begins with one slash gets no drive on Windows: it may be a path on a host, or in the simulated world.
+ */
 export function resolve(...parts: string[]): string {
   const hasNoDrive = /^\/(?!\/)/.test(parts.findLast((part) => path.isAbsolute(part)) ?? "");
   return hasNoDrive ? path.posix.resolve(...parts.map(toSlashes)) : toSlashes(path.resolve(...parts));

@@ -8,8 +8,8 @@ export interface Property {
 }
 
 /**
- * Returns properties in the order of the file, with repeated keys. A backslash escapes the next character: `D:\zk` means `D:zk`, `D:\\zk`
- * means `D:\zk`.
+ * Returns properties in the order of the file, with repeated keys. A backslash escapes the next character:
+ * `D:\zk` means `D:zk`, `D:\\zk` means `D:\zk`.
  */
 export function parseProperties(text: string): Property[] {
   const properties: Property[] = [];

@@ -1,6 +1,6 @@
 /**
- * Storm's RotatingMap over 64-bit ids: entries live in buckets, `rotate` drops the oldest bucket and returns what was in it. With n
- * buckets and a rotation every T an entry expires after (n−1)·T to n·T.
+ * Storm's RotatingMap over 64-bit ids: entries live in buckets, `rotate` drops the oldest bucket and returns what was
+ * in it. With n buckets and a rotation every T an entry expires after (n−1)·T to n·T.
  */
 import { LongMap } from "./long-map.ts";
 

@@ -2,8 +2,8 @@
 import { timingSafeEqual } from "node:crypto";
 
 /**
- * Returns whether a peer has sent the expected token, password or digest. The time does not show how much of it was right.
- * Both values must be strings, or both bytes. Their lengths may differ.
+ * Returns whether a peer has sent the expected token, password or digest. The time does not show how much of it
+ * was right. Both values must be strings, or both bytes. Their lengths may differ.
  */
 export function isSameSecret<T extends string | Uint8Array>(received: T, expected: T): boolean {
   const a = toBytes(received);

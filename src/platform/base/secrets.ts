@@ -1,7 +1,7 @@
 /**
- * Finds secrets, such as passwords, tokens and keys, by their names. This one list serves everything that people read: answers, logs,
- * reports. Keys of Storm's configuration are marked where they are declared, in `src/storm/conf/keys`. A harmless word may be hidden by
- * mistake; a secret must never be shown.
+ * Finds secrets, such as passwords, tokens and keys, by their names. This one list serves everything that people read:
+ * answers, logs, reports. Keys of Storm's configuration are marked where they are declared, in `src/storm/conf/keys`.
+ * A harmless word may be hidden by mistake; a secret must never be shown.
  */
 
 /** The text shown in place of a secret; Storm's own logs use it, too. */

@@ -10,7 +10,10 @@ export const serviceTitles: Readonly<Record<Service, string>> = { kafka: "Kafka"
 /** No other machine can reach a service. */
 export const serviceHost = "127.0.0.1";
 
-/** Programs have the usual ports in their code, so a service never gets another one. Old clients of Kafka ask its ZooKeeper. */
+/**
+ * Programs have the usual ports in their code, so a service never gets another one.
+ * Old clients of Kafka ask its ZooKeeper.
+ */
 export const servicePorts = { kafka: 9092, redis: 6379, mysql: 3306, zookeeper: 2181 } as const;
 
 /** Returns an address such as `127.0.0.1:9092`. */
@@ -24,7 +27,10 @@ export function isService(name: string): name is Service {
 
 const upCommands = { kafka: "storm-lab up --with kafka", redis: "storm-lab up --with redis" } as const;
 
-/** Returns the hint of an error about a server that does not answer. There is none unless storm-lab could start it at this address. */
+/**
+ * Returns the hint of an error about a server that does not answer.
+ * There is none unless storm-lab could start it at this address.
+ */
 export function suggestService(service: keyof typeof upCommands, address: string): { readonly hint?: Hint } {
   const own = /^(?:\w+:\/\/(?:.*@)?)?(?:localhost|127\.0\.0\.1)(?::(\d+))?(?:\/\d*)?$/.exec(address);
   if (own === null || Number(own[1] ?? servicePorts[service]) !== servicePorts[service]) return {};

@@ -14,20 +14,26 @@ export const scriptExtension = isWindows ? ".cmd" : ".sh";
 /** The usual name of Python 3 on this machine. The installer of python.org makes no `python3` on Windows. */
 export const pythonProgram = isWindows ? "python" : "python3";
 
-/** The program that compares two files, and the one that finds lines in a file. In PowerShell, `fc` alone is another command. */
+/**
+ * The program that compares two files, and the one that finds lines in a file.
+ * In PowerShell, `fc` alone is another command.
+ */
 export const textPrograms = isWindows ? { compare: "fc.exe", search: "findstr" } : { compare: "cmp", search: "grep" };
 
 /** The command that lists the listening ports of this machine with their processes. */
 export const listPortsCommand = isWindows ? "netstat -ano" : "ss -ltnp";
 
-/** Writes an argument for a POSIX shell: unquoted where that is safe, otherwise in quotes. Scripts for hosts use it on every system. */
+/**
+ * Writes an argument for a POSIX shell: unquoted where that is safe, otherwise in quotes.
+ * Scripts for hosts use it on every system.
+ */
 export function quoteShellArg(arg: string): string {
   return /^[\w./:=@%+,-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`;
 }
 
 /**
- * Writes an argument of a command that the user is told to type on this machine. On Windows, cmd and PowerShell both read it: they share
- * double quotes, and a function of PowerShell would split an argument at a comma, and drop `--`.
+ * Writes an argument of a command that the user is told to type on this machine. On Windows, cmd and PowerShell both
+ * read it: they share double quotes, and a function of PowerShell would split an argument at a comma, and drop `--`.
  */
 export function quoteTypedArg(arg: string): string {
   if (!isWindows) return quoteShellArg(arg);
@@ -40,7 +46,10 @@ export function formatTypedCommand(command: readonly string[], environment: Envi
   return isWindows && isPowerShell(environment) && line.startsWith('"') ? `& ${line}` : line;
 }
 
-/** Returns the command that ends a process, as the user types it on this machine. `pid` may be a word. Windows always forces it. */
+/**
+ * Returns the command that ends a process, as the user types it on this machine. `pid` may be a word.
+ * Windows always forces it.
+ */
 export function formatKillCommand(pid: number | string, { force = false } = {}): string {
   return isWindows ? `taskkill /F /PID ${pid}` : `kill ${force ? "-9 " : ""}${pid}`;
 }
@@ -57,7 +66,10 @@ export function formatRemoveCommand(file: string): string {
   return `${isWindows ? "del" : "rm"} ${quoteTypedPath(file)}`;
 }
 
-/** Returns the command that writes one word into a file. In the PowerShell that comes with Windows, `>` would write UTF-16. */
+/**
+ * Returns the command that writes one word into a file.
+ * In the PowerShell that comes with Windows, `>` would write UTF-16.
+ */
 export function formatWriteCommand(word: string, file: string): string {
   if (!isWindows) return `echo ${word} > ${quoteShellArg(file)}`;
   return `powershell -Command "Set-Content ${quotePowerShellArg(toBackslashes(file))} ${word}"`;
@@ -86,7 +98,10 @@ export function formatCdCommand(folder: string): string {
   return `${/^[A-Z]:/i.test(folder) ? "pushd" : "cd"} ${quoteTypedPath(folder)}`;
 }
 
-/** Returns the command that runs the script `name` in `folder`. cmd and PowerShell start a path in quotes in different ways. */
+/**
+ * Returns the command that runs the script `name` in `folder`.
+ * cmd and PowerShell start a path in quotes in different ways.
+ */
 export function formatScriptCommand(folder: string, name: string, environment: Environment): string {
   if (!isWindows) return quoteShellArg(`${folder}/${name}`);
   return joinCommands([formatCdCommand(folder), `.\\${name}`], environment);
@@ -114,9 +129,9 @@ export function buildShellArgv(line: string | null, environment: Environment): [
 }
 
 /**
- * Returns a `.cmd` file that runs `command` with the file's own arguments. cmd reads the file in the console's code page, so a command
- * with other letters than ASCII is read with UTF-8 switched on. That needs a console, so a path below `home`, the user's folder,
- * begins with %USERPROFILE%.
+ * Returns a `.cmd` file that runs `command` with the file's own arguments. cmd reads the file in the console's
+ * code page, so a command with other letters than ASCII is read with UTF-8 switched on.
+ * That needs a console, so a path below `home`, the user's folder, begins with %USERPROFILE%.
  */
 export function formatBatchFile(comment: string, command: readonly string[], home?: string): string {
   const quoted = command.map((arg, index) => {

@@ -1,6 +1,11 @@
-/** In tagged JSON, a value that JSON cannot hold is written as `{"$": [kind, content]}`. States save their keys and values in it. */
+/**
+ * In tagged JSON, a value that JSON cannot hold is written as `{"$": [kind, content]}`.
+ * States save their keys and values in it.
+ */
 
-/** The kinds are `map`, `set`, `date`, `bytes`, `bigint`, `number`, and `object` for an object that has its own key `$`. */
+/**
+ * The kinds are `map`, `set`, `date`, `bytes`, `bigint`, `number`, and `object` for an object that has its own key `$`.
+ */
 type TaggedValue = readonly [kind: string, content: unknown];
 
 /** Throws what JSON.parse throws. */

@@ -1,6 +1,6 @@
 /**
- * Writes and reads tar archives (ustar). The same entries always give the same bytes. The package `tar` encodes and decodes the headers.
- * This code is pure.
+ * Writes and reads tar archives (ustar). The same entries always give the same bytes.
+ * The package `tar` encodes and decodes the headers. This code is pure.
  */
 import { Header } from "tar/header";
 import { Pax } from "tar/pax";
@@ -54,8 +54,8 @@ export function encodeTarEntry({ path, isExecutable, bytes }: TarFile): Uint8Arr
 }
 
 /**
- * Returns null if this is not an archive of plain files, or it was cut off or changed. `skipsOthers`: folders, links and the like are left
- * out.
+ * Returns null if this is not an archive of plain files, or it was cut off or changed.
+ * `skipsOthers`: folders, links and the like are left out.
  */
 export function readTar(archive: Uint8Array, skipsOthers = false): TarFile[] | null {
   const files: TarFile[] = [];
@@ -79,8 +79,8 @@ export function readTar(archive: Uint8Array, skipsOthers = false): TarFile[] | n
 }
 
 /**
- * Every file belongs to the superuser and has the date 0, so that the bytes depend only on its content. Throws RangeError when the path or
- * a link's target does not fit into a header.
+ * Every file belongs to the superuser and has the date 0, so that the bytes depend only on its content.
+ * Throws RangeError when the path or a link's target does not fit into a header.
  */
 function encodeHeader({ path, mode, content }: TarEntry): Uint8Array {
   const block = Buffer.alloc(blockBytes);

@@ -1,6 +1,6 @@
 /**
- * The format of zip archives and jars: finds their files, reads them, and writes archives. Only this file knows the records. Source:
- * PKWARE's APPNOTE, 4.3 and 4.5.3.
+ * The format of zip archives and jars: finds their files, reads them, and writes archives.
+ * Only this file knows the records. Source: PKWARE's APPNOTE, 4.3 and 4.5.3.
  */
 
 import { constants, crc32, inflateRawSync } from "node:zlib";
@@ -66,8 +66,9 @@ export interface DirectoryPlace {
 }
 
 /**
- * Returns the places to try, or null if this is no zip archive. `tail`: the last `zipTailBytes` of a file of `size` bytes. There can be two
- * places, because a program may stand before the archive. Offsets then count from the start of the archive or of the file.
+ * Returns the places to try, or null if this is no zip archive. `tail`: the last `zipTailBytes` of a file of
+ * `size` bytes. There can be two places, because a program may stand before the archive.
+ * Offsets then count from the start of the archive or of the file.
  */
 export function locateZipDirectory(tail: Buffer, size: number): DirectoryPlace[] | null {
   const signature = Buffer.alloc(4);
@@ -146,8 +147,9 @@ export function getPackedFile(archive: Uint8Array, entry: ZipEntry): PackedFile 
 }
 
 /**
- * Returns the content of a file, or null if it has more than `bytesMax` bytes, whatever the archive claims. A stored file shares its memory
- * with the archive. Throws an Error if the file is broken, is encrypted, or has another compression than DEFLATE.
+ * Returns the content of a file, or null if it has more than `bytesMax` bytes, whatever the archive claims.
+ * A stored file shares its memory with the archive. Throws an Error if the file is broken, is encrypted,
+ * or has another compression than DEFLATE.
  */
 export function readZipEntry(archive: Uint8Array, entry: ZipEntry, bytesMax: number): Buffer | null {
   if (entry.isEncrypted) throw new Error(`${entry.name} is encrypted`);
@@ -164,7 +166,10 @@ export function readZipEntry(archive: Uint8Array, entry: ZipEntry, bytesMax: num
   }
 }
 
-/** Returns what the first `packedBytes` of a file unpack to. `bytes` begins with the file's header. Throws an Error if it is broken. */
+/**
+ * Returns what the first `packedBytes` of a file unpack to. `bytes` begins with the file's header.
+ * Throws an Error if it is broken.
+ */
 export function readZipEntryStart(bytes: Buffer, { method }: ZipEntry, packedBytes: number): Buffer {
   const data = skipHeader(bytes, 0).subarray(0, packedBytes);
   return method === methods.stored ? data : inflateRawSync(data, { finishFlush: constants.Z_SYNC_FLUSH });

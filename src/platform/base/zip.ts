@@ -1,6 +1,6 @@
 /**
- * Compresses files into a zip archive. fflate does the DEFLATE, because it gives the same bytes on every machine and in a browser. Only
- * this file knows fflate, and it is loaded only when needed.
+ * Compresses files into a zip archive. fflate does the DEFLATE, because it gives the same bytes on every machine and in
+ * a browser. Only this file knows fflate, and it is loaded only when needed.
  */
 import { deflateSync } from "fflate";
 import { encodeZip, type PackedFile, packFile } from "./zip-archive.ts";

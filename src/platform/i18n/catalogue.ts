@@ -1,7 +1,7 @@
 /**
- * A text for people has all languages side by side. It is written inline, or as a template in a catalogue. In a template, `{name}` stands
- * for a value, and `{name|noun}` for a number with an English noun: 1 slot, 2 slots. `{name|entry|entries}` gives both forms. A missing
- * translation and a missing value are type errors.
+ * A text for people has all languages side by side. It is written inline, or as a template in a catalogue.
+ * In a template, `{name}` stands for a value, and `{name|noun}` for a number with an English noun: 1 slot, 2 slots.
+ * `{name|entry|entries}` gives both forms. A missing translation and a missing value are type errors.
  */
 import type { Language } from "./language.ts";
 
@@ -21,7 +21,10 @@ export type ValueArgs<Template extends Text> = [Placeholders<Template[Language]>
   ? [values?: Readonly<Record<string, never>>]
   : [values: TextValues<Template>];
 
-/** The keys of the templates that need no other values than `Names`. This is the type of a key that a table or a parameter holds. */
+/**
+ * The keys of the templates that need no other values than `Names`.
+ * This is the type of a key that a table or a parameter holds.
+ */
 export type TextKey<Texts extends Catalogue, Names extends string = never> = {
   [Key in keyof Texts]: Placeholders<Texts[Key][Language]> extends Names ? Key : never;
 }[keyof Texts];
@@ -45,7 +48,10 @@ export function fillText<const Template extends Text>(template: Template, ...[va
   return fillStoredText(template, values ?? {});
 }
 
-/** Fills a template with values that were stored as data. The function that stored them must have checked them with `TextValues`. */
+/**
+ * Fills a template with values that were stored as data.
+ * The function that stored them must have checked them with `TextValues`.
+ */
 export function fillStoredText(template: Text, values: Values): Text {
   return { en: fill(template, values, "en"), zh: fill(template, values, "zh") };
 }

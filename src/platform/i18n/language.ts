@@ -6,8 +6,9 @@ export const languages = ["en", "zh"] as const;
 export type Language = (typeof languages)[number];
 
 /**
- * Uses `requested` (the flag) if given, else STORM_LAB_LANG, else the locale in POSIX's order: the first of LC_ALL, LC_MESSAGES and LANG
- * that is set and not empty. Windows sets none of them, so there the system's own locale counts. Everything but Chinese means English.
+ * Uses `requested` (the flag) if given, else STORM_LAB_LANG, else the locale in POSIX's order: the first of LC_ALL,
+ * LC_MESSAGES and LANG that is set and not empty. Windows sets none of them, so there the system's own locale counts.
+ * Everything but Chinese means English.
  */
 export function detectLanguage(
   requested: Language | undefined,

@@ -1,7 +1,12 @@
-/** Makes texts from the data in the answers of nimbus and of the REST API. Storm's own fields stay English, as its clients expect. Pure. */
+/**
+ * Makes texts from the data in the answers of nimbus and of the REST API.
+ * Storm's own fields stay English, as its clients expect. Pure.
+ */
 import type { Text } from "./catalogue.ts";
 
-/** storm-lab's nimbus sends this beside Storm's English scheduling status. The text says how the topology was placed. */
+/**
+ * storm-lab's nimbus sends this beside Storm's English scheduling status. The text says how the topology was placed.
+ */
 export interface SchedulingDetail extends Text {
   /** The cluster has too few slots for the topology. */
   readonly lacksSlots: boolean;
@@ -13,7 +18,10 @@ export interface SchedulingDetail extends Text {
 
 export const fullyScheduled: Text = { en: "Fully Scheduled", zh: "已全部调度" };
 
-/** Returns a topology's whole scheduling status. Apache's nimbus sends no `detail`, so its other statuses stay in its own words. */
+/**
+ * Returns a topology's whole scheduling status.
+ * Apache's nimbus sends no `detail`, so its other statuses stay in its own words.
+ */
 export function describeScheduling(status: string | null | undefined, detail: SchedulingDetail | undefined): Text {
   if (detail === undefined)
     return status === fullyScheduled.en ? fullyScheduled : { en: status ?? "", zh: status ?? "" };
@@ -30,7 +38,10 @@ export function describeSchedulerFailure(reason: string): Text {
   };
 }
 
-/** The English text is that of Storm's UI, such as `1d 2h 0m 4s`. It begins with the first part that is not 0, and is empty for 0. */
+/**
+ * The English text is that of Storm's UI, such as `1d 2h 0m 4s`.
+ * It begins with the first part that is not 0, and is empty for 0.
+ */
 export function describeUptime(seconds: number): Text {
   const en: string[] = [];
   const zh: string[] = [];

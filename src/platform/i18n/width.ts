@@ -1,12 +1,15 @@
 /**
- * Measures and wraps text in a terminal's cells. A Chinese character takes two cells, and Chinese lines break between characters, not at
- * spaces. This code is pure.
+ * Measures and wraps text in a terminal's cells.
+ * A Chinese character takes two cells, and Chinese lines break between characters, not at spaces. This code is pure.
  */
 import { eastAsianWidth } from "get-east-asian-width";
 
 const wideLetter = /\p{Script=Han}|\p{Script=Hiragana}|\p{Script=Katakana}|\p{Script=Hangul}/u;
 const nothingWide = /\p{Mn}|\p{Me}|[\u200b-\u200c]|\u200d|\ufe0f/u;
-/** A word, a wide character, or text between backticks. Each includes punctuation that must not begin a line, and the space after it. */
+/**
+ * A word, a wide character, or text between backticks. Each includes punctuation that must not begin a line,
+ * and the space after it.
+ */
 const piece = /(?:`[^`]+`|[^\s`\u1100-\uffff]+|[\u1100-\uffff]|`)[，。、：；？！）”》…]*\s*|\s+/gu;
 
 export function displayWidth(text: string): number {

@@ -1,12 +1,20 @@
-/** Decides whether an address is on the allow list. It follows changes of the list, and of the addresses that its names stand for. */
+/**
+ * Decides whether an address is on the allow list.
+ * It follows changes of the list, and of the addresses that its names stand for.
+ */
 import { parseSubnet } from "../real/subnet.ts";
 import type { Runtime } from "../runtime.ts";
 import { type AllowList, listAllowedSources, type ServiceName } from "./allow-list.ts";
 
 export interface AllowListSource {
-  /** Returns the present list; the same object while nothing changes. It is called for each connection from another machine. */
+  /**
+   * Returns the present list; the same object while nothing changes.
+   * It is called for each connection from another machine.
+   */
   read(): AllowList;
-  /** Returns the addresses of a name. It never rejects. An empty list means that the resolver has none, or has failed. */
+  /**
+   * Returns the addresses of a name. It never rejects. An empty list means that the resolver has none, or has failed.
+   */
   resolve(name: string): Promise<readonly string[]>;
 }
 
@@ -22,7 +30,10 @@ interface ResolvedName {
 
 /** However many unknown addresses connect, each name costs the resolver one query in this time. */
 const lookupIntervalMs = 2000;
-/** Any connection has older addresses looked up again, so that an address which a host has given up does not stay allowed. */
+/**
+ * Any connection has older addresses looked up again, so that an address which a host has given up
+ * does not stay allowed.
+ */
 const addressAgeMaxMs = 60_000;
 /** A connection waits this long for the resolver. Clients try again, and the lookup goes on meanwhile. */
 const lookupTimeoutMs = 3000;
@@ -43,7 +54,9 @@ export class AccessCheck {
     return this.#readList().cluster;
   }
 
-  /** Returns a promise only if the answer depends on a lookup. It settles within `lookupTimeoutMs`, and never rejects. */
+  /**
+   * Returns a promise only if the answer depends on a lookup. It settles within `lookupTimeoutMs`, and never rejects.
+   */
   isAllowed(address: string, service: ServiceName | undefined, isForHostsOnly = false): boolean | Promise<boolean> {
     const list = this.#readList();
     const sources = isForHostsOnly ? list.hosts : listAllowedSources(list, service);
@@ -86,7 +99,8 @@ export class AccessCheck {
   }
 
   /**
-   * Begins a lookup if the last one is older than `ageMaxMs`. Returns the lookup that runs. Returns null if none does, or this is no name.
+   * Begins a lookup if the last one is older than `ageMaxMs`. Returns the lookup that runs.
+   * Returns null if none does, or this is no name.
    */
   #refresh(name: string, ageMaxMs: number): Promise<void> | null {
     const resolved = this.#names.get(name);

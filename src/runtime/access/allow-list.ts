@@ -1,6 +1,6 @@
 /**
- * The allow list says who may connect to a cluster's ports. `up` writes it on each node as `conf/allow.json`, and every process of the
- * cluster reads it. This code is pure.
+ * The allow list says who may connect to a cluster's ports. `up` writes it on each node as `conf/allow.json`,
+ * and every process of the cluster reads it. This code is pure.
  */
 
 /** The parts of a cluster that can be opened one by one. The ports between its own processes belong to none of them. */
@@ -22,7 +22,10 @@ export interface AllowList {
   readonly allow: readonly AllowEntry[];
 }
 
-/** Stands for the machine's default gateways, as in nss-myhostname(8). Published ports of a container are reached from there. */
+/**
+ * Stands for the machine's default gateways, as in nss-myhostname(8).
+ * Published ports of a container are reached from there.
+ */
 export const gatewayName = "_gateway";
 
 /** `folder`: that of the cluster. */
@@ -50,7 +53,10 @@ export function parseAllowList(text: string): AllowList | null {
   }
 }
 
-/** Returns the names, addresses and ranges that may connect to a port. `service`: absent for a port between the cluster's processes. */
+/**
+ * Returns the names, addresses and ranges that may connect to a port.
+ * `service`: absent for a port between the cluster's processes.
+ */
 export function listAllowedSources({ hosts, allow }: AllowList, service: ServiceName | undefined): string[] {
   const entries = allow.filter(({ services }) => services === undefined || services.some((one) => one === service));
   return [...hosts, ...entries.map(({ from }) => from)];

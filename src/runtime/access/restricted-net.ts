@@ -1,6 +1,6 @@
 /**
- * The one place where a cluster's ports are closed to strangers. Each connection is checked when it is accepted, before its server sees
- * it. See docs/decisions/086-an-allow-list.md.
+ * The one place where a cluster's ports are closed to strangers.
+ * Each connection is checked when it is accepted, before its server sees it. See docs/decisions/086-an-allow-list.md.
  */
 import { isLoopback, normalizeAddress } from "../addresses.ts";
 import type { ListenOptions, Net, Runtime, Socket } from "../runtime.ts";
@@ -86,7 +86,8 @@ class ConnectionFilter {
     const timer = this.#runtime.timers.after(explanationTimeoutMs, () => socket.destroy());
     let request: Buffer | null = Buffer.alloc(0);
     socket.handle({
-      // The rest of the request is read and dropped, since closing with unread bytes would reset the connection and lose the answer.
+      // The rest of the request is read and dropped, since closing with unread bytes would reset the connection
+      // and lose the answer.
       data: (bytes) => {
         if (request === null) return;
         request = Buffer.concat([request, bytes.subarray(0, requestBytesMax - request.length)]);

@@ -1,6 +1,7 @@
 /**
- * The typed channel between a parent and its child, which is a process or a thread. An interface lists the methods of each end. A call
- * waits for the method's result, and an event does not. Arguments and results are structured copies, and arrive in their order.
+ * The typed channel between a parent and its child, which is a process or a thread.
+ * An interface lists the methods of each end. A call waits for the method's result, and an event does not.
+ * Arguments and results are structured copies, and arrive in their order.
  */
 import { isRecord, isStormLabError } from "../../platform/base/index.ts";
 import type { ParentChannel } from "../runtime.ts";
@@ -41,7 +42,10 @@ export class Channel<Remote, Local extends object> {
     this.notify = createNotifier(() => [port]);
   }
 
-  /** Begins to receive calls, events and results. `onError` gets what the handler of an event throws. By default that is uncaught. */
+  /**
+   * Begins to receive calls, events and results. `onError` gets what the handler of an event throws.
+   * By default that is uncaught.
+   */
   listen(handlers: Local, onError: (thrown: unknown) => void = rethrow): void {
     this.#port.onMessage((received) => {
       // The user's code can send messages of its own, which are ignored.

@@ -21,7 +21,10 @@ export interface ThreadChannel<Remote, Local extends object> {
   readonly channel: Channel<Remote, Local>;
 }
 
-/** Starts storm-lab with `args`. When the scope closes, it kills the process and waits for its end. Throws SL-PROCESS-SPAWN. */
+/**
+ * Starts storm-lab with `args`. When the scope closes, it kills the process and waits for its end.
+ * Throws SL-PROCESS-SPAWN.
+ */
 export async function spawnChild<Remote, Local extends object>(
   { processes }: Runtime,
   scope: Scope,
@@ -41,8 +44,8 @@ export async function spawnChild<Remote, Local extends object>(
 }
 
 /**
- * When the scope closes, it kills the thread. It does not wait, since a thread in a native call ends only after that call. So calls
- * reject at once then, and no further event arrives.
+ * When the scope closes, it kills the thread. It does not wait, since a thread in a native call ends only after
+ * that call. So calls reject at once then, and no further event arrives.
  */
 export function startThread<Remote, Local extends object>(
   { threads }: Runtime,

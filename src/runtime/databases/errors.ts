@@ -10,7 +10,10 @@ import {
 } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
-/** How long a call waits for a database that is away or held: less than a tuple's timeout, more than a restart of a server. */
+/**
+ * How long a call waits for a database that is away or held:
+ * less than a tuple's timeout, more than a restart of a server.
+ */
 export const databaseTimeoutMs = 10_000;
 
 export const databaseAddressError = defineError({
@@ -98,15 +101,17 @@ function createRefusal(
   });
 }
 
-/** A Redis has executed a transaction, but refused some of its commands. `causes` holds their errors by their indexes. */
+/**
+ * A Redis has executed a transaction, but refused some of its commands. `causes` holds their errors by their indexes.
+ */
 export function databasePartlyRefusedError(shown: string, causes: ReadonlyMap<number, unknown>): StormLabError {
   const refusals = new Map([...causes].map(([index, cause]) => [index, databaseRefusedError(shown, cause)]));
   return Object.assign(databaseRefusedError(shown, causes.values().next().value), { refusals });
 }
 
 /**
- * Takes an error of `Database.run`. Returns the errors of the refused statements by their indexes, if all other statements were executed.
- * Returns null for any other error.
+ * Takes an error of `Database.run`. Returns the errors of the refused statements by their indexes,
+ * if all other statements were executed. Returns null for any other error.
  */
 export function findRefusedStatements(error: unknown): ReadonlyMap<number, StormLabError> | null {
   return (error as { readonly refusals?: ReadonlyMap<number, StormLabError> } | null)?.refusals ?? null;

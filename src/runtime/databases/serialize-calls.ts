@@ -3,7 +3,9 @@
 import type { Database } from "../runtime.ts";
 import { databaseClosedError } from "./errors.ts";
 
-/** Wraps a `database` so that it gets one call at a time, no empty calls, and none after `close`, which it gets once. */
+/**
+ * Wraps a `database` so that it gets one call at a time, no empty calls, and none after `close`, which it gets once.
+ */
 export function serializeCalls(database: Database): Database {
   let last: Promise<unknown> = Promise.resolve();
   let closed: Promise<void> | null = null;

@@ -1,6 +1,6 @@
 /**
- * The fault plan says which nodes a cluster has and which network faults lie between them. It is a small file that every process of the
- * cluster reads. This code is pure.
+ * The fault plan says which nodes a cluster has and which network faults lie between them.
+ * It is a small file that every process of the cluster reads. This code is pure.
  */
 
 export interface FaultPlan {

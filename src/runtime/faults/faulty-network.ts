@@ -1,6 +1,6 @@
 /**
- * This wraps the network of a process so that partitions and delays can be put between nodes on one machine, where no cable can be pulled.
- * Everything else of the Runtime stays as it is.
+ * This wraps the network of a process so that partitions and delays can be put between nodes on one machine,
+ * where no cable can be pulled. Everything else of the Runtime stays as it is.
  */
 import { pause } from "../pause.ts";
 import { type Links, type Net, NetError, type PushLink, type RequestLink, type Timers } from "../runtime.ts";

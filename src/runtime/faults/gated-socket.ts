@@ -1,6 +1,7 @@
 /**
- * A connection behind a gate. While the gate is cut, the bytes of both sides wait, and neither side learns that the other has closed. While
- * it delays, everything arrives later, in order. Only the side that connected has a gate, and it serves both directions.
+ * A connection behind a gate. While the gate is cut, the bytes of both sides wait, and neither side learns
+ * that the other has closed. While it delays, everything arrives later, in order.
+ * Only the side that connected has a gate, and it serves both directions.
  */
 import { ForwardingSocket } from "../forwarding-socket.ts";
 import type { NetError, Socket, SocketHandlers, Timer, Timers } from "../runtime.ts";

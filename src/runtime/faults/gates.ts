@@ -4,7 +4,9 @@ import { readTextIfExists } from "../optional-files.ts";
 import type { FileSystem, Timer, Timers } from "../runtime.ts";
 import { computeGateState, type FaultPlan, findNode, type GateState, openGate, parseFaultPlan } from "./fault-plan.ts";
 
-/** How often the file is checked. A fault begins and ends within this time, or at once where the system reports changes. */
+/**
+ * How often the file is checked. A fault begins and ends within this time, or at once where the system reports changes.
+ */
 const pollMs = 200;
 const watchedPollMs = 2000;
 

@@ -1,7 +1,8 @@
 /**
- * Notices that this machine or a peer has got a new address, as with DHCP. TCP does not report that: a listener stays bound to the old
- * address, and a connection retransmits for 15 minutes (tcp(7), tcp_retries2). A time limit would also end connections to peers that are
- * only slow, so this asks the resolver and the kernel instead. One timer serves all watches of a thread.
+ * Notices that this machine or a peer has got a new address, as with DHCP. TCP does not report that:
+ * a listener stays bound to the old address, and a connection retransmits for 15 minutes (tcp(7), tcp_retries2). A time
+ * limit would also end connections to peers that are only slow, so this asks the resolver and the kernel instead.
+ * One timer serves all watches of a thread.
  */
 import { createSocket, type Socket as DatagramSocket } from "node:dgram";
 import { lookup } from "node:dns/promises";
@@ -28,7 +29,10 @@ class AddressSnapshot {
   readonly #resolved = new Map<string, Promise<string[]>>();
   #own: ReadonlySet<string> | null = null;
 
-  /** Returns no address if the resolver fails. Loopback addresses are left out: a machine without a lease resolves its own name to one. */
+  /**
+   * Returns no address if the resolver fails. Loopback addresses are left out:
+   * a machine without a lease resolves its own name to one.
+   */
   resolve(host: string): Promise<string[]> {
     const addresses =
       this.#resolved.get(host) ??
@@ -41,8 +45,8 @@ class AddressSnapshot {
   }
 
   /**
-   * Returns true if this machine no longer has the address. Node does not list a card whose cable is pulled, so the kernel has the last
-   * word.
+   * Returns true if this machine no longer has the address. Node does not list a card whose cable is pulled,
+   * so the kernel has the last word.
    */
   async isRemoved(address: string): Promise<boolean> {
     this.#own ??= listOwnAddresses();
@@ -52,7 +56,8 @@ class AddressSnapshot {
   }
 
   /**
-   * Returns why nothing can pass over the route any more. Returns null if its addresses are still valid, or the resolver does not answer.
+   * Returns why nothing can pass over the route any more. Returns null if its addresses are still valid,
+   * or the resolver does not answer.
    */
   async findChange({ localAddress, remoteAddress, host }: Route): Promise<string | null> {
     const local = normalizeAddress(localAddress);
@@ -70,7 +75,10 @@ const checks = new Set<Check>();
 let interval: NodeJS.Timeout | null = null;
 let isChecking = false;
 
-/** Calls `check` every five seconds until the timer is cancelled. `check` must not reject. The timer keeps no process alive. */
+/**
+ * Calls `check` every five seconds until the timer is cancelled. `check` must not reject.
+ * The timer keeps no process alive.
+ */
 export function watchAddresses(check: Check): Timer {
   checks.add(check);
   interval ??= setInterval(() => void runChecks(), checkIntervalMs).unref();
@@ -124,7 +132,10 @@ async function findRoute(snapshot: AddressSnapshot, host: string): Promise<Route
   return localAddress === null ? null : { host, remoteAddress, localAddress };
 }
 
-/** Returns the address from which the kernel would send there, and sends nothing (udp(7)). Returns null if there is no route. */
+/**
+ * Returns the address from which the kernel would send there, and sends nothing (udp(7)).
+ * Returns null if there is no route.
+ */
 export async function findLocalAddress(remoteAddress: string): Promise<string | null> {
   const { localAddress } = await probe(remoteAddress, (socket, done) =>
     socket.connect(discardPort, remoteAddress, done),

@@ -17,7 +17,10 @@ export const bsdProcessInfo: ProcessInfo = {
   isPaused: (pid) => readRow(pid)?.isPaused ?? false,
 };
 
-/** `ps` writes the start time in the terminal's language and time zone, and another terminal must read the same identity. */
+/**
+ * `ps` writes the start time in the terminal's language and time zone, and another terminal must
+ * read the same identity.
+ */
 export function runPs(args: readonly string[]): string {
   const env = { PATH: "/bin:/usr/bin", LC_ALL: "C", TZ: "UTC" };
   const { stdout, error } = spawnSync("ps", args, { encoding: "utf8", env, maxBuffer: outputBytesMax });
@@ -32,7 +35,10 @@ function readRow(pid: number): PsRow | null {
   return parsePsRow(runPs(["-o", "stat=", "-o", "time=", "-o", "rss=", "-o", "lstart=", "-p", String(pid)]));
 }
 
-/** macOS writes the processor time as `MINUTES:SS.cc`, and Linux as `[DAYS-]HH:MM:SS`. Returns null if the process has ended. */
+/**
+ * macOS writes the processor time as `MINUTES:SS.cc`, and Linux as `[DAYS-]HH:MM:SS`.
+ * Returns null if the process has ended.
+ */
 export function parsePsRow(text: string): PsRow | null {
   const [state = "", time = "", kilobytes, ...started] = text.trim().split(/\s+/);
   if (started.length === 0 || state.startsWith("Z")) return null;

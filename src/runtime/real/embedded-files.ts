@@ -1,6 +1,6 @@
 /**
- * The executable carries its files in one asset, one after the other. Node reads a header before each asset, and the kernel then maps the
- * pages around it: with one asset for each file, every process took 5 MB more.
+ * The executable carries its files in one asset, one after the other. Node reads a header before each asset,
+ * and the kernel then maps the pages around it: with one asset for each file, every process took 5 MB more.
  */
 import { getRawAsset } from "node:sea";
 

@@ -15,22 +15,31 @@ export interface RuntimeEnvironment {
   readonly logFormat: "plain" | "json";
   /** `STORM_LAB_LIFELINE`, set by the process that spawned this one. */
   readonly lifeline: Lifeline;
-  /** `STORM_LAB_FAULTS` is the file of network faults, `STORM_LAB_NODE` the cluster's node that this process belongs to. */
+  /**
+   * `STORM_LAB_FAULTS` is the file of network faults, `STORM_LAB_NODE` the cluster's node that this process belongs to.
+   */
   readonly faults: { readonly file: string; readonly node: string } | null;
-  /** `STORM_LAB_ALLOW_LIST` is the file that says who may connect. A supervisor sets it for its workers. Null means that everybody may. */
+  /**
+   * `STORM_LAB_ALLOW_LIST` is the file that says who may connect. A supervisor sets it for its workers.
+   * Null means that everybody may.
+   */
   readonly allowList: string | null;
   /**
-   * Everything else, for children; without the secrets of this program, such as `STORM_LAB_SSH_PASSWORD`. Windows ignores the case of
-   * names, and writes `Path`. There, they are in capitals, and HOME is set.
+   * Everything else, for children; without the secrets of this program, such as `STORM_LAB_SSH_PASSWORD`.
+   * Windows ignores the case of names, and writes `Path`. There, they are in capitals, and HOME is set.
    */
   readonly inherited: Readonly<Record<string, string>>;
 }
 
-/** Makes the executable run a file as `node FILE` does, in its children too: to them it is what `process.execPath` names. */
+/**
+ * Makes the executable run a file as `node FILE` does, in its children too:
+ * to them it is what `process.execPath` names.
+ */
 export const asNodeVariable = "STORM_LAB_AS_NODE";
 /**
- * An environment for processes of this program. glibc gives each thread a heap of its own, which never shrinks; a process of Node has one
- * busy thread. Measured on the workers of a word count: a fifth less memory, and a little faster.
+ * An environment for processes of this program.
+ * glibc gives each thread a heap of its own, which never shrinks; a process of Node has one busy thread.
+ * Measured on the workers of a word count: a fifth less memory, and a little faster.
  */
 export const oneArena = { MALLOC_ARENA_MAX: "1" } as const;
 export const allowListVariable = "STORM_LAB_ALLOW_LIST";

@@ -1,6 +1,7 @@
 /**
- * A copy-on-write overlay of this machine's files, kept in a folder, so that several processes can share it. `files/PATH` is the copy of
- * PATH. An empty file `hidden/DIGEST` says that the original no longer counts, so a removed copy is a removed file.
+ * A copy-on-write overlay of this machine's files, kept in a folder, so that several processes can share it.
+ * `files/PATH` is the copy of PATH. An empty file `hidden/DIGEST` says that the original no longer counts,
+ * so a removed copy is a removed file.
  */
 import { createHash } from "node:crypto";
 import fs from "node:fs";
@@ -30,7 +31,10 @@ export class FileOverlay {
     return isCopied ? this.toCopy(path) : path;
   }
 
-  /** Returns the path at which the file may be changed. `isDeep`: a folder is copied with all that it holds, to be moved or removed. */
+  /**
+   * Returns the path at which the file may be changed. `isDeep`: a folder is copied with all that it holds,
+   * to be moved or removed.
+   */
   copyUp(path: string, isDeep = false): string {
     const copy = this.toCopy(path);
     if (fs.existsSync(this.find(dirname(path)))) fs.mkdirSync(dirname(copy), { recursive: true });

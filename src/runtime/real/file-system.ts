@@ -1,6 +1,6 @@
 /**
- * The file system of Node. It uses descriptors with callbacks, which cost half as much as `fs.promises`: every ZooKeeper write waits for
- * its log.
+ * The file system of Node. It uses descriptors with callbacks, which cost half as much as `fs.promises`: every
+ * ZooKeeper write waits for its log.
  */
 
 import fs from "node:fs";
@@ -133,7 +133,10 @@ class RealFileHandle implements FileHandle {
   }
 }
 
-/** `fs.rm` needs three turns of the thread pool for a file, and each heartbeat removes two files. So `fs.unlink` is tried first. */
+/**
+ * `fs.rm` needs three turns of the thread pool for a file, and each heartbeat removes two files.
+ * So `fs.unlink` is tried first.
+ */
 function remove(path: string): Promise<void> {
   return call(path, (done) =>
     fs.unlink(path, (error) => {

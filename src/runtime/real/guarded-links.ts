@@ -1,6 +1,6 @@
 /**
- * Other machines can reach these links, so a `LinkDoor` stands before each: it bounds what a connection may send. ZeroMQ itself listens on
- * loopback behind the proxy. Links on loopback need no proxy.
+ * Other machines can reach these links, so a `LinkDoor` stands before each: it bounds what a connection may send.
+ * ZeroMQ itself listens on loopback behind the proxy. Links on loopback need no proxy.
  */
 import { isLoopback, loopbackAddress, parseAddress } from "../addresses.ts";
 import type { Links, PullLink, ReplyLink, RequestHandler } from "../runtime.ts";
@@ -67,7 +67,10 @@ function getPort({ address }: { readonly address: string }): number {
   return Number(address.slice(address.lastIndexOf(":") + 1).replace("*", "0"));
 }
 
-/** ZeroMQ does not tell who asks, so each asker's address gets a link of its own. Questions are still answered one after the other. */
+/**
+ * ZeroMQ does not tell who asks, so each asker's address gets a link of its own.
+ * Questions are still answered one after the other.
+ */
 class ReplyLinkPool {
   readonly #links: Links;
   readonly #handler: RequestHandler;

@@ -1,6 +1,6 @@
 /**
- * The proxy listens where other machines reach a ZeroMQ link. It counts what comes, passes it on to loopback, and closes connections whose
- * messages grow too long.
+ * The proxy listens where other machines reach a ZeroMQ link.
+ * It counts what comes, passes it on to loopback, and closes connections whose messages grow too long.
  */
 
 import { loopbackAddress, normalizeAddress } from "../addresses.ts";

@@ -14,7 +14,10 @@ export const linuxProcessInfo: ProcessInfo = {
 
 let boot: string | undefined;
 
-/** Field 22 is the start time in clock ticks since boot. The system reuses ids, but not an id together with the boot and that time. */
+/**
+ * Field 22 is the start time in clock ticks since boot.
+ * The system reuses ids, but not an id together with the boot and that time.
+ */
 function readIdentity(pid: number): string | null {
   const startTicks = readStatFields(pid)?.[22 - firstField];
   if (startTicks === undefined) return null;
@@ -41,8 +44,8 @@ const firstField = 3;
 const msPerTick = 10;
 
 /**
- * Returns the fields from the third, the state, on. The second is the name in brackets, which may itself hold spaces and brackets. Null:
- * the process does not run.
+ * Returns the fields from the third, the state, on.
+ * The second is the name in brackets, which may itself hold spaces and brackets. Null: the process does not run.
  */
 function readStatFields(pid: number): string[] | null {
   const stat = readProcFile(pid, "stat");
@@ -52,7 +55,10 @@ function readStatFields(pid: number): string[] | null {
   return fields[0] === "Z" || fields[0] === "X" ? null : fields;
 }
 
-/** Null when there is no such process. Throws `FsError` when this process can open no more files: the other one may still run. */
+/**
+ * Null when there is no such process. Throws `FsError` when this process can open no more files:
+ * the other one may still run.
+ */
 function readProcFile(pid: number, file: "stat" | "status"): string | null {
   const path = `/proc/${pid}/${file}`;
   try {

@@ -1,4 +1,6 @@
-/** Asks the operating system what the Runtime does not offer: limits, free space, and the processes of other programs. */
+/**
+ * Asks the operating system what the Runtime does not offer: limits, free space, and the processes of other programs.
+ */
 
 import { lookup } from "node:dns/promises";
 import { existsSync, readdirSync, readFileSync, readlinkSync, rmdirSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** Notices calls that Node refuses in a further thread, or that have no effect there. Source: class Worker in Node 24's documentation. */
+/**
+ * Notices calls that Node refuses in a further thread, or that have no effect there.
+ * Source: class Worker in Node 24's documentation.
+ */
 import { readFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { basename } from "../../platform/base/paths.ts";
@@ -7,7 +10,10 @@ import type { MainThreadCallListener } from "../threads.ts";
 const refused = ["chdir", "umask", "setuid", "seteuid", "setgid", "setegid", "setgroups", "initgroups"] as const;
 /** A further thread gets no signals, and is ended without its exit events. */
 const undelivered = /^(SIG[A-Z0-9]+|exit|beforeExit)$/;
-/** An addon that names one of these can be loaded in each thread. Source: "Context-aware addons" in Node 24's documentation. */
+/**
+ * An addon that names one of these can be loaded in each thread.
+ * Source: "Context-aware addons" in Node 24's documentation.
+ */
 const contextAwareSymbols = ["napi_register_module_v", "napi_module_register", "node_register_module_v"];
 
 const listeners = new Set<MainThreadCallListener>();

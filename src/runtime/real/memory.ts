@@ -27,7 +27,10 @@ export function collectGarbage(): void {
   collect?.({ type: "minor" });
 }
 
-/** V8 tells only the sum of both generations, but a process ends when the old one is full. A flag overrides a thread's own limit. */
+/**
+ * V8 tells only the sum of both generations, but a process ends when the old one is full.
+ * A flag overrides a thread's own limit.
+ */
 function findOldGenerationBytes(): number | null {
   const flags = [process.env.NODE_OPTIONS ?? "", ...process.execArgv].join(" ");
   const [, flagMb] = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1) ?? [];

@@ -1,6 +1,6 @@
 /**
- * Named pipes carry a child's standard input and output. Node itself gives a child sockets; over those, a component that waits for an
- * answer after each word is a third slower (docs/decisions/046).
+ * Named pipes carry a child's standard input and output. Node itself gives a child sockets; over those,
+ * a component that waits for an answer after each word is a third slower (docs/decisions/046).
  */
 import { execFile } from "node:child_process";
 import { closeSync, constants, openSync } from "node:fs";
@@ -38,7 +38,8 @@ export async function openNamedPipes(): Promise<NamedPipes | null> {
     const fromChild = join(directory, "from");
     await promisify(execFile)("mkfifo", [toChild, fromChild]);
     const { O_RDONLY, O_WRONLY, O_NONBLOCK } = constants;
-    // Opening a pipe for reading alone waits for the other side unless it may not block. The child's own descriptors have to block.
+    // Opening a pipe for reading alone waits for the other side unless it may not block.
+    // The child's own descriptors have to block.
     const opener = open(toChild, O_RDONLY | O_NONBLOCK);
     const output = open(toChild, O_WRONLY | O_NONBLOCK);
     const childInput = open(toChild, O_RDONLY);

@@ -1,12 +1,12 @@
 /**
  * Connects a child process to its parent: a channel for messages, and a lifeline.
  *
- * A child that is not detached must end with its parent, even when the parent dies by kill -9 and can tell nobody. The kernel closes
- * everything that a dead process held open. So the child watches its message channel to the parent, or a pipe if it has none. When that
- * closes, the child kills itself, and its own children notice the same way. This needs a running event loop; watchdogs.ts covers code
- * that never returns.
- * Another program than storm-lab does not watch. It is killed when its parent ends in good order, and after a kill -9 it sees the end of
- * its input.
+ * A child that is not detached must end with its parent, even when the parent dies by kill -9 and can tell nobody.
+ * The kernel closes everything that a dead process held open. So the child watches its message channel to the parent,
+ * or a pipe if it has none. When that closes, the child kills itself, and its own children notice the same way.
+ * This needs a running event loop; watchdogs.ts covers code that never returns.
+ * Another program than storm-lab does not watch. It is killed when its parent ends in good order,
+ * and after a kill -9 it sees the end of its input.
  */
 
 import net from "node:net";

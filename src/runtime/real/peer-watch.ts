@@ -1,7 +1,7 @@
 /**
- * Notices that the peer of a paused socket has left. The end of a stream stands behind its unread bytes, so Node does not report it, but
- * the kernel's table of connections shows it. Source: proc(5), /proc/net/tcp. Only Linux has it; elsewhere the end is seen when the socket
- * reads again.
+ * Notices that the peer of a paused socket has left. The end of a stream stands behind its unread bytes,
+ * so Node does not report it, but the kernel's table of connections shows it. Source: proc(5), /proc/net/tcp.
+ * Only Linux has it; elsewhere the end is seen when the socket reads again.
  */
 import { readlinkSync } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -9,7 +9,10 @@ import type net from "node:net";
 import { tcpTableFiles } from "./tcp-table.ts";
 
 const pollMs = 1000;
-/** The state of a connection that both sides use, and the inode of its socket. `parseTcpTable` would decode every address each second. */
+/**
+ * The state of a connection that both sides use, and the inode of its socket.
+ * `parseTcpTable` would decode every address each second.
+ */
 const established = /^\s*\d+: \S+ \S+ 01 (?:\S+ +){5}(\d+)/gm;
 
 /** Paused sockets by their inode, and what to call once when the peer has left. */

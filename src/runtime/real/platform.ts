@@ -3,7 +3,10 @@
 import { homedir } from "node:os";
 import { join, resolve, toSlashes } from "../../platform/base/paths.ts";
 
-/** The name is Node's. Tests set `STORM_LAB_PLATFORM=darwin` on Linux, and storm-lab then does without /proc and 127.0.0.2. */
+/**
+ * The name is Node's. Tests set `STORM_LAB_PLATFORM=darwin` on Linux, and storm-lab then does without
+ * /proc and 127.0.0.2.
+ */
 export const platform: NodeJS.Platform = process.env.STORM_LAB_PLATFORM === "darwin" ? "darwin" : process.platform;
 
 /** The system for which programs and addons must be built, such as `linux-x64`. */

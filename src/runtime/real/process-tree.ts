@@ -3,7 +3,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { runPs } from "./bsd-process-info.ts";
 import { platform } from "./platform.ts";
 
-/** Returns `pid` and its descendants, parents first. Windows gives only `pid`. An orphan has another parent, and is not found. */
+/**
+ * Returns `pid` and its descendants, parents first. Windows gives only `pid`.
+ * An orphan has another parent, and is not found.
+ */
 export function listProcessTree(pid: number): number[] {
   const children = Map.groupBy(listParents(), ([, parent]) => parent);
   const tree = new Set([pid]);

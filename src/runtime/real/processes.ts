@@ -17,7 +17,8 @@ import { chooseSpawn } from "./windows/batch-files.ts";
 import { handleWindowsExit, raiseOnWindows, signalOnWindows, stopFileEnvironment } from "./windows/signals.ts";
 
 /**
- * A child's last output may still be in its pipe when the child has ended; grandchildren can hold the pipe open. Reading goes on this long.
+ * A child's last output may still be in its pipe when the child has ended; grandchildren can hold the pipe open.
+ * Reading goes on this long.
  */
 const lastOutputMs = 1000;
 const messagesBeforeHandler = 10_000;
@@ -100,8 +101,8 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
   const child = spawnProcess(executable, [...prefix, ...spawnOptions.args], {
     ...(spawnOptions.cwd === undefined ? {} : { cwd: spawnOptions.cwd }),
     env,
-    // Ctrl-C reaches every process of the terminal's group. A child that talks is kept out of it, so that this process can end it in good
-    // order.
+    // Ctrl-C reaches every process of the terminal's group.
+    // A child that talks is kept out of it, so that this process can end it in good order.
     detached: spawnOptions.detached === true || (spawnOptions.output === "talk" && spawnOptions.inSession !== true),
     serialization: "advanced",
     // A child of a daemon would open a console window.
@@ -127,9 +128,9 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
 }
 
 /**
- * Lowers the child's priority. Each write of this process wakes the child, which would often take the processor while other children still
- * wait for their answers. The kernel compares only processes of one session. A greater difference costs the child more than it helps
- * (docs/decisions/046).
+ * Lowers the child's priority. Each write of this process wakes the child, which would often take the processor
+ * while other children still wait for their answers. The kernel compares only processes of one session.
+ * A greater difference costs the child more than it helps (docs/decisions/046).
  */
 function lowerPriority(pid: number): void {
   try {
@@ -140,14 +141,14 @@ function lowerPriority(pid: number): void {
 }
 
 /**
- * Flags for a process that mostly waits: a young generation of 1 MiB, and one helper thread. Unlike most flags, those of the heap's size
- * leave cached bytecode valid; see v8-flags.ts.
+ * Flags for a process that mostly waits: a young generation of 1 MiB, and one helper thread.
+ * Unlike most flags, those of the heap's size leave cached bytecode valid; see v8-flags.ts.
  */
 const smallHeapFlags = ["--max-semi-space-size=1", "--v8-pool-size=1"];
 
 /**
- * Flags for a busy process: half of Node's young generation. Measured on a worker at full speed: 40 of 140 MB less, and as fast. A worker
- * itself gives back the memory that loading has left.
+ * Flags for a busy process: half of Node's young generation. Measured on a worker at full speed:
+ * 40 of 140 MB less, and as fast. A worker itself gives back the memory that loading has left.
  */
 const normalHeapFlags = ["--max-semi-space-size=8"];
 

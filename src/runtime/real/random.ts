@@ -1,4 +1,7 @@
-/** Random numbers: a fast generator with an unpredictable seed, and bytes from the operating system that are fit for secrets. */
+/**
+ * Random numbers: a fast generator with an unpredictable seed, and bytes from the operating system that
+ * are fit for secrets.
+ */
 
 import crypto from "node:crypto";
 import { SeededRandom } from "../random.ts";

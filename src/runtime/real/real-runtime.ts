@@ -32,11 +32,20 @@ export interface RealRuntimeOptions {
   readonly self: { readonly command: readonly string[] };
   /** ZeroMQ's links, from `transport`. Without them, using `links` throws `SL-LINKS-ABSENT`. */
   readonly links?: Links;
-  /** True when this process runs user code, which may never return. The process then still ends with its parent. Default false. */
+  /**
+   * True when this process runs user code, which may never return. The process then still ends with its parent.
+   * Default false.
+   */
   readonly runsCodeOfOthers?: boolean;
-  /** True means that only this user can read the files and folders that this process makes. Default false: the umask decides. */
+  /**
+   * True means that only this user can read the files and folders that this process makes.
+   * Default false: the umask decides.
+   */
   readonly keepsFilesPrivate?: boolean;
-  /** The file that says who may connect to this process and to its children. Default: `STORM_LAB_ALLOW_LIST`, or else everybody may. */
+  /**
+   * The file that says who may connect to this process and to its children.
+   * Default: `STORM_LAB_ALLOW_LIST`, or else everybody may.
+   */
   readonly allowList?: string | undefined;
   /** Default: standard error, plain text, or JSON with `STORM_LAB_LOG_FORMAT=json`. */
   readonly sink?: LogSink;
@@ -47,8 +56,8 @@ export interface RealRuntimeOptions {
 let isParentWatched = false;
 
 /**
- * The first Runtime of a process watches the parent, if the process must end with it, and has the channel to it. User code may make
- * more of them, for its clients.
+ * The first Runtime of a process watches the parent, if the process must end with it, and has the channel to it.
+ * User code may make more of them, for its clients.
  */
 export function createRealRuntime(options: RealRuntimeOptions): Runtime {
   const { allowList } = options;

@@ -9,7 +9,10 @@ import { loadSqliteQuietly } from "./sqlite-connection.ts";
 export interface FileListener {
   /** `replace` empties the file, and `move` puts another one in its place. */
   onOpen(path: string, mode: "read" | "append" | "replace" | "move"): void;
-  /** Comes before each change. `path` is null if nothing is written. False means that the code is being killed, and changes nothing. */
+  /**
+   * Comes before each change. `path` is null if nothing is written.
+   * False means that the code is being killed, and changes nothing.
+   */
   onChange(path: string | null): boolean;
 }
 
@@ -58,7 +61,10 @@ export class RedirectedFiles {
 /** Node's functions call each other, and the overlay calls them, too. Only the outermost call counts. */
 let isInside = false;
 
-/** Lasts as long as the process. `find` returns the files of the code that runs now, or undefined to leave its calls alone. */
+/**
+ * Lasts as long as the process. `find` returns the files of the code that runs now, or undefined to
+ * leave its calls alone.
+ */
 export function redirectFiles(find: () => RedirectedFiles | undefined): void {
   const patch = (
     owner: object,

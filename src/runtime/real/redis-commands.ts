@@ -1,4 +1,7 @@
-/** The exchanges with Redis that take more than one command, and what its error replies mean. They need Redis 6.0, and no scripts. */
+/**
+ * The exchanges with Redis that take more than one command, and what its error replies mean.
+ * They need Redis 6.0, and no scripts.
+ */
 
 import type { ScanPage, Statement } from "../runtime.ts";
 
@@ -20,7 +23,10 @@ interface Redis {
   info(section: string): Promise<string>;
 }
 
-/** Returns null if a watched key has changed, so that nothing was executed. Rejects with an error reply if Redis discards all commands. */
+/**
+ * Returns null if a watched key has changed, so that nothing was executed.
+ * Rejects with an error reply if Redis discards all commands.
+ */
 export function executeTransaction(redis: Redis, commands: readonly Statement[]): Promise<CommandResult[] | null> {
   const transaction = redis.multi();
   for (const [name, ...args] of commands)
@@ -31,7 +37,10 @@ export function executeTransaction(redis: Redis, commands: readonly Statement[])
   });
 }
 
-/** Returns true if the keys have these values. Redis then discards the next transaction if one of them changes before it. */
+/**
+ * Returns true if the keys have these values.
+ * Redis then discards the next transaction if one of them changes before it.
+ */
 export async function watchValues(redis: Redis, expected: ReadonlyMap<string, string | undefined>): Promise<boolean> {
   if (expected.size === 0) return true;
   const keys = [...expected.keys()];
@@ -49,7 +58,9 @@ export async function invalidateWatches(redis: Redis, key: string): Promise<void
   ]);
 }
 
-/** Lists the keys page by page, so that Redis serves other clients in between. Then it reads all values at one moment. */
+/**
+ * Lists the keys page by page, so that Redis serves other clients in between. Then it reads all values at one moment.
+ */
 export async function scanPrefix(redis: Redis, prefix: string, onPage: () => void): Promise<Map<string, string>> {
   const pattern = toPattern(prefix);
   // SCAN may name a key twice.
@@ -89,7 +100,10 @@ function toTexts(keys: readonly string[], values: readonly (string | null)[]): M
   return new Map(keys.flatMap((key, index) => (typeof values[index] === "string" ? [[key, values[index]]] : [])));
 }
 
-/** Returns the server's policy if it may evict keys that never expire. Returns null if it does not, or the user lacks the right to ask. */
+/**
+ * Returns the server's policy if it may evict keys that never expire.
+ * Returns null if it does not, or the user lacks the right to ask.
+ */
 export async function readEvictionPolicy(redis: Redis): Promise<string | null> {
   const memory = await redis.info("memory").catch((error: unknown) => {
     if (isErrorReply(error) && !isTemporaryReply(error)) return "";

@@ -1,4 +1,6 @@
-/** Keeps keys and values in Redis, by the package ioredis. The package connects; this file decides when and how often. */
+/**
+ * Keeps keys and values in Redis, by the package ioredis. The package connects; this file decides when and how often.
+ */
 
 import { randomUUID } from "node:crypto";
 import { Redis } from "ioredis";
@@ -145,7 +147,10 @@ export class RedisDatabase implements Database {
     }
   }
 
-  /** Repeats `operation` on new connections while there is time. A refusal ends that, and so does a StormLabError of `operation`. */
+  /**
+   * Repeats `operation` on new connections while there is time.
+   * A refusal ends that, and so does a StormLabError of `operation`.
+   */
   async #request<T>(operation: (attempt: Attempt) => Promise<T>): Promise<T> {
     const { shown } = this.#address;
     const endMs = realClock.monotonicMs() + databaseTimeoutMs;
@@ -218,7 +223,8 @@ export class RedisDatabase implements Database {
       ...(password === undefined ? {} : { password }),
       lazyConnect: true,
       enableOfflineQueue: false,
-      // That check needs INFO, which a user with -@dangerous may not send. A server that still loads says so in its reply.
+      // That check needs INFO, which a user with -@dangerous may not send.
+      // A server that still loads says so in its reply.
       enableReadyCheck: false,
       retryStrategy: null,
       disableClientInfo: true,

@@ -4,7 +4,10 @@ import { once } from "node:events";
 import { isWindows, must } from "../../platform/base/index.ts";
 import { forwardSignals } from "./windows/signals.ts";
 
-/** Does not return on POSIX. Windows cannot replace a process, so the program is a child there, and this resolves with its exit code. */
+/**
+ * Does not return on POSIX. Windows cannot replace a process, so the program is a child there,
+ * and this resolves with its exit code.
+ */
 export async function replaceProcess(
   program: string,
   args: readonly string[],

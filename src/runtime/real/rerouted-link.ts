@@ -1,4 +1,6 @@
-/** Replaces a link when either of its machines gets a new address. ZeroMQ would connect again only when TCP gives up. */
+/**
+ * Replaces a link when either of its machines gets a new address. ZeroMQ would connect again only when TCP gives up.
+ */
 import { parseAddress } from "../addresses.ts";
 import type { Links, Log, Net, PushLink } from "../runtime.ts";
 

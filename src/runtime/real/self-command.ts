@@ -1,6 +1,6 @@
 /**
- * storm-lab is either a package that Node runs or one executable that carries everything. Code that starts storm-lab again, or reads its
- * files, asks here.
+ * storm-lab is either a package that Node runs or one executable that carries everything.
+ * Code that starts storm-lab again, or reads its files, asks here.
  */
 
 import { isSea } from "node:sea";

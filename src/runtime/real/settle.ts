@@ -1,10 +1,10 @@
 /**
  * Lets every promise settle between two events of the simulated world, without a trip through the event loop.
  *
- * After each macrotask Node empties two queues in turns: all ticks, then all microtasks, until both are empty. A tick that is planned *from
- * within a microtask* therefore runs when the microtask queue is empty, with everything that was added on the way. A macrotask would wait
- * for the same, but cost far more. Code that itself plans ticks or macrotasks is not waited for. Simulated code has neither, since its
- * timers, sockets and files belong to the world.
+ * After each macrotask Node empties two queues in turns: all ticks, then all microtasks, until both are empty.
+ * A tick that is planned *from within a microtask* therefore runs when the microtask queue is empty, with everything
+ * that was added on the way. A macrotask would wait for the same, but cost far more. Code that itself plans ticks or
+ * macrotasks is not waited for. Simulated code has neither, since its timers, sockets and files belong to the world.
  */
 
 /** Real macrotasks between so many drains keep signals, the test runner's deadlines and rejection reports alive. */
@@ -25,8 +25,9 @@ export function repeatSettled(next: () => boolean): void {
 }
 
 /**
- * Resolves when the process has no real work left, such as a file that is being read or unpacked: Node then emits `beforeExit`. Nothing
- * else may keep the process alive meanwhile. Returns false if there still was work after `timeoutMs`.
+ * Resolves when the process has no real work left, such as a file that is being read or unpacked:
+ * Node then emits `beforeExit`. Nothing else may keep the process alive meanwhile.
+ * Returns false if there still was work after `timeoutMs`.
  */
 export function waitForPendingWork(timeoutMs: number): Promise<boolean> {
   return new Promise((resolve) => {

@@ -12,14 +12,16 @@ import { setV8Flag } from "./v8-flags.ts";
 import { createPulse, watchThread } from "./watchdogs.ts";
 
 /**
- * V8 inlines this much bytecode into one optimized function; its default is 920 bytes. A tuple's path through an executor, the user's
- * component and its collector is longer. Inlined whole, it is a sixth faster (`npm run bench -- word-count`).
+ * V8 inlines this much bytecode into one optimized function; its default is 920 bytes.
+ * A tuple's path through an executor, the user's component and its collector is longer.
+ * Inlined whole, it is a sixth faster (`npm run bench -- word-count`).
  */
 const inlinedBytes = 3000;
 
 /**
- * When V8 once finds most objects of an allocation site alive, it allocates the later ones in the old generation. A batch or a full queue
- * looks like that, but its tuples die young. With this pretenuring, Trident's word count on two workers had 0.6 of its speed.
+ * When V8 once finds most objects of an allocation site alive, it allocates the later ones in the old generation.
+ * A batch or a full queue looks like that, but its tuples die young.
+ * With this pretenuring, Trident's word count on two workers had 0.6 of its speed.
  */
 const noPretenuringFlag = "--no-allocation-site-pretenuring";
 
@@ -44,7 +46,9 @@ export const realThreads: Threads = {
   watchMainThreadCalls,
 };
 
-/** Returns the channel to the thread that has started this one. Returns null if this is the first thread of its process. */
+/**
+ * Returns the channel to the thread that has started this one. Returns null if this is the first thread of its process.
+ */
 export function openThreadChannel(): ParentChannel | null {
   const port = parentPort;
   if (port === null) return null;
@@ -81,7 +85,9 @@ function start({ name, heapMbMax }: ThreadOptions): Thread {
   };
 }
 
-/** In the executable, a thread begins with the same script as the process, since that script finds the program's chunks. */
+/**
+ * In the executable, a thread begins with the same script as the process, since that script finds the program's chunks.
+ */
 function startProgram(options: WorkerOptions): Worker {
   if (isSingleFile()) return new Worker(getAsset("start.cjs", "utf8"), { ...options, eval: true });
   const isBundled = !import.meta.url.endsWith(".ts");

@@ -49,7 +49,10 @@ class RealTimer implements Timer {
     return setTimeout(this.#onTimeout, Math.min(Math.ceil(delayMs), longestDelayMs));
   }
 
-  /** A callback never runs before its time on the monotonic clock, nor before one that was due earlier and woken too soon. */
+  /**
+   * A callback never runs before its time on the monotonic clock, nor before one that was due
+   * earlier and woken too soon.
+   */
   readonly #onTimeout = (): void => {
     const nowMs = performance.now();
     if (nowMs < this.#dueMs) {

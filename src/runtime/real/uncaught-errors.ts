@@ -1,4 +1,7 @@
-/** Shows an error of storm-lab that ends a user's own program. Node would print the whole object, and a line of the bundle. */
+/**
+ * Shows an error of storm-lab that ends a user's own program.
+ * Node would print the whole object, and a line of the bundle.
+ */
 import { writeSync } from "node:fs";
 import { isStormLabError } from "../../platform/base/index.ts";
 

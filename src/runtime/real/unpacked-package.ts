@@ -1,6 +1,6 @@
 /**
- * The executable loads its own code from itself, but labs are files that students read, copy and run. These files are unpacked when first
- * needed, once for each user and build.
+ * The executable loads its own code from itself, but labs are files that students read, copy and run.
+ * These files are unpacked when first needed, once for each user and build.
  */
 
 import { createHash } from "node:crypto";
@@ -35,7 +35,10 @@ function listCacheFolders(): string[] {
   ];
 }
 
-/** The folder's name is a hash of its content, and the folder gets this name only when it is complete. So an existing folder is right. */
+/**
+ * The folder's name is a hash of its content, and the folder gets this name only when it is complete.
+ * So an existing folder is right.
+ */
 function unpackInto(home: string, name: string, files: ReadonlyMap<string, Uint8Array>): string {
   mkdirSync(home, { recursive: true, mode: 0o700 });
   const { uid, mode } = lstatSync(home);

@@ -1,6 +1,6 @@
 /**
- * V8 rejects all cached bytecode, Node's own included, once one of most flags differs from its default. So such flags are set after the
- * program has loaded, and not on the command line.
+ * V8 rejects all cached bytecode, Node's own included, once one of most flags differs from its default.
+ * So such flags are set after the program has loaded, and not on the command line.
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";

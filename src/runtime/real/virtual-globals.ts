@@ -1,6 +1,7 @@
 /**
  * Gives other people's code the time and the chance of a simulated process: its timers, `Date`, `performance.now`,
- * `process.hrtime.bigint` and `Math.random`. That holds within `run`, and for all that such code leaves behind. Other code keeps Node's.
+ * `process.hrtime.bigint` and `Math.random`. That holds within `run`, and for all that such code leaves behind.
+ * Other code keeps Node's.
  */
 import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
 import { syncBuiltinESMExports } from "node:module";
@@ -39,8 +40,8 @@ export class VirtualGlobals {
   }
 
   /**
-   * Starts all waiting timers anew on `timers`. A module is loaded in real time, and its timers then go on in the simulated world. `claim`
-   * gets the error of a callback, and returns true if it has handled it.
+   * Starts all waiting timers anew on `timers`. A module is loaded in real time, and its timers then go on in the
+   * simulated world. `claim` gets the error of a callback, and returns true if it has handled it.
    */
   moveTimers(timers: Timers, claim: (thrown: unknown) => boolean = () => false): void {
     this.#claim = claim;

@@ -1,4 +1,7 @@
-/** Reports changes of a file that may come, go and be replaced. It watches the folder, since the file itself may not be there. */
+/**
+ * Reports changes of a file that may come, go and be replaced.
+ * It watches the folder, since the file itself may not be there.
+ */
 import { watch } from "node:fs";
 import { basename, dirname } from "../../platform/base/paths.ts";
 

@@ -12,17 +12,18 @@ const blockedKey = "storm-lab.blocked";
 const callBlocked = { expression: `globalThis[Symbol.for("${blockedKey}")]?.()` };
 
 /**
- * Ends this process when its parent has died. POSIX gives such a process another parent. Call it once in a process, before user code
- * runs.
+ * Ends this process when its parent has died. POSIX gives such a process another parent.
+ * Call it once in a process, before user code runs.
  */
 export function startParentWatchdog(): void {
   startThread(`if (process.ppid !== data) process.kill(process.pid, "SIGKILL");`, process.ppid);
 }
 
 /**
- * Calls `blocked` four times a second while this thread's event loop is blocked, with the seconds so far. V8's inspector calls it in the
- * middle of the code that blocks, so `blocked` sees that code's stack and must not wait for anything. No port is opened. Time in which the
- * process is stopped does not count. Call it once in a thread. A small thread watches the first one, and the first one watches the others.
+ * Calls `blocked` four times a second while this thread's event loop is blocked, with the seconds so far.
+ * V8's inspector calls it in the middle of the code that blocks, so `blocked` sees that code's stack and must not wait
+ * for anything. No port is opened. Time in which the process is stopped does not count. Call it once in a thread.
+ * A small thread watches the first one, and the first one watches the others.
  */
 export function startLoopWatchdog(blocked: (secs: number) => void): void {
   const pulse = isMainThread ? createPulse() : (workerData as { pulse: Int32Array }).pulse;
@@ -48,7 +49,10 @@ export function startLoopWatchdog(blocked: (secs: number) => void): void {
   startThread(checkScript, pulse);
 }
 
-/** The first number counts the looks since the event loop has run. The second one is 1 while a call is on its way, or nobody takes it. */
+/**
+ * The first number counts the looks since the event loop has run.
+ * The second one is 1 while a call is on its way, or nobody takes it.
+ */
 export function createPulse(): Int32Array {
   return new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT)).fill(1, 1);
 }

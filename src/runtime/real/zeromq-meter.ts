@@ -1,6 +1,7 @@
 /**
- * Measures what a peer sends over ZeroMQ's protocol, and reports a message that grows too long, all its parts together. ZeroMQ's own bound,
- * ZMQ_MAXMSGSIZE, holds for each part alone. This code is pure. Source: ZMTP 3.1 (rfc.zeromq.org/spec/37), "Framing".
+ * Measures what a peer sends over ZeroMQ's protocol, and reports a message that grows too long, all its parts together.
+ * ZeroMQ's own bound, ZMQ_MAXMSGSIZE, holds for each part alone. This code is pure.
+ * Source: ZMTP 3.1 (rfc.zeromq.org/spec/37), "Framing".
  */
 
 const greetingBytes = 64;

@@ -1,6 +1,6 @@
 /**
- * A file on a simulated disk: the bytes that processes see, and what it takes to go back to the bytes on stable storage. Pages that were
- * never written take no memory, so preallocated files are cheap.
+ * A file on a simulated disk: the bytes that processes see, and what it takes to go back to the bytes on
+ * stable storage. Pages that were never written take no memory, so preallocated files are cheap.
  */
 
 import type { SeededRandom } from "../random.ts";

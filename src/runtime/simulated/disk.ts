@@ -1,6 +1,6 @@
 /**
- * A host's disk holds folders and files as processes see them, and knows what a power failure leaves of them. In POSIX, a name is durable
- * only when its folder was synced, even if the file's bytes were synced.
+ * A host's disk holds folders and files as processes see them, and knows what a power failure leaves of them.
+ * In POSIX, a name is durable only when its folder was synced, even if the file's bytes were synced.
  */
 
 import type { SeededRandom } from "../random.ts";

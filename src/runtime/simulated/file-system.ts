@@ -1,6 +1,6 @@
 /**
- * The files of one simulated process. Every call takes the disk's time, may fail as the disk does, and may be cut short by the process's
- * death.
+ * The files of one simulated process. Every call takes the disk's time, may fail as the disk does,
+ * and may be cut short by the process's death.
  */
 
 import { type FileHandle, type FileStat, type FileSystem, FsError, type OpenMode } from "../runtime.ts";

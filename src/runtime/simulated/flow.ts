@@ -1,6 +1,6 @@
 /**
- * One direction of a connection. Everything arrives in order and once. After a loss or a cut it arrives later, since TCP sends again (RFC
- * 6298: the timeout doubles), or the flow dies.
+ * One direction of a connection. Everything arrives in order and once.
+ * After a loss or a cut it arrives later, since TCP sends again (RFC 6298: the timeout doubles), or the flow dies.
  */
 
 import { assert, BoundedQueue } from "../../platform/base/index.ts";

@@ -1,4 +1,7 @@
-/** The kernel holds what all parts of the simulated world share: time, chance, the trace, the network's state, hosts and processes. */
+/**
+ * The kernel holds what all parts of the simulated world share: time, chance, the trace, the network's state,
+ * hosts and processes.
+ */
 
 import type { LogLine } from "../log.ts";
 import { SeededRandom } from "../random.ts";

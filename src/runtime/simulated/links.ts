@@ -1,6 +1,6 @@
 /**
- * Message links of the simulated world, modelled on ZeroMQ's PUSH and PULL. Each end has a queue with a high-water mark. A broken
- * connection comes back by itself, and the frames on it are lost.
+ * Message links of the simulated world, modelled on ZeroMQ's PUSH and PULL.
+ * Each end has a queue with a high-water mark. A broken connection comes back by itself, and the frames on it are lost.
  */
 
 import { parseAddress } from "../addresses.ts";

@@ -1,6 +1,6 @@
 /**
- * A simulated process has one thread, which takes one turn after the other. It can be stopped and continued, and can die at any call to its
- * Runtime. After its death its calls do nothing, and its promises never settle.
+ * A simulated process has one thread, which takes one turn after the other. It can be stopped and continued,
+ * and can die at any call to its Runtime. After its death its calls do nothing, and its promises never settle.
  */
 
 import { BoundedQueue, defineError } from "../../platform/base/index.ts";

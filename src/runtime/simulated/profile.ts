@@ -54,7 +54,10 @@ export interface DiskProfile {
   readonly capacityBytes: number;
   /** Chance that a read fails with EIO. */
   readonly readError: number;
-  /** After a power failure, unsynced data is kept, lost, cut after a prefix, or kept in random sectors of 512 bytes, with equal chance. */
+  /**
+   * After a power failure, unsynced data is kept, lost, cut after a prefix, or kept in random sectors of 512
+   * bytes, with equal chance.
+   */
   readonly keepsUnsynced: boolean;
 }
 

@@ -101,7 +101,10 @@ export class SimulatedPushLink implements PushLink, OwnedResource {
     this.#dialLater();
   }
 
-  /** The word that a puller has gone may be lost. TCP asks again while its window is full, and so hears of it (RFC 9293, 3.8.6.1). */
+  /**
+   * The word that a puller has gone may be lost.
+   * TCP asks again while its window is full, and so hears of it (RFC 9293, 3.8.6.1).
+   */
   probeIfStuck(): void {
     const puller = this.#puller;
     if (this.#queue.size === 0 || puller?.closed !== true || this.#isProbing) return;

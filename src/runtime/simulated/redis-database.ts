@@ -1,6 +1,7 @@
 /**
- * Redis for the simulated world: a program that runs on one of the hosts, and the client that asks it over the simulated network. It keeps
- * its data like a real Redis with `appendfsync always`: what it has confirmed is still there after a crash.
+ * Redis for the simulated world:
+ * a program that runs on one of the hosts, and the client that asks it over the simulated network.
+ * It keeps its data like a real Redis with `appendfsync always`: what it has confirmed is still there after a crash.
  */
 
 import type { RedisAddress } from "../databases/address.ts";
@@ -24,8 +25,8 @@ const maxBytes = 64 * 1024 * 1024;
 const retryMs = 1000;
 
 /**
- * `world.start({ host: "db", program: redisServer })` starts the server `redis://db:6379/0`. An argument sets another port. After a kill
- * and a restart the server has its data again. All its numbered databases are the same one.
+ * `world.start({ host: "db", program: redisServer })` starts the server `redis://db:6379/0`. An argument sets
+ * another port. After a kill and a restart the server has its data again. All its numbered databases are the same one.
  */
 export const redisServer: Program = async (runtime, [port = defaultPort]) => {
   const database = await runtime.databases.open(`sqlite:/var/lib/redis/${port}.db`);

@@ -1,6 +1,6 @@
 /**
- * Questions and answers of the simulated world, like ZeroMQ's REQ and REP. Each travels as its length and its bytes over a simulated TCP
- * connection, so partitions, delays and deaths act on them as on any connection.
+ * Questions and answers of the simulated world, like ZeroMQ's REQ and REP. Each travels as its length and its bytes
+ * over a simulated TCP connection, so partitions, delays and deaths act on them as on any connection.
  */
 import { FrameDecoder } from "../../platform/base/index.ts";
 import { parseAddress } from "../addresses.ts";
@@ -86,7 +86,8 @@ export class SimulatedRequestLink implements RequestLink {
   }
 
   /**
-   * Ends the question with its answer, or with none. Without an answer the connection is closed too, so that a late answer is lost with it.
+   * Ends the question with its answer, or with none. Without an answer the connection is closed too,
+   * so that a late answer is lost with it.
    */
   #end(answer: Uint8Array | null): void {
     const waiting = this.#waiting;

@@ -1,6 +1,6 @@
 /**
- * The scheduler makes virtual time pass. It knows two kinds of events. The world's own events (a segment arrives, a disk answers) run no
- * process code. After a turn of a process, every promise settles before anything else happens.
+ * The scheduler makes virtual time pass. It knows two kinds of events. The world's own events (a segment arrives,
+ * a disk answers) run no process code. After a turn of a process, every promise settles before anything else happens.
  */
 
 import { defineError } from "../../platform/base/index.ts";

@@ -295,7 +295,10 @@ export class SimulatedSocket implements Socket, OwnedResource {
     });
   }
 
-  /** The kernel closes the connection. The peer sees a reset, or the end of the stream and then a reset to whatever it sends. */
+  /**
+   * The kernel closes the connection. The peer sees a reset, or the end of the stream and then a reset
+   * to whatever it sends.
+   */
   #disconnect(reset: boolean): void {
     if (reset) this.#sendReset();
     else if (!this.#endSent) this.#flow.send(null, this.process.nowUs);

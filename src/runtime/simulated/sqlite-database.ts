@@ -1,6 +1,6 @@
 /**
- * A SQLite file on a simulated disk, for the processes of its host. It is SQLite itself, in memory, with the disk's delays. A commit that
- * was confirmed survives any failure.
+ * A SQLite file on a simulated disk, for the processes of its host.
+ * It is SQLite itself, in memory, with the disk's delays. A commit that was confirmed survives any failure.
  */
 
 import { posix } from "node:path";

@@ -1,4 +1,7 @@
-/** Simulated threads. Each runs the world's program `thread`, and takes its own turns of the scheduler, like a child process. */
+/**
+ * Simulated threads. Each runs the world's program `thread`, and takes its own turns of the scheduler,
+ * like a child process.
+ */
 import { must } from "../../platform/base/index.ts";
 import type { Threads } from "../threads.ts";
 import type { Kernel, StartProcess } from "./kernel.ts";
@@ -33,7 +36,8 @@ export function createSimulatedThreads(kernel: Kernel, process: SimulatedProcess
     },
     wait: (cells, index, seen, woken) => {
       if (!process.beginCall()) return;
-      // A copy of a SharedArrayBuffer does not tell which memory it is. So a cell that has changed counts as the notified one.
+      // A copy of a SharedArrayBuffer does not tell which memory it is.
+      // So a cell that has changed counts as the notified one.
       const onNotify = (notified: number): void => {
         if (process.alive && (notified !== index || cells[index] === seen)) return;
         kernel.sleepers.delete(onNotify);

@@ -1,4 +1,7 @@
-/** The trace records what happened: as a rolling hash, in which two runs of one seed must agree, and as lines to read when asked for. */
+/**
+ * The trace records what happened: as a rolling hash, in which two runs of one seed must agree,
+ * and as lines to read when asked for.
+ */
 
 import { foldNumber } from "../random.ts";
 

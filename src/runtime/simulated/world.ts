@@ -1,6 +1,6 @@
 /**
- * The simulated world runs hosts, processes, a network and disks in one real process, on virtual time. The same seed gives the same run to
- * the byte. Time passes only while a test runs the world.
+ * The simulated world runs hosts, processes, a network and disks in one real process, on virtual time.
+ * The same seed gives the same run to the byte. Time passes only while a test runs the world.
  */
 
 import { defineError } from "../../platform/base/index.ts";
@@ -36,7 +36,9 @@ export interface StartOptions {
   readonly host: string;
   /** In logs, and the timeline. Default: the program's name. */
   readonly name?: string;
-  /** A registered program's name, or the program itself; without either the process is driven by hand through `runtime`. */
+  /**
+   * A registered program's name, or the program itself; without either the process is driven by hand through `runtime`.
+   */
   readonly program?: string | Program;
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -231,7 +233,9 @@ export class SimulatedWorld {
     this.#kernel.network.watch = (from, to) => arrived(from.name, to.name);
   }
 
-  /** Asks `hold` between two turns, and stands still while its promise is pending. The run is the same as without it. */
+  /**
+   * Asks `hold` between two turns, and stands still while its promise is pending. The run is the same as without it.
+   */
   holdBy(hold: () => Promise<void> | null): void {
     this.#kernel.scheduler.hold = hold;
   }

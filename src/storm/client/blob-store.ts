@@ -1,4 +1,7 @@
-/** Lists and writes the blobs of a cluster, for `storm-lab blobstore`. Source: Blobstore and NimbusBlobStore of Storm 2.8. */
+/**
+ * Lists and writes the blobs of a cluster, for `storm-lab blobstore`.
+ * Source: Blobstore and NimbusBlobStore of Storm 2.8.
+ */
 import { pushAll } from "../../platform/base/index.ts";
 import {
   type AccessControl,
@@ -24,7 +27,10 @@ const accessLetters = [
   ["a", blobAccess.ADMIN],
 ] as const;
 
-/** Returns the named blobs, or all blobs sorted by key if none is named. Rejects with KeyNotFoundException for a named one. */
+/**
+ * Returns the named blobs, or all blobs sorted by key if none is named.
+ * Rejects with KeyNotFoundException for a named one.
+ */
 export async function listBlobs(client: NimbusClient, named: readonly string[]): Promise<BlobSummary[]> {
   const calls = await client.getPinnedCalls();
   const blobs: BlobSummary[] = [];
@@ -46,8 +52,9 @@ export const openBlobMeta: SettableBlobMeta = {
 };
 
 /**
- * Creates a blob with `meta`, or replaces the content of an existing one if `meta` is null. Returns the number of bytes. If `content`
- * throws, the upload is cancelled and an existing blob stays as it was. Rejects with KeyAlreadyExistsException and KeyNotFoundException.
+ * Creates a blob with `meta`, or replaces the content of an existing one if `meta` is null.
+ * Returns the number of bytes. If `content` throws, the upload is cancelled and an existing blob stays as it was.
+ * Rejects with KeyAlreadyExistsException and KeyNotFoundException.
  */
 export async function writeBlob(
   client: NimbusClient,
@@ -86,7 +93,10 @@ export async function hasLocalBlobStore(calls: NimbusCalls): Promise<boolean> {
   return String(JSON.parse(await calls.getNimbusConf())["nimbus.blobstore.class"]).endsWith(".LocalFsBlobStore");
 }
 
-/** Reads entries such as `u:alice:rw,o::r`. Returns null if the text has another form. Source: BlobStoreAclHandler.parseAccessControl. */
+/**
+ * Reads entries such as `u:alice:rw,o::r`. Returns null if the text has another form.
+ * Source: BlobStoreAclHandler.parseAccessControl.
+ */
 export function parseAcl(text: string): AccessControl[] | null {
   const acl: AccessControl[] = [];
   for (const entry of text.split(",")) {

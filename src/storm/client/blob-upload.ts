@@ -9,8 +9,8 @@ import { chunkBytes, type UploadProgress } from "./file-upload.ts";
 import type { NimbusCalls, NimbusClient } from "./nimbus-client.ts";
 
 /**
- * `key` must identify the content: if nimbus has the key already, nothing is sent, and `content` is not called. Resolves with whether it
- * was sent.
+ * `key` must identify the content: if nimbus has the key already, nothing is sent, and `content` is not called.
+ * Resolves with whether it was sent.
  */
 export async function keepBlob(
   client: NimbusClient,

@@ -1,10 +1,16 @@
-/** Lays out the curves of a topology as lines and texts. The page, SVG files and PNG files all show these. This code is pure. */
+/**
+ * Lays out the curves of a topology as lines and texts. The page, SVG files and PNG files all show these.
+ * This code is pure.
+ */
 import { formatShortNumber } from "./rates.ts";
 import type { UiCurves } from "./ui-responses.ts";
 
 export type ChartPoint = readonly [x: number, y: number];
 
-/** Positions are pixels from the top left. A colour is `#rrggbb`; without one the shape has the colour of text, or of the grid. */
+/**
+ * Positions are pixels from the top left.
+ * A colour is `#rrggbb`; without one the shape has the colour of text, or of the grid.
+ */
 export type ChartShape =
   | { readonly points: readonly ChartPoint[]; readonly colour?: string; readonly isDashed?: boolean }
   | { readonly text: string; readonly at: ChartPoint; readonly anchor: "start" | "middle" | "end" };

@@ -1,8 +1,8 @@
 /**
- * Calls functions that topologies answer, like Storm's DRPCClient: `new DRPCClient("drpc-host", 3772).execute("reach",
- * "http://baidu.com")`. One connection carries any number of calls at once. With several servers, the client picks one at random. When that
- * server cannot be reached or ends, the call goes to the next one. The function may then be computed twice, but only one result is
- * returned.
+ * Calls functions that topologies answer, like Storm's DRPCClient:
+ * `new DRPCClient("drpc-host", 3772).execute("reach", "http://baidu.com")`. One connection carries any number of
+ * calls at once. With several servers, the client picks one at random. When that server cannot be reached or ends,
+ * the call goes to the next one. The function may then be computed twice, but only one result is returned.
  */
 
 import { connectThrift, type ThriftClient } from "../../network/rpc/index.ts";
@@ -20,7 +20,9 @@ import {
 
 /** How a DRPCClient waits. */
 export interface DRPCClientOptions {
-  /** How long a call may take with all its attempts. Default 610 s, so that the server's own limit of 600 s comes first. */
+  /**
+   * How long a call may take with all its attempts. Default 610 s, so that the server's own limit of 600 s comes first.
+   */
   readonly timeoutMs?: number;
   /** How long connecting may take. Default 5 s. */
   readonly connectTimeoutMs?: number;
@@ -83,8 +85,8 @@ export class DRPCClient implements AsyncDisposable {
   }
 
   /**
-   * Returns the function's result. Rejects with a DRPCExecutionException (SL-STORM-DRPC-EXECUTION), with SL-DRPC-NO-SERVER when no server
-   * answers, and with SL-DRPC-DEADLINE or SL-RPC-ABORTED.
+   * Returns the function's result. Rejects with a DRPCExecutionException (SL-STORM-DRPC-EXECUTION),
+   * with SL-DRPC-NO-SERVER when no server answers, and with SL-DRPC-DEADLINE or SL-RPC-ABORTED.
    */
   async execute(functionName: string, args = "", options: ExecuteOptions = {}): Promise<string> {
     const { clock } = this.#runtime;

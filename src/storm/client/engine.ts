@@ -1,4 +1,6 @@
-/** Finds out whether a cluster is Apache Storm's or storm-lab's, since a topology is submitted in another form to each. */
+/**
+ * Finds out whether a cluster is Apache Storm's or storm-lab's, since a topology is submitted in another form to each.
+ */
 import {
   nodeSystemsKey,
   noJavaReasonKey,

@@ -20,8 +20,8 @@ export interface HttpExchange {
 }
 
 /**
- * Resolves at the end of the answer, or when `signal` is aborted; the caller checks which it was. Rejects with NetError when there is no
- * connection, when it ends too early, or when it is silent. Errors of the callbacks reject it, too.
+ * Resolves at the end of the answer, or when `signal` is aborted; the caller checks which it was. Rejects with NetError
+ * when there is no connection, when it ends too early, or when it is silent. Errors of the callbacks reject it, too.
  */
 export async function exchangeHttp(runtime: Runtime, exchange: HttpExchange): Promise<void> {
   const { host, port, connectTimeoutMs, signal } = exchange;

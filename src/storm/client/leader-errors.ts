@@ -5,7 +5,9 @@ import type { Text } from "../../platform/i18n/index.ts";
 export interface SeedFailure {
   /** The seed as `host:port`. */
   readonly seed: string;
-  /** The leader that this seed names, if it answered: `host:port` as it is registered, and as it is reached from here. */
+  /**
+   * The leader that this seed names, if it answered: `host:port` as it is registered, and as it is reached from here.
+   */
   readonly leader: { readonly name: string; readonly address: string } | null;
   readonly error: unknown;
 }

@@ -1,6 +1,6 @@
 /**
- * Finds the leading nimbus: any seed names it, and calls go to the host and port that the leader has registered. Source: Storm's
- * NimbusClient.Builder, 2.8.
+ * Finds the leading nimbus: any seed names it, and calls go to the host and port that the leader has registered.
+ * Source: Storm's NimbusClient.Builder, 2.8.
  */
 
 import { connectThrift, type ThriftClient } from "../../network/rpc/index.ts";

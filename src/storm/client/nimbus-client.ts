@@ -1,6 +1,6 @@
 /**
- * Calls the leading nimbus. The client looks for the leader at the first call, and again when it no longer leads or answers. It repeats a
- * call only when that cannot do anything twice.
+ * Calls the leading nimbus. The client looks for the leader at the first call, and again when it no longer leads
+ * or answers. It repeats a call only when that cannot do anything twice.
  */
 
 import type { CallOptions, Calls } from "../../network/rpc/index.ts";
@@ -34,7 +34,10 @@ export interface LeaderAddress {
 const followsMax = 3;
 
 export class NimbusClient implements AsyncDisposable {
-  /** Use it like `client.calls.killTopologyWithOpts({ name, options })`. Every call may also reject with SL-NIMBUS-LEADER-NOT-FOUND. */
+  /**
+   * Use it like `client.calls.killTopologyWithOpts({ name, options })`.
+   * Every call may also reject with SL-NIMBUS-LEADER-NOT-FOUND.
+   */
   readonly calls: NimbusCalls;
   readonly #options: NimbusClientOptions;
   readonly #ended = new AbortController();
@@ -66,7 +69,8 @@ export class NimbusClient implements AsyncDisposable {
   }
 
   /**
-   * The next call looks for the leader again. Use it when this one may be cut off and not know that it no longer leads. Open calls reject.
+   * The next call looks for the leader again. Use it when this one may be cut off and not know that it no longer leads.
+   * Open calls reject.
    */
   async resetLeader(): Promise<void> {
     await this.#drop();
@@ -147,7 +151,9 @@ function createCalls(
   return Object.fromEntries(names.map((name) => [name, createCall(name)])) as unknown as NimbusCalls;
 }
 
-/** A question may always be repeated. A change may be repeated only when the nimbus did not lead, and so did nothing. */
+/**
+ * A question may always be repeated. A change may be repeated only when the nimbus did not lead, and so did nothing.
+ */
 async function mayRepeat(
   name: keyof NimbusCalls,
   error: unknown,

@@ -1,6 +1,6 @@
 /**
- * Gives an exception of nimbus a sentence in each language, from its type and the arguments of the call. The wire carries only Storm's
- * English text, which stays in `error.value.msg`. Pure.
+ * Gives an exception of nimbus a sentence in each language, from its type and the arguments of the call.
+ * The wire carries only Storm's English text, which stays in `error.value.msg`. Pure.
  */
 import {
   AlreadyAliveException,

@@ -2,7 +2,9 @@
 import { defineError, escapeControls, exitCodes, suggestCommand } from "../../platform/base/index.ts";
 import type { NimbusCalls } from "./nimbus-client.ts";
 
-/** Returns the name of the only topology. One that is killed counts only if there is no other. Throws SL-TOPOLOGY-WHICH. */
+/**
+ * Returns the name of the only topology. One that is killed counts only if there is no other. Throws SL-TOPOLOGY-WHICH.
+ */
 export async function requireOnlyTopology(calls: NimbusCalls): Promise<string> {
   const { topologies } = await calls.getClusterInfo();
   const alive = topologies.filter(({ status }) => status !== "KILLED");

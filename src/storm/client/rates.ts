@@ -1,6 +1,7 @@
 /**
- * Computes tuples a second from counts that grow with each heartbeat: the growth over the last steps, divided by their time. A step is
- * seen up to one request late, so a single step would make a steady rate jump. The class remembers these steps, and the rest is pure.
+ * Computes tuples a second from counts that grow with each heartbeat: the growth over the last steps,
+ * divided by their time. A step is seen up to one request late, so a single step would make a steady rate jump.
+ * The class remembers these steps, and the rest is pure.
  */
 
 interface Step {

@@ -1,6 +1,7 @@
 /**
- * Computes the wait before an attempt is repeated, like Storm's StormBoundedExponentialBackoffRetry. It is the interval plus a power of two
- * milliseconds, plus a random part of the same size. From half the ceiling on, it grows in equal steps.
+ * Computes the wait before an attempt is repeated, like Storm's StormBoundedExponentialBackoffRetry.
+ * It is the interval plus a power of two milliseconds, plus a random part of the same size.
+ * From half the ceiling on, it grows in equal steps.
  */
 import type { Random } from "../../runtime/index.ts";
 

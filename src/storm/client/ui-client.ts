@@ -1,6 +1,6 @@
 /**
- * Calls the ui daemon: Storm's REST API, actions, logs, and event streams that resume after the daemon was away. Use it like `await
- * ui.get("cluster/summary")`.
+ * Calls the ui daemon: Storm's REST API, actions, logs, and event streams that resume after the daemon was away.
+ * Use it like `await ui.get("cluster/summary")`.
  */
 
 import {
@@ -78,8 +78,8 @@ export class UiClient {
   }
 
   /**
-   * Returns the daemon's answer for a path under `/api/v1/`. Rejects with SL-UI-AWAY when no answer comes, and with SL-UI-REFUSED when the
-   * daemon refuses, for instance because nimbus does not lead.
+   * Returns the daemon's answer for a path under `/api/v1/`. Rejects with SL-UI-AWAY when no answer comes,
+   * and with SL-UI-REFUSED when the daemon refuses, for instance because nimbus does not lead.
    */
   async get<P extends keyof UiResponses>(path: P, options?: UiRequestOptions): Promise<UiResponses[P]> {
     return (await this.getPath(path, options)) as UiResponses[P];
@@ -123,7 +123,10 @@ export class UiClient {
     return JSON.parse((await this.#exchange("POST", buildTarget(path, {}), { ...sent, signal })).text);
   }
 
-  /** Returns a part of a log: `log` or `daemonlog` with `file`, `host`, `start`, `length` and `grep`. Rejects like `get`. */
+  /**
+   * Returns a part of a log: `log` or `daemonlog` with `file`, `host`, `start`, `length` and `grep`.
+   * Rejects like `get`.
+   */
   async log(path: "log" | "daemonlog", { query = {}, signal }: UiRequestOptions): Promise<UiLogText> {
     const { text, head } = await this.#exchange("GET", buildTarget(path, query), { signal });
     const getNumberHeader = (name: string) => Number(head.headers.get(name) ?? 0);
@@ -131,8 +134,8 @@ export class UiClient {
   }
 
   /**
-   * Follows the server-sent events of a path: `events` or `storm-lab/znode-changes`. After each break it connects again and continues after
-   * the last id, until it is stopped.
+   * Follows the server-sent events of a path: `events` or `storm-lab/znode-changes`.
+   * After each break it connects again and continues after the last id, until it is stopped.
    */
   subscribe(path: string, listener: UiStreamListener, query: Readonly<Record<string, string>> = {}): UiEventStream {
     const { signal, ...exchange } = this.#request("GET", buildTarget(path, query), {});

@@ -1,6 +1,6 @@
 /**
- * A stream of server-sent events that resumes by itself. After the daemon was away, it connects again and asks for everything after the
- * last event. Source: HTML standard, "Server-sent events".
+ * A stream of server-sent events that resumes by itself. After the daemon was away, it connects again and asks for
+ * everything after the last event. Source: HTML standard, "Server-sent events".
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { EventParser } from "../../platform/wire/http/index.ts";

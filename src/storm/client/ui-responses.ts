@@ -1,4 +1,7 @@
-/** The answers of the ui daemon, as its clients read them. The types come from the shapes by which the daemon describes itself. */
+/**
+ * The answers of the ui daemon, as its clients read them.
+ * The types come from the shapes by which the daemon describes itself.
+ */
 import type {
   clusterSummaryShape,
   componentPageShape,
@@ -68,7 +71,10 @@ export interface UiComponent extends Omit<ComponentPage, "spoutSummary" | "boltS
   readonly boltStats?: readonly Window[] | undefined;
 }
 
-/** A delivered tuple. Times are milliseconds since 1970, with fractions. Null means that it has not happened yet, or was not reported. */
+/**
+ * A delivered tuple. Times are milliseconds since 1970, with fractions.
+ * Null means that it has not happened yet, or was not reported.
+ */
 export type UiTreeTuple = UiTupleTree["tuples"][number];
 export type UiTupleTree = ShapeType<typeof treesShape>["trees"][number];
 
@@ -85,8 +91,8 @@ export interface UiAddress {
 }
 
 /**
- * One event on the cluster. The fields depend on `event` (docs/ui.md). `seq` starts at 1 each time the daemon starts. `atMs` is when the
- * daemon saw the event, in milliseconds since 1970.
+ * One event on the cluster. The fields depend on `event` (docs/ui.md). `seq` starts at 1 each time the daemon starts.
+ * `atMs` is when the daemon saw the event, in milliseconds since 1970.
  */
 export type UiClusterEvent = {
   readonly seq: number;

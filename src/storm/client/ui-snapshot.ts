@@ -1,4 +1,7 @@
-/** The state of the cluster as the ui daemon's event stream sends it: first a picture, then each change. This code is pure. */
+/**
+ * The state of the cluster as the ui daemon's event stream sends it: first a picture, then each change.
+ * This code is pure.
+ */
 import type { UiAddress, UiClusterEvent } from "./ui-responses.ts";
 
 export { isSystemId } from "../topology/topology-id.ts";

@@ -1,6 +1,6 @@
 /**
- * Computes the version of a blob in Storm's local blob store: the CRC-32C of its bytes. With it a client can check that a download is
- * complete. Source: LocalFsBlobStoreFile of Storm 2.8.
+ * Computes the version of a blob in Storm's local blob store: the CRC-32C of its bytes.
+ * With it a client can check that a download is complete. Source: LocalFsBlobStoreFile of Storm 2.8.
  */
 export class BlobChecksum {
   #crc = 0xffff_ffff;

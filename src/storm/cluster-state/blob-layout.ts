@@ -11,7 +11,10 @@ export const defaultBlobMeta: SettableBlobMeta = {
   replication_factor: 1,
 };
 
-/** Returns the folder with a blob's file `data`. `root`: the store's folder. `name`: `data_KEY` for the bytes, or `meta_KEY`. */
+/**
+ * Returns the folder with a blob's file `data`. `root`: the store's folder.
+ * `name`: `data_KEY` for the bytes, or `meta_KEY`.
+ */
 export function getBlobFolder(root: string, name: string): string {
   return `${root}/${Math.abs(hashString(name)) % buckets}/${name}`;
 }

@@ -1,6 +1,6 @@
 /**
- * Compares the clocks of a cluster. ZooKeeper's leader dates every znode by its own clock, and each supervisor writes its own time into its
- * node. The difference shows how wrong the supervisor's clock is, however long the message took.
+ * Compares the clocks of a cluster. ZooKeeper's leader dates every znode by its own clock, and each supervisor writes
+ * its own time into its node. The difference shows how wrong the supervisor's clock is, however long the message took.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { SupervisorInfo } from "../../platform/wire/thrift/index.ts";
@@ -37,8 +37,8 @@ export async function readSupervisorClocks(client: ZooKeeperClient, root: string
 }
 
 /**
- * Returns the time of ZooKeeper's leader, by creating a node and deleting it again. Returns null if there is no such root. Throws
- * SL-ZK-NO-AUTH.
+ * Returns the time of ZooKeeper's leader, by creating a node and deleting it again.
+ * Returns null if there is no such root. Throws SL-ZK-NO-AUTH.
  */
 export async function readZooKeeperTime(client: ZooKeeperClient, root: string): Promise<number | null> {
   const path = new Paths(root).root;

@@ -1,6 +1,6 @@
 /**
- * The state of the cluster that all daemons share through ZooKeeper. Everybody may read it. Supervisors and workers write what only they
- * know. Only the leading nimbus writes everything else, through `createLeaderWrites`.
+ * The state of the cluster that all daemons share through ZooKeeper. Everybody may read it. Supervisors and workers
+ * write what only they know. Only the leading nimbus writes everything else, through `createLeaderWrites`.
  */
 
 import {
@@ -49,7 +49,8 @@ export interface ClusterStateOptions {
   /** The owner of new nodes: others may read them, but not write. An empty list means that everybody may write. */
   readonly auth?: readonly AuthInfo[];
   /**
-   * True means that an unreadable node is an error, SL-STATE-VALUE, for callers that keep what they read before. Default: it is left out.
+   * True means that an unreadable node is an error, SL-STATE-VALUE, for callers that keep what they read before.
+   * Default: it is left out.
    */
   readonly isStrict?: boolean;
 }
@@ -78,8 +79,8 @@ export function openClusterState(runtime: Runtime, options: ClusterStateOptions)
 }
 
 /**
- * `watch` is called once, at the next change of what was read. Until then, reads with a watch share one value, which nobody may change.
- * `id` is a topology's id. Null means that the node is missing or unreadable.
+ * `watch` is called once, at the next change of what was read. Until then, reads with a watch share one value,
+ * which nobody may change. `id` is a topology's id. Null means that the node is missing or unreadable.
  */
 export class ClusterState implements AsyncDisposable {
   readonly #runtime: Runtime;
@@ -116,14 +117,16 @@ export class ClusterState implements AsyncDisposable {
     if (this.#hasOwners) await takeOver(this.#client, this.#paths);
   }
 
-  /** Lets the workers of a Java topology use their nodes with a login of their own. It changes nothing the second time. */
+  /**
+   * Lets the workers of a Java topology use their nodes with a login of their own. It changes nothing the second time.
+   */
   async admit(admission: Admission): Promise<void> {
     await admit(this.#client, this.#paths, admission, await this.listTopologyIds());
   }
 
   /**
-   * Deletes everything that Storm keeps, for an engine that begins anew. What topologies keep elsewhere, such as Trident's state, stays. No
-   * daemon of Storm may run.
+   * Deletes everything that Storm keeps, for an engine that begins anew.
+   * What topologies keep elsewhere, such as Trident's state, stays. No daemon of Storm may run.
    */
   async forget(): Promise<void> {
     for (const name of [...baseNodes, ...otherNodes]) await this.#znodes.deleteTree(this.#paths.base(name));
@@ -136,7 +139,10 @@ export class ClusterState implements AsyncDisposable {
     for (const key of blobKeys) await writes.removeBlob(key);
   }
 
-  /** Deletes the heartbeats of Storm 2's workers, which are in gzip. While they are there, Storm 3's nimbus places nothing. */
+  /**
+   * Deletes the heartbeats of Storm 2's workers, which are in gzip.
+   * While they are there, Storm 3's nimbus places nothing.
+   */
   async forgetOldBeats(): Promise<void> {
     for (const id of await this.#znodes.listChildren(this.#paths.base("workerbeats")))
       for (const name of await this.#znodes.listChildren(this.#paths.workerBeats(id))) {
@@ -225,7 +231,10 @@ export class ClusterState implements AsyncDisposable {
     return this.#structs.get(ErrorInfo, this.#paths.lastError(id, component));
   }
 
-  /** Like `getLastError`, for a reader that polls. Most components have no error, and one cached listing says so for all of them. */
+  /**
+   * Like `getLastError`, for a reader that polls.
+   * Most components have no error, and one cached listing says so for all of them.
+   */
   async pollLastError(id: string, component: string): Promise<ErrorInfo | null> {
     const folder = this.#paths.topologyErrors(id);
     const path = this.#paths.lastError(id, component);
@@ -324,8 +333,8 @@ export class ClusterState implements AsyncDisposable {
   }
 
   /**
-   * Keeps the ten newest errors of a component. Storm's own nodes are ephemeral, so a worker's errors vanish with the worker that died of
-   * them. These stay until the topology is cleaned up.
+   * Keeps the ten newest errors of a component. Storm's own nodes are ephemeral, so a worker's errors vanish with the
+   * worker that died of them. These stay until the topology is cleaned up.
    */
   async reportError(id: string, component: string, error: ErrorInfo): Promise<void> {
     const bytes = encodeValue(ErrorInfo, error);

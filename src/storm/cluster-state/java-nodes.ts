@@ -20,7 +20,10 @@ export function findOldestJava(supervisors: ReadonlyMap<string, SupervisorInfo>)
   return versions.length === 0 ? null : findMin(versions);
 }
 
-/** Returns which Java each node has, such as `host-1: none, host-2: Java 11`. Returns null if there is a node that runs Java topologies. */
+/**
+ * Returns which Java each node has, such as `host-1: none, host-2: Java 11`.
+ * Returns null if there is a node that runs Java topologies.
+ */
 export function explainNoJava(supervisors: ReadonlyMap<string, SupervisorInfo>): string | null {
   const all = [...supervisors.values()];
   if (all.length === 0 || all.some(canRunJava)) return null;

@@ -1,9 +1,10 @@
 /**
- * Elects the leading nimbus with Curator's LeaderLatch, node by node, so nimbuses of Apache Storm can join the same line. Each candidate
- * has an ephemeral sequential node that contains its id. The lowest node leads; every other candidate watches the one before it.
+ * Elects the leading nimbus with Curator's LeaderLatch, node by node, so nimbuses of Apache Storm can join the
+ * same line. Each candidate has an ephemeral sequential node that contains its id.
+ * The lowest node leads; every other candidate watches the one before it.
  *
- * A leader may be paused for a minute and not know that its session has ended. So its writes go through the session that owns its node,
- * each in one transaction with a check that the node still exists.
+ * A leader may be paused for a minute and not know that its session has ended. So its writes go through the session
+ * that owns its node, each in one transaction with a check that the node still exists.
  * Source: LeaderLatch and StandardLockInternalsDriver of Curator 5, as Storm 2.8 uses them.
  */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
@@ -149,8 +150,8 @@ export class LeaderLatch {
   }
 
   /**
-   * Watches the candidate before the last one of these. The first candidate watches itself, since somebody may delete its node. Returns
-   * null if the line has changed.
+   * Watches the candidate before the last one of these.
+   * The first candidate watches itself, since somebody may delete its node. Returns null if the line has changed.
    */
   async #watchBefore(session: ZooKeeperSession, line: readonly string[]): Promise<string | null> {
     for (const [index, name] of [...line.slice(0, -1).reverse(), ...line.slice(-1)].entries()) {
@@ -162,8 +163,8 @@ export class LeaderLatch {
   }
 
   /**
-   * Removes the node of this nimbus's previous process. After kill -9 it would hold the line until its session ends. This is done only
-   * once: two nimbuses with the same id would otherwise throw each other out for ever.
+   * Removes the node of this nimbus's previous process. After kill -9 it would hold the line until its session ends.
+   * This is done only once: two nimbuses with the same id would otherwise throw each other out for ever.
    */
   async #removeFormerSelf(): Promise<void> {
     const { path, id } = this.#options;
@@ -173,7 +174,10 @@ export class LeaderLatch {
     }
   }
 
-  /** The node may be created even if the answer is lost. The uuid in its name finds it again, as with Curator's protection. */
+  /**
+   * The node may be created even if the answer is lost.
+   * The uuid in its name finds it again, as with Curator's protection.
+   */
   async #enqueue(session: ZooKeeperSession): Promise<string> {
     const prefix = `_c_${createUuid(this.#runtime.random)}-latch-`;
     for (;;) {
@@ -257,8 +261,8 @@ export class Leadership {
   readonly #session: ZooKeeperSession;
   readonly #lost = new AbortController();
   /**
-   * `AbortSignal.any` is not used: Node would keep its signals and their listeners until they are aborted, which in a simulated crash never
-   * happens.
+   * `AbortSignal.any` is not used: Node would keep its signals and their listeners until they are aborted,
+   * which in a simulated crash never happens.
    */
   readonly #sessionEnded = () => this.#lost.abort();
 

@@ -19,15 +19,18 @@ const attemptsMax = 8;
 /** This is half the size that ZooKeeper allows for a request. */
 const transactionBytesMax = 512 * 1024;
 
-/** All methods throw SL-STATE-NOT-LEADER once another nimbus may lead, and SL-ZK-SESSION-EXPIRED. `id` is a topology's id. */
+/**
+ * All methods throw SL-STATE-NOT-LEADER once another nimbus may lead, and SL-ZK-SESSION-EXPIRED.
+ * `id` is a topology's id.
+ */
 export class LeaderWrites {
   readonly #znodes: Znodes;
   readonly #paths: Paths;
   readonly #secretAcl: readonly Acl[] | undefined;
 
   /**
-   * `znodes` must write behind the barrier of a leadership. `secretAcl`: the ACL of nodes that only daemons may read. Default: the client's
-   * ACL.
+   * `znodes` must write behind the barrier of a leadership. `secretAcl`: the ACL of nodes that only daemons may read.
+   * Default: the client's ACL.
    */
   constructor(znodes: Znodes, paths: Paths, secretAcl?: readonly Acl[]) {
     this.#znodes = znodes;
@@ -74,8 +77,9 @@ export class LeaderWrites {
   }
 
   /**
-   * Writes all assignments in one transaction, so that no reader ever sees a slot with two owners. More than fit go into several. Returns
-   * false if the cluster has changed since it was read, or the answer was lost; some assignments may be written. Read again.
+   * Writes all assignments in one transaction, so that no reader ever sees a slot with two owners.
+   * More than fit go into several. Returns false if the cluster has changed since it was read, or the answer was lost;
+   * some assignments may be written. Read again.
    */
   async setAssignments(changes: readonly AssignmentChange[]): Promise<boolean> {
     const parts = changes.map(({ id, assignment, isNew }): readonly MultiPart[] => [

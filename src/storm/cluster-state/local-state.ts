@@ -1,6 +1,7 @@
 /**
- * Keeps a daemon's own data on disk, in the files of Storm's LocalState. Each version is a file named by its number. An empty file
- * `<number>.version` beside it says that it is complete. Storm's daemons can read these files, and storm-lab can read Storm's.
+ * Keeps a daemon's own data on disk, in the files of Storm's LocalState.
+ * Each version is a file named by its number. An empty file `<number>.version` beside it says that it is complete.
+ * Storm's daemons can read these files, and storm-lab can read Storm's.
  */
 import { getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import { LocalStateData, type StructType, type ThriftSerializedObject } from "../../platform/wire/thrift/index.ts";
@@ -32,8 +33,8 @@ export class LocalState {
   readonly #queue = new SerialQueue();
 
   /**
-   * The first `put` makes the directory. `synced: false` is for data that is worthless after a power failure, such as a heartbeat; it still
-   * survives the process.
+   * The first `put` makes the directory. `synced: false` is for data that is worthless after a power failure,
+   * such as a heartbeat; it still survives the process.
    */
   constructor(runtime: Runtime, directory: string, options: { readonly synced?: boolean } = {}) {
     this.#runtime = runtime;

@@ -1,6 +1,6 @@
 /**
- * The folders of a node's local disk, as in Storm. Supervisor and worker write there, and people and commands read there, so all names are
- * in this file. Source: ConfigUtils and ServerConfigUtils of Storm 2.8.
+ * The folders of a node's local disk, as in Storm. Supervisor and worker write there, and people and commands read
+ * there, so all names are in this file. Source: ConfigUtils and ServerConfigUtils of Storm 2.8.
  */
 import { urlEncode } from "../../runtime/index.ts";
 
@@ -54,7 +54,10 @@ export class NodePaths {
     return `${this.workers}/${workerId}`;
   }
 
-  /** Holds a file for each process of the worker. The file is named by the process id, and contains the process's identity. */
+  /**
+   * Holds a file for each process of the worker.
+   * The file is named by the process id, and contains the process's identity.
+   */
   workerPids(workerId: string): string {
     return `${this.worker(workerId)}/pids`;
   }
@@ -82,7 +85,10 @@ export const stormDistFiles = {
   conf: "stormconf.ser",
 } as const;
 
-/** Storm's Java worker looks for its code under the encoded id. An id that would get too long stays, and only our own workers find it. */
+/**
+ * Storm's Java worker looks for its code under the encoded id.
+ * An id that would get too long stays, and only our own workers find it.
+ */
 function toStormDistName(topologyId: string): string {
   const encoded = urlEncode(topologyId);
   return encoded.length <= fileNameBytesMax ? encoded : topologyId;
@@ -101,8 +107,8 @@ function trimTrailingSlash(folder: string): string {
 export const hangFile = "hangs.jsonl";
 
 /**
- * A worker that ends with large results writes this file into its folder, so that its supervisor waits for it. The file is empty while the
- * worker saves them. Afterwards it holds the milliseconds that this took.
+ * A worker that ends with large results writes this file into its folder, so that its supervisor waits for it.
+ * The file is empty while the worker saves them. Afterwards it holds the milliseconds that this took.
  */
 export const savingFile = "saving-results";
 

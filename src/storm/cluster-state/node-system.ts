@@ -1,4 +1,7 @@
-/** A supervisor names its system among the facts about nodes that Storm has for schedulers. Native addons must be built for it. */
+/**
+ * A supervisor names its system among the facts about nodes that Storm has for schedulers.
+ * Native addons must be built for it.
+ */
 import type { SupervisorInfo } from "../../platform/wire/thrift/index.ts";
 
 export const systemKey = "storm-lab.system";

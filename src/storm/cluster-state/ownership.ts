@@ -1,6 +1,6 @@
 /**
- * Decides who owns the nodes in ZooKeeper. Where daemons authenticate to ZooKeeper, only they can write, and everybody can read. Storm also
- * forbids reading; in a classroom people look on with any ZooKeeper client.
+ * Decides who owns the nodes in ZooKeeper. Where daemons authenticate to ZooKeeper, only they can write,
+ * and everybody can read. Storm also forbids reading; in a classroom people look on with any ZooKeeper client.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { type Acl, permission } from "../../platform/wire/zookeeper/index.ts";
@@ -19,8 +19,9 @@ export function getOwnerAclOptions({ auth = [] }: { readonly auth?: readonly Aut
 }
 
 /**
- * Takes write access from everybody else: first to the folders, then to nimbus's nodes below them, and last to the root. So a closed root
- * means that all is closed. Nodes of workers stay as they are, since their writers may lack the password. So do ephemeral nodes.
+ * Takes write access from everybody else: first to the folders, then to nimbus's nodes below them,
+ * and last to the root. So a closed root means that all is closed.
+ * Nodes of workers stay as they are, since their writers may lack the password. So do ephemeral nodes.
  */
 export async function takeOver(client: ZooKeeperClient, paths: Paths): Promise<void> {
   if (paths.root === "" || (await isClosed(client, paths.root))) return;

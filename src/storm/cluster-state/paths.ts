@@ -1,4 +1,7 @@
-/** The paths of Storm 2.8 in ZooKeeper. No other module writes such a path. Source: ClusterUtils and Nimbus of Storm 2.8.8. */
+/**
+ * The paths of Storm 2.8 in ZooKeeper. No other module writes such a path.
+ * Source: ClusterUtils and Nimbus of Storm 2.8.8.
+ */
 import { urlEncode } from "../../runtime/index.ts";
 
 /** The nodes below `storm.zookeeper.root` that every daemon makes when it starts. */

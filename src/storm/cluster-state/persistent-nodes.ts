@@ -1,6 +1,6 @@
 /**
- * Keeps ephemeral nodes as long as the process wants them. They are written again in each new session and after somebody has deleted them,
- * and taken over from the session of this process's predecessor.
+ * Keeps ephemeral nodes as long as the process wants them. They are written again in each new session and after
+ * somebody has deleted them, and taken over from the session of this process's predecessor.
  */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import { type Runtime, Scope, type Timer } from "../../runtime/index.ts";
@@ -88,8 +88,8 @@ export class PersistentNode {
     try {
       await writing;
     } finally {
-      // This must not be part of the write itself: a write that fails before its first await would end before it is recorded, and be
-      // awaited for ever.
+      // This must not be part of the write itself: a write that fails before its first await would end before it is
+      // recorded, and be awaited for ever.
       if (this.#writing === writing) this.#writing = null;
     }
   }

@@ -1,6 +1,6 @@
 /**
- * Makes the data of Storm's znodes readable. Where the path names the struct, it uses that struct's definition. Elsewhere it reads any
- * Thrift struct in the binary protocol, with field numbers as names.
+ * Makes the data of Storm's znodes readable. Where the path names the struct, it uses that struct's definition.
+ * Elsewhere it reads any Thrift struct in the binary protocol, with field numbers as names.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import {

@@ -1,6 +1,6 @@
 /**
- * Reads Storm's structs from znodes. Everybody who reaches ZooKeeper can write there, so a node may hold anything. Unreadable nodes are
- * left out, and logged once for each time that they were written.
+ * Reads Storm's structs from znodes. Everybody who reaches ZooKeeper can write there, so a node may hold anything.
+ * Unreadable nodes are left out, and logged once for each time that they were written.
  */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { StructType } from "../../platform/wire/thrift/index.ts";

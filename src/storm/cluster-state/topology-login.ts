@@ -1,6 +1,6 @@
 /**
- * Gives each Java topology a login of its own for ZooKeeper, as Storm does. Storm's worker also takes tuples only from those who know that
- * login. Source: ClusterUtils.mkTopoAcls and SaslUtils of Storm 2.8.
+ * Gives each Java topology a login of its own for ZooKeeper, as Storm does. Storm's worker also takes tuples only from
+ * those who know that login. Source: ClusterUtils.mkTopoAcls and SaslUtils of Storm 2.8.
  */
 import { createHmac } from "node:crypto";
 import { isStormLabError, must } from "../../platform/base/index.ts";
@@ -30,7 +30,10 @@ export function deriveTopologyLogin(clusterLogin: string, topologyId: string): s
   return `${userPrefix}${encodeURIComponent(name)}:${createHmac("sha256", clusterLogin).update(name).digest("hex")}`;
 }
 
-/** Opens the nodes that a topology's workers need to its login. `active`: the ids of all topologies; logins of others are removed. */
+/**
+ * Opens the nodes that a topology's workers need to its login.
+ * `active`: the ids of all topologies; logins of others are removed.
+ */
 export async function admit(
   client: ZooKeeperClient,
   paths: Paths,

@@ -1,6 +1,6 @@
 /**
- * Keeps Trident's state in ZooKeeper under its own root, so that it outlives the topology. It connects when it is first used, since most
- * workers never need it. Source of the paths: TransactionalState of Storm 2.8.
+ * Keeps Trident's state in ZooKeeper under its own root, so that it outlives the topology. It connects when it is first
+ * used, since most workers never need it. Source of the paths: TransactionalState of Storm 2.8.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";

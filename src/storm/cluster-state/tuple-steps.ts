@@ -1,6 +1,6 @@
 /**
- * Workers write the steps of followed tuples into a file beside their log, one line of JSON for each. A tuple is followed while its spout
- * is being debugged.
+ * Workers write the steps of followed tuples into a file beside their log, one line of JSON for each.
+ * A tuple is followed while its spout is being debugged.
  */
 import type { TupleStep } from "../topology/index.ts";
 

@@ -1,7 +1,7 @@
 /**
- * Answers a watched read from memory until its watch fires. Daemons poll the same few znodes every second, and hardly ever find a change.
- * ZooKeeper sends a watch's event before any reply that shows the change, so a client never sees older data here than it has seen or
- * written elsewhere. Curator's caches rest on the same guarantee.
+ * Answers a watched read from memory until its watch fires. Daemons poll the same few znodes every second,
+ * and hardly ever find a change. ZooKeeper sends a watch's event before any reply that shows the change, so a client
+ * never sees older data here than it has seen or written elsewhere. Curator's caches rest on the same guarantee.
  */
 import type { Clock } from "../../runtime/index.ts";
 import type { NodeData, ZooKeeperClient } from "../../zookeeper/index.ts";
@@ -29,7 +29,10 @@ export class ZnodeCache {
   readonly #znodes: Znodes;
   readonly #data = new Map<string, Entry<NodeData | null>>();
   readonly #children = new Map<string, Entry<readonly string[] | null>>();
-  /** Counts the changes of the connection's state. No event arrives without a connection, so each change makes all values stale. */
+  /**
+   * Counts the changes of the connection's state.
+   * No event arrives without a connection, so each change makes all values stale.
+   */
   #connection = 0;
 
   constructor(clock: Clock, client: ZooKeeperClient, znodes: Znodes) {

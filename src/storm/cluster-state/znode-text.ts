@@ -11,7 +11,10 @@ export interface DataJson {
   readonly encoding: string;
 }
 
-/** `encoding` says what `data` is: utf8, base64 or thrift (an object), with gzip+ or zstd+ in front if it was packed; none: no data. */
+/**
+ * `encoding` says what `data` is: utf8, base64 or thrift (an object), with gzip+ or zstd+ in front if it was
+ * packed; none: no data.
+ */
 export function toDataJson(path: string, data: Buffer | null, raw: boolean): DataJson {
   if (data === null) return { data: null, encoding: "none" };
   const plain = raw ? data : inflate(data);
@@ -24,7 +27,8 @@ export function toDataJson(path: string, data: Buffer | null, raw: boolean): Dat
 }
 
 /**
- * Returns text with a line end, Storm's values by their names, or other bytes as a hexadecimal listing. Returns an empty text without data.
+ * Returns text with a line end, Storm's values by their names, or other bytes as a hexadecimal listing.
+ * Returns an empty text without data.
  */
 export function formatData(path: string, data: Buffer | null, raw: boolean): string {
   if (data === null || data.length === 0) return "";

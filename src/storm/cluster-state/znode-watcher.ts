@@ -1,6 +1,7 @@
 /**
- * Follows data in ZooKeeper: reads it at once, whenever a watch fires, and at regular intervals. A watch only makes the next read sooner,
- * so a lost watch costs time and nothing else: the interval, and the time for which `ZnodeCache` keeps a value.
+ * Follows data in ZooKeeper: reads it at once, whenever a watch fires, and at regular intervals.
+ * A watch only makes the next read sooner, so a lost watch costs time and nothing else:
+ * the interval, and the time for which `ZnodeCache` keeps a value.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { type Runtime, Scope, type Timer } from "../../runtime/index.ts";

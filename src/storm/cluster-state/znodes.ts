@@ -1,6 +1,6 @@
 /**
- * Operations on znodes that need several requests. They work while others write, and when the answer to a write is lost, since each may be
- * done twice. Nothing here knows the content of a node.
+ * Operations on znodes that need several requests. They work while others write, and when the answer to a write is
+ * lost, since each may be done twice. Nothing here knows the content of a node.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import type { Acl } from "../../platform/wire/zookeeper/index.ts";
@@ -22,7 +22,10 @@ export interface Failure {
 
 /** Storm writes this into nodes that are only folders. */
 const folderBytes = Uint8Array.of(7);
-/** Tries for one operation: it may meet other writers, or lose answers. Storm's default for Curator is `storm.zookeeper.retry.times`, 5. */
+/**
+ * Tries for one operation: it may meet other writers, or lose answers.
+ * Storm's default for Curator is `storm.zookeeper.retry.times`, 5.
+ */
 const attemptsMax = 8;
 /** The most deletions in one transaction. */
 const deletionsMax = 100;
@@ -79,8 +82,8 @@ export class Znodes {
   }
 
   /**
-   * Makes the node and its parents. Returns false when there is one with other bytes. A node with the same bytes is this call's own, whose
-   * answer was lost.
+   * Makes the node and its parents. Returns false when there is one with other bytes.
+   * A node with the same bytes is this call's own, whose answer was lost.
    */
   async create(path: string, data: Uint8Array, acl?: readonly Acl[]): Promise<boolean> {
     const options = acl === undefined ? {} : { acl };
@@ -100,16 +103,16 @@ export class Znodes {
   }
 
   /**
-   * Does all parts or none. Returns null when done, or else the part that did not hold, and why. A call whose answer is lost is repeated,
-   * so use it only for parts that may be done twice.
+   * Does all parts or none. Returns null when done, or else the part that did not hold, and why.
+   * A call whose answer is lost is repeated, so use it only for parts that may be done twice.
    */
   transact(parts: readonly MultiPart[]): Promise<Failure | null> {
     return this.#try(parts);
   }
 
   /**
-   * Overwrites exactly this version. Returns false when somebody has written or deleted the node meanwhile. Not repeated when the answer is
-   * lost.
+   * Overwrites exactly this version. Returns false when somebody has written or deleted the node meanwhile.
+   * Not repeated when the answer is lost.
    */
   async replace(path: string, data: Uint8Array, version: number): Promise<boolean> {
     const { operations, guards } = this.#barrier;
@@ -172,7 +175,10 @@ export class Znodes {
     throw unexpectedError(failure.error, parts[0]?.path ?? "");
   }
 
-  /** Returns null when done, or else why not. A call whose answer is lost is repeated, so use it only for parts that may be done twice. */
+  /**
+   * Returns null when done, or else why not. A call whose answer is lost is repeated, so use it only for parts
+   * that may be done twice.
+   */
   async #try(parts: readonly MultiPart[]): Promise<Failure | null> {
     const { operations, guards } = this.#barrier;
     for (let attempt = 1; ; attempt++) {

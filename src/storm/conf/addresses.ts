@@ -2,7 +2,10 @@
 import { listenHost } from "../../runtime/index.ts";
 import type { StormConf } from "./storm-conf.ts";
 
-/** Returns the hosts that a configuration names, in lower case. A request with one of these host names is meant for the cluster. */
+/**
+ * Returns the hosts that a configuration names, in lower case.
+ * A request with one of these host names is meant for the cluster.
+ */
 export function listHostNames(conf: StormConf): string[] {
   const keys = ["storm.local.hostname", "ui.host", "nimbus.seeds", "drpc.servers", "storm.zookeeper.servers"];
   const names = keys.flatMap((key) => conf.get(key) ?? []).map((name) => String(name).toLowerCase());
@@ -19,8 +22,8 @@ export interface MetricsAddress {
 }
 
 /**
- * Returns where a daemon serves its metrics. Only this machine can reach them, unless `storm.local.hostname` names the daemon for others.
- * Null means nowhere.
+ * Returns where a daemon serves its metrics. Only this machine can reach them, unless `storm.local.hostname` names the
+ * daemon for others. Null means nowhere.
  */
 export function getMetricsAddress(conf: StormConf, portKey: string): MetricsAddress | null {
   const own = conf.get("storm.local.hostname");
@@ -34,7 +37,10 @@ export function getConnectString(conf: StormConf): string {
   return connectString(conf.getStrings("storm.zookeeper.servers"), conf.getNumber("storm.zookeeper.port"));
 }
 
-/** Returns the servers that store transactions: the cluster's own ZooKeeper, unless `transactional.zookeeper.servers` names another. */
+/**
+ * Returns the servers that store transactions:
+ * the cluster's own ZooKeeper, unless `transactional.zookeeper.servers` names another.
+ */
 function getTransactionalServers(conf: StormConf): string {
   if (conf.get("transactional.zookeeper.servers") === null) return getConnectString(conf);
   const port = conf.get("transactional.zookeeper.port") ?? conf.getNumber("storm.zookeeper.port");
@@ -80,8 +86,8 @@ export function getTransactionalSettings(conf: StormConf): ZooKeeperSettings {
 }
 
 /**
- * Returns what a daemon, a worker or a command authenticates with. An empty list means that everybody may read and write the cluster's
- * state.
+ * Returns what a daemon, a worker or a command authenticates with.
+ * An empty list means that everybody may read and write the cluster's state.
  */
 export function getZooKeeperAuth(conf: StormConf): readonly ZooKeeperAuth[] {
   const scheme = conf.get("storm.zookeeper.auth.scheme");

@@ -5,8 +5,8 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { ConfRule as Rule } from "../topology/index.ts";
 
 /**
- * `yes`: daemons use the key. `no`: it can be set but has no effect, and `why` tells the reason. `unsupported`: only the default is
- * permitted.
+ * `yes`: daemons use the key. `no`: it can be set but has no effect, and `why` tells the reason.
+ * `unsupported`: only the default is permitted.
  */
 export type KeySupport = "yes" | "no" | "refused";
 

@@ -1,6 +1,6 @@
 /**
- * Reads storm.yaml and `-c key=value` with Storm's precedence: defaults < file < command line. Source: Storm's ConfigUtils.readStormConfig
- * and Utils.readCommandLineOpts, 2.8.
+ * Reads storm.yaml and `-c key=value` with Storm's precedence: defaults < file < command line.
+ * Source: Storm's ConfigUtils.readStormConfig and Utils.readCommandLineOpts, 2.8.
  */
 
 import {

@@ -20,8 +20,8 @@ import { redactConf } from "./secrets.ts";
 export type LocateKey = (key: string) => string;
 
 /**
- * The checked configuration. It never changes. A getter throws if Storm has no such key, or if the value is of another kind: that is a
- * mistake in the calling code.
+ * The checked configuration. It never changes.
+ * A getter throws if Storm has no such key, or if the value is of another kind: that is a mistake in the calling code.
  */
 export class StormConf {
   /** All known keys with their values, and the user's own keys. */
@@ -105,7 +105,10 @@ const ofConnections: ReadonlySet<string> = new Set([
   "storm.zookeeper.ssl.enable",
 ]);
 
-/** Returns the configuration for storm-lab's own engine. Throws the first of its refusals. `submitted`: the topology that brings it. */
+/**
+ * Returns the configuration for storm-lab's own engine. Throws the first of its refusals.
+ * `submitted`: the topology that brings it.
+ */
 export function checkForOwnEngine<T extends Pick<CheckedConf, "refusals">>(
   checked: T,
   submitted?: { readonly isJava: boolean },
@@ -117,7 +120,10 @@ export function checkForOwnEngine<T extends Pick<CheckedConf, "refusals">>(
   return checked;
 }
 
-/** Returns the keys of a Java topology's conf that storm.yaml may not have here, and that Apache Storm ignores in a topology. */
+/**
+ * Returns the keys of a Java topology's conf that storm.yaml may not have here, and that Apache Storm
+ * ignores in a topology.
+ */
 export function findIgnoredKeys(conf: Conf): string[] {
   const ofDaemons = Object.entries(conf).filter(([key]) => isOfDaemons(key) && !ofConnections.has(key));
   return Object.keys(checkConf(Object.fromEntries(ofDaemons), () => "").refusals);
@@ -129,8 +135,8 @@ function isOfDaemons(key: string): boolean {
 }
 
 /**
- * Throws SL-CONF-VALUE for the first value that is not permitted, and SL-CONF-REFUSED for a key that storm-lab cannot honour on any
- * cluster.
+ * Throws SL-CONF-VALUE for the first value that is not permitted, and SL-CONF-REFUSED for a key that storm-lab cannot
+ * honour on any cluster.
  */
 export function checkConf(values: Conf, locate: LocateKey): CheckedConf {
   const warnings: Text[] = [];

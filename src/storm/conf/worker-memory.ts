@@ -22,7 +22,10 @@ export interface LargestState {
 }
 
 export interface MemoryProblem {
-  /** `conf`: `worker.heap.memory.mb`. `heap`: V8's limit for the objects of a thread. `machine`: the memory of the machine or container. */
+  /**
+   * `conf`: `worker.heap.memory.mb`. `heap`: V8's limit for the objects of a thread.
+   * `machine`: the memory of the machine or container.
+   */
   readonly limit: "conf" | "heap" | "machine";
   readonly limitMb: number;
   readonly usedMb: number;
@@ -39,8 +42,8 @@ export interface MemoryReport {
 }
 
 /**
- * Returns the limit that the user has set, in MB. Returns null if there is none. Storm's default is for Java: it counts only if the
- * topology itself sets it. Throws SL-CONF-VALUE.
+ * Returns the limit that the user has set, in MB. Returns null if there is none.
+ * Storm's default is for Java: it counts only if the topology itself sets it. Throws SL-CONF-VALUE.
  */
 export function readMemoryLimitMb(topologyConf: Conf, nodeConf: Conf = {}): number | null {
   const value = topologyConf[key] ?? (nodeConf[key] === knownKeys[key]?.default ? null : nodeConf[key]) ?? null;
@@ -58,7 +61,10 @@ export function readMemoryLimitMb(topologyConf: Conf, nodeConf: Conf = {}): numb
   });
 }
 
-/** Returns the option that gives V8's heap room above a worker's limit. So the worker's own error comes first, which names the state. */
+/**
+ * Returns the option that gives V8's heap room above a worker's limit.
+ * So the worker's own error comes first, which names the state.
+ */
 export function toHeapOption(limitMb: number | null): { readonly heapMbMax?: number } {
   return limitMb === null ? {} : { heapMbMax: Math.ceil(1.25 * limitMb + 64) };
 }
@@ -110,7 +116,9 @@ export function memoryFullError(problem: Omit<MemoryProblem, "usedMb">, topology
   });
 }
 
-/** Returns the error of a worker that V8 has ended. `warned`: the worker's last warning. `limitMb`: the user's limit. */
+/**
+ * Returns the error of a worker that V8 has ended. `warned`: the worker's last warning. `limitMb`: the user's limit.
+ */
 export function heapFullError(
   warned: MemoryProblem | null,
   limitMb: number | null,

@@ -1,4 +1,7 @@
-/** Reads YAML and remembers the place of each value, so that an error can name the line. Only this file uses the YAML package. */
+/**
+ * Reads YAML and remembers the place of each value, so that an error can name the line.
+ * Only this file uses the YAML package.
+ */
 
 import {
   Document,
@@ -44,18 +47,22 @@ export interface YamlText {
   readonly faults: readonly YamlProblem[];
   /** These keys stood in their mapping already. */
   readonly repeated: readonly RepeatedKey[];
-  /** Returns where the key or the element of this path stands. If it does not exist, the place is that of the nearest existing part. */
+  /**
+   * Returns where the key or the element of this path stands.
+   * If it does not exist, the place is that of the nearest existing part.
+   */
   locate(path: YamlPath): YamlPosition;
   /**
-   * Returns a single value as it is written, such as `n`, which YAML 1.1 reads as false. Returns null if there is no single value at this
-   * path.
+   * Returns a single value as it is written, such as `n`, which YAML 1.1 reads as false.
+   * Returns null if there is no single value at this path.
    */
   getRawText(path: YamlPath): string | null;
 }
 
 /**
- * Never throws: syntax errors are in `faults`. Aliases are limited, so that a short text cannot become huge. Storm reads version 1.1, in
- * which `yes` is true, `10_000` is a number, and the last of several equal keys counts. In version 1.2 equal keys are a fault.
+ * Never throws: syntax errors are in `faults`. Aliases are limited, so that a short text cannot become huge.
+ * Storm reads version 1.1, in which `yes` is true, `10_000` is a number, and the last of several equal keys counts.
+ * In version 1.2 equal keys are a fault.
  */
 export function parseYaml(text: string, version: "1.1" | "1.2" = "1.2"): YamlText {
   const lines = new LineCounter();
@@ -162,7 +169,10 @@ function getFirstSentence(message: string): string {
   return (message.split("\n")[0] ?? message).replace(/ at line \d+, column \d+:?$/, "");
 }
 
-/** Returns the text with this value at this path. Comments and the order of the rest stay. The text must be a valid mapping, or empty. */
+/**
+ * Returns the text with this value at this path. Comments and the order of the rest stay.
+ * The text must be a valid mapping, or empty.
+ */
 export function editYaml(text: string, path: YamlPath, value: unknown): string {
   const document = parseDocument(text);
   const before = document.getIn(path, true);

@@ -1,4 +1,6 @@
-/** Runs a batch bolt inside a CoordinatedBolt, with a new object for each id. Source: BatchBoltExecutor of Storm 2.8. */
+/**
+ * Runs a batch bolt inside a CoordinatedBolt, with a new object for each id. Source: BatchBoltExecutor of Storm 2.8.
+ */
 import {
   type Conf,
   copyComponent,

@@ -1,19 +1,24 @@
-/** A batch bolt processes the finite set of tuples of one batch, such as one DRPC request. Source: IBatchBolt of Storm 2.8. */
+/**
+ * A batch bolt processes the finite set of tuples of one batch, such as one DRPC request.
+ * Source: IBatchBolt of Storm 2.8.
+ */
 import type { MaybeAsync } from "../../platform/base/index.ts";
 import type { Conf, OutputFieldsDeclarer, TopologyContext, Tuple, Values } from "../topology/index.ts";
 
 /** The collector of a batch bolt. Emits are not anchored: the batch succeeds or fails as a whole. */
 export interface BatchOutputCollector {
   /**
-   * Emits a tuple on the `default` stream, and returns the ids of the tasks that it went to. The first value must be the batch's id.
-   * Throws SL-EMIT-VALUES unless there is one value for each declared field, and none is undefined.
+   * Emits a tuple on the `default` stream, and returns the ids of the tasks that it went to. The first value must be
+   * the batch's id. Throws SL-EMIT-VALUES unless there is one value for each declared field, and none is undefined.
    */
   emit(values: Values): readonly number[];
-  /** Emits a tuple on a named stream. Throws SL-EMIT-STREAM if the component does not declare it, and SL-EMIT-VALUES. */
+  /**
+   * Emits a tuple on a named stream. Throws SL-EMIT-STREAM if the component does not declare it, and SL-EMIT-VALUES.
+   */
   emit(streamId: string, values: Values): readonly number[];
   /**
-   * Sends a tuple to one task, like Storm's `emitDirect`. Throws SL-EMIT-DIRECT unless the stream is declared direct, and the task
-   * subscribes to it with a direct grouping.
+   * Sends a tuple to one task, like Storm's `emitDirect`. Throws SL-EMIT-DIRECT unless the stream is declared direct,
+   * and the task subscribes to it with a direct grouping.
    */
   emitDirect(taskId: number, values: Values): void;
   /** Sends a tuple on a named direct stream to one task. Throws SL-EMIT-STREAM and SL-EMIT-DIRECT. */
@@ -30,7 +35,10 @@ export interface IBatchBolt {
   declareOutputFields(declarer: OutputFieldsDeclarer): unknown;
   /** Returns the conf of this bolt alone, which overrides the topology's. Default: none. */
   getComponentConfiguration?(): Conf | null;
-  /** `id`: the batch's id. It is the first value of each tuple of the batch, and must be the first of each emitted tuple. */
+  /**
+   * `id`: the batch's id. It is the first value of each tuple of the batch, and must be the first
+   * of each emitted tuple.
+   */
   prepare(conf: Conf, context: TopologyContext, collector: BatchOutputCollector, id: unknown): void;
   /** The tuple is acked after this returns. A `FailedException` fails the batch. */
   execute(tuple: Tuple): MaybeAsync;
@@ -39,7 +47,8 @@ export interface IBatchBolt {
 }
 
 /**
- * A bolt that learns when it has all tuples of a batch, such as one DRPC request. There is one object for each batch and task.
+ * A bolt that learns when it has all tuples of a batch, such as one DRPC request.
+ * There is one object for each batch and task.
  *
  * @example
  * class CountInBatch extends BaseBatchBolt {

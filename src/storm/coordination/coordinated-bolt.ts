@@ -1,7 +1,7 @@
 /**
- * A CoordinatedBolt knows when it has received all tuples of an id. The source tasks tell each of its tasks, on a direct stream, how many
- * they sent. When all have come, it calls `finishedId` of the bolt inside and reports to the next bolt. The id is the first value of every
- * tuple. Source: CoordinatedBolt of Storm 2.8.
+ * A CoordinatedBolt knows when it has received all tuples of an id. The source tasks tell each of its tasks,
+ * on a direct stream, how many they sent. When all have come, it calls `finishedId` of the bolt inside and reports to
+ * the next bolt. The id is the first value of every tuple. Source: CoordinatedBolt of Storm 2.8.
  */
 import {
   type Conf,

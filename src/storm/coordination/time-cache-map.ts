@@ -1,6 +1,7 @@
 /**
- * Entries expire after a time, like those of Storm's TimeCacheMap, but without a thread: the map checks the clock whenever an entry is
- * added. An entry expires after one to one and a half times `expiryMs`, or later if nothing more is added. Keys are equal by value.
+ * Entries expire after a time, like those of Storm's TimeCacheMap, but without a thread:
+ * the map checks the clock whenever an entry is added. An entry expires after one to one and a half times `expiryMs`,
+ * or later if nothing more is added. Keys are equal by value.
  */
 import type { Clock } from "../../runtime/index.ts";
 import { type MapKey, toMapKey } from "../topology/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Counts what a task of a CoordinatedBolt knows of one id. The id is complete when every source task has told how many tuples it sent, and
- * all of these have come. Source: CoordinatedBolt.TrackingInfo of Storm 2.8.
+ * Counts what a task of a CoordinatedBolt knows of one id. The id is complete when every source task has told how many
+ * tuples it sent, and all of these have come. Source: CoordinatedBolt.TrackingInfo of Storm 2.8.
  */
 import type { Tuple } from "../topology/index.ts";
 
@@ -14,7 +14,10 @@ export class Tracking {
   finishing = false;
   /** How many tuples this task has emitted to each task. */
   readonly emitted = new Map<number, number>();
-  /** Emits whose target tasks the worker has not told yet. A direct emit is told before it is counted, which gives −1 for a moment. */
+  /**
+   * Emits whose target tasks the worker has not told yet.
+   * A direct emit is told before it is counted, which gives −1 for a moment.
+   */
   pendingEmits = 0;
   /** Called when the worker has told all target tasks. */
   onEmitsResolved: (() => void) | null = null;

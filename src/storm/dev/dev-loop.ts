@@ -6,19 +6,27 @@ import { RunProcess, type RunProcessOptions } from "./run-process.ts";
 export type DevEvent =
   /** `changed` is empty for the first run. */
   | { readonly type: "runStarted"; readonly changed: readonly string[] }
-  /** The run has ended by itself, and has printed its result or its error. `signal`: the one that has ended its process. */
+  /**
+   * The run has ended by itself, and has printed its result or its error. `signal`: the one that has ended its process.
+   */
   | { readonly type: "runEnded"; readonly hasFailed: boolean; readonly signal: string | null };
 
 export interface DevLoopOptions extends RunProcessOptions {
   /** Returns the files to watch. Each run adds those that it imports. It is called every second. */
   readonly listSources: () => Promise<readonly string[]>;
-  /** The process of the next run is started in advance, but only this long after a run has begun, which needs the processor first. */
+  /**
+   * The process of the next run is started in advance, but only this long after a run has begun,
+   * which needs the processor first.
+   */
   readonly standbyAfterMs: number;
   readonly signal: AbortSignal;
   readonly onEvent: (event: DevEvent) => void;
 }
 
-/** Resolves after `signal` is aborted, when no process of a run is left. Two runs never overlap, since both may need the same port. */
+/**
+ * Resolves after `signal` is aborted, when no process of a run is left.
+ * Two runs never overlap, since both may need the same port.
+ */
 export async function runDevLoop(runtime: Runtime, options: DevLoopOptions): Promise<void> {
   const { signal, onEvent, args, env } = options;
   const watcher = new FileWatcher(runtime, options.listSources);

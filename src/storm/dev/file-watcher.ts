@@ -1,6 +1,6 @@
 /**
- * Notices changes of a few files by polling. Unlike the system's own notifications, that works with every editor's way to save, and on the
- * shared folders of virtual machines and WSL.
+ * Notices changes of a few files by polling. Unlike the system's own notifications, that works with every editor's way
+ * to save, and on the shared folders of virtual machines and WSL.
  */
 import { type Runtime, waitFor } from "../../runtime/index.ts";
 

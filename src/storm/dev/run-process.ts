@@ -1,6 +1,6 @@
 /**
- * Both ends of the channel between `storm-lab dev` and the process of one run. Each run has a process of its own, so that it gets fresh
- * modules, and so that code that hangs or crashes cannot end `dev`.
+ * Both ends of the channel between `storm-lab dev` and the process of one run. Each run has a process of its own,
+ * so that it gets fresh modules, and so that code that hangs or crashes cannot end `dev`.
  */
 import {
   Channel,

@@ -1,6 +1,6 @@
 /**
- * Counts the outcomes of calls by function. Clients choose the names, so only the first functions are counted by name; all others share one
- * count without a name.
+ * Counts the outcomes of calls by function. Clients choose the names, so only the first functions are counted by name;
+ * all others share one count without a name.
  */
 import {
   counter,

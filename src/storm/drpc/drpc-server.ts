@@ -1,6 +1,6 @@
 /**
- * The DRPC daemon serves one set of calls on three ports. It stores nothing: when it ends, clients call another server, and topologies find
- * it again when it is back.
+ * The DRPC daemon serves one set of calls on three ports. It stores nothing: when it ends, clients call another server,
+ * and topologies find it again when it is back.
  */
 
 import { createPagesHandler, serveHttp } from "../../network/http/index.ts";
@@ -104,7 +104,8 @@ async function openHttp(
 /** Each call of a stock client opens its own connection. */
 const connectionsMax = 20_000;
 /**
- * The most characters that calls and their arguments may hold. Above this, calls are refused. Above the second limit, nothing more is read.
+ * The most characters that calls and their arguments may hold. Above this, calls are refused.
+ * Above the second limit, nothing more is read.
  */
 const heldCharactersMax = 128 * 1024 * 1024;
 const heldBytesMax = 256 * 1024 * 1024;

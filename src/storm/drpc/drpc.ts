@@ -1,10 +1,11 @@
 /**
- * Matches DRPC calls with the topologies that answer them, with one queue for each function. It knows no sockets, and answers each call
- * once through a callback. A call ends with the first of these: a result, a failure, its timeout, the departure of its client, or the
- * server's stop. Everything later is ignored.
+ * Matches DRPC calls with the topologies that answer them, with one queue for each function.
+ * It knows no sockets, and answers each call once through a callback. A call ends with the first of these:
+ * a result, a failure, its timeout, the departure of its client, or the server's stop. Everything later is ignored.
  *
- * A topology either polls (`fetch`, Storm's own way), or waits (`poll`) until calls are pushed to it. When a connection ends, the calls
- * that were pushed over it go back to the head of their queues. A fetched call stays with its topology, as with Storm.
+ * A topology either polls (`fetch`, Storm's own way), or waits (`poll`) until calls are pushed to it.
+ * When a connection ends, the calls that were pushed over it go back to the head of their queues.
+ * A fetched call stays with its topology, as with Storm.
  */
 
 import type { MetricFamily } from "../../network/metrics/index.ts";
@@ -64,7 +65,8 @@ export class DRPC {
     this.#limits = limits;
     this.#scope = new Scope(runtime);
     this.#scope.defer(() => this.#timer?.cancel());
-    // Storm's ids begin at 1 in each run of a server, so a late result of one run may answer a call of the next. These begin at random.
+    // Storm's ids begin at 1 in each run of a server, so a late result of one run may answer a call of the next.
+    // These begin at random.
     this.#lastId = runtime.random.uint32() * idsOfALife;
   }
 
@@ -91,8 +93,8 @@ export class DRPC {
   }
 
   /**
-   * Takes a call. Returns an object to withdraw it, or null when the call was refused; its failure was reported then. The caller's
-   * `traceparent` travels to the spout inside the call's id.
+   * Takes a call. Returns an object to withdraw it, or null when the call was refused; its failure was reported then.
+   * The caller's `traceparent` travels to the spout inside the call's id.
    */
   execute(functionName: string, args: string, waiting: ResultListener, traceparent?: string): Request | null {
     const counts = this.counts.getCounts(functionName);

@@ -1,6 +1,6 @@
 /**
- * Answers calls over HTTP like Storm: `GET /drpc/FUNCTION/ARGUMENTS`, `GET /drpc/FUNCTION`, and `POST /drpc/FUNCTION` with the arguments as
- * body. Source: Storm 2.8, DRPCResource and DRPCExceptionMapper.
+ * Answers calls over HTTP like Storm: `GET /drpc/FUNCTION/ARGUMENTS`, `GET /drpc/FUNCTION`, and `POST /drpc/FUNCTION`
+ * with the arguments as body. Source: Storm 2.8, DRPCResource and DRPCExceptionMapper.
  */
 import { errorResponse, type HttpHandler, type HttpResponse } from "../../network/http/index.ts";
 import type { HttpRequest } from "../../platform/wire/http/index.ts";

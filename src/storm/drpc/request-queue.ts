@@ -1,4 +1,7 @@
-/** The calls of one function that wait to be fetched, in order. A call can leave from any place at once, since its client may leave. */
+/**
+ * The calls of one function that wait to be fetched, in order.
+ * A call can leave from any place at once, since its client may leave.
+ */
 
 export interface Queued<T> {
   previous: T | null;

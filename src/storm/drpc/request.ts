@@ -25,7 +25,10 @@ export interface Request extends Queued<Request> {
   deliveries: number;
 }
 
-/** A topology's connection that calls are pushed to, with the calls that it has and the requests by which it waits for more. */
+/**
+ * A topology's connection that calls are pushed to, with the calls that it has and the requests by
+ * which it waits for more.
+ */
 export class Fetcher {
   readonly requests = new Set<Request>();
   readonly polls = new Set<Poll>();

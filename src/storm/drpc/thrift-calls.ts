@@ -1,4 +1,7 @@
-/** The two Thrift services of a DRPC server: `execute` for clients, and the calls by which topologies fetch requests and return results. */
+/**
+ * The two Thrift services of a DRPC server: `execute` for clients, and the calls by which topologies fetch
+ * requests and return results.
+ */
 import type { CallerConnection, Handlers } from "../../network/rpc/index.ts";
 import type { DistributedRPC, DistributedRPCInvocations, DRPCRequest } from "../../platform/wire/thrift/index.ts";
 import type { DRPC } from "./drpc.ts";

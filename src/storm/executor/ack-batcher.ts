@@ -1,8 +1,9 @@
 /**
- * Collects what this worker has to tell the ackers, and sends it at the end of a turn. Within a turn, the XORs of a root gather in the root
- * itself. A flush sends one folded value for each root: as the init if the acker has not heard of the root, else as an ack. Folding does
- * not change the result, because XOR is associative and commutative. An init of 0 says that the tree is complete already: no acker has to
- * remember it, and its spout, which runs here, is told at once.
+ * Collects what this worker has to tell the ackers, and sends it at the end of a turn.
+ * Within a turn, the XORs of a root gather in the root itself. A flush sends one folded value for each root:
+ * as the init if the acker has not heard of the root, else as an ack. Folding does not change the result,
+ * because XOR is associative and commutative. An init of 0 says that the tree is complete already:
+ * no acker has to remember it, and its spout, which runs here, is told at once.
  */
 
 import type { Target } from "./groupings.ts";
@@ -45,9 +46,9 @@ export class AckBatcher {
   }
 
   /**
-   * Makes the low half of a new root's id from a random one. The hash of the id chooses the root's acker. If this worker has an acker, its
-   * spouts' roots get ids that hash to it, so inits and completions need no network. The id loses only log₂(ackers / ackers here) of its 64
-   * random bits, and nobody else needs to know.
+   * Makes the low half of a new root's id from a random one. The hash of the id chooses the root's acker.
+   * If this worker has an acker, its spouts' roots get ids that hash to it, so inits and completions need no network.
+   * The id loses only log₂(ackers / ackers here) of its 64 random bits, and nobody else needs to know.
    */
   chooseLowHalf(hi: number, lo: number): number {
     const near = this.#near;
@@ -85,8 +86,8 @@ export class AckBatcher {
   }
 
   /**
-   * Comes before the second ack or fail of a tuple. Ackers must hear the same XOR twice, and not both in one message: a tree that is not
-   * complete after the first ack never will be, as in Storm.
+   * Comes before the second ack or fail of a tuple. Ackers must hear the same XOR twice, and not both in one message:
+   * a tree that is not complete after the first ack never will be, as in Storm.
    */
   prepareRepeat(): void {
     this.flush();

@@ -1,15 +1,17 @@
 /**
  * The acker finds out when a spout's tuple has been fully processed. It is an ordinary bolt.
  *
- * The spout gives each tracked tuple a random root id, and each delivery of a tuple a random edge id. The acker keeps one number for each
- * root: the XOR of all edge ids that it has received. Each edge arrives twice, once when its tuple is created and once when it is acked. So
- * the number is 0 when every tuple of the tree was acked.
+ * The spout gives each tracked tuple a random root id, and each delivery of a tuple a random edge id.
+ * The acker keeps one number for each root: the XOR of all edge ids that it has received. Each edge arrives twice,
+ * once when its tuple is created and once when it is acked. So the number is 0 when every tuple of the tree was acked.
  *
- * - On init, the spout sends the root id, the XOR of the edges of its first tuples, and its own task id. An ack may arrive before the init.
- * - On ack, a bolt sends the XOR of the acked tuple's edge and the edges of all tuples that it has anchored to it. When the number becomes
- *   0, the acker tells the spout that the tree is complete, and forgets the root.
+ * - On init, the spout sends the root id, the XOR of the edges of its first tuples, and its own task id.
+ *   An ack may arrive before the init.
+ * - On ack, a bolt sends the XOR of the acked tuple's edge and the edges of all tuples that it has anchored to it.
+ *   When the number becomes 0, the acker tells the spout that the tree is complete, and forgets the root.
  * - On fail, the acker tells the spout at once, or as soon as the init has come, and forgets the root.
- * - On tick, the acker forgets the roots of its oldest bucket. The spout has its own clock, and fails these tuples itself.
+ * - On tick, the acker forgets the roots of its oldest bucket.
+ *   The spout has its own clock, and fails these tuples itself.
  *
  * A bolt may also ask for more time for a root. The acker then moves it to the newest bucket, and tells the spout.
  * Source: Storm, "Guaranteeing message processing" and its acker (three buckets, rotated by a tick).
@@ -43,7 +45,10 @@ export interface PendingRoot {
 
 const bucketCount = 3;
 
-/** The stream declares only integers. They are read by index, because destructuring would cost more than the rest of the work. */
+/**
+ * The stream declares only integers. They are read by index, because destructuring would cost more than
+ * the rest of the work.
+ */
 type Values = readonly [hi: number, lo: number, xorHi: number, xorLo: number, spoutTask: number];
 
 export class Acker extends BaseRichBolt {

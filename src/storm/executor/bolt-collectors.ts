@@ -30,7 +30,10 @@ export class BoltCollector implements OutputCollector {
     return this.#send(null, first as Anchors, second);
   }
 
-  /** The arguments are `(task, values)`, `(task, anchors, values)`, `(task, stream, values)` or `(task, stream, anchors, values)`. */
+  /**
+   * The arguments are `(task, values)`, `(task, anchors, values)`,
+   * `(task, stream, values)` or `(task, stream, anchors, values)`.
+   */
   emitDirect(taskId: number, second: unknown, third?: unknown, fourth?: unknown): void {
     if (typeof second !== "string") this.#sendDirect(taskId, null, second, third);
     else this.#sendDirect(taskId, second, third, fourth);

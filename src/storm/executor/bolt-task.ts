@@ -38,7 +38,10 @@ export class BoltTask {
   /** The tuple that is being executed, if it is measured. The next field tells whether it was acked meanwhile. */
   #sampled: TaskTuple | null = null;
   #ackedWithin = false;
-  /** Called with true when the task has as many executions under way as it may have, and with false when one of them has settled. */
+  /**
+   * Called with true when the task has as many executions under way as it may have, and with false when one
+   * of them has settled.
+   */
   fullChanged: (full: boolean) => void = () => {};
 
   constructor(
@@ -144,8 +147,8 @@ export class BoltTask {
   }
 
   /**
-   * On Storm the early ack reaches the acker first and completes the tree, so nobody replays a new tuple that is lost. Here that ack must
-   * leave now, or the new tuple's ack in another worker could overtake it, and keep the tree open.
+   * On Storm the early ack reaches the acker first and completes the tree, so nobody replays a new tuple that is lost.
+   * Here that ack must leave now, or the new tuple's ack in another worker could overtake it, and keep the tree open.
    */
   #onEmitAfterAck(): void {
     this.emitsAfterAck++;
@@ -203,7 +206,8 @@ export class BoltTask {
   }
 
   /**
-   * Reading the clock costs as much as a small bolt. So an ack within the execution uses the reading at its end, unless there are hooks.
+   * Reading the clock costs as much as a small bolt. So an ack within the execution uses the reading at its end,
+   * unless there are hooks.
    */
   #sample(tuple: TaskTuple): void {
     this.#sampled = this.#hooked ? null : tuple;

@@ -1,6 +1,6 @@
 /**
- * Plain data: what a task has counted for each stream since its start. Only this file copies the live counters. Storm's executor
- * statistics, Prometheus metrics and results are all made from its snapshot.
+ * Plain data: what a task has counted for each stream since its start. Only this file copies the live counters.
+ * Storm's executor statistics, Prometheus metrics and results are all made from its snapshot.
  */
 import type { BoltTask } from "./bolt-task.ts";
 import type { StreamInfo } from "./plan.ts";

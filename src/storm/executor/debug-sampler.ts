@@ -1,6 +1,7 @@
 /**
- * Debug sampling (Storm's Nimbus.debug). The event logger gets a share of the tuples that a debugged component emits, and some trees of a
- * debugged spout are followed. While no component is debugged or traced, the emit path does no extra work.
+ * Debug sampling (Storm's Nimbus.debug). The event logger gets a share of the tuples that a debugged component emits,
+ * and some trees of a debugged spout are followed.
+ * While no component is debugged or traced, the emit path does no extra work.
  */
 import type { Runtime } from "../../runtime/index.ts";
 import type { TupleStep } from "../topology/index.ts";

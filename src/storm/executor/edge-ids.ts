@@ -1,6 +1,6 @@
 /**
- * Makes random 64-bit ids for roots and edges, as two 32-bit integers. The generator is xoshiro128+, seeded by the runtime and inlined for
- * speed.
+ * Makes random 64-bit ids for roots and edges, as two 32-bit integers.
+ * The generator is xoshiro128+, seeded by the runtime and inlined for speed.
  */
 import type { Random } from "../../runtime/index.ts";
 

@@ -11,11 +11,17 @@ export interface ComponentFailure {
 }
 
 export interface RunnerListener {
-  /** Called when user code threw or rejected. In Storm the worker dies of it. It is called once, and nothing runs afterwards. */
+  /**
+   * Called when user code threw or rejected. In Storm the worker dies of it.
+   * It is called once, and nothing runs afterwards.
+   */
   onFailure(failure: ComponentFailure): void;
   /** Called by a collector's `reportError`. The error is recorded, and the task goes on. */
   onReportedError(failure: ComponentFailure): void;
-  /** Called when the receive queue of these local tasks becomes full, and when it no longer is. Producers in other workers must be told. */
+  /**
+   * Called when the receive queue of these local tasks becomes full, and when it no longer is.
+   * Producers in other workers must be told.
+   */
   onPressure(taskIds: readonly number[], full: boolean): void;
 }
 
@@ -50,7 +56,10 @@ export function elapsedUsSince(environment: TaskEnvironment, startUs: number): n
   return (nowUs(environment) - startUs) | 0;
 }
 
-/** An arrow function may return the value of its last call, such as the task ids of an `emit`. Only a promise is waited for. */
+/**
+ * An arrow function may return the value of its last call, such as the task ids of an `emit`.
+ * Only a promise is waited for.
+ */
 export function isPromise(answer: void | Promise<void>): answer is Promise<void> {
   return answer !== undefined && typeof (answer as Partial<Promise<void>> | null)?.then === "function";
 }

@@ -1,6 +1,6 @@
 /**
- * The event logger. It writes one line for each tuple that debug sampling has picked. Source of the lines: EventLoggerBolt and
- * IEventLogger.EventInfo of Storm 2.8.
+ * The event logger. It writes one line for each tuple that debug sampling has picked.
+ * Source of the lines: EventLoggerBolt and IEventLogger.EventInfo of Storm 2.8.
  */
 import { truncateText } from "../../platform/base/index.ts";
 import { BaseRichBolt, type Conf, type OutputCollector, type TopologyContext, type Tuple } from "../topology/index.ts";
@@ -34,8 +34,8 @@ export class EventLogger extends BaseRichBolt {
 const charactersMax = 1000;
 
 /**
- * Shows values as Java shows a list: `[the, cow]`. Line ends are escaped, so that the text stays one line. It is cut after 1,000
- * characters.
+ * Shows values as Java shows a list: `[the, cow]`. Line ends are escaped, so that the text stays one line.
+ * It is cut after 1,000 characters.
  */
 export function formatValues(values: readonly unknown[]): string {
   const text = `[${values.map(formatValue).join(", ")}]`.replaceAll(/[\r\n]/g, (end) => (end === "\n" ? "\\n" : "\\r"));

@@ -1,7 +1,8 @@
 /**
- * An executor's receive queue: a ring of tuples with a high and a low mark. It never refuses a tuple, because an emitted tuple must not be
- * lost. Above the high mark it asks its producers to stop, and below the low mark to go on. So it exceeds its size only by what producers
- * emit in one `execute` or `nextTuple`, and by tuples on their way from other workers.
+ * An executor's receive queue: a ring of tuples with a high and a low mark.
+ * It never refuses a tuple, because an emitted tuple must not be lost.
+ * Above the high mark it asks its producers to stop, and below the low mark to go on. So it exceeds its size only by
+ * what producers emit in one `execute` or `nextTuple`, and by tuples on their way from other workers.
  */
 import type { Loop } from "./loop.ts";
 import type { TaskTuple } from "./tuple.ts";

@@ -1,6 +1,7 @@
 /**
- * Runs executors. An executor is a cooperative loop over one bounded queue and its tasks, and may share its thread with others. It waits
- * while any queue that it feeds is full, unless that queue is on a cycle with it: it would then wait for ever.
+ * Runs executors. An executor is a cooperative loop over one bounded queue and its tasks, and may share its thread
+ * with others. It waits while any queue that it feeds is full, unless that queue is on a cycle with it:
+ * it would then wait for ever.
  */
 import type { AsyncResource } from "node:async_hooks";
 import type { Timer, Timers } from "../../runtime/index.ts";
@@ -13,12 +14,15 @@ import type { SpoutTask } from "./spout-task.ts";
 import { openTaskScope, type TaskScope } from "./task-scope.ts";
 import { type Root, TaskTuple } from "./tuple.ts";
 
-/** How often one step calls a task's `nextTuple`. The number is small, so that queues stay short and in the processor's cache. */
+/**
+ * How often one step calls a task's `nextTuple`.
+ * The number is small, so that queues stay short and in the processor's cache.
+ */
 const spoutCallsPerStep = 32;
 
 /**
- * A spout that has had nothing to emit for long is asked less often. It waits for this share of the time since then, up to a maximum.
- * Asking every millisecond would take some 4 % of a core for each worker.
+ * A spout that has had nothing to emit for long is asked less often. It waits for this share of the time since then,
+ * up to a maximum. Asking every millisecond would take some 4 % of a core for each worker.
  */
 const idleWaitShare = 0.1;
 const idleWaitMsMax = 25;

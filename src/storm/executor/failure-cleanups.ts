@@ -1,8 +1,13 @@
-/** Releases what storm-lab's own components hold when their worker has failed, since `close` and `cleanup` are not called then. */
+/**
+ * Releases what storm-lab's own components hold when their worker has failed, since `close` and `cleanup`
+ * are not called then.
+ */
 import { getErrorMessage, pushAll } from "../../platform/base/index.ts";
 import type { Log } from "../../runtime/index.ts";
 
-/** Runs each clean-up once. An error in one is only logged, so that it never replaces the error that ended the worker. */
+/**
+ * Runs each clean-up once. An error in one is only logged, so that it never replaces the error that ended the worker.
+ */
 export class FailureCleanups {
   readonly #log: Log;
   readonly #waiting: (() => Promise<unknown>)[] = [];

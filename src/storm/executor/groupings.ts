@@ -1,7 +1,7 @@
 /**
- * Stream groupings choose the target tasks of a tuple. There is one route for each subscription. `pick` returns an index into `targets`, or
- * −1 if the choice is a list, which is then in `picked`. Source of each rule: Storm, Concepts, "Stream groupings".
- * The hash of fields grouping is in ../topology/java-hash.ts.
+ * Stream groupings choose the target tasks of a tuple. There is one route for each subscription.
+ * `pick` returns an index into `targets`, or −1 if the choice is a list, which is then in `picked`.
+ * Source of each rule: Storm, Concepts, "Stream groupings". The hash of fields grouping is in ../topology/java-hash.ts.
  */
 
 import { type CustomStreamGrouping, chooseFieldsTask, hashString, javaHashCode } from "../topology/index.ts";
@@ -173,7 +173,10 @@ export function shuffle<T>(items: readonly T[], ids: EdgeIds): T[] {
   return result;
 }
 
-/** Returns Java's `Arrays.hashCode` of the bytes of the values' hash codes, highest first. Source: PartialKeyGrouping of Storm 2.8. */
+/**
+ * Returns Java's `Arrays.hashCode` of the bytes of the values' hash codes, highest first.
+ * Source: PartialKeyGrouping of Storm 2.8.
+ */
 function hashKey(values: readonly unknown[], indexes: readonly number[]): number {
   let hash = 1;
   for (const index of indexes) {

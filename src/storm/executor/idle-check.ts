@@ -1,6 +1,6 @@
 /**
- * Finds out whether anything in a worker still moves. At the end of a local run, it makes components release the tuples that they hold, and
- * sends the last ticks.
+ * Finds out whether anything in a worker still moves.
+ * At the end of a local run, it makes components release the tuples that they hold, and sends the last ticks.
  */
 import { findMin } from "../../platform/base/index.ts";
 import type { AckBatcher } from "./ack-batcher.ts";

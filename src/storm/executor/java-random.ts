@@ -1,4 +1,7 @@
-/** Does what partial key grouping needs of `java.util.Random`: a 48-bit linear congruential generator, in two 24-bit halves. */
+/**
+ * Does what partial key grouping needs of `java.util.Random`: a 48-bit linear congruential generator,
+ * in two 24-bit halves.
+ */
 
 const multiplierHigh = Math.floor(0x5deece66d / 0x1000000);
 const multiplierLow = 0x5deece66d % 0x1000000;

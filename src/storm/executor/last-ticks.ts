@@ -1,4 +1,7 @@
-/** At the end of a local run, a bolt that has asked for ticks gets a last one, so that it gives the results that it has gathered. */
+/**
+ * At the end of a local run, a bolt that has asked for ticks gets a last one, so that it gives the results
+ * that it has gathered.
+ */
 import { findCycles } from "../topology/index.ts";
 import type { BoltExecutor } from "./executor.ts";
 import { getComponent, type TopologyPlan } from "./plan.ts";
@@ -13,7 +16,10 @@ export class LastTicks {
     this.#plan = plan;
   }
 
-  /** A bolt that gets more input after its last tick, such as a replay, needs another one. On a cycle that might never end. */
+  /**
+   * A bolt that gets more input after its last tick, such as a replay, needs another one.
+   * On a cycle that might never end.
+   */
   isDue(bolt: BoltExecutor): boolean {
     if (this.#getSeconds(bolt) === null) return false;
     const executed = this.#executedAtTick.get(bolt);

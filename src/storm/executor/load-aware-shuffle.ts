@@ -1,7 +1,8 @@
 /**
- * Storm 2's load-aware shuffle grouping: a ring of slots, filled by weight and refreshed each second. It starts with the targets in this
- * worker. When their mean load passes the higher bound it uses all targets, and when the local mean falls below the lower bound it uses
- * only the local ones again. Source: Storm's LoadAwareShuffleGrouping (weights 100, +1 near the lowest load, −10 otherwise).
+ * Storm 2's load-aware shuffle grouping: a ring of slots, filled by weight and refreshed each second.
+ * It starts with the targets in this worker. When their mean load passes the higher bound it uses all targets,
+ * and when the local mean falls below the lower bound it uses only the local ones again.
+ * Source: Storm's LoadAwareShuffleGrouping (weights 100, +1 near the lowest load, −10 otherwise).
  */
 import { findMin } from "../../platform/base/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
@@ -62,8 +63,9 @@ export class LoadAwareShuffleRoute extends Route {
   }
 
   /**
-   * In Storm, the queue of a thread that cannot keep up grows. Here executors share a thread, which stops asking spouts before queues
-   * grow long. So if the thread has no time left, its tasks count as loaded, however short their queues are.
+   * In Storm, the queue of a thread that cannot keep up grows.
+   * Here executors share a thread, which stops asking spouts before queues grow long.
+   * So if the thread has no time left, its tasks count as loaded, however short their queues are.
    */
   #moveScope(loads: readonly number[], busy: number): void {
     if (this.#local.length === 0 || this.#local.length === this.#all.length) return;

@@ -38,7 +38,10 @@ export class LoadMonitor {
     this.#timer?.cancel();
   }
 
-  /** The share for the routes counts no more than the processor time of this process, since other workers lack the rest too. */
+  /**
+   * The share for the routes counts no more than the processor time of this process, since other
+   * workers lack the rest too.
+   */
   #takeBusyShare(): number {
     const { processes } = this.#options.runtime;
     const before = this.#cpuMs;

@@ -1,6 +1,6 @@
 /**
- * Runs the worker's turns. While there is work, one turn follows the other, and waiting I/O is served in between. Without work nothing runs
- * until something wakes the loop.
+ * Runs the worker's turns. While there is work, one turn follows the other, and waiting I/O is served in between.
+ * Without work nothing runs until something wakes the loop.
  */
 import type { Timer, Timers } from "../../runtime/index.ts";
 

@@ -41,11 +41,15 @@ export interface ComponentMetrics {
   readonly processLatencyMs: number;
   readonly completeLatencyMs: number;
   readonly completeLatencyP99Ms: number;
-  /** The share of time that the component's busiest task spent in execute. Near 1, the component needs more executors. */
+  /**
+   * The share of time that the component's busiest task spent in execute. Near 1, the component needs more executors.
+   */
   readonly capacity: number;
   /** The user's counters by name, summed over the tasks. */
   readonly counters: Readonly<Record<string, number>>;
-  /** The user's gauges by name, then by task id. They are not summed, since a size or an age may have no meaningful sum. */
+  /**
+   * The user's gauges by name, then by task id. They are not summed, since a size or an age may have no meaningful sum.
+   */
   readonly gauges: Readonly<Record<string, Readonly<Record<number, number>>>>;
 }
 

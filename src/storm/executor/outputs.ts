@@ -1,6 +1,6 @@
 /**
- * The emit path of one task. It checks the values, asks each route for its target, makes the tuples, and puts them into queues or hands
- * them to the transport. It makes no promise and no closure for a tuple.
+ * The emit path of one task. It checks the values, asks each route for its target, makes the tuples,
+ * and puts them into queues or hands them to the transport. It makes no promise and no closure for a tuple.
  */
 
 import type { TaskHook } from "../topology/index.ts";

@@ -1,6 +1,7 @@
 /**
- * Plans the tasks, the executors and the numbered streams of a topology, with the system components, from its description and conf. This
- * code is pure and deterministic: every worker makes the same plan, so workers can send numbers instead of names. Source of the numbering:
+ * Plans the tasks, the executors and the numbered streams of a topology, with the system components,
+ * from its description and conf. This code is pure and deterministic:
+ * every worker makes the same plan, so workers can send numbers instead of names. Source of the numbering:
  * Storm's StormCommon (components in sorted order, tasks from 1, a contiguous range for each executor).
  */
 import { assert, must } from "../../platform/base/index.ts";
@@ -43,7 +44,9 @@ export class StreamInfo {
   readonly direct: boolean;
   /** True means that the stream carries acks, ticks or samples. It is not counted as the user's. */
   readonly system: boolean;
-  /** True means that the stream carries acks. All its values are integers, and the two halves of the root come first. */
+  /**
+   * True means that the stream carries acks. All its values are integers, and the two halves of the root come first.
+   */
   readonly acks: boolean;
 
   constructor(index: number, componentId: string, streamId: string, fields: readonly string[], direct: boolean) {
@@ -89,8 +92,8 @@ export interface TopologyPlan {
 export type ExecutorRange = readonly [first: number, last: number];
 
 /**
- * `conf` overrides the defaults, and what counts of a component's own conf overrides `conf`. `ranges` are the executors after a rebalance.
- * Without it, the parallelism hints decide. The tasks are the same either way.
+ * `conf` overrides the defaults, and what counts of a component's own conf overrides `conf`. `ranges` are the executors
+ * after a rebalance. Without it, the parallelism hints decide. The tasks are the same either way.
  */
 export function planTopology(
   description: TopologyDescription,
@@ -150,9 +153,9 @@ export function getComponent(plan: TopologyPlan, taskId: number): PlannedCompone
 }
 
 /**
- * Returns the number of steps on the longest way from a spout, by component id. On a cycle it is at most the number of components.
- * Executors step in this order, so a tuple can pass the whole topology in one turn. The XORs of its tree then fold into 0 before an acker
- * hears of it.
+ * Returns the number of steps on the longest way from a spout, by component id. On a cycle it is at most the number
+ * of components. Executors step in this order, so a tuple can pass the whole topology in one turn.
+ * The XORs of its tree then fold into 0 before an acker hears of it.
  */
 export function computeDepths(plan: TopologyPlan): Map<string, number> {
   // Ackers and event loggers read from every component, so they have their own place in a turn.

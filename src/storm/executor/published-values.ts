@@ -18,12 +18,14 @@ export interface PublishedPart {
   readonly omission: Omission | null;
 }
 
-/** A map or list of up to this many entries is always read whole. So the results of a classroom's topology are exact. */
+/**
+ * A map or list of up to this many entries is always read whole. So the results of a classroom's topology are exact.
+ */
 const wholeEntriesMax = 10_000;
 
 /**
- * Reads a value in one pass. A map with more than `entriesMax` entries, and more than 10,000, keeps its `entriesMax` largest numbers. Any
- * other such map or list keeps its first entries.
+ * Reads a value in one pass. A map with more than `entriesMax` entries, and more than 10,000, keeps its `entriesMax`
+ * largest numbers. Any other such map or list keeps its first entries.
  */
 export function readPublished(source: PublishedSource, entriesMax: number): PublishedPart {
   if (typeof source !== "object" || source === null) return { value: source, omission: null };
@@ -90,7 +92,9 @@ interface Candidate {
   readonly rank: number;
 }
 
-/** Collects candidates, and drops the smaller ones whenever there are too many. Most entries then cost one comparison. */
+/**
+ * Collects candidates, and drops the smaller ones whenever there are too many. Most entries then cost one comparison.
+ */
 function selectLargest(entries: PublishedEntries, entriesMax: number): { kept: Candidate[]; omission: Omission } {
   const candidatesMax = Math.max(wholeEntriesMax, 2 * entriesMax);
   const kept: Candidate[] = [];

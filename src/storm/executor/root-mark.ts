@@ -1,4 +1,6 @@
-/** A spout marks a followed root in the high half of its id. So all workers know it, and no further data has to be sent. */
+/**
+ * A spout marks a followed root in the high half of its id. So all workers know it, and no further data has to be sent.
+ */
 
 /** The mark has 20 bits. So one in a million roots of a spout that is not debugged is followed by chance. */
 export const markMask = 0xfffff;

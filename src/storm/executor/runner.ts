@@ -1,4 +1,7 @@
-/** Makes, opens, measures and closes all tasks of one thread of a worker, and runs their turns. Tuples for other tasks go to `remote`. */
+/**
+ * Makes, opens, measures and closes all tasks of one thread of a worker, and runs their turns.
+ * Tuples for other tasks go to `remote`.
+ */
 import { must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { IRichSpout, StormTopology, TaskHook } from "../topology/index.ts";
@@ -52,9 +55,9 @@ export interface RunnerOptions {
 }
 
 /**
- * The maximum number of tuples in a queue, even if `topology.executor.receive.buffer.size` allows more. It is two steps of an executor.
- * With Storm's default of 32,768, each garbage collection copies whole queues of live tuples, and two workers reach a sixth less
- * throughput.
+ * The maximum number of tuples in a queue, even if `topology.executor.receive.buffer.size` allows more.
+ * It is two steps of an executor. With Storm's default of 32,768, each garbage collection copies whole queues of live
+ * tuples, and two workers reach a sixth less throughput.
  */
 const queueTuplesMax = 2048;
 
@@ -149,7 +152,10 @@ export class TaskRunner {
     this.#feeders = wiring.connectBackpressure(this.executors);
   }
 
-  /** Prepares bolts, then opens spouts. Rejects with the value that user code threw. `toFailure` tells which component threw it. */
+  /**
+   * Prepares bolts, then opens spouts. Rejects with the value that user code threw.
+   * `toFailure` tells which component threw it.
+   */
   async open(): Promise<void> {
     if (this.#unmade !== null) {
       this.#fail(this.#unmade);
@@ -180,7 +186,9 @@ export class TaskRunner {
     this.loop.wake();
   }
 
-  /** Gives an executor that was never opened to another thread. Waiting tuples go to `remote`. Throws SL-TUPLE-VALUE. */
+  /**
+   * Gives an executor that was never opened to another thread. Waiting tuples go to `remote`. Throws SL-TUPLE-VALUE.
+   */
   release(executor: Executor): void {
     executor.stopTicks();
     for (const list of [this.#spouts, this.#bolts] as Executor[][])
@@ -255,7 +263,10 @@ export class TaskRunner {
     if (!held) this.loop.wake();
   }
 
-  /** The component and tasks whose code runs now, also in a timer or after an `await`. Null means that no user code runs. */
+  /**
+   * The component and tasks whose code runs now, also in a timer or after an `await`.
+   * Null means that no user code runs.
+   */
   get executing(): ExecutorPlan | null {
     const scope = getUserCodeScope();
     const executor = scope === null || scope === "module" ? undefined : this.#executorOfTask.get(scope.taskIds[0] ?? 0);
@@ -302,8 +313,8 @@ export class TaskRunner {
   }
 
   /**
-   * Stops turns and timers at once. Then it closes the spouts and cleans up the bolts that were opened, unless one has failed. Errors of
-   * user code are logged.
+   * Stops turns and timers at once. Then it closes the spouts and cleans up the bolts that were opened,
+   * unless one has failed. Errors of user code are logged.
    */
   async stop(): Promise<void> {
     this.#halt();

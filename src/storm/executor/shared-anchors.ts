@@ -1,7 +1,8 @@
 /**
- * Lets the results of a window share their anchors. In Storm each result has an edge in the tree of each tuple of its window, so a window
- * costs results × tuples. Here one hidden tuple has these edges, and the results are the tuples of a new tree, which an acker tracks for
- * this task as for a spout. The hidden tuple is acked when that tree is complete, and failed when it fails. Decision 136 says more.
+ * Lets the results of a window share their anchors. In Storm each result has an edge in the tree of
+ * each tuple of its window, so a window costs results × tuples. Here one hidden tuple has these edges,
+ * and the results are the tuples of a new tree, which an acker tracks for this task as for a spout.
+ * The hidden tuple is acked when that tree is complete, and failed when it fails. Decision 136 says more.
  */
 import { RotatingMap } from "../../platform/base/index.ts";
 import { readMessageTimeoutMs } from "../topology/index.ts";
@@ -113,7 +114,10 @@ export class SharedAnchors {
   }
 }
 
-/** Somebody who follows a tuple wants to see its results. An anchor that was acked or failed keeps Storm's rules for that mistake. */
+/**
+ * Somebody who follows a tuple wants to see its results.
+ * An anchor that was acked or failed keeps Storm's rules for that mistake.
+ */
 function needsOwnEdge(anchor: TaskTuple): boolean {
   const isFollowed = anchor.root?.isMarked === true || anchor.more?.some(({ root }) => root.isMarked) === true;
   return isFollowed || anchor.settled || hasLateRoot(anchor);

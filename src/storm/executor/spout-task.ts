@@ -130,7 +130,10 @@ export class SpoutTask {
     return this.#deferred.length > 0;
   }
 
-  /** Tells the spout of the trees that have ended during its last `nextTuple`. Returns their number, and counts each call in `scope`. */
+  /**
+   * Tells the spout of the trees that have ended during its last `nextTuple`.
+   * Returns their number, and counts each call in `scope`.
+   */
   reportDeferred(scope: { calls: number }): number {
     const deferred = this.#deferred;
     if (deferred.length === 0 || this.awaiting) return 0;
@@ -231,7 +234,10 @@ export class SpoutTask {
     return root;
   }
 
-  /** The spout hears of a tree only between two calls of `nextTuple`. That wait is no part of the latency, which Storm's acker measures. */
+  /**
+   * The spout hears of a tree only between two calls of `nextTuple`.
+   * That wait is no part of the latency, which Storm's acker measures.
+   */
   #onEnded(entry: Pending | undefined, hi: number, lo: number, outcome: Outcome): void {
     if (entry === undefined) return;
     const latencyUs = entry.startUs === 0 ? undefined : elapsedUsSince(this.#environment, entry.startUs);

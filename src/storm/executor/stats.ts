@@ -55,8 +55,8 @@ export function computeQuantileMs(latency: LatencySnapshot, quantile: number): n
 }
 
 /**
- * There is one bucket for each microsecond up to sixteen, then sixteen buckets for each doubling. Bit operations replace a logarithm,
- * because a sample must cost less than what it measures.
+ * There is one bucket for each microsecond up to sixteen, then sixteen buckets for each doubling.
+ * Bit operations replace a logarithm, because a sample must cost less than what it measures.
  */
 const perDoubling = 16;
 const perDoublingBits = 4;
@@ -101,13 +101,15 @@ export class SpoutStats {
 const samplesPerSecondMax = 2000;
 
 /**
- * Chooses the tuples that are measured: one random position in every `1 / rate`, as in Storm. A very fast task is sampled less often. With
- * a rate of 1, every tuple is measured.
+ * Chooses the tuples that are measured: one random position in every `1 / rate`, as in Storm.
+ * A very fast task is sampled less often. With a rate of 1, every tuple is measured.
  */
 export class Sampler {
   #everyMin: number;
   #every: number;
-  /** The number of tuples up to the next measured one. The field below holds the tuples that then remain of this round. */
+  /**
+   * The number of tuples up to the next measured one. The field below holds the tuples that then remain of this round.
+   */
   #until: number;
   #after: number;
   #samples = 0;

@@ -1,6 +1,6 @@
 /**
- * Calls the user's methods other than `execute` and `nextTuple`. Each call runs in its task's scope, and its errors are reported as the
- * task's.
+ * Calls the user's methods other than `execute` and `nextTuple`.
+ * Each call runs in its task's scope, and its errors are reported as the task's.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import type { Log } from "../../runtime/index.ts";

@@ -30,7 +30,9 @@ export interface WorkerIdentity {
   /** In ascending order. */
   readonly tasks: readonly number[];
   readonly codeDirectory: string;
-  /** For components that are processes: their working directory, and the directory for their process ids (null: none). */
+  /**
+   * For components that are processes: their working directory, and the directory for their process ids (null: none).
+   */
   readonly resourcesDirectory: string;
   readonly pidDirectory: string | null;
   readonly transactional: TransactionalState;

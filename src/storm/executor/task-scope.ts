@@ -1,4 +1,6 @@
-/** Knows whose code runs. A timer or a promise that a user's call leaves behind still belongs to its task when it runs. */
+/**
+ * Knows whose code runs. A timer or a promise that a user's call leaves behind still belongs to its task when it runs.
+ */
 import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
 
 export interface TaskScope {

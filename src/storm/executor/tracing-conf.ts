@@ -1,6 +1,7 @@
 /**
- * Reads from a topology's conf whether its tuples are traced. The keys are those that work on Apache Storm 3.2 with OpenTelemetry's Java
- * agent. Source of the variables and their defaults: OpenTelemetry's specification, "SDK environment variables".
+ * Reads from a topology's conf whether its tuples are traced.
+ * The keys are those that work on Apache Storm 3.2 with OpenTelemetry's Java agent.
+ * Source of the variables and their defaults: OpenTelemetry's specification, "SDK environment variables".
  */
 import type { Conf } from "../topology/index.ts";
 

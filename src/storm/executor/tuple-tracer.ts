@@ -36,8 +36,8 @@ export interface TupleTracerOptions {
 }
 
 /**
- * `traceEmit` and `traceTuple` take any tuple, but they allocate. So the hot path first looks at `root.isMarked` and `more`. That test is
- * written out at each place, because a function for it changes what V8 inlines.
+ * `traceEmit` and `traceTuple` take any tuple, but they allocate. So the hot path first looks at `root.isMarked`
+ * and `more`. That test is written out at each place, because a function for it changes what V8 inlines.
  */
 export class TupleTracer {
   readonly #options: TupleTracerOptions;
@@ -57,7 +57,10 @@ export class TupleTracer {
     this.#tracedBelow = Math.ceil(options.tracedShare * (markMask + 1)) | 0;
   }
 
-  /** Makes the high half of a new root's id from a random one. It has the mark if the root is to be followed, and surely not otherwise. */
+  /**
+   * Makes the high half of a new root's id from a random one.
+   * It has the mark if the root is to be followed, and surely not otherwise.
+   */
   markRoot(hi: number, taskId: number, percent: number): number {
     // The bits that the mark replaces are random, so they decide the sampling.
     const bits = hi & markMask;
@@ -154,9 +157,9 @@ export class TupleTracer {
   }
 
   /**
-   * Returns the wall-clock time with fractions of a millisecond, since a few microseconds matter. All workers of a machine agree on it. The
-   * wall clock has only whole milliseconds. The greatest difference to the monotonic clock that was seen is the right one, because it was
-   * read just after a millisecond began.
+   * Returns the wall-clock time with fractions of a millisecond, since a few microseconds matter.
+   * All workers of a machine agree on it. The wall clock has only whole milliseconds. The greatest difference to the
+   * monotonic clock that was seen is the right one, because it was read just after a millisecond began.
    */
   #nowMs(): number {
     const { clock } = this.#options;

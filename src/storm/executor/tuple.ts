@@ -1,6 +1,6 @@
 /**
- * The tuple in a worker's memory. There is one object for each delivery, since each has its own edge in the tree. The values are shared.
- * Ids have 64 bits, held as two 32-bit integers.
+ * The tuple in a worker's memory. There is one object for each delivery, since each has its own edge in the tree.
+ * The values are shared. Ids have 64 bits, held as two 32-bit integers.
  */
 import type { Text } from "../../platform/i18n/index.ts";
 import { type Fields, isTick, NamedValues, type Tuple } from "../topology/index.ts";
@@ -8,9 +8,9 @@ import type { StreamInfo } from "./plan.ts";
 import { isMarked } from "./root-mark.ts";
 
 /**
- * The root of a tree in this worker. All its tuples here share it. XORs for the acker gather in it and are sent once a turn, folded into
- * one. In Storm an edge is sent together with the ack of the tuple that it is anchored to. Here it may be sent earlier. This closes no tree
- * too early, because the edge of that tuple itself is not acked yet.
+ * The root of a tree in this worker. All its tuples here share it. XORs for the acker gather in it and are sent once
+ * a turn, folded into one. In Storm an edge is sent together with the ack of the tuple that it is anchored to.
+ * Here it may be sent earlier. This closes no tree too early, because the edge of that tuple itself is not acked yet.
  */
 export class Root {
   readonly hi: number;
@@ -18,9 +18,9 @@ export class Root {
   /** True means that a tracer reports the steps of this tree. */
   readonly isMarked: boolean;
   /**
-   * True means that its tuples descend from one that was anchored after the anchor's ack. The acker does not expect their acks, so the tree
-   * completes only if all other acks come first, as in Storm. Therefore these tuples have a root of their own, and their acks are not
-   * folded.
+   * True means that its tuples descend from one that was anchored after the anchor's ack.
+   * The acker does not expect their acks, so the tree completes only if all other acks come first, as in Storm.
+   * Therefore these tuples have a root of their own, and their acks are not folded.
    */
   readonly isLate: boolean;
   xorHi = 0;
@@ -48,7 +48,10 @@ export class Root {
   }
 }
 
-/** The high half of the edge of each tuple whose root `isLate`. It tells other workers so. Another edge with it only costs a message. */
+/**
+ * The high half of the edge of each tuple whose root `isLate`. It tells other workers so.
+ * Another edge with it only costs a message.
+ */
 export const lateEdgeHi = 0;
 
 /** A further tree of the tuple, beyond its first. */
@@ -61,8 +64,9 @@ export interface ExtraAnchor {
 export interface TaskTuple extends Omit<NamedValues, "values" | "getFields"> {}
 
 /**
- * A worker makes millions of these in a second, so the constructor does all the work. The fields are only declared, and the class gets the
- * methods of `NamedValues` without `extends`: V8 does not inline `super()` inside a `try`. A word count gains about 6 % by it.
+ * A worker makes millions of these in a second, so the constructor does all the work. The fields are only declared,
+ * and the class gets the methods of `NamedValues` without `extends`: V8 does not inline `super()` inside a `try`.
+ * A word count gains about 6 % by it.
  */
 // biome-ignore lint/suspicious/noUnsafeDeclarationMerging: the statement below the class supplies the interface's methods.
 export class TaskTuple implements Tuple {

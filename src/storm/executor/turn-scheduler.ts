@@ -1,6 +1,6 @@
 /**
- * Runs one turn of a worker. The executors step one after the other, spouts first and then by depth, until there is nothing to do or I/O
- * has to be served. Then the tuples for other workers are sent.
+ * Runs one turn of a worker. The executors step one after the other, spouts first and then by depth,
+ * until there is nothing to do or I/O has to be served. Then the tuples for other workers are sent.
  */
 import type { Clock } from "../../runtime/index.ts";
 import type { AckBatcher } from "./ack-batcher.ts";
@@ -13,13 +13,14 @@ const stepTuplesMax = 1024;
 const turnMsMax = 2;
 const turnStepsMax = 64;
 /**
- * The maximum time of a turn that has tuples for other workers. These wait for the end of the turn. With a longer turn and a limit on
- * pending tuples, workers would take turns instead of working together. Shorter turns make more frames, and each frame costs some 20 µs.
+ * The maximum time of a turn that has tuples for other workers. These wait for the end of the turn.
+ * With a longer turn and a limit on pending tuples, workers would take turns instead of working together.
+ * Shorter turns make more frames, and each frame costs some 20 µs.
  */
 const sendingTurnMsMax = 0.5;
 /**
- * The maximum number of times that executors go on between two turns. Their time is limited too, but that limit does not work when a test's
- * clock stands still.
+ * The maximum number of times that executors go on between two turns.
+ * Their time is limited too, but that limit does not work when a test's clock stands still.
  */
 const resumesMax = 4096;
 
@@ -72,8 +73,8 @@ export class TurnScheduler {
   }
 
   /**
-   * Called when an asynchronous bolt has answered. If its next tuple waited for the next turn, each tuple would cost a turn. But I/O must
-   * be served as often as after a turn.
+   * Called when an asynchronous bolt has answered. If its next tuple waited for the next turn, each tuple would cost
+   * a turn. But I/O must be served as often as after a turn.
    */
   resume(executor: Pick<BoltExecutor, "step">): void {
     if (this.#ended || this.#resumes++ >= resumesMax) return;

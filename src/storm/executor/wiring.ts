@@ -78,8 +78,8 @@ export class Wiring {
   }
 
   /**
-   * Makes each executor wait for the queues that it feeds, except on cycles. Returns the executors here that feed a task of another worker,
-   * by task id.
+   * Makes each executor wait for the queues that it feeds, except on cycles.
+   * Returns the executors here that feed a task of another worker, by task id.
    */
   connectBackpressure(executors: readonly Executor[]): Map<number, Executor[]> {
     const feeders = new Map<number, Executor[]>();
@@ -101,7 +101,10 @@ export class Wiring {
     return targets;
   }
 
-  /** All tasks of a component share a route. Otherwise thousands of tasks that feed thousands would hold millions of targets. */
+  /**
+   * All tasks of a component share a route.
+   * Otherwise thousands of tasks that feed thousands would hold millions of targets.
+   */
   #getSharedRoute(name: string, make: () => Route): Route {
     const route = this.#shared.get(name) ?? make();
     this.#shared.set(name, route);

@@ -43,8 +43,8 @@ export function assemble(
 }
 
 /**
- * Returns the part or stream that gives the same error when it is tried alone, with a spout that is surely valid. Returns null if the error
- * needs several of them.
+ * Returns the part or stream that gives the same error when it is tried alone, with a spout that is surely valid.
+ * Returns null if the error needs several of them.
  */
 export function findFailingPart(
   parts: readonly Part[],

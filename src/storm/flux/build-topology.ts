@@ -1,4 +1,7 @@
-/** Builds a topology from a definition. It is called for each task, and makes every object anew. Source: Storm's FluxBuilder, 2.8. */
+/**
+ * Builds a topology from a definition. It is called for each task, and makes every object anew.
+ * Source: Storm's FluxBuilder, 2.8.
+ */
 import { isStormLabError, verbatim } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import {
@@ -20,8 +23,8 @@ import { loadFromSource, type SourceResult } from "./topology-source.ts";
 type Built = TopologyDefinition | Promise<TopologyDefinition>;
 
 /**
- * Throws SL-FLUX-FILE, SL-FLUX-CLASS, SL-TOPOLOGY-NAME and the errors of `createTopology`, each with its line. It also throws what user
- * code throws.
+ * Throws SL-FLUX-FILE, SL-FLUX-CLASS, SL-TOPOLOGY-NAME and the errors of `createTopology`, each with its line.
+ * It also throws what user code throws.
  */
 export function buildTopology({ definition, locations, warnings }: FluxTopology, modules: ModulesExports): Built {
   const maker = new ObjectFactory(modules, locations);
@@ -139,7 +142,10 @@ function checkEnds(stream: StreamDef, parts: readonly Part[], locations: SourceL
     );
 }
 
-/** Storm's own BaseWorkerHook does nothing, so it is permitted. Any other hook would do something, and storm-lab's workers call none. */
+/**
+ * Storm's own BaseWorkerHook does nothing, so it is permitted.
+ * Any other hook would do something, and storm-lab's workers call none.
+ */
 function refuseHooks({ workerHooks = [] }: TopologyDef, locations: SourceLocations): void {
   const hook = workerHooks.find(({ className }) => className !== "org.apache.storm.hooks.BaseWorkerHook");
   if (hook === undefined) return;

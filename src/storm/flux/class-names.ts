@@ -1,4 +1,7 @@
-/** Reads class names such as `./bolts.ts#WordCount`: a class of a module, with the module's path relative to the file that names it. */
+/**
+ * Reads class names such as `./bolts.ts#WordCount`: a class of a module, with the module's path relative to
+ * the file that names it.
+ */
 import { relative, resolve } from "../../platform/base/paths.ts";
 
 export interface ModuleClass {

@@ -1,11 +1,17 @@
-/** The types of a Flux definition, with Flux's own keys. Source: Storm's flux-core, the classes of `org.apache.storm.flux.model`, 2.8. */
+/**
+ * The types of a Flux definition, with Flux's own keys.
+ * Source: Storm's flux-core, the classes of `org.apache.storm.flux.model`, 2.8.
+ */
 import type { Conf } from "../topology/index.ts";
 
-/** Says how an object is made: by its constructor or a static method. Then its properties are set and its methods are called. */
+/**
+ * Says how an object is made: by its constructor or a static method.
+ * Then its properties are set and its methods are called.
+ */
 export interface ObjectDef {
   /**
-   * A Java class that storm-lab also has, or `./file.ts#Name`. Once the file is read, the path is relative to the directory of the
-   * topology's own file.
+   * A Java class that storm-lab also has, or `./file.ts#Name`.
+   * Once the file is read, the path is relative to the directory of the topology's own file.
    */
   readonly className: string;
   /** An element `{ ref: ID }` or `{ reflist: [ID, …] }` stands for components. */

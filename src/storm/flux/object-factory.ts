@@ -1,4 +1,7 @@
-/** Makes objects from their definitions, as Flux does. Source: Storm's FluxBuilder (buildObject, applyProperties and others), 2.8. */
+/**
+ * Makes objects from their definitions, as Flux does.
+ * Source: Storm's FluxBuilder (buildObject, applyProperties and others), 2.8.
+ */
 import { findNearest, verbatim } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { parseModuleClass } from "./class-names.ts";

@@ -180,7 +180,10 @@ function describeDuplicateId(location: string, id: string): Problem {
   };
 }
 
-/** Returns one warning for each key that is probably misspelt. Throws SL-CONF-VALUE if a key has a value that is not permitted. */
+/**
+ * Returns one warning for each key that is probably misspelt.
+ * Throws SL-CONF-VALUE if a key has a value that is not permitted.
+ */
 function listConfWarnings({ config = {}, spouts = [], bolts = [] }: TopologyDef, locations: SourceLocations): Text[] {
   const confs: Conf[] = [config, ...[...spouts, ...bolts].map((vertex) => vertex.config ?? {})];
   return confs.flatMap((conf) =>

@@ -17,7 +17,10 @@ export interface FluxFile {
   readonly args: readonly string[];
   /** An absolute path. */
   readonly workingDirectory: string;
-  /** True means that `formatResolvedYaml` has made the file. Then nothing in it is a variable, and its lines are not the user's. */
+  /**
+   * True means that `formatResolvedYaml` has made the file.
+   * Then nothing in it is a variable, and its lines are not the user's.
+   */
   readonly isResolved: boolean;
   /** Gets the path of each included file, and of the file of the variables, before it is read. Default: nobody. */
   readonly onRead?: (path: string) => void;
@@ -79,8 +82,8 @@ async function readOne(files: Files, path: string): Promise<ReadDefinition> {
 }
 
 /**
- * Finds an included file next to the topology's file, or in the working directory, where Flux looks. A resource of the class path is looked
- * for in the topology's directory and then in each one above it.
+ * Finds an included file next to the topology's file, or in the working directory, where Flux looks.
+ * A resource of the class path is looked for in the topology's directory and then in each one above it.
  */
 async function findIncluded(
   files: Files,
@@ -116,8 +119,8 @@ function includeNotFoundError(location: string, { file, resource = false }: Incl
 }
 
 /**
- * With `override`, the included file wins where both set the same thing. Streams are added. Hooks and topology sources of included files
- * are ignored. Source: Storm's FluxParser.processIncludes and TopologyDef, 2.8.
+ * With `override`, the included file wins where both set the same thing. Streams are added. Hooks and topology sources
+ * of included files are ignored. Source: Storm's FluxParser.processIncludes and TopologyDef, 2.8.
  */
 function merge(into: TopologyDef, included: TopologyDef, override: boolean): TopologyDef {
   const name = override ? (included.name ?? into.name) : (into.name ?? included.name);

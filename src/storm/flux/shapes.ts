@@ -1,6 +1,6 @@
 /**
- * Checks and converts the value of each key. The wanted type decides, like in Flux: `"2"` becomes a number where a number is wanted, and 2
- * becomes a text where a text is wanted. So a variable in quotes works everywhere.
+ * Checks and converts the value of each key. The wanted type decides, like in Flux: `"2"` becomes a number where a
+ * number is wanted, and 2 becomes a text where a text is wanted. So a variable in quotes works everywhere.
  */
 import { findNearest, isRecord, padLatinStart, truncateText, writeJson } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";

@@ -1,6 +1,7 @@
 /**
- * Handles `topologySource`: code that makes the whole topology and gets its name and conf from the YAML file. It is an object with a method
- * `getTopology(config)`, as in Flux, or a topology module such as `./topology.ts`, whose function gets the `constructorArgs`.
+ * Handles `topologySource`: code that makes the whole topology and gets its name and conf from the YAML file.
+ * It is an object with a method `getTopology(config)`, as in Flux, or a topology module such as `./topology.ts`,
+ * whose function gets the `constructorArgs`.
  */
 import { verbatim } from "../../platform/base/index.ts";
 import type { StormTopology, TopologyDefinition, TopologyFunction } from "../topology/index.ts";

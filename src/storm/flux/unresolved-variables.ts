@@ -1,6 +1,6 @@
 /**
- * Handles variables without a value. With a filter they stay in the text, with a warning, as in Storm: `${HOME}` may be meant for a shell.
- * Without a filter nothing could have replaced them, so this is an error, also as in Storm.
+ * Handles variables without a value. With a filter they stay in the text, with a warning, as in Storm: `${HOME}` may be
+ * meant for a shell. Without a filter nothing could have replaced them, so this is an error, also as in Storm.
  */
 
 import type { StormLabError } from "../../platform/base/index.ts";
@@ -10,7 +10,10 @@ import { fluxVariableError } from "./flux-errors.ts";
 import type { Locate } from "./source-locations.ts";
 import { listVariables, type VariableSources } from "./variables.ts";
 
-/** Returns a warning for each variable that is part of a value. Variables in comments do not matter. Throws SL-FLUX-VARIABLE. */
+/**
+ * Returns a warning for each variable that is part of a value. Variables in comments do not matter.
+ * Throws SL-FLUX-VARIABLE.
+ */
 export function checkUnresolvedVariables(
   value: unknown,
   left: ReadonlySet<string>,

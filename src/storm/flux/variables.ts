@@ -1,6 +1,6 @@
 /**
- * Property substitution replaces `${key}` in a Flux file before it is read as YAML, so that a value may be a list. Source: Storm's
- * FluxParser, 2.8. Storm replaces one variable in a line, and storm-lab replaces all.
+ * Property substitution replaces `${key}` in a Flux file before it is read as YAML, so that a value may be a list.
+ * Source: Storm's FluxParser, 2.8. Storm replaces one variable in a line, and storm-lab replaces all.
  */
 import { pushAll } from "../../platform/base/index.ts";
 

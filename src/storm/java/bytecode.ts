@@ -1,4 +1,7 @@
-/** Finds this machine's Java for a jar, and refuses a jar that was compiled for a newer Java than the one that has to run it. */
+/**
+ * Finds this machine's Java for a jar, and refuses a jar that was compiled for a newer Java than the
+ * one that has to run it.
+ */
 
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
@@ -8,8 +11,8 @@ import type { JarClasses } from "./jar-classes.ts";
 import { requireJava } from "./jvm.ts";
 
 /**
- * Returns the path of `java`. `jars`: the classes of each jar, by its path. `onNodes`: the oldest Java that may run a worker; null: it is
- * unknown, or no node takes part. Throws SL-JAR-JAVA and SL-APACHE-JAVA.
+ * Returns the path of `java`. `jars`: the classes of each jar, by its path. `onNodes`: the oldest Java that may run a
+ * worker; null: it is unknown, or no node takes part. Throws SL-JAR-JAVA and SL-APACHE-JAVA.
  */
 export async function findCompatibleJava(
   runtime: Runtime,

@@ -124,7 +124,9 @@ async function dump(runtime: Runtime, options: ClassArchiveOptions, archive: str
   if (!(await publishDump(runtime, options, archive))) throw new Error(`see ${work}/log`);
 }
 
-/** Returns false if there is no whole dump. Java checks an archive's checksums only on request, so that is done here. */
+/**
+ * Returns false if there is no whole dump. Java checks an archive's checksums only on request, so that is done here.
+ */
 async function publishDump(runtime: Runtime, options: ClassArchiveOptions, archive: string): Promise<boolean> {
   const { fs, random } = runtime;
   const work = `${archive}.work`;

@@ -20,7 +20,10 @@ export interface JarOptions {
   readonly argv: readonly string[];
   /** Further jars for the program and the workers, as absolute paths. Default: none. */
   readonly jars?: readonly string[];
-  /** Apache Storm's folder, archive or version. Absent or empty: the cluster's version, or storm-lab's default without a cluster. */
+  /**
+   * Apache Storm's folder, archive or version. Absent or empty:
+   * the cluster's version, or storm-lab's default without a cluster.
+   */
   readonly stormHome?: string | undefined;
   /** The folder in which `main` runs, an absolute path. Absent or null: this process's own. */
   readonly workingFolder?: string | null;
@@ -41,7 +44,10 @@ export type LinkEvent =
   | { readonly type: "librariesDownloadStarted"; readonly coordinates: readonly string[] }
   /** The program starts, although something about its jar is wrong. */
   | { readonly type: "jarWarning"; readonly text: Text }
-  /** The program is for Storm 0.x or 1.x, and gets its behaviour. `builtFor` is null if the jar does not name the version. */
+  /**
+   * The program is for Storm 0.x or 1.x, and gets its behaviour.
+   * `builtFor` is null if the jar does not name the version.
+   */
   | { readonly type: "oldStormDetected"; readonly builtFor: string | null };
 
 /** What happens before the program starts. */

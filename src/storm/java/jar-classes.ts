@@ -1,4 +1,7 @@
-/** Lists the classes in a jar with the Java that each needs. It reads piece by piece, since jars of Java topologies are large. */
+/**
+ * Lists the classes in a jar with the Java that each needs.
+ * It reads piece by piece, since jars of Java topologies are large.
+ */
 
 import { exitCodes, type StormLabError } from "../../platform/base/index.ts";
 import {
@@ -18,9 +21,13 @@ const classStartBytes = 1024;
 /** A class begins with its signature; its major version is that of its Java plus 44. Source: JVM specification, 4.1. */
 const classFile = { signature: 0xcafebabe, majorOffset: 44 } as const;
 const classSuffix = ".class";
-/** Java takes classes from `META-INF/versions/N` only from version N on, and reads no `module-info` on the class path. */
+/**
+ * Java takes classes from `META-INF/versions/N` only from version N on, and reads no `module-info` on the class path.
+ */
 const notLoaded = /^META-INF\/|(^|\/)module-info\.class$/;
-/** So much is read at once. One piece holds the longest header with its name and extra field, and the start of a class. */
+/**
+ * So much is read at once. One piece holds the longest header with its name and extra field, and the start of a class.
+ */
 const chunk = { bytes: 4 * 1024 * 1024, entryBytesMax: zipHeaderBytesMax + classStartBytes } as const;
 
 /** The oldest Java that runs each class, by full names: `org.example.WordCount` → 17. 0: the class does not tell. */

@@ -16,7 +16,10 @@ import { fluxMainClass } from "./link/flux.ts";
 
 export type JarCommand = "submit" | "local" | "check" | "run";
 
-/** Returns the class that the user names. `rest`: the command's arguments after the jar. Throws SL-JAR-CLASS if there is none. */
+/**
+ * Returns the class that the user names. `rest`: the command's arguments after the jar.
+ * Throws SL-JAR-CLASS if there is none.
+ */
 export function requireClass(
   command: JarCommand,
   jar: string,
@@ -27,8 +30,8 @@ export function requireClass(
   if (mainClass === undefined || mainClass.startsWith("-")) throw classNotFoundError(command, jar, rest, classes);
   if (classes.has(mainClass) || mainClass === fluxMainClass) return mainClass;
   const hasPackage = mainClass.includes(".");
-  // A word such as word-count is the topology's name, even if a bolt's class has a similar one. Without a class to put before it, the
-  // similar one is the better guess.
+  // A word such as word-count is the topology's name, even if a bolt's class has a similar one.
+  // Without a class to put before it, the similar one is the better guess.
   const looksLikeName = !/^[A-Z]/.test(mainClass) && guessMainClass(classes) !== undefined;
   const isArgument = !hasPackage && (looksLikeName || suggestClass(mainClass, classes) === undefined);
   if (isArgument) throw classNotFoundError(command, jar, rest, classes);

@@ -10,13 +10,17 @@ export interface JavaException {
   readonly frames: readonly string[];
 }
 
-/** Thrift's exceptions print no package, and their fields in brackets: `AlreadyAliveException(msg:words is already active)`. */
+/**
+ * Thrift's exceptions print no package, and their fields
+ * in brackets: `AlreadyAliveException(msg:words is already active)`.
+ */
 const headLine =
   /^(?:Caused by: |Exception in thread "[^"]*" )?(?:(?:[a-z]\w*\.)+([\w$]*(?:Exception|Error))(?:: (.*))?|(\w+Exception)\(msg:(.*)\))$/;
 const frameLine = /^\s+at (?:[\w.]+\/)?(\S+\(.*?\))/;
 
 /**
- * Returns the first exception in `text`, followed by its causes. The last one is the original cause. Returns none if there is no exception.
+ * Returns the first exception in `text`, followed by its causes. The last one is the original cause.
+ * Returns none if there is no exception.
  *
  * @example
  * readJavaException("java.lang.IllegalStateException: closed\n\tat Main.main(Main.java:3)")[0]?.type;

@@ -11,7 +11,10 @@ export function parseJavaOptions(text: unknown): string[] {
   return options.map((option) => option.replaceAll(/"([^"]*)"|'([^']*)'/g, "$1$2"));
 }
 
-/** Returns the Java of `facts`. Throws SL-APACHE-JAVA if it is missing, or older than `needed`: by default, what its Storm needs. */
+/**
+ * Returns the Java of `facts`. Throws SL-APACHE-JAVA if it is missing, or older than `needed`: by default,
+ * what its Storm needs.
+ */
 export async function requireJava(
   runtime: Runtime,
   { java, javaNeeded }: JavaFacts,

@@ -36,7 +36,10 @@ const refusedNames = [
   /^Topology with name `(.+)` already exists/,
   /^(\S+) is already (?:active|alive)/,
 ];
-/** A link error that is about a member of Storm's, or about one of its interfaces. Any method may have a parameter of Storm's. */
+/**
+ * A link error that is about a member of Storm's, or about one of its interfaces.
+ * Any method may have a parameter of Storm's.
+ */
 const stormMember = /(^|[' ])org[./]apache[./]storm[\w$./]+\(|(interface|class|Class) org\.apache\.storm\./;
 const localCluster = /org[./]apache[./]storm[./]LocalCluster\b/;
 /** Frames of Java itself, of Storm and its Kryo, of the launcher, of the bridge and of a check. */
@@ -54,8 +57,8 @@ export class ErrorOutput {
 }
 
 /**
- * Returns SL-JAR-FAILED. `code` is null if a signal ended the program. `errors` is the text of its `ErrorOutput`. `need`: the first one in
- * all of its output.
+ * Returns SL-JAR-FAILED. `code` is null if a signal ended the program. `errors` is the text of its `ErrorOutput`.
+ * `need`: the first one in all of its output.
  */
 export function programFailedError(
   run: ProgramRun,
@@ -119,7 +122,10 @@ function isThrownInStorm(chain: readonly JavaException[]): boolean {
   return chain.some(({ frames }) => frames.some((frame) => frame.startsWith("org.apache.storm.")));
 }
 
-/** Returns the exception of `main`, or else of the first failed task, or else Storm's reason to halt. Others were only logged. */
+/**
+ * Returns the exception of `main`, or else of the first failed task, or else Storm's reason to halt.
+ * Others were only logged.
+ */
 function readFatalException(errors: string): JavaException[] {
   if (errors.startsWith(mainFailed)) return readJavaException(errors);
   const start = [taskFailed, slotFailed, threadFailed, stormHalted]

@@ -1,6 +1,6 @@
 /**
- * Explains the exceptions of programs that Storm 1 ran. storm-lab gives code the old behaviour if it can tell that the code is old; these
- * are for the rest. This code is pure.
+ * Explains the exceptions of programs that Storm 1 ran. storm-lab gives code the old behaviour if it can tell that the
+ * code is old; these are for the rest. This code is pure.
  */
 import type { Text } from "../../platform/i18n/index.ts";
 import type { JavaException } from "./java-exception.ts";

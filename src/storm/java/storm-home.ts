@@ -46,7 +46,10 @@ export async function installStorm(
   return { home, version: version ?? (await readStormVersion(runtime, home)) };
 }
 
-/** Returns the path of Storm 1's own jar, which is only for the compiler. Downloads it if it is missing. Throws SL-APACHE-MAVEN. */
+/**
+ * Returns the path of Storm 1's own jar, which is only for the compiler. Downloads it if it is missing.
+ * Throws SL-APACHE-MAVEN.
+ */
 export async function installStorm1(context: JavaContext<StormInstallEvent>): Promise<string> {
   const software = resolveStorm(context.labHome, storm1Version);
   await installIfMissing(context, software);
@@ -74,7 +77,10 @@ export async function installIfMissing(
   onEvent({ type: "stormInstallFinished" });
 }
 
-/** Stores Apache Storm in the cluster, once, for the nodes that run Java topologies. `home`: the folder of Storm on this machine. */
+/**
+ * Stores Apache Storm in the cluster, once, for the nodes that run Java topologies.
+ * `home`: the folder of Storm on this machine.
+ */
 export async function uploadStorm(
   context: JavaContext,
   client: NimbusClient,

@@ -1,4 +1,6 @@
-/** Deals executors to workers in turn, by task number, as Storm's default scheduler deals them to a topology's slots. */
+/**
+ * Deals executors to workers in turn, by task number, as Storm's default scheduler deals them to a topology's slots.
+ */
 import { pushAll } from "../../platform/base/index.ts";
 import type { TopologyPlan } from "../executor/index.ts";
 import type { TasksByWorker } from "../worker/index.ts";

@@ -1,5 +1,6 @@
 /**
- * Runs a topology with mocked spouts to its end, and returns what every component has emitted. With it, a bolt's test needs five lines.
+ * Runs a topology with mocked spouts to its end, and returns what every component has emitted.
+ * With it, a bolt's test needs five lines.
  * Source: Storm's `Testing.completeTopology`.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
@@ -33,15 +34,18 @@ export type MockedTuple =
 /** What `completeTopology` emits, and how long it may take. */
 export interface CompleteTopologyOptions {
   /**
-   * The tuples that each spout emits instead of its own, by spout id. They are emitted in order and tracked, and again when they fail.
-   * Other spouts run as they are.
+   * The tuples that each spout emits instead of its own, by spout id.
+   * They are emitted in order and tracked, and again when they fail. Other spouts run as they are.
    */
   readonly mockSources: Readonly<Record<string, readonly MockedTuple[]>>;
   /** The topology's conf. A key that is not set keeps its default. */
   readonly conf?: ConfLike;
   /** Default: the real world. */
   readonly runtime?: Runtime;
-  /** The milliseconds that the run may take before SL-DEADLINE is thrown. Default: 30,000 times `STORM_LAB_TIMEOUT_FACTOR`. */
+  /**
+   * The milliseconds that the run may take before SL-DEADLINE is thrown.
+   * Default: 30,000 times `STORM_LAB_TIMEOUT_FACTOR`.
+   */
   readonly deadlineMs?: number;
 }
 
@@ -64,8 +68,8 @@ export interface CompletedTopology {
 }
 
 /**
- * Runs a topology with mocked spouts to its end, and returns what its components have emitted. Throws SL-MOCK-SOURCE, SL-DEADLINE and
- * errors of user code.
+ * Runs a topology with mocked spouts to its end, and returns what its components have emitted.
+ * Throws SL-MOCK-SOURCE, SL-DEADLINE and errors of user code.
  *
  * @example
  * const builder = new TopologyBuilder();

@@ -1,20 +1,24 @@
 /**
- * Decides when a local run has nothing left to do. That is so when every worker is quiet, everything that was sent has been received, and a
- * second look finds the same counters: then no tuple was under way between the looks (Mattern's four counters). Some components, such as
- * windows, hold tuples until others come. They are told that none will come, those nearest to the spouts first, since they may send tuples
- * to the others. Bolts with ticks get a last one in the same order.
+ * Decides when a local run has nothing left to do. That is so when every worker is quiet, everything that was
+ * sent has been received, and a second look finds the same counters: then no tuple was under way between the looks
+ * (Mattern's four counters). Some components, such as windows, hold tuples until others come.
+ * They are told that none will come, those nearest to the spouts first, since they may send tuples to the others.
+ * Bolts with ticks get a last one in the same order.
  */
 import { findMin } from "../../platform/base/index.ts";
 import type { LocalProgress } from "../worker/index.ts";
 
 /**
- * `over`: the run has ended. `keptAt`: components at this depth must release the tuples that they hold. `tickAt`: bolts at this depth must
- * get their last tick.
+ * `over`: the run has ended. `keptAt`: components at this depth must release the tuples that they hold.
+ * `tickAt`: bolts at this depth must get their last tick.
  */
 export type CompletionState = "over" | { readonly keptAt: number } | { readonly tickAt: number };
 
 export interface CompletionSettings {
-  /** True means that the run is stopped at its end, so bolts with ticks get a last one before. Default: false; ticks go on. */
+  /**
+   * True means that the run is stopped at its end, so bolts with ticks get a last one before.
+   * Default: false; ticks go on.
+   */
   readonly sendsLastTicks?: boolean;
 }
 
@@ -44,7 +48,8 @@ function computeState(progress: readonly LocalProgress[], sendsLastTicks: boolea
   const isQuiet = progress.every((worker) => worker.quiet);
   const keptAt = findMin(progress.flatMap((worker) => worker.keptAt ?? []));
   const tickAt = findMin(progress.flatMap((worker) => worker.tickAt ?? []));
-  // Other pending tuples may still be replayed, or a bolt acks them later from a timer. A tick now would not be the last.
+  // Other pending tuples may still be replayed, or a bolt acks them later from a timer.
+  // A tick now would not be the last.
   const isAtEnd = isQuiet || Number.isFinite(keptAt) || progress.some((worker) => worker.waitsForTick);
   if (sendsLastTicks && isAtEnd && Number.isFinite(tickAt) && tickAt <= keptAt) return { tickAt };
   if (isQuiet) return "over";

@@ -1,4 +1,6 @@
-/** Runs a topology whose workers are all in this process, for LocalCluster and for `storm-lab local` with one worker. */
+/**
+ * Runs a topology whose workers are all in this process, for LocalCluster and for `storm-lab local` with one worker.
+ */
 import { must, type StormLabError } from "../../platform/base/index.ts";
 import { type Runtime, Scope, type Timer } from "../../runtime/index.ts";
 import { type ComponentFailure, planTopology, type TaskScope } from "../executor/index.ts";
@@ -33,7 +35,9 @@ export interface InProcessOptions extends CompletionSettings {
   readonly threads?: ThreadOptions;
   /** True means that the topology never completes, since more input may come. Default: false. */
   readonly stays?: boolean;
-  /** Gets reported errors and problems between workers; the topology goes on. An error that ends it rejects `completed`. */
+  /**
+   * Gets reported errors and problems between workers; the topology goes on. An error that ends it rejects `completed`.
+   */
   readonly onError?: (error: StormLabError) => void;
 }
 
@@ -41,8 +45,8 @@ const completionPollMs = 10;
 
 export class InProcessTopology {
   /**
-   * Resolves when every spout is exhausted and nothing is pending or queued. Rejects when user code has failed. Never settles after
-   * `stop`.
+   * Resolves when every spout is exhausted and nothing is pending or queued. Rejects when user code has failed.
+   * Never settles after `stop`.
    */
   readonly completed: Promise<void>;
   /** An error of user code that came after `completed` had settled, or during `stop`. */
@@ -136,7 +140,10 @@ export class InProcessTopology {
     return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
   }
 
-  /** Works like `report`, after the further threads have answered. `entriesMax`: the most entries of a task's large value. */
+  /**
+   * Works like `report`, after the further threads have answered.
+   * `entriesMax`: the most entries of a task's large value.
+   */
   async gatherReport(results: boolean, entriesMax = Number.POSITIVE_INFINITY): Promise<TopologyReport> {
     if (!results) {
       for (const worker of this.#workers) await worker.gather();
@@ -151,7 +158,10 @@ export class InProcessTopology {
     return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
   }
 
-  /** Warns when the memory gets short, and ends the topology when it is full. Only for one worker that has the process to itself. */
+  /**
+   * Warns when the memory gets short, and ends the topology when it is full.
+   * Only for one worker that has the process to itself.
+   */
   watchMemory(limitMb: number | null): Timer {
     const { runtime, onError } = this.#options;
     return watchMemory({

@@ -58,8 +58,8 @@ export class LocalCluster implements AsyncDisposable {
   }
 
   /**
-   * Runs the topology until it is killed. The conf's `topology.workers` (default 1) sets the number of logical workers. Throws
-   * SL-TOPOLOGY-NAME, SL-TOPOLOGY-EXISTS and SL-CONF-VALUE.
+   * Runs the topology until it is killed. The conf's `topology.workers` (default 1) sets the number of logical workers.
+   * Throws SL-TOPOLOGY-NAME, SL-TOPOLOGY-EXISTS and SL-CONF-VALUE.
    */
   async submitTopology(name: string, conf: ConfLike | null, topology: StormTopology): Promise<LocalTopology> {
     validateTopologyName(name);
@@ -94,8 +94,8 @@ export class LocalCluster implements AsyncDisposable {
   }
 
   /**
-   * Waits until `exhausted()` of every spout task has returned true and nothing is pending or queued. `deadlineMs`: default 60,000 times
-   * `STORM_LAB_TIMEOUT_FACTOR`. Throws SL-TOPOLOGY-UNKNOWN, SL-DEADLINE and errors of user code.
+   * Waits until `exhausted()` of every spout task has returned true and nothing is pending or queued. `deadlineMs`:
+   * default 60,000 times `STORM_LAB_TIMEOUT_FACTOR`. Throws SL-TOPOLOGY-UNKNOWN, SL-DEADLINE and errors of user code.
    */
   async waitForCompletion(name: string, deadlineMs?: number): Promise<TopologyReport> {
     const topology = this.#getRunning(name);

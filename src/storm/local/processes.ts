@@ -100,8 +100,8 @@ export class ProcessesTopology {
   }
 
   /**
-   * With `results`, the answer is as large as the topology makes it; otherwise it has only counters. A worker that is busy in one long
-   * `execute` is left out after a while, and `onError` hears of it.
+   * With `results`, the answer is as large as the topology makes it; otherwise it has only counters.
+   * A worker that is busy in one long `execute` is left out after a while, and `onError` hears of it.
    */
   async report(results: boolean, entriesMax = Number.POSITIVE_INFINITY): Promise<TopologyReport> {
     const { runtime, onError } = this.#options;

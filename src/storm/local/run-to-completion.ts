@@ -1,4 +1,7 @@
-/** Takes a loaded run through its life: it opens the components, waits for the end or an interruption, reports, and closes them. */
+/**
+ * Takes a loaded run through its life: it opens the components, waits for the end or an interruption,
+ * reports, and closes them.
+ */
 import type { StormLabError } from "../../platform/base/index.ts";
 import { type Runtime, type Timer, waitForAbort } from "../../runtime/index.ts";
 import type { TopologyReport } from "../worker/index.ts";

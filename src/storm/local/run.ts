@@ -65,15 +65,15 @@ export interface LocalRun {
   /** Describes what `open` waits for. */
   describePending(): Text;
   /**
-   * Reading `results` takes longer the more the topology has published. Without them they are empty. `entriesMax`: the most entries of a
-   * task's large value. Default: all.
+   * Reading `results` takes longer the more the topology has published. Without them they are empty.
+   * `entriesMax`: the most entries of a task's large value. Default: all.
    */
   report(results: boolean, entriesMax?: number): TopologyReport | Promise<TopologyReport>;
   /** Ends the run with an error of user code that nobody has caught, as if a component had thrown it. */
   fail(error: StormLabError): void;
   /**
-   * May be called at any time and repeatedly. Closes what was opened, and waits a few seconds at most. Returns an error that came
-   * meanwhile, or null.
+   * May be called at any time and repeatedly. Closes what was opened, and waits a few seconds at most.
+   * Returns an error that came meanwhile, or null.
    */
   stop(): Promise<StormLabError | null>;
 }

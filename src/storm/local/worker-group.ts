@@ -47,7 +47,10 @@ export class WorkerGroup<Remote extends ConnectableWorker, Local extends object>
     this.#scope = new Scope(options.runtime);
   }
 
-  /** Starts these workers, and connects them with each other and with those that run. `load` returns the address of its worker. */
+  /**
+   * Starts these workers, and connects them with each other and with those that run.
+   * `load` returns the address of its worker.
+   */
   async launch(workers: readonly number[], load: Call<Remote, string>): Promise<void> {
     await Promise.all(workers.map(async (worker) => this.#addresses.set(worker, await this.spawn(worker, load))));
     const addresses = new Map([...this.#addresses].sort(([a], [b]) => a - b));

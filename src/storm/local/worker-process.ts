@@ -1,4 +1,7 @@
-/** A worker process of a local run. It loads the same module as its parent, runs its share of the tasks, and obeys the parent. */
+/**
+ * A worker process of a local run. It loads the same module as its parent, runs its share of the tasks,
+ * and obeys the parent.
+ */
 import { must, toErrorData } from "../../platform/base/index.ts";
 import { Channel, type ParentChannel, type Runtime, type Timer } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";

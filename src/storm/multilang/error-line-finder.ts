@@ -1,4 +1,6 @@
-/** Finds the line of a process's output that says why it ended. Interpreters write it before, in or after a stack trace. */
+/**
+ * Finds the line of a process's output that says why it ended. Interpreters write it before, in or after a stack trace.
+ */
 
 const nameOfError = /\b\w*(?:Error|Exception|Interrupt)\b/;
 /** When more lines than this follow an error, it was not the reason. */

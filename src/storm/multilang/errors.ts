@@ -251,7 +251,10 @@ export const unknownSerializerError = defineError({
   }),
 });
 
-/** Returns the script's path from the topology's folder. The program runs in `resources`, and its options come before the script. */
+/**
+ * Returns the script's path from the topology's folder.
+ * The program runs in `resources`, and its options come before the script.
+ */
 function getScriptPath({ command: [program = "", ...args] }: ProcessName): string {
   const script = args.find((arg) => !arg.startsWith("-")) ?? program;
   return isAbsolute(script) ? script : join("resources", script);

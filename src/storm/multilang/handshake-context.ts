@@ -1,4 +1,7 @@
-/** Builds the `context` of the handshake, which shell-process.ts sends. Source: TopologyContext.toJSONString of Storm 2.8. */
+/**
+ * Builds the `context` of the handshake, which shell-process.ts sends.
+ * Source: TopologyContext.toJSONString of Storm 2.8.
+ */
 
 import type { HandshakeContext, HandshakeGrouping } from "../../platform/wire/multilang/index.ts";
 import type { GroupingSpec, TopologyContext } from "../topology/index.ts";

@@ -2,8 +2,8 @@
 import type { Tuple } from "../topology/index.ts";
 
 /**
- * This many open tuples keep a process at full speed. With thousands, Storm's adapter for Node makes long lists and becomes ten times
- * slower.
+ * This many open tuples keep a process at full speed.
+ * With thousands, Storm's adapter for Node makes long lists and becomes ten times slower.
  */
 const givenMax = 400;
 

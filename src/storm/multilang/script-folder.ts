@@ -1,7 +1,8 @@
 /**
- * Chooses the folder in which a component's program works. Node reads a `.js` file as the nearest package.json says. On a cluster,
- * `resources` has left its project, so a script in CommonJS runs there whatever the project says. Elsewhere a copy of the folder
- * has the same effect. A project for Maven has its scripts in `multilang/resources`, and gets Storm's Python module from a library.
+ * Chooses the folder in which a component's program works. Node reads a `.js` file as the nearest package.json says.
+ * On a cluster, `resources` has left its project, so a script in CommonJS runs there whatever the project says.
+ * Elsewhere a copy of the folder has the same effect. A project for Maven has its scripts in `multilang/resources`,
+ * and gets Storm's Python module from a library.
  */
 import { basename, dirname, join, resolve } from "../../platform/base/paths.ts";
 import {
@@ -18,7 +19,10 @@ import {
 const pythonModule = "storm.py";
 const importsModule = /^(import storm\b|from storm import\b)/m;
 
-/** `usual`: the folder `resources` beside a topology's file. Returns it, unless it is missing and the project has the other one. */
+/**
+ * `usual`: the folder `resources` beside a topology's file.
+ * Returns it, unless it is missing and the project has the other one.
+ */
 export async function findScriptFolder(fs: FileSystem, usual: string): Promise<string> {
   if ((await fs.stat(usual)) !== null) return usual;
   // A project has its Flux files in its own folder, or in one of these.
@@ -27,7 +31,9 @@ export async function findScriptFolder(fs: FileSystem, usual: string): Promise<s
   return (await fs.stat(folder))?.kind === "directory" ? folder : usual;
 }
 
-/** Returns storm-lab's `storm.py` by its name if a script of the folder imports that module, and the folder lacks it. */
+/**
+ * Returns storm-lab's `storm.py` by its name if a script of the folder imports that module, and the folder lacks it.
+ */
 export async function supplyModules(fs: FileSystem, folder: string): Promise<Map<string, Uint8Array>> {
   const names = await listFolderIfExists(fs, folder);
   if (names.includes(pythonModule) || names.includes("storm")) return new Map();

@@ -22,10 +22,12 @@ import { ShellProcess } from "./shell-process.ts";
 const idleMs = 5000;
 
 /**
- * Gives each tuple to a process and does what the process says. Extend it and declare what the process emits, as in Storm.
+ * Gives each tuple to a process and does what the process says.
+ * Extend it and declare what the process emits, as in Storm.
  *
- * The process works in the folder `resources` beside the topology's file, which travels with it. When the process ends, hangs or breaks the
- * protocol, the worker ends and starts again (SL-MULTILANG-…), and tuples that were not acked are replayed.
+ * The process works in the folder `resources` beside the topology's file, which travels with it.
+ * When the process ends, hangs or breaks the protocol, the worker ends and starts again (SL-MULTILANG-…),
+ * and tuples that were not acked are replayed.
  *
  * @example
  * class SplitSentence extends ShellBolt {
@@ -192,8 +194,9 @@ export class ShellBolt extends BaseRichBolt {
   }
 
   /**
-   * The process has read all its tuples. It need not ack a tick or a tuple that is not tracked, and it may keep others until a tick. So a
-   * local run stops waiting for them: at once if there are ticks, and else when the process has been idle for a while.
+   * The process has read all its tuples. It need not ack a tick or a tuple that is not tracked,
+   * and it may keep others until a tick. So a local run stops waiting for them:
+   * at once if there are ticks, and else when the process has been idle for a while.
    */
   private finishReadTuples(): void {
     const nowMs = this.context.runtime.clock.monotonicMs();

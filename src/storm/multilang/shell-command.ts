@@ -13,7 +13,8 @@ export function createShellCommand(args: readonly string[]): ShellCommand {
 }
 
 /**
- * Returns the form of Storm's ShellComponent, which is all that Thrift can carry. Returns undefined if that form cannot hold this command.
+ * Returns the form of Storm's ShellComponent, which is all that Thrift can carry.
+ * Returns undefined if that form cannot hold this command.
  */
 export function toShellComponent({ args, env, inResources }: ShellCommand): readonly [string, string] | undefined {
   const [command, script, ...more] = args;

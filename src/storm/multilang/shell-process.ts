@@ -1,6 +1,7 @@
 /**
- * Starts the process of one task, greets it, reads its messages and ends it. Source: ShellProcess, ShellBolt and ShellSpout of Storm 2.8.
- * Unlike there, nothing blocks: messages leave once a turn, answers sooner, and a process that reads slowly makes its bolt wait.
+ * Starts the process of one task, greets it, reads its messages and ends it.
+ * Source: ShellProcess, ShellBolt and ShellSpout of Storm 2.8. Unlike there, nothing blocks:
+ * messages leave once a turn, answers sooner, and a process that reads slowly makes its bolt wait.
  */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import {
@@ -36,7 +37,9 @@ export interface ShellListener {
   reportError(error: Error): void;
   /** Gets acks, fails and syncs. */
   onMessage(message: ChildMessage): void;
-  /** Called every second. Returns a text that says what the silent process should do. Returns null if it may be silent. */
+  /**
+   * Called every second. Returns a text that says what the silent process should do. Returns null if it may be silent.
+   */
   checkLiveness(): string | null;
 }
 
@@ -163,7 +166,9 @@ export class ShellProcess {
     if (!this.#pipe.write(this.#writer.take())) this.#drainWaiter = Promise.withResolvers();
   }
 
-  /** Null means that the process takes more. Otherwise it reads too slowly, and the promise resolves when it takes more. */
+  /**
+   * Null means that the process takes more. Otherwise it reads too slowly, and the promise resolves when it takes more.
+   */
   get busy(): Promise<void> | null {
     return this.#drainWaiter !== null && this.#pending >= this.#settings.maxPending ? this.#drainWaiter.promise : null;
   }
@@ -203,8 +208,9 @@ export class ShellProcess {
   }
 
   /**
-   * Records the process's identity, so that whoever ends the worker finds its processes, and does not confuse them with later ones of the
-   * same id. This comes late on purpose: Storm's Python adapter makes the file, empty, after it has sent its id.
+   * Records the process's identity, so that whoever ends the worker finds its processes, and does not confuse
+   * them with later ones of the same id. This comes late on purpose: Storm's Python adapter makes the file, empty,
+   * after it has sent its id.
    */
   #record(pid: number): void {
     const { fs, processes, log } = this.#context.runtime;
@@ -264,8 +270,8 @@ export class ShellProcess {
   }
 
   /**
-   * Adds to the counter with that name. Without a number it adds 1, like Storm's CountShellMetric. Apache Storm ends a component that sends
-   * a metric which its parent has not registered.
+   * Adds to the counter with that name. Without a number it adds 1, like Storm's CountShellMetric.
+   * Apache Storm ends a component that sends a metric which its parent has not registered.
    */
   #count({ name = "unnamed", params }: ChildMessage): void {
     this.#context.registerCounter(name).increment(typeof params === "number" ? params : 1);

@@ -32,7 +32,10 @@ export class ShellSpout extends BaseRichSpout {
   command: ShellCommand;
   private collector!: SpoutOutputCollector;
   private process: ShellProcess | null = null;
-  /** The number of commands without a `sync`. They are only counted, since Storm's JavaScript adapter answers in any order. */
+  /**
+   * The number of commands without a `sync`.
+   * They are only counted, since Storm's JavaScript adapter answers in any order.
+   */
   private unanswered = 0;
   /** Whether the process answers each command; absent: not known yet. */
   private readonly repliesTo = new Map<Command, boolean>();
@@ -123,9 +126,9 @@ export class ShellSpout extends BaseRichSpout {
   }
 
   /**
-   * Storm's JavaScript adapter never answers `activate`, `ack` or `fail` unless its user has written them, and Apache Storm then waits
-   * until the worker is killed. So the first `activate` is sent alone. If it gets no answer within a second, each other command is also
-   * sent alone once.
+   * Storm's JavaScript adapter never answers `activate`, `ack` or `fail` unless its user has written them,
+   * and Apache Storm then waits until the worker is killed. So the first `activate` is sent alone.
+   * If it gets no answer within a second, each other command is also sent alone once.
    */
   private isToBeTried(command: Command): boolean {
     if (command === "next" || this.repliesTo.has(command)) return false;

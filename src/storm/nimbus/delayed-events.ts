@@ -1,6 +1,6 @@
 /**
- * Runs events of topologies after their delays. Only the newest delay of an event and a topology counts. All delays end with the nimbus's
- * term.
+ * Runs events of topologies after their delays. Only the newest delay of an event and a topology counts.
+ * All delays end with the nimbus's term.
  */
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { TopologyEvent } from "./topology-states.ts";

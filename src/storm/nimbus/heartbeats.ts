@@ -1,7 +1,7 @@
 /**
- * Decides which executors are alive, from the heartbeats that supervisors and workers send over Thrift. Nimbus uses its own clock from the
- * moment a heartbeat arrives, so a wrong clock on a worker does no harm. Source: HeartbeatCache of Storm 2.8, and the rules of
- * nimbus.task.timeout.secs and nimbus.task.launch.secs.
+ * Decides which executors are alive, from the heartbeats that supervisors and workers send over Thrift.
+ * Nimbus uses its own clock from the moment a heartbeat arrives, so a wrong clock on a worker does no harm.
+ * Source: HeartbeatCache of Storm 2.8, and the rules of nimbus.task.timeout.secs and nimbus.task.launch.secs.
  */
 
 import type { Assignment, SupervisorWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
@@ -40,8 +40,9 @@ export class HeartbeatCache {
   }
 
   /**
-   * Call it when nimbus has started and reached ZooKeeper. The whole cluster may be starting, one host after the other. So executors that
-   * were assigned earlier get the time of a launch for their first heartbeat, and stay where they were.
+   * Call it when nimbus has started and reached ZooKeeper. The whole cluster may be starting, one host after the other.
+   * So executors that were assigned earlier get the time of a launch for their first heartbeat,
+   * and stay where they were.
    */
   recordStart(): void {
     this.#start = { monotonicMs: this.#clock.monotonicMs(), secs: Math.floor(this.#clock.nowMs() / 1000) };
@@ -66,8 +67,8 @@ export class HeartbeatCache {
   }
 
   /**
-   * Returns the executors that are alive. An executor without a start time in the assignment is not placed, and so not alive. `present`:
-   * the supervisors that can launch workers. Nobody waits for another one to launch a worker.
+   * Returns the executors that are alive. An executor without a start time in the assignment is not placed, and so
+   * not alive. `present`: the supervisors that can launch workers. Nobody waits for another one to launch a worker.
    */
   findAlive(
     id: string,

@@ -1,4 +1,7 @@
-/** Remembers which topologies ran here, for users who still want to read their logs. It is kept in LocalState, as in Storm. */
+/**
+ * Remembers which topologies ran here, for users who still want to read their logs.
+ * It is kept in LocalState, as in Storm.
+ */
 
 import { type LSTopoHistory, LSTopoHistoryList } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";

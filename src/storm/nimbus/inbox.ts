@@ -1,6 +1,7 @@
 /**
- * Clients upload their archives before they submit. The archives are files in `nimbus/inbox` of the local directory, and a location is the
- * file's path, as in Storm. Only paths inside the inbox are accepted back: a client could name any file of this machine.
+ * Clients upload their archives before they submit.
+ * The archives are files in `nimbus/inbox` of the local directory, and a location is the file's path, as in Storm.
+ * Only paths inside the inbox are accepted back: a client could name any file of this machine.
  */
 
 import { applicationError } from "../../platform/wire/thrift/index.ts";
@@ -99,7 +100,9 @@ export class Inbox {
     return this.#isOwn(location) && (await this.#runtime.fs.stat(location))?.kind === "file";
   }
 
-  /** Removes the archive of a topology that was too large to be read. Never rejects: `clean` removes later what is left. */
+  /**
+   * Removes the archive of a topology that was too large to be read. Never rejects: `clean` removes later what is left.
+   */
   async discard(location: string): Promise<void> {
     if (this.#isOwn(location)) await this.#runtime.fs.remove(location).catch(() => undefined);
   }

@@ -1,6 +1,7 @@
 /**
- * Decides whether this nimbus leads. The latch says who is first in line. The first one leads only if it has the code of every topology;
- * otherwise it steps back and lets another one try. Source: LeaderListenerCallback and LeaderElectorImp of Storm 2.8.
+ * Decides whether this nimbus leads. The latch says who is first in line.
+ * The first one leads only if it has the code of every topology; otherwise it steps back and lets another one try.
+ * Source: LeaderListenerCallback and LeaderElectorImp of Storm 2.8.
  */
 import { getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import { applicationError } from "../../platform/wire/thrift/index.ts";
@@ -57,7 +58,8 @@ export class LeaderRole {
   start(): void {
     this.#latch = this.#state.joinLeaderLatch({
       id: formatNimbusInfo(this.#options.info),
-      // The latch may be lost and gained again before the first `#onLeadershipGained` is over, so they run one after the other.
+      // The latch may be lost and gained again before the first `#onLeadershipGained` is over,
+      // so they run one after the other.
       onGained: (leadership) => void this.#queue.run(() => this.#onLeadershipGained(leadership)),
     });
     this.#runtime.log.info("Queued up for leader lock.");

@@ -1,6 +1,6 @@
 /**
- * The life of a nimbus from its first connection to its end: it waits, follows or leads. Everything in its memory can be read again after a
- * restart.
+ * The life of a nimbus from its first connection to its end: it waits, follows or leads.
+ * Everything in its memory can be read again after a restart.
  */
 
 import type { MetricFamily } from "../../network/metrics/index.ts";

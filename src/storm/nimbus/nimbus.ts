@@ -1,6 +1,6 @@
 /**
- * Starts the nimbus daemon. It can be killed at any moment and started again. It opens its port first, so that two on one machine notice
- * each other. Then it connects to ZooKeeper, loads its blobs, and joins the line for leadership.
+ * Starts the nimbus daemon. It can be killed at any moment and started again. It opens its port first, so that two on
+ * one machine notice each other. Then it connects to ZooKeeper, loads its blobs, and joins the line for leadership.
  */
 
 import { servePages } from "../../network/http/index.ts";
@@ -23,8 +23,8 @@ export interface RunningNimbus extends RunningDaemon {
 }
 
 /**
- * Resolves when it listens. It answers calls and joins the line for leadership as soon as ZooKeeper is there, however long that takes.
- * Throws SL-RPC-LISTEN and SL-HTTP-LISTEN.
+ * Resolves when it listens. It answers calls and joins the line for leadership as soon as ZooKeeper is there,
+ * however long that takes. Throws SL-RPC-LISTEN and SL-HTTP-LISTEN.
  */
 export function startNimbus(options: NimbusOptions): Promise<RunningNimbus> {
   const scope = new Scope(options.runtime, options.signal);
@@ -60,8 +60,8 @@ async function openNimbus(scope: Scope, options: NimbusOptions): Promise<Running
   daemon.start(readiness);
   scope.defer(() => {
     runtime.log.info("Shutting down master");
-    // The connections end first, so that clients try another nimbus instead of getting the error of a closed ZooKeeper client. The end
-    // is awaited last, since the next leader need not wait until the clients are gone.
+    // The connections end first, so that clients try another nimbus instead of getting the error of a closed
+    // ZooKeeper client. The end is awaited last, since the next leader need not wait until the clients are gone.
     void server.close();
   });
   return {

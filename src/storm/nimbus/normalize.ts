@@ -1,6 +1,6 @@
 /**
- * Completes a submission before it is stored, so that every worker sees the same values, whatever its own defaults are. Source:
- * Nimbus.normalizeConf and normalizeTopology, ServerUtils.getComponentParallelism of Storm 2.8.
+ * Completes a submission before it is stored, so that every worker sees the same values, whatever its own defaults are.
+ * Source: Nimbus.normalizeConf and normalizeTopology, ServerUtils.getComponentParallelism of Storm 2.8.
  */
 import { writeJson } from "../../platform/base/index.ts";
 import type { StormTopology } from "../../platform/wire/thrift/index.ts";
@@ -19,8 +19,8 @@ export interface Submission {
 }
 
 /**
- * Storm's client sends these keys so that workers can authenticate to ZooKeeper. Here a worker gets its login from its supervisor: the
- * supervisor's own, or for Java the result of `deriveTopologyLogin`.
+ * Storm's client sends these keys so that workers can authenticate to ZooKeeper. Here a worker gets its login from
+ * its supervisor: the supervisor's own, or for Java the result of `deriveTopologyLogin`.
  */
 export const proofsOfWorkers = [
   "storm.zookeeper.superACL",
@@ -37,8 +37,8 @@ const notTheTopologys = [
 ];
 
 /**
- * Returns the conf to store: the topology's own, with the cluster's values below it. Storm's client sends all of them, and every reader of
- * the conf expects them, even Apache's nimbus.
+ * Returns the conf to store: the topology's own, with the cluster's values below it.
+ * Storm's client sends all of them, and every reader of the conf expects them, even Apache's nimbus.
  */
 export function normalizeConf(cluster: StormConf, { id, name, owner, conf, topology }: Submission): ConfObject {
   const merged: ConfObject = { ...cluster.values, ...conf };

@@ -1,4 +1,7 @@
-/** Writes the new conf and resources of a rebalance into the topology's blobs. Repeating the same options changes nothing. */
+/**
+ * Writes the new conf and resources of a rebalance into the topology's blobs.
+ * Repeating the same options changes nothing.
+ */
 import type { RebalanceOptions } from "../../platform/wire/thrift/index.ts";
 import { parseJsonObject } from "./conf-values.ts";
 import type { Term } from "./leader-role.ts";

@@ -1,4 +1,7 @@
-/** The memory and cpu that topologies ask for and get: memory in MB, cpu in percent of a core. Source: TopologyResources of Storm 2.8. */
+/**
+ * The memory and cpu that topologies ask for and get: memory in MB, cpu in percent of a core.
+ * Source: TopologyResources of Storm 2.8.
+ */
 
 import type { Assignment, StormBase, StormTopology } from "../../platform/wire/thrift/index.ts";
 import { type Request, readRequest } from "../scheduler/index.ts";

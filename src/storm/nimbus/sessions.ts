@@ -1,6 +1,6 @@
 /**
- * Clients upload, download and list over several calls. A session keeps their state between the calls. A session that is silent too long is
- * dropped, as in Storm's TimeCacheMap, and their number is limited.
+ * Clients upload, download and list over several calls. A session keeps their state between the calls.
+ * A session that is silent too long is dropped, as in Storm's TimeCacheMap, and their number is limited.
  */
 import { defineError, exitCodes, getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";

@@ -1,4 +1,7 @@
-/** Remembers which components have kept a state under a topology's name, and begins that state anew on request (docs/decisions/077). */
+/**
+ * Remembers which components have kept a state under a topology's name, and begins that state anew
+ * on request (docs/decisions/077).
+ */
 import type { StormTopology } from "../../platform/wire/thrift/index.ts";
 import { TransactionalZnodes } from "../cluster-state/index.ts";
 import { getTransactionalSettings } from "../conf/index.ts";
@@ -17,8 +20,9 @@ import type { NimbusContext } from "./nimbus-context.ts";
 import { getAllComponents, getComponentConf } from "./system-topology.ts";
 
 /**
- * Records the submit, and returns `conf` with the generation of the topology's state. A fresh submit removes the older generations from
- * ZooKeeper. What an old worker writes there afterwards goes with the next fresh submit. `topology` must be normalized.
+ * Records the submit, and returns `conf` with the generation of the topology's state.
+ * A fresh submit removes the older generations from ZooKeeper.
+ * What an old worker writes there afterwards goes with the next fresh submit. `topology` must be normalized.
  */
 export async function assignStateGeneration(
   { runtime, conf: cluster }: Pick<NimbusContext, "runtime" | "conf">,

@@ -1,7 +1,7 @@
 /**
- * Turns a client's submission into a running topology. It is checked and completed, and its blobs are stored and copied to as many nimbuses
- * as it asks for. Only then the topology becomes known. If something fails, the stored blobs belong to no topology, and a cleanup removes
- * them.
+ * Turns a client's submission into a running topology. It is checked and completed, and its blobs are stored
+ * and copied to as many nimbuses as it asks for. Only then the topology becomes known.
+ * If something fails, the stored blobs belong to no topology, and a cleanup removes them.
  */
 import { getErrorMessage, isStormLabError, settleAll, writeJson } from "../../platform/base/index.ts";
 import {
@@ -78,11 +78,11 @@ export class Submissions {
   }
 
   /**
-   * Throws AlreadyAliveException and InvalidTopologyException. The uploaded archive stays until the inbox expires, as in Storm 2.8.3. So
-   * a corrected submit, or another topology, can name it again.
+   * Throws AlreadyAliveException and InvalidTopologyException. The uploaded archive stays until the inbox expires,
+   * as in Storm 2.8.3. So a corrected submit, or another topology, can name it again.
    *
-   * If this nimbus loses the lead before the topology exists, it tries once more when it leads again. If it does not lead again, it throws
-   * Storm's "not a leader".
+   * If this nimbus loses the lead before the topology exists, it tries once more when it leads again.
+   * If it does not lead again, it throws Storm's "not a leader".
    */
   async submit(request: SubmitRequest): Promise<void> {
     const { runtime, leader } = this.#context;

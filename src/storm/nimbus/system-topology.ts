@@ -1,6 +1,7 @@
 /**
- * Adds the system's components and streams to the user's topology. The numbers of tasks and the ranges of executors follow from the
- * result. They are the same in nimbus, in workers and in Storm's own tools. Source: StormCommon of Storm 2.8.
+ * Adds the system's components and streams to the user's topology.
+ * The numbers of tasks and the ranges of executors follow from the result.
+ * They are the same in nimbus, in workers and in Storm's own tools. Source: StormCommon of Storm 2.8.
  */
 import { writeJson } from "../../platform/base/index.ts";
 import type {

@@ -1,6 +1,7 @@
 /**
- * Carries out the transitions of `topology-states.ts`. Changes happen one at a time: each reads the topology, decides, and writes over
- * exactly the version that it has read, while this nimbus leads. An event with a delay is repeated until it succeeds or the term is over.
+ * Carries out the transitions of `topology-states.ts`. Changes happen one at a time:
+ * each reads the topology, decides, and writes over exactly the version that it has read, while this nimbus leads.
+ * An event with a delay is repeated until it succeeds or the term is over.
  */
 import { getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import {
@@ -57,7 +58,10 @@ export class TopologyActions {
     await this.#apply(term, id, event, options, true);
   }
 
-  /** Changes the topology's base apart from its status, for instance debug options. Returns false when there is no such topology. */
+  /**
+   * Changes the topology's base apart from its status, for instance debug options.
+   * Returns false when there is no such topology.
+   */
   async change(term: Term, id: string, changed: (base: StormBase) => StormBase): Promise<boolean> {
     return this.#queue.run(async () => {
       const read = await this.#state.getVersionedStormBase(id);
@@ -67,7 +71,9 @@ export class TopologyActions {
     });
   }
 
-  /** Runs in the same order as all changes, so that nothing can happen to the topology between its check and its start. */
+  /**
+   * Runs in the same order as all changes, so that nothing can happen to the topology between its check and its start.
+   */
   runSerially<T>(work: () => Promise<T>): Promise<T> {
     return this.#queue.run(work);
   }

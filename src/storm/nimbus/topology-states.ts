@@ -1,6 +1,6 @@
 /**
- * The states of a topology, and what each event does in each state. An event that is missing here is refused when a user sends it, and
- * ignored when nimbus does. Source: TOPO_STATE_TRANSITIONS of Storm 2.8's Nimbus.
+ * The states of a topology, and what each event does in each state. An event that is missing here is refused when a
+ * user sends it, and ignored when nimbus does. Source: TOPO_STATE_TRANSITIONS of Storm 2.8's Nimbus.
  */
 import type { TopologyStatus } from "../../platform/wire/thrift/index.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Reads each topology's normalised structure and conf from their blobs. They stay in memory as long as the blob's version stays the same,
- * since every page and every round of scheduling needs them.
+ * Reads each topology's normalised structure and conf from their blobs. They stay in memory as long as the blob's
+ * version stays the same, since every page and every round of scheduling needs them.
  */
 
 import { gunzipSync, gzipSync } from "node:zlib";
@@ -18,8 +18,8 @@ export interface StoredTopology {
 /** The largest size of an unpacked conf. */
 const confBytesMax = 16 * 1024 * 1024;
 /**
- * How many topologies stay in memory. A round of scheduling reads all of them, so with one more than this it would read every one from
- * disk.
+ * How many topologies stay in memory. A round of scheduling reads all of them, so with one more than this it would read
+ * every one from disk.
  */
 const cachedMax = 10_000;
 

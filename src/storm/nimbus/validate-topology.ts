@@ -1,6 +1,7 @@
 /**
- * Checks a topology before nimbus takes it. The texts of the InvalidTopologyException reach the student unchanged, so they say what to
- * change. Source: StormCommon.validateBasic and validateStructure, Utils.validateTopologyName of Storm 2.8.
+ * Checks a topology before nimbus takes it.
+ * The texts of the InvalidTopologyException reach the student unchanged, so they say what to change.
+ * Source: StormCommon.validateBasic and validateStructure, Utils.validateTopologyName of Storm 2.8.
  */
 import { getErrorMessage, isStormLabError, truncateText } from "../../platform/base/index.ts";
 import {
@@ -191,8 +192,9 @@ function formatName(name: string): string {
 }
 
 /**
- * Throws InvalidTopologyException if a client of another major version has serialized the Java topology, since the workers could not read
- * it. A topology that names no version is accepted. Source: Nimbus.submitTopologyWithOpts of Storm 2.8.
+ * Throws InvalidTopologyException if a client of another major version has serialized the Java topology,
+ * since the workers could not read it. A topology that names no version is accepted.
+ * Source: Nimbus.submitTopologyWithOpts of Storm 2.8.
  */
 export function validateStormVersion({ storm_version: submitted }: StormTopology, ofWorkers: string): void {
   const [major, workersMajor] = [submitted ?? ofWorkers, ofWorkers].map((version) => Number.parseInt(version, 10));

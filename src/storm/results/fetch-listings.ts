@@ -1,9 +1,15 @@
-/** Replaces the cut values of workers by whole ones. It fetches the listings of all workers side by side, one part after the other. */
+/**
+ * Replaces the cut values of workers by whole ones. It fetches the listings of all workers side by side,
+ * one part after the other.
+ */
 import { type Runtime, waitFor } from "../../runtime/index.ts";
 import type { ListingRequest, NodeResults, WorkerResults } from "./types.ts";
 import { mergeSaved, type SavedReport } from "./values.ts";
 
-/** The characters of one answer of nimbus, over all workers. Each may take several bytes, and a frame of Thrift has 16 MB. */
+/**
+ * The characters of one answer of nimbus, over all workers.
+ * Each may take several bytes, and a frame of Thrift has 16 MB.
+ */
 const charactersMax = 2_000_000;
 /** A worker answers nothing while it makes a large listing. It has this long for a part. */
 const partMsMax = 30_000;

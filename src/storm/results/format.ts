@@ -28,7 +28,10 @@ const cellColumnsMin = 16;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: programs print colours
 const colours = /\u001b\[[0-9:;]*m/g;
 
-/** Returns the notes, the published values and the printed lines. It never returns nothing: without results, a note says why. */
+/**
+ * Returns the notes, the published values and the printed lines. It never returns nothing:
+ * without results, a note says why.
+ */
 export function formatResults(results: TopologyResults, options: FormatResultsOptions): string[] {
   return formatResultsView(buildResultsView(results, options.rowsMax ?? defaultRowsMax), options);
 }

@@ -1,4 +1,7 @@
-/** A listing is the JSON of all that a worker has published at one moment. It may be larger than a message, so it is fetched in parts. */
+/**
+ * A listing is the JSON of all that a worker has published at one moment.
+ * It may be larger than a message, so it is fetched in parts.
+ */
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { ListingPart, ListingRequest } from "./types.ts";
 
@@ -19,7 +22,8 @@ export class Listings {
   }
 
   /**
-   * A request for the start of an unknown listing makes it. Returns null if there is no such listing. Rejects with the errors of `read`.
+   * A request for the start of an unknown listing makes it. Returns null if there is no such listing.
+   * Rejects with the errors of `read`.
    */
   async readPart({ id, offset, length }: ListingRequest): Promise<ListingPart | null> {
     const text = this.#kept.get(id)?.text ?? (offset === 0 ? this.#read() : null);

@@ -14,12 +14,14 @@ const executor = /-executor\[(\d+), (\d+)\]$/;
 /** Both kinds of workers write this before a line that a component in another language logs. */
 const shellLog = /^ShellLog pid:\d+, name:(\S+)(?: exitCode:-?\d+, errorString:\S*)? ?/;
 /**
- * The loggers of Storm and of the libraries in it, as Log4j shortens them (`%c{1.}`). The examples of storm-starter and the classes for
- * tests and for Trident's debugging are the exceptions: they are there to print.
+ * The loggers of Storm and of the libraries in it, as Log4j shortens them (`%c{1.}`). The examples of storm-starter and
+ * the classes for tests and for Trident's debugging are the exceptions: they are there to print.
  */
 const stormLogger =
   /^o\.a\.s\.(?!(?:s\.(?:[bst]\.)?(?!Shell|Checkpoint|Serialization|State)[A-Z]|t\.Test|t\.o\.b\.Debug|f\.w\.b\.LogInfoBolt))/;
-/** Kafka's client logs all its settings, and each seek, at the level INFO. Its warnings may explain why no record comes. */
+/**
+ * Kafka's client logs all its settings, and each seek, at the level INFO. Its warnings may explain why no record comes.
+ */
 const kafkaLogger = /^o\.a\.k\./;
 
 type Output = TaskOutput & { readonly lines: TaskOutput["lines"][number][] };
@@ -67,7 +69,10 @@ export class PrintedLines {
   }
 }
 
-/** Sorts the outputs of all workers by task. Lines without a task come from several workers, and are joined by their time. */
+/**
+ * Sorts the outputs of all workers by task.
+ * Lines without a task come from several workers, and are joined by their time.
+ */
 export function joinOutputs(outputs: readonly TaskOutput[]): TaskOutput[] {
   const unnamed = Map.groupBy(
     outputs.filter(({ tasks }) => tasks === null),

@@ -1,6 +1,6 @@
 /**
- * Fetches the results of a running topology. storm-lab's nimbus collects them from the supervisors, so whoever reaches nimbus can see
- * them. Apache Storm's nimbus cannot: then the workers' files are read, if they are on this machine.
+ * Fetches the results of a running topology. storm-lab's nimbus collects them from the supervisors, so whoever reaches
+ * nimbus can see them. Apache Storm's nimbus cannot: then the workers' files are read, if they are on this machine.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { isApplicationError, NotAliveException, type TopologyInfo } from "../../platform/wire/thrift/index.ts";
@@ -15,7 +15,10 @@ import { WorkerResultsReader } from "./worker-reader.ts";
 export interface ResultsClientOptions {
   readonly runtime: Runtime;
   readonly calls: NimbusCalls;
-  /** Returns `storm.log.dir` of a host. Null means that it is not on this machine. Only Apache Storm needs it. Default: no host is. */
+  /**
+   * Returns `storm.log.dir` of a host. Null means that it is not on this machine. Only Apache Storm needs it.
+   * Default: no host is.
+   */
   readonly findLogDir?: (host: string) => Promise<string | null>;
   /**
    * The entries that are wanted of each task's large value, up to 10,000. `all`: every entry; a fetch then rejects with
@@ -28,7 +31,9 @@ type Executors = TopologyInfo["executors"];
 
 /** Without a limit, a task hands over this many entries of a large value. That is enough for a table on a screen. */
 const defaultEntriesMax = 100;
-/** V8 becomes very slow with an object of more than about 8 million keys, and each worker must hold a copy of its own. */
+/**
+ * V8 becomes very slow with an object of more than about 8 million keys, and each worker must hold a copy of its own.
+ */
 const listedEntriesMax = 5_000_000;
 /** How often `watch` asks. */
 const pollMs = 100;
@@ -61,8 +66,9 @@ export class ResultsClient {
   }
 
   /**
-   * Yields the results at once, and then whenever they have changed, until `signal` is aborted. Returns null if no topology has this name
-   * now. It goes on with a new topology of the same name. Rejects with the errors of `NimbusClient`.
+   * Yields the results at once, and then whenever they have changed, until `signal` is aborted.
+   * Returns null if no topology has this name now. It goes on with a new topology of the same name.
+   * Rejects with the errors of `NimbusClient`.
    */
   async *watch(name: string, signal: AbortSignal): AsyncGenerator<TopologyResults | null> {
     const { clock, timers } = this.#options.runtime;

@@ -1,11 +1,17 @@
-/** Chooses the form in which a published value is shown. This code does not know what the topology computes, and goes by the type. */
+/**
+ * Chooses the form in which a published value is shown. This code does not know what the topology computes,
+ * and goes by the type.
+ */
 import { findMax } from "../../platform/base/index.ts";
 import type { UiResultTable } from "../client/index.ts";
 import { isObject, type PublishedValues, type ResultValue, toNumberEntries } from "./values.ts";
 
 const columnsMax = 8;
 
-/** A map of numbers gets bars, its largest entries first. Lists of records and other maps become tables. All else is one line. */
+/**
+ * A map of numbers gets bars, its largest entries first. Lists of records and other maps become tables.
+ * All else is one line.
+ */
 export function tabulate({ values, omitted }: PublishedValues, rowsMax: number): UiResultTable[] {
   return Object.entries(values).map(([name, value]) => {
     const isCut = Object.hasOwn(omitted, name);

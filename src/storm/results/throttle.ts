@@ -3,7 +3,10 @@ import type { Runtime } from "../../runtime/index.ts";
 
 const intervalMsMin = 50;
 
-/** Returns a function that calls `read`, or repeats its last answer if that is too recent. `read` takes at most `shareMax` of the time. */
+/**
+ * Returns a function that calls `read`, or repeats its last answer if that is too recent.
+ * `read` takes at most `shareMax` of the time.
+ */
 export function throttle<T>(
   { clock }: Pick<Runtime, "clock">,
   shareMax: number,

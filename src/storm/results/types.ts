@@ -5,8 +5,8 @@ import type { Engine } from "../client/index.ts";
 import type { PublishedValues } from "./values.ts";
 
 /**
- * `running`: its results are current. `starting`: its components are not open yet. `silent`: it is dead or blocked, so its values are the
- * ones that it has saved last. `unreachable`: nothing is known of it.
+ * `running`: its results are current. `starting`: its components are not open yet. `silent`: it is dead or blocked,
+ * so its values are the ones that it has saved last. `unreachable`: nothing is known of it.
  */
 export type WorkerState = "running" | "starting" | "silent" | "unreachable";
 

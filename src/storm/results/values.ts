@@ -9,8 +9,8 @@ export type ResultObject = { [key: string]: ResultValue };
 export type ValuesByTask = Readonly<Record<string, readonly ResultValue[]>>;
 
 /**
- * Has the names whose values are cut. `entries` is the number of missing entries; a key that several tasks have counts once for each.
- * `sum` is that of the missing numbers.
+ * Has the names whose values are cut. `entries` is the number of missing entries; a key that several tasks have counts
+ * once for each. `sum` is that of the missing numbers.
  */
 export type Omissions = Readonly<Record<string, { readonly entries: number; readonly sum: number }>>;
 
@@ -69,7 +69,9 @@ export function countOmittedEntries(omitted: Omissions): number {
   return Object.values(omitted).reduce((sum, { entries }) => sum + entries, 0);
 }
 
-/** Small values stay whole, and the large ones share the room that is left. A map of numbers keeps its largest entries. */
+/**
+ * Small values stay whole, and the large ones share the room that is left. A map of numbers keeps its largest entries.
+ */
 export function limitValues({ values, omitted: earlier }: PublishedValues): PublishedValues {
   const sized = Object.entries(values).map(([name, value]) => ({ name, value, size: measure(value) }));
   const kept = copyObject(values);

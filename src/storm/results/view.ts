@@ -1,4 +1,6 @@
-/** Prepares results for people: tables of a limited size, and notes that say what is missing and why. This code is pure. */
+/**
+ * Prepares results for people: tables of a limited size, and notes that say what is missing and why. This code is pure.
+ */
 import { quoteTypedArg, truncateText } from "../../platform/base/index.ts";
 import { fillStoredText, type Text, type TextKey, type TextValues } from "../../platform/i18n/index.ts";
 import { describeScheduling } from "../../platform/i18n/storm-texts.ts";
@@ -67,7 +69,10 @@ function listNotes(results: TopologyResults): Note[] {
   ];
 }
 
-/** Returns the error's first line, and the first line of its stack in user code. In Java, that is the stack of the last cause. */
+/**
+ * Returns the error's first line, and the first line of its stack in user code.
+ * In Java, that is the stack of the last cause.
+ */
 function summarizeError(error: string): string {
   const lines = error.split("\n");
   const causeAt = lines.findLastIndex((line) => line.startsWith("Caused by: "));

@@ -18,7 +18,10 @@ export interface WorkerAddress {
 export interface ResultsSource {
   /** Returns at most `entriesMax` entries of each task's large value. Returns null if the components are not open. */
   read(entriesMax: number): Promise<SavedReport | null>;
-  /** Returns JSON like that of the worker's `results.json`, with all entries. Returns null if the components are not open. */
+  /**
+   * Returns JSON like that of the worker's `results.json`, with all entries.
+   * Returns null if the components are not open.
+   */
   readWhole(): Promise<string | null>;
 }
 
@@ -96,7 +99,10 @@ export function fetchListingPart(
   return askWorker<ListingPart>(runtime, address, { entriesMax: 0, listing }, timeoutMs);
 }
 
-/** Returns JSON like that of `results.json` with all entries, from a worker on this machine. Returns null if it does not answer. */
+/**
+ * Returns JSON like that of `results.json` with all entries, from a worker on this machine.
+ * Returns null if it does not answer.
+ */
 export async function fetchListing(runtime: Runtime, address: WorkerAddress): Promise<string | null> {
   const id = `${runtime.processes.pid}-${runtime.clock.monotonicMs()}`;
   for (let text = ""; ; ) {

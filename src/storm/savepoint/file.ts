@@ -1,6 +1,6 @@
 /**
- * The file of a savepoint: a line of JSON that lists the sections, their bytes one after the other, and a last line with the SHA-256 of all
- * that. Nothing here holds more than one chunk of it.
+ * The file of a savepoint: a line of JSON that lists the sections, their bytes one after the other,
+ * and a last line with the SHA-256 of all that. Nothing here holds more than one chunk of it.
  */
 import { createHash } from "node:crypto";
 import type { StormLabError } from "../../platform/base/index.ts";
@@ -29,8 +29,8 @@ export interface SavepointFile extends SavepointHeader, AsyncDisposable {
 }
 
 /**
- * Writes the file whole or not at all, so that only its owner can read it. `readSection` returns as many bytes as the section says. Returns
- * the file's size in bytes. Throws `FsError`, and what `readSection` throws.
+ * Writes the file whole or not at all, so that only its owner can read it. `readSection` returns as many bytes as the
+ * section says. Returns the file's size in bytes. Throws `FsError`, and what `readSection` throws.
  */
 export async function writeSavepointFile(
   fs: FileSystem,

@@ -1,4 +1,7 @@
-/** Savepoints: the tasks' side, what they and the command tell each other, and the file. The command's side is in `submit`. */
+/**
+ * Savepoints: the tasks' side, what they and the command tell each other, and the file.
+ * The command's side is in `submit`.
+ */
 
 export { savepointFileError, savepointRestoreError } from "./errors.ts";
 export { openSavepointFile, type SavepointFile, writeSavepointFile } from "./file.ts";

@@ -1,12 +1,14 @@
 /**
- * What the savepoint command and the tasks tell each other. Both engines have ZooKeeper and a blob store, so it needs nothing else.
+ * What the savepoint command and the tasks tell each other.
+ * Both engines have ZooKeeper and a blob store, so it needs nothing else.
  *
- * To save, the command writes a request, and renews it all the time. Each task answers with a report. First the spouts pause. When all
- * reports say "at rest" twice, with no change in between, each task uploads its sections as blobs. A last report that still shows no change
- * proves that the sections belong to one moment. A task goes on when the request is gone, or has not been renewed for `leaseMs`.
+ * To save, the command writes a request, and renews it all the time. Each task answers with a report.
+ * First the spouts pause. When all reports say "at rest" twice, with no change in between, each task uploads its
+ * sections as blobs. A last report that still shows no change proves that the sections belong to one moment.
+ * A task goes on when the request is gone, or has not been renewed for `leaseMs`.
  *
- * To restore, the command uploads the sections, and writes a plan with a pending node for each task. A task with such a node loads its
- * sections while it opens, and then removes the node.
+ * To restore, the command uploads the sections, and writes a plan with a pending node for each task.
+ * A task with such a node loads its sections while it opens, and then removes the node.
  */
 import {
   type Conf,
@@ -35,7 +37,10 @@ export interface Section {
   /** The index of the task, and the number of the component's tasks. */
   readonly taskIndex: number;
   readonly tasks: number;
-  /** Only for Trident: the name of the state or stream, and a state's last transaction. Merged streams have their names joined by `+`. */
+  /**
+   * Only for Trident: the name of the state or stream, and a state's last transaction.
+   * Merged streams have their names joined by `+`.
+   */
   readonly name?: string;
   readonly txid?: number;
   /** Only for a bolt that is restored with another number of tasks: the number of fields of its grouping. */
@@ -90,7 +95,9 @@ export function getReportsPath(topologyId: string): string {
   return `${getTopologyPath(topologyId)}/reports`;
 }
 
-/** The node has the plan. The children are the pending nodes, each with the number of entries that its task has read. */
+/**
+ * The node has the plan. The children are the pending nodes, each with the number of entries that its task has read.
+ */
 export function getRestorePath(restoreId: string): string {
   return `__restores/${restoreId}`;
 }
@@ -127,8 +134,8 @@ export async function* parseEntries(chunks: AsyncIterable<Uint8Array>): AsyncGen
 }
 
 /**
- * Returns the index of the task to which a grouping by so many fields sends a saved key of a bolt. The key of one field is its value, and
- * that of several is the list of their values. Returns null if the key is no such list.
+ * Returns the index of the task to which a grouping by so many fields sends a saved key of a bolt. The key of one field
+ * is its value, and that of several is the list of their values. Returns null if the key is no such list.
  */
 export function chooseTaskOfKey(savedKey: string, groupingFields: number, tasks: number): number | null {
   const key = decodeKey(savedKey);

@@ -1,4 +1,7 @@
-/** Answers the requests for a savepoint in one task, and restores one when the task opens. protocol.ts describes the exchange. */
+/**
+ * Answers the requests for a savepoint in one task, and restores one when the task opens.
+ * protocol.ts describes the exchange.
+ */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { Scope, withTimeout } from "../../runtime/index.ts";
 import type { RestoredContent, SavepointPart, SystemContext, TaskSavepoints } from "../topology/index.ts";
@@ -64,8 +67,8 @@ export class TaskAgent implements TaskSavepoints {
   }
 
   /**
-   * Calls `openComponent`, which loads what `findRestored` returns, and then begins to look for requests. `spout` stands for a spout's
-   * pending tuples. Rejects like `openComponent`, and with SL-SAVEPOINT-RESTORE.
+   * Calls `openComponent`, which loads what `findRestored` returns, and then begins to look for requests.
+   * `spout` stands for a spout's pending tuples. Rejects like `openComponent`, and with SL-SAVEPOINT-RESTORE.
    */
   open(openComponent: () => void | Promise<void>, spout?: SavepointPart): void | Promise<void> {
     return this.#isEnabled ? this.#openEnabled(openComponent, spout) : openComponent();

@@ -64,7 +64,10 @@ export class TaskRestore {
     return { txid, isOwn, entries: this.#read(sections, tasks) };
   }
 
-  /** Call it when the task is open. The last task removes the plan and its blobs. Throws SL-SAVEPOINT-RESTORE and SL-ZK-… errors. */
+  /**
+   * Call it when the task is open. The last task removes the plan and its blobs.
+   * Throws SL-SAVEPOINT-RESTORE and SL-ZK-… errors.
+   */
   async finish(): Promise<void> {
     const { transactional, thisComponentId, thisTaskIndex } = this.#context;
     const [unclaimed] = this.#unclaimed;

@@ -33,7 +33,10 @@ export async function saveSection(
   };
 }
 
-/** Each entry is a path and the text of its node. A path of `paths` is listed even without a node, so that a restore empties it. */
+/**
+ * Each entry is a path and the text of its node. A path of `paths` is listed even without a node,
+ * so that a restore empties it.
+ */
 async function* listPositions(context: SystemContext, paths: readonly string[]): SavedEntries {
   const { transactional } = context;
   const waiting = [...paths];

@@ -1,7 +1,7 @@
 /**
- * Storm's BlacklistScheduler. It avoids a supervisor for a while that was missing, or lacked slots, in several of the last rounds, unless
- * its slots are needed. There is no clock: time is counted in rounds of nimbus.monitor.freq.secs, as in Storm. Source: BlacklistScheduler
- * and DefaultBlacklistStrategy, 2.8.
+ * Storm's BlacklistScheduler. It avoids a supervisor for a while that was missing, or lacked slots, in several of the
+ * last rounds, unless its slots are needed. There is no clock: time is counted in rounds of nimbus.monitor.freq.secs,
+ * as in Storm. Source: BlacklistScheduler and DefaultBlacklistStrategy, 2.8.
  */
 import type { Conf } from "../topology/index.ts";
 import { buildCluster, type Cluster } from "./cluster.ts";

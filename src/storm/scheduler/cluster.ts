@@ -1,6 +1,7 @@
 /**
- * The cluster during a round of scheduling: who has which slot. Nodes and workers are never changed but replaced, so an attempt is undone
- * by putting the old ones back. Source of the rules: Storm's Cluster and Nimbus.computeNewSchedulerAssignments, 2.8.
+ * The cluster during a round of scheduling: who has which slot.
+ * Nodes and workers are never changed but replaced, so an attempt is undone by putting the old ones back.
+ * Source of the rules: Storm's Cluster and Nimbus.computeNewSchedulerAssignments, 2.8.
  */
 import { assert, must } from "../../platform/base/index.ts";
 import { type PlannedExecutor, type PlannedTopology, sortByAge } from "./planned-topology.ts";
@@ -27,7 +28,9 @@ export interface Worker {
 
 export interface Node {
   readonly id: string;
-  /** Undefined means that the supervisor is absent. The node's workers may be alive, but nothing new is placed there. */
+  /**
+   * Undefined means that the supervisor is absent. The node's workers may be alive, but nothing new is placed there.
+   */
   readonly supervisor: SupervisorDetails | undefined;
   /** A node without a supervisor counts as a host of its own. */
   readonly host: string;

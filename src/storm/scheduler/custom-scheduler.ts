@@ -1,6 +1,7 @@
 /**
- * A scheduler that a user has written: a function from supervisors and topologies to slots. This file makes its question, checks its
- * answer, and deals the executors to the slots that it has chosen. docs/cluster.md describes the function.
+ * A scheduler that a user has written: a function from supervisors and topologies to slots.
+ * This file makes its question, checks its answer, and deals the executors to the slots that it has chosen.
+ * docs/cluster.md describes the function.
  */
 import { inspect } from "node:util";
 import { compareText, must } from "../../platform/base/index.ts";
@@ -61,7 +62,10 @@ export async function scheduleByFunction(
   return { ...buildSchedule(cluster, new Map(lacks)), fault };
 }
 
-/** Says why no cluster can follow this answer. Returns null if it is a `SchedulerOutput` that can be followed, be it wise or not. */
+/**
+ * Says why no cluster can follow this answer.
+ * Returns null if it is a `SchedulerOutput` that can be followed, be it wise or not.
+ */
 export function findOutputProblem({ supervisors, topologies }: SchedulerInput, answer: unknown): Text | null {
   if (typeof answer !== "object" || answer === null || Object.getPrototypeOf(answer) !== Object.prototype) {
     const example = '{ "TOPOLOGY-ID": ["HOST:PORT"] }';

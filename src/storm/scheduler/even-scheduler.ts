@@ -1,6 +1,6 @@
 /**
- * Storm's EvenScheduler and DefaultScheduler. They spread a topology's workers over the nodes, and deal its executors to the workers in
- * turn. Each topology is placed by itself. Source: their code and the page Storm-Scheduler, 2.8.
+ * Storm's EvenScheduler and DefaultScheduler. They spread a topology's workers over the nodes, and deal its executors
+ * to the workers in turn. Each topology is placed by itself. Source: their code and the page Storm-Scheduler, 2.8.
  */
 import { must } from "../../platform/base/index.ts";
 import { type Cluster, compareBySlot, type Node } from "./cluster.ts";
@@ -13,8 +13,8 @@ export function scheduleEvenly(cluster: Cluster, topologies: readonly PlannedTop
 }
 
 /**
- * Works like `scheduleEvenly`. But when executors wait, or more workers can be had, it first frees workers that have more or fewer
- * executors than an even share.
+ * Works like `scheduleEvenly`. But when executors wait, or more workers can be had, it first frees workers that have
+ * more or fewer executors than an even share.
  */
 export function scheduleByDefault(cluster: Cluster, topologies: readonly PlannedTopology[]): void {
   for (const topology of listNeedingScheduling(cluster, topologies)) {
@@ -31,7 +31,9 @@ export function scheduleByDefault(cluster: Cluster, topologies: readonly Planned
   }
 }
 
-/** Topologies with waiting executors come before those that only want more workers, so that spreading keeps nobody out. */
+/**
+ * Topologies with waiting executors come before those that only want more workers, so that spreading keeps nobody out.
+ */
 function listNeedingScheduling(cluster: Cluster, topologies: readonly PlannedTopology[]): PlannedTopology[] {
   const all = topologies.filter((topology) => cluster.needsScheduling(topology));
   const hasUnassigned = (topology: PlannedTopology) => cluster.listUnassigned(topology).length > 0;
@@ -39,8 +41,8 @@ function listNeedingScheduling(cluster: Cluster, topologies: readonly PlannedTop
 }
 
 /**
- * Returns free slots in the order of their use: the first port of each node, then the second of each. Nodes with more free slots come
- * first, then those with lower ids.
+ * Returns free slots in the order of their use: the first port of each node, then the second of each.
+ * Nodes with more free slots come first, then those with lower ids.
  */
 function sortSlots(nodes: readonly Node[], slotsMax: number): Slot[] {
   const byFree = Map.groupBy(nodes, ({ free }) => free.length);

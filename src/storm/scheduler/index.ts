@@ -1,4 +1,7 @@
-/** The scheduler decides which topology gets which slots. It is a pure function from a snapshot of the cluster to assignments. */
+/**
+ * The scheduler decides which topology gets which slots.
+ * It is a pure function from a snapshot of the cluster to assignments.
+ */
 export { BlacklistScheduler, readBlacklistRules } from "./blacklist.ts";
 export {
   findOutputProblem,

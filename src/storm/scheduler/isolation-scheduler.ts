@@ -1,7 +1,7 @@
 /**
- * Storm's IsolationScheduler. The topologies in `isolation.scheduler.machines` get whole machines; the others share the rest. While an
- * isolated topology lacks a machine, the others get nothing. Source: its code and the page Storm-Scheduler, 2.8. Storm picks machines at
- * random; here their names decide.
+ * Storm's IsolationScheduler. The topologies in `isolation.scheduler.machines` get whole machines;
+ * the others share the rest. While an isolated topology lacks a machine, the others get nothing.
+ * Source: its code and the page Storm-Scheduler, 2.8. Storm picks machines at random; here their names decide.
  */
 
 import type { Text } from "../../platform/i18n/index.ts";

@@ -1,4 +1,7 @@
-/** What executors ask for and what nodes offer. Source: Storm's normalization package and Resource_Aware_Scheduler_overview, 2.8. */
+/**
+ * What executors ask for and what nodes offer.
+ * Source: Storm's normalization package and Resource_Aware_Scheduler_overview, 2.8.
+ */
 import type { Conf } from "../topology/index.ts";
 import type { ComponentDetails, WorkerResources } from "./snapshot.ts";
 

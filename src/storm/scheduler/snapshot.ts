@@ -54,7 +54,10 @@ export interface TopologyDetails {
   readonly launchTimeSecs: number;
   /** Nodes that cannot run it. */
   readonly closedNodes?: ReadonlySet<string>;
-  /** Ports that it gets only when their node has no other free one, by node. Only the default and the even scheduler heed them. */
+  /**
+   * Ports that it gets only when their node has no other free one, by node.
+   * Only the default and the even scheduler heed them.
+   */
   readonly avoidedPorts?: ReadonlyMap<string, readonly number[]>;
   readonly sharedMemory?: Readonly<Record<string, SharedMemory>>;
 }

@@ -1,6 +1,7 @@
 /**
- * The state of a stateful bolt, saved as a changelog. `prepare` writes the checkpoint's changes as the log's open transaction, `commit`
- * makes that final, and `rollback` drops it. All three cost what has changed, whatever the size of the state.
+ * The state of a stateful bolt, saved as a changelog. `prepare` writes the checkpoint's changes as the log's
+ * open transaction, `commit` makes that final, and `rollback` drops it.
+ * All three cost what has changed, whatever the size of the state.
  */
 import { readTaggedJson } from "../../platform/base/index.ts";
 import { fromMapKey, type MapKey, toMapKey } from "../topology/index.ts";

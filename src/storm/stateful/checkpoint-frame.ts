@@ -1,6 +1,6 @@
 /**
- * Adds the checkpoint spout to a topology with stateful bolts, and streams that carry its markers through all bolts. Source:
- * TopologyBuilder of Storm 2.8.
+ * Adds the checkpoint spout to a topology with stateful bolts, and streams that carry its markers through all bolts.
+ * Source: TopologyBuilder of Storm 2.8.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { findCycles, type TopologyFrame } from "../topology/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Handles the checkpoint markers of one bolt. The bolt obeys a marker when it has come from every task that the bolt reads from, and then
- * passes it on to the next bolts. Source: BaseStatefulBoltExecutor of Storm 2.8.
+ * Handles the checkpoint markers of one bolt. The bolt obeys a marker when it has come from every task that the bolt
+ * reads from, and then passes it on to the next bolts. Source: BaseStatefulBoltExecutor of Storm 2.8.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import type { OutputCollector, OutputFieldsDeclarer, TopologyContext, Tuple } from "../topology/index.ts";
@@ -53,8 +53,8 @@ export class CheckpointMarkers {
   }
 
   /**
-   * Does what the marker asks. After a failure the spout asks again, or rolls back first. An error that no repetition can cure ends the
-   * worker.
+   * Does what the marker asks. After a failure the spout asks again, or rolls back first.
+   * An error that no repetition can cure ends the worker.
    */
   async #handleMarker(handle: CheckpointHandler, marker: Tuple, action: CheckpointAction, txid: number): Promise<void> {
     try {

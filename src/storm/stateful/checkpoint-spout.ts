@@ -1,23 +1,25 @@
 /**
  * Checkpoints save the states of all stateful bolts by a two-phase commit. This spout is its coordinator.
  *
- * The only message is the marker, a tuple with a checkpoint's number and an action. It passes through the whole topology
- * (checkpoint-markers.ts). The acker collects the answers: when a marker's tuple tree is complete, all bolts have done what it asks.
+ * The only message is the marker, a tuple with a checkpoint's number and an action.
+ * It passes through the whole topology (checkpoint-markers.ts). The acker collects the answers:
+ * when a marker's tuple tree is complete, all bolts have done what it asks.
  *
  * - On PREPARE, a bolt saves its changes as prepared, beside its committed state.
  * - On COMMIT, it makes them its committed state, and acks the tuples that caused them.
  * - On ROLLBACK, it goes back to its committed state, and fails the tuples that it holds.
  * - On INITSTATE, a bolt without a state loads the committed one.
  *
- * After a failed marker or a restart, the spout rolls back a checkpoint that was PREPARING, and repeats the commit of one that was
- * COMMITTING (checkpoint-steps.ts). Then it sends INITSTATE.
+ * After a failed marker or a restart, the spout rolls back a checkpoint that was PREPARING, and repeats the commit of
+ * one that was COMMITTING (checkpoint-steps.ts). Then it sends INITSTATE.
  *
  * Invariants:
  *
  * 1. At most one marker is on its way.
  * 2. A step is stored before any bolt is asked to do it, so a restarted spout finishes the checkpoint that it finds.
  * 3. COMMIT is sent only after all bolts have prepared, and such a checkpoint is never rolled back.
- * 4. A bolt's tuple is acked only when its change is committed (stateful-bolt-executor.ts). So each tuple counts at least once.
+ * 4. A bolt's tuple is acked only when its change is committed (stateful-bolt-executor.ts).
+ *    So each tuple counts at least once.
  *
  * Source: CheckpointSpout of Storm 2.8. docs/book/04-exactly-once.md explains it.
  */
@@ -102,8 +104,8 @@ export class CheckpointSpout extends BaseRichSpout {
   }
 
   /**
-   * Checkpoints go on while the spout is inactive. A killed topology gets time for the tuples in its bolts, and their changes must be
-   * saved, too.
+   * Checkpoints go on while the spout is inactive. A killed topology gets time for the tuples in its bolts,
+   * and their changes must be saved, too.
    */
   override deactivate(): void {
     this.inactive = this.context.runtime.timers.every(inactivePollMs, () => {

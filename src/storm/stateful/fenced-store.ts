@@ -1,6 +1,7 @@
 /**
- * Keeps a replaced worker from writing. A task that opens its state raises the state's epoch, and each of its writes is done only if the
- * epoch is still its own. So the task that opened the state last is its only writer. Source of the idea: the producer epochs of Kafka.
+ * Keeps a replaced worker from writing. A task that opens its state raises the state's epoch, and each of its writes
+ * is done only if the epoch is still its own. So the task that opened the state last is its only writer.
+ * Source of the idea: the producer epochs of Kafka.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { StateStore } from "./state-store.ts";
@@ -20,8 +21,9 @@ export interface Fence {
 }
 
 /**
- * Raises the epoch, and returns a store whose writes throw SL-STATEFUL-FENCED once another task has raised it again. Read the state only
- * after this call: an earlier writer may change it until then. Throws SL-STATEFUL-FENCED and SL-DATABASE-… errors.
+ * Raises the epoch, and returns a store whose writes throw SL-STATEFUL-FENCED once another task has raised it again.
+ * Read the state only after this call: an earlier writer may change it until then.
+ * Throws SL-STATEFUL-FENCED and SL-DATABASE-… errors.
  */
 export async function fenceStore(store: StateStore, { name, epochKey, expected, claimed }: Fence): Promise<StateStore> {
   for (let attempt = 0; attempt < attemptsMax; attempt++) {

@@ -1,16 +1,16 @@
 /** The state of a stateful bolt. Source: KeyValueState of Storm 2.8. */
 
 /**
- * The key of a state: anything that a tuple can carry. Keys are equal by value, so `["north", "tea"]` finds what another such list has put.
- * An instance of a class is refused with SL-KEY-VALUE.
+ * The key of a state: anything that a tuple can carry. Keys are equal by value, so `["north", "tea"]` finds what
+ * another such list has put. An instance of a class is refused with SL-KEY-VALUE.
  */
 export type StateKey = string | number | bigint | boolean | null | object;
 
 /**
- * Keeps values by key, in the worker's memory. Each checkpoint saves what was put and deleted since the last one. After you change
- * something inside a value, put the value again. A value may be anything that a tuple can carry: texts, numbers, lists, plain objects,
- * `Map`, `Set`, `Date`, bytes. A loop over the state gives copies of the keys. In them, a `bigint` within ±2⁵³ is a number, and a `Map`
- * whose keys are strings is a plain object.
+ * Keeps values by key, in the worker's memory. Each checkpoint saves what was put and deleted since the last one.
+ * After you change something inside a value, put the value again. A value may be anything that a tuple can carry:
+ * texts, numbers, lists, plain objects, `Map`, `Set`, `Date`, bytes. A loop over the state gives copies of the keys.
+ * In them, a `bigint` within ±2⁵³ is a number, and a `Map` whose keys are strings is a plain object.
  */
 export interface KeyValueState<K extends StateKey, V> extends Iterable<readonly [K, V]> {
   /** Returns the value of a key, or undefined if it has none. */

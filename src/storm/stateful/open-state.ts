@@ -11,7 +11,10 @@ import { StoredState } from "./stored-state.ts";
 
 const changelogKey = stateKeys.changelog;
 
-/** Makes this task the state's only writer. Throws SL-STATEFUL-FORMAT, SL-STATEFUL-CHANGELOG and the errors of `fenceStore`. */
+/**
+ * Makes this task the state's only writer.
+ * Throws SL-STATEFUL-FORMAT, SL-STATEFUL-CHANGELOG and the errors of `fenceStore`.
+ */
 export async function openState(
   unfenced: StateStore,
   conf: Conf,

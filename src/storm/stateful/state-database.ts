@@ -1,4 +1,7 @@
-/** Opens the database of a state. ZooKeeper knows where each SQLite file lies, so no task goes on with an empty or an old one unnoticed. */
+/**
+ * Opens the database of a state. ZooKeeper knows where each SQLite file lies, so no task goes on with an empty or
+ * an old one unnoticed.
+ */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { type Database, parseDatabaseAddress } from "../../runtime/index.ts";
 import { getSqliteFilePath, isSameMachine, requireStateHost, type SystemContext } from "../topology/index.ts";
@@ -8,8 +11,9 @@ import { replaceSqliteAddress, resolveHome, toSqliteFileKey } from "./identity/s
  * Opens `sqlite:/folder/file.db` or `redis://host:port/0` for a task.
  * If the conf has `storm-lab.state.database`, that database takes the place of each SQLite file.
  *
- * Throws the errors of `Databases.open`. On a cluster it throws SL-DATA-ELSEWHERE if the file is on another host, and
- * SL-STATEFUL-FILE-GONE if the file has vanished under a running topology. After a new submit, the second is only reported.
+ * Throws the errors of `Databases.open`. On a cluster it throws SL-DATA-ELSEWHERE if the file is on another host,
+ * and SL-STATEFUL-FILE-GONE if the file has vanished under a running topology.
+ * After a new submit, the second is only reported.
  */
 export async function openStateDatabase(context: SystemContext, given: string): Promise<Database> {
   const { runtime, host, topologyId } = context;

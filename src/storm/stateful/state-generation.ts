@@ -9,8 +9,8 @@ const ownKey = /^(?:__(?<generation>\d+)\/)?[^/]+#\d+\/(?:value\/|changelog\/|pr
 type Task = Pick<SystemContext, "conf" | "topologyName" | "topologyId" | "host" | "defersTaskIds">;
 
 /**
- * Returns the task's generation, and the newest one of the store. The store knows that, because it outlives a cluster's ZooKeeper. A worker
- * of a replaced topology that starts late keeps to its own generation.
+ * Returns the task's generation, and the newest one of the store. The store knows that, because it outlives a
+ * cluster's ZooKeeper. A worker of a replaced topology that starts late keeps to its own generation.
  */
 export async function findGeneration(store: StateStore, task: Task): Promise<{ generation: number; newest: number }> {
   const newest = Number((await store.get([toNewestKey(task)]))[0] ?? 0);

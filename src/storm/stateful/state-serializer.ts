@@ -1,7 +1,10 @@
 /** Writes a state's values as tagged JSON, which `readTaggedJson` reads. */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 
-/** Gets a part that would not be read back as it is, such as an instance of a class. Returns what JSON is to write instead. */
+/**
+ * Gets a part that would not be read back as it is, such as an instance of a class.
+ * Returns what JSON is to write instead.
+ */
 type OnInvalid = (value: unknown, path: string) => unknown;
 
 /** Throws SL-STATEFUL-VALUE for functions, instances of classes and the like, unless `onInvalid` is given. */

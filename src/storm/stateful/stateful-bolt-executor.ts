@@ -1,5 +1,6 @@
 /**
- * Runs a stateful bolt: loads its state, saves the state at checkpoints, and acks the bolt's tuples when their changes are committed.
+ * Runs a stateful bolt: loads its state, saves the state at checkpoints, and acks the bolt's tuples when their
+ * changes are committed.
  * Source: StatefulBoltExecutor of Storm 2.8.
  */
 

@@ -17,13 +17,15 @@ export interface StateHooks<S extends AnyState = AnyState> {
   preRollback(): MaybeAsync;
 }
 
-/** Lifecycle: `prepare` → `initState` → `execute` …, with `prePrepare` and `preCommit` at each checkpoint → `cleanup`. */
+/**
+ * Lifecycle: `prepare` → `initState` → `execute` …, with `prePrepare` and `preCommit` at each checkpoint → `cleanup`.
+ */
 export interface IStatefulBolt<S extends AnyState = AnyState> extends HostedBolt, StateHooks<S> {
   /** Prepares a task, once, before `initState`. Keep `collector` for `execute`. */
   prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): MaybeAsync;
   /**
-   * Works like `execute` of a rich bolt. A tuple that the bolt acks is acked when the state is committed, so tuples whose changes are lost
-   * are replayed. Emits need anchors.
+   * Works like `execute` of a rich bolt. A tuple that the bolt acks is acked when the state is committed,
+   * so tuples whose changes are lost are replayed. Emits need anchors.
    */
   execute(tuple: Tuple): MaybeAsync;
   /** Releases what `prepare` has opened, when the task stops. A killed worker never calls it. */

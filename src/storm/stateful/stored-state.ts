@@ -1,6 +1,6 @@
 /**
- * Saves a state's changes in two steps: `prepare` writes them where nobody reads them, `commit` makes them all count at once. A restarted
- * worker can still commit what was prepared. Source of the protocol: RedisKeyValueState of Storm 2.8.
+ * Saves a state's changes in two steps: `prepare` writes them where nobody reads them, `commit` makes them all count at
+ * once. A restarted worker can still commit what was prepared. Source of the protocol: RedisKeyValueState of Storm 2.8.
  */
 import { readTaggedJson } from "../../platform/base/index.ts";
 import { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "../topology/index.ts";

@@ -1,13 +1,22 @@
-/** Notices a state that Apache Storm's storm-redis has written. Source of the keys: RedisKeyValueState of storm-redis 2.8.3. */
+/**
+ * Notices a state that Apache Storm's storm-redis has written. Source of the keys:
+ * RedisKeyValueState of storm-redis 2.8.3.
+ */
 import { defineError, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import type { Database } from "../../runtime/index.ts";
 import type { Conf } from "../topology/index.ts";
 import type { StateStore } from "./state-store.ts";
 
-/** Storm names a state by its task's id, which depends on the number of ackers there. So all ids up to this one are tried. */
+/**
+ * Storm names a state by its task's id, which depends on the number of ackers there.
+ * So all ids up to this one are tried.
+ */
 const taskIdMax = 2000;
 
-/** Returns an error to report if the store is a Redis in which storm-redis has a state for a bolt of this name. Throws SL-DATABASE-AWAY. */
+/**
+ * Returns an error to report if the store is a Redis in which storm-redis has a state for a bolt of this name.
+ * Throws SL-DATABASE-AWAY.
+ */
 export async function checkStormRedisState(
   conf: Conf,
   store: StateStore & Partial<Pick<Database, "run">>,

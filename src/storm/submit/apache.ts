@@ -67,9 +67,9 @@ export async function prepareForApacheStorm(
 }
 
 /**
- * Returns the user and password by which a topology's workers authenticate with ZooKeeper. Storm's nimbus demands them if the daemons have
- * some, and ignores them otherwise. The client's storm.yaml may set them. Otherwise each topology gets its own. Source:
- * StormSubmitter.prepareZookeeperAuthentication.
+ * Returns the user and password by which a topology's workers authenticate with ZooKeeper. Storm's nimbus demands
+ * them if the daemons have some, and ignores them otherwise. The client's storm.yaml may set them.
+ * Otherwise each topology gets its own. Source: StormSubmitter.prepareZookeeperAuthentication.
  */
 export function createZooKeeperAuth({ runtime: { random }, client }: Pick<SubmitContext, "runtime" | "client">): Conf {
   const given = client.conf.get("storm.zookeeper.topology.auth.payload");
@@ -84,8 +84,8 @@ export function createZooKeeperAuth({ runtime: { random }, client }: Pick<Submit
 }
 
 /**
- * Stores this program as a blob in the cluster, and returns the key. Null means that the program is not a single file that another machine
- * could run.
+ * Stores this program as a blob in the cluster, and returns the key.
+ * Null means that the program is not a single file that another machine could run.
  */
 async function uploadProgram(
   { runtime, client, onEvent }: UploadContext,
@@ -112,7 +112,9 @@ async function uploadProgram(
   return key;
 }
 
-/** Stores a script that starts this very installation, and returns the key. It serves nodes that have the same files. */
+/**
+ * Stores a script that starts this very installation, and returns the key. It serves nodes that have the same files.
+ */
 async function uploadStartScript({ client, onEvent }: UploadContext): Promise<string> {
   onEvent({ type: "programUnavailable" });
   const starter = Buffer.from(buildInstalledScript(getSelfCommand()));

@@ -9,14 +9,16 @@ const assignmentTimeoutMs = 30_000;
 /** The maximum time once nimbus has given a reason why there is no slot, since the reason will not change soon. */
 const refusedWithinMs = 3000;
 
-/** Returns the pause before nimbus is asked again. It usually needs only milliseconds, so the first pauses are short. */
+/**
+ * Returns the pause before nimbus is asked again. It usually needs only milliseconds, so the first pauses are short.
+ */
 export function computePollMs(waitedMs: number): number {
   return Math.min(200, 10 + waitedMs / 4);
 }
 
 /**
- * Waits until the executors have slots, and returns nimbus' description of the topology. If the time runs out, it returns the last
- * description.
+ * Waits until the executors have slots, and returns nimbus' description of the topology.
+ * If the time runs out, it returns the last description.
  */
 export async function waitForAssignment(
   { runtime, client, signal }: Omit<SubmitContext, "onEvent">,

@@ -4,7 +4,10 @@ import { waitFor } from "../../runtime/index.ts";
 import { computePollMs } from "./assignment.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
 
-/** A killed topology may still process its tuples, for `topology.message.timeout.secs` by default. nimbus then needs some seconds more. */
+/**
+ * A killed topology may still process its tuples, for `topology.message.timeout.secs` by default.
+ * nimbus then needs some seconds more.
+ */
 const goneWithinMs = 60_000;
 /** After this long, the user is told what the command waits for. */
 const silentMs = 1000;

@@ -1,6 +1,7 @@
 /**
- * Apache Storm reads a subprocess's long fractions, lists and objects into classes that it does not register with Kryo. Such a value cannot
- * leave its worker then. Only streams of programs in other languages have them; the others travel encoded. This code is pure.
+ * Apache Storm reads a subprocess's long fractions, lists and objects into classes that it does not register with Kryo.
+ * Such a value cannot leave its worker then. Only streams of programs in other languages have them;
+ * the others travel encoded. This code is pure.
  */
 import { type Conf, isProgram, type TopologyDescription } from "../topology/index.ts";
 
@@ -16,7 +17,9 @@ const jsonClasses: readonly unknown[] = [
   "org.apache.storm.shade.org.json.simple.JSONObject",
 ];
 
-/** Returns the topology's conf for Apache Storm. A topology's list replaces the cluster's, so that one is the default. */
+/**
+ * Returns the topology's conf for Apache Storm. A topology's list replaces the cluster's, so that one is the default.
+ */
 export function registerJsonClasses({ components }: TopologyDescription, conf: Conf, cluster: Conf): Conf {
   if (!components.some(isProgram)) return conf;
   const given = (conf[registerKey] ?? cluster[registerKey] ?? []) as readonly unknown[];

@@ -18,7 +18,10 @@ export interface EarlierFiles {
 
 export interface MissingState {
   readonly file: SqliteFileRecord;
-  /** The other host that the user has chosen for the topology. Null means that it runs on the file's host, or waits for it. */
+  /**
+   * The other host that the user has chosen for the topology.
+   * Null means that it runs on the file's host, or waits for it.
+   */
   readonly chosenHost: string | null;
   readonly supervisorHosts: readonly string[];
 }

@@ -51,7 +51,10 @@ export async function killMatching(
   return names;
 }
 
-/** Kills the topologies that `filter` accepts, and waits until they are gone, for at most `timeoutMs`. Returns the names of all others. */
+/**
+ * Kills the topologies that `filter` accepts, and waits until they are gone, for at most `timeoutMs`.
+ * Returns the names of all others.
+ */
 export async function removeMatching(
   runtime: Runtime,
   client: Client,
@@ -77,8 +80,8 @@ async function matchesFilter({ calls }: Client, id: string, filter: ReplaceFilte
 }
 
 /**
- * Kills the topology without a wait for its pending tuples, and waits until its name is free. Call it after the new code is uploaded, so
- * that a failed upload leaves the old topology running. Throws SL-TOPOLOGY-NAME-TAKEN.
+ * Kills the topology without a wait for its pending tuples, and waits until its name is free. Call it after the new
+ * code is uploaded, so that a failed upload leaves the old topology running. Throws SL-TOPOLOGY-NAME-TAKEN.
  */
 export async function killForReplacement(context: SubmitContext<NameEvent>, name: string): Promise<void> {
   await killWithoutWait(context.client, name);

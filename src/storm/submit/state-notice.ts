@@ -18,7 +18,10 @@ export interface StateNotice extends StateOutcome {
   readonly missing: readonly MissingState[];
 }
 
-/** Returns the conf that asks for a new state. Apache's nimbus only passes the generation on; ours chooses it by its own clock. */
+/**
+ * Returns the conf that asks for a new state.
+ * Apache's nimbus only passes the generation on; ours chooses it by its own clock.
+ */
 export function createFreshConf({ runtime }: Pick<SubmitContext, "runtime">, isApache: boolean): Conf {
   return isApache ? { [stateKeys.generation]: Math.floor(runtime.clock.nowMs()) } : { [stateKeys.fresh]: true };
 }

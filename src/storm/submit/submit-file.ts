@@ -1,4 +1,7 @@
-/** Loads a topology file or a program that calls StormSubmitter, packs its code, and submits each topology that it makes. */
+/**
+ * Loads a topology file or a program that calls StormSubmitter, packs its code, and submits each
+ * topology that it makes.
+ */
 import { detectEngine, fetchNodeSystems, uploadFile } from "../client/index.ts";
 import { isTopologyKey } from "../conf/index.ts";
 import type { SavepointFile } from "../savepoint/index.ts";
@@ -46,13 +49,22 @@ export interface SubmitFileOptions extends SubmissionArguments {
   readonly inactive?: boolean;
   /** Decides whether a running topology of the same name is killed. Default: its name is refused. */
   readonly replace?: ReplaceFilter | undefined;
-  /** True means that spouts and stateful bolts start anew, and what they kept under this name is removed. Default: false. */
+  /**
+   * True means that spouts and stateful bolts start anew, and what they kept under this name is removed.
+   * Default: false.
+   */
   readonly fresh?: boolean;
-  /** The topology begins with the states and positions of this savepoint. It needs the context's `states`. Default: none. */
+  /**
+   * The topology begins with the states and positions of this savepoint. It needs the context's `states`.
+   * Default: none.
+   */
   readonly from?: SavepointFile | undefined;
   /** True means that a state may begin empty, or be given up. Default: such a submit is refused with SL-STATE-LOSS. */
   readonly acceptStateLoss?: boolean;
-  /** False means that it does not wait until the topology has slots, and on Apache Storm until its tuples flow. Default: true. */
+  /**
+   * False means that it does not wait until the topology has slots, and on Apache Storm until its tuples flow.
+   * Default: true.
+   */
   readonly wait?: boolean;
   /** True means that each topology is checked and reported, without a call to nimbus. Default: false. */
   readonly dryRun?: boolean;
@@ -75,8 +87,8 @@ interface Submission {
 const confTitle = { en: "the topology's conf", zh: "topology 的配置" };
 
 /**
- * Submits every topology that the file makes. Each is also reported as an event at once, since the user's program may go on for long.
- * Throws SL-TOPOLOGY-NAME-TAKEN, and the errors of loading the file and of nimbus.
+ * Submits every topology that the file makes. Each is also reported as an event at once, since the user's program may
+ * go on for long. Throws SL-TOPOLOGY-NAME-TAKEN, and the errors of loading the file and of nimbus.
  */
 export async function submitFile(context: SubmitContext, options: SubmitFileOptions): Promise<SubmittedFromFile[]> {
   const { runtime } = context;
@@ -90,7 +102,8 @@ export async function submitFile(context: SubmitContext, options: SubmitFileOpti
   const { build, imports } = await openModule({
     runtime,
     given,
-    // The user's program continues after its submit, as with Storm. A worker runs the program again only up to the submit that it needs.
+    // The user's program continues after its submit, as with Storm.
+    // A worker runs the program again only up to the submit that it needs.
     enough: enough.promise,
     receive: async (submission, record) => {
       received++;

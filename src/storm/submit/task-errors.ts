@@ -12,7 +12,10 @@ export interface TaskError {
 /** Storm's ShellBolt and ShellSpout put this before what a process reports. The process may go on. */
 export const reportedPrefix = "java.lang.Exception: Shell Process Exception: ";
 
-/** Returns the oldest first. When a process has said why it ends, Storm's own errors only say that pipes are broken, and are left out. */
+/**
+ * Returns the oldest first. When a process has said why it ends, Storm's own errors only say that pipes are
+ * broken, and are left out.
+ */
 export function listTaskErrors({ errors }: Pick<TopologyInfo, "errors">): TaskError[] {
   const all = [...errors].flatMap(([component, own]) => own.map((error) => ({ component, ...error })));
   const reported = all.filter(({ error }) => error.startsWith(reportedPrefix));

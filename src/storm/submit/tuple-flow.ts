@@ -1,4 +1,7 @@
-/** Waits until a new topology on Apache Storm shows that it works. Nimbus gives out slots whether the processes can start or not. */
+/**
+ * Waits until a new topology on Apache Storm shows that it works.
+ * Nimbus gives out slots whether the processes can start or not.
+ */
 
 import { defineError, exitCodes, quoteTypedArg, suggestCommand, verbatim } from "../../platform/base/index.ts";
 import type { ErrorInfo, ExecutorSummary, TopologyInfo } from "../../platform/wire/thrift/index.ts";
@@ -7,7 +10,10 @@ import { isSystemId } from "../topology/index.ts";
 import type { SubmitContext } from "./context.ts";
 import { reportedPrefix } from "./task-errors.ts";
 
-/** `idle`: all executors run without an error, but no bolt has reported a tuple. `unknown`: the time ran out before they had reported. */
+/**
+ * `idle`: all executors run without an error, but no bolt has reported a tuple.
+ * `unknown`: the time ran out before they had reported.
+ */
 export type TupleFlow = "flowing" | "idle" | "unknown";
 
 /** Storm's workers have two minutes to start, and report once a minute by default. */

@@ -1,7 +1,10 @@
 /** Computes what each slot of this node should run, from the assignments in ZooKeeper. This code is pure. */
 import type { Assignment, LocalAssignment } from "../../platform/wire/thrift/index.ts";
 
-/** Returns the assignment of each port. Nimbus never gives a port to two topologies; if it happens, the first by name gets it. */
+/**
+ * Returns the assignment of each port. Nimbus never gives a port to two topologies; if it happens,
+ * the first by name gets it.
+ */
 export function computeAssignedSlots(
   supervisorId: string,
   assignments: ReadonlyMap<string, Assignment>,

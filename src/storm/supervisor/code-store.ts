@@ -1,6 +1,6 @@
 /**
- * Keeps the code of topologies on this node, in `supervisor/stormdist/<topology id>/` as Storm does. Code is downloaded once, whole or not
- * at all: the folder gets its name when everything in it is on the disk.
+ * Keeps the code of topologies on this node, in `supervisor/stormdist/<topology id>/` as Storm does.
+ * Code is downloaded once, whole or not at all: the folder gets its name when everything in it is on the disk.
  */
 
 import { defineError, exitCodes, getErrorMessage, must } from "../../platform/base/index.ts";
@@ -75,7 +75,10 @@ export class CodeStore {
     return this.#generations.get(topologyId) ?? 0;
   }
 
-  /** Downloads what has changed at nimbus. Returns whether workers must restart. Rejects when a download fails; the old files stay. */
+  /**
+   * Downloads what has changed at nimbus. Returns whether workers must restart.
+   * Rejects when a download fails; the old files stay.
+   */
   async refresh(topologyId: string): Promise<boolean> {
     const { fs, log, random } = this.#runtime;
     if (!this.#present.has(topologyId)) return false;
@@ -103,7 +106,10 @@ export class CodeStore {
     return hasChanged;
   }
 
-  /** Resolves when the code is here. Several callers share one download. Rejects when the download fails, and leaves nothing behind. */
+  /**
+   * Resolves when the code is here. Several callers share one download.
+   * Rejects when the download fails, and leaves nothing behind.
+   */
   fetch(topologyId: string): Promise<void> {
     const known = this.#coming.get(topologyId);
     if (known !== undefined) return known;

@@ -1,6 +1,6 @@
 /**
- * Runs scripts that check whether a node is healthy. A script reports a fault by an exit code other than 0, by a line that begins with
- * ERROR, or by not ending in time. Source: Storm's HealthChecker, 2.8.
+ * Runs scripts that check whether a node is healthy. A script reports a fault by an exit code other than 0,
+ * by a line that begins with ERROR, or by not ending in time. Source: Storm's HealthChecker, 2.8.
  */
 import { listFolderIfExists, type Runtime, Scope, toShortageError } from "../../runtime/index.ts";
 
@@ -18,7 +18,10 @@ export interface HealthFault {
   readonly why: string;
 }
 
-/** Runs every file of the folder. An empty list means a healthy node. Rejects when the scripts cannot be found or started now. */
+/**
+ * Runs every file of the folder. An empty list means a healthy node.
+ * Rejects when the scripts cannot be found or started now.
+ */
 export async function checkHealth(runtime: Runtime, options: HealthCheckOptions): Promise<HealthFault[]> {
   const names = await listFolderIfExists(runtime.fs, options.directory);
   const faults = await Promise.all(names.map((name) => runScript(runtime, `${options.directory}/${name}`, options)));

@@ -1,6 +1,6 @@
 /**
- * Reports the tuples that the windows of a Java worker drop as late. Apache Storm's worker only logs a line for each, and Log4j numbers
- * these lines in a file of their own. Workers of storm-lab report their late tuples by themselves.
+ * Reports the tuples that the windows of a Java worker drop as late. Apache Storm's worker only logs a line for each,
+ * and Log4j numbers these lines in a file of their own. Workers of storm-lab report their late tuples by themselves.
  */
 import { splitLines } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -12,7 +12,10 @@ import type { WorkerFiles } from "./worker-files.ts";
 
 /** The last whole line lies within this much. */
 const tailBytes = 4096;
-/** A line has its number, and the name of the executor's thread. Source: Utils.asyncLoop and Executor.execute of Storm 2.8. */
+/**
+ * A line has its number, and the name of the executor's thread.
+ * Source: Utils.asyncLoop and Executor.execute of Storm 2.8.
+ */
 const lateLine = /^(\d+) Thread-\d+-(.+)-executor\[\d+, \d+\]$/;
 
 export class JavaLateTuples {
@@ -26,7 +29,10 @@ export class JavaLateTuples {
     this.#files = files;
   }
 
-  /** Returns the worker's total so far, as an error of the bolt with the newest late tuple. Returns null if no report is due. */
+  /**
+   * Returns the worker's total so far, as an error of the bolt with the newest late tuple.
+   * Returns null if no report is due.
+   */
   async takeReport(workerId: string): Promise<ErrorReport | null> {
     const { fs, clock } = this.#runtime;
     const last = this.#reported.get(workerId);

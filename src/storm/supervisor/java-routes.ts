@@ -1,6 +1,7 @@
 /**
- * Restarts a Java worker when its node, or a node of its peers, gets a new address. Apache Storm's worker resolves the name of a peer once,
- * and calls the old address for ever. Source: the netty Client of Storm 2.8. Workers of storm-lab connect again by themselves.
+ * Restarts a Java worker when its node, or a node of its peers, gets a new address.
+ * Apache Storm's worker resolves the name of a peer once, and calls the old address for ever.
+ * Source: the netty Client of Storm 2.8. Workers of storm-lab connect again by themselves.
  */
 
 import type { Assignment } from "../../platform/wire/thrift/index.ts";

@@ -1,11 +1,16 @@
-/** Ends every worker that a node's supervisor has launched, like Storm's `kill_workers`. The supervisor itself should not run. */
+/**
+ * Ends every worker that a node's supervisor has launched, like Storm's `kill_workers`.
+ * The supervisor itself should not run.
+ */
 import { type Runtime, stretchTimeout, waitFor } from "../../runtime/index.ts";
 import type { SupervisorSettings } from "./settings.ts";
 import { WorkerFiles, type WorkerPid } from "./worker-files.ts";
 
 const pollMs = 20;
 
-/** Sends SIGTERM, then SIGKILL after supervisor.worker.shutdown.sleep.secs. Returns the ports of the workers that ran. */
+/**
+ * Sends SIGTERM, then SIGKILL after supervisor.worker.shutdown.sleep.secs. Returns the ports of the workers that ran.
+ */
 export async function killWorkers(runtime: Runtime, settings: SupervisorSettings): Promise<number[]> {
   const files = new WorkerFiles(runtime, settings.localDir);
   const ended = await Promise.all(

@@ -1,4 +1,7 @@
-/** Knows whether this node can run workers: its health checks must pass, and its disk must take writes. Otherwise it offers no slots. */
+/**
+ * Knows whether this node can run workers: its health checks must pass, and its disk must take writes.
+ * Otherwise it offers no slots.
+ */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { diskFullPrefix, FsError, type Runtime, toShortageError } from "../../runtime/index.ts";
 import { checkHealth } from "./health-check.ts";
@@ -8,7 +11,10 @@ type HealthSettings = Pick<SupervisorSettings, "localDir" | "logDir" | "healthCh
 
 /** A worker's heartbeats and pid files need a few blocks. */
 const probeBytes = 64 * 1024;
-/** A disk may have space for the probe, but not for a topology's code. Nimbus needs this time to place the workers elsewhere. */
+/**
+ * A disk may have space for the probe, but not for a topology's code.
+ * Nimbus needs this time to place the workers elsewhere.
+ */
 const failedWriteMs = 10_000;
 const diskCodes = ["ENOSPC", "EDQUOT", "EROFS", "EIO"];
 

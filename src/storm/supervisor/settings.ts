@@ -29,7 +29,10 @@ export interface SupervisorSettings {
 
 const secondMs = 1000;
 
-/** `hostName`: the machine's name, used when storm.local.hostname is not set. Relative paths start at the working folder. */
+/**
+ * `hostName`: the machine's name, used when storm.local.hostname is not set.
+ * Relative paths start at the working folder.
+ */
 export function readSupervisorSettings(conf: StormConf, hostName: string): SupervisorSettings {
   const readMs = (key: string) => conf.getNumber(key) * secondMs;
   const further = conf.get("supervisor.resources.map") as Readonly<Record<string, number>>;

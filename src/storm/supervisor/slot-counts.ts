@@ -1,4 +1,7 @@
-/** Counts what the slots of a supervisor have done, under the names of Storm's SlotMetrics, and reports it to Prometheus. */
+/**
+ * Counts what the slots of a supervisor have done, under the names of Storm's SlotMetrics,
+ * and reports it to Prometheus.
+ */
 import { counter, gauge, type MetricFamily } from "../../network/metrics/index.ts";
 import type { KillReason, SlotState } from "./slot-state.ts";
 

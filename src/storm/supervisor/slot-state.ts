@@ -1,6 +1,6 @@
 /**
- * Decides what a slot does next: a pure function of its state and the facts. Source: Storm's Slot (SlotState and its transitions), 2.8.
- * States that only Storm's blob cache needs are left out.
+ * Decides what a slot does next: a pure function of its state and the facts.
+ * Source: Storm's Slot (SlotState and its transitions), 2.8. States that only Storm's blob cache needs are left out.
  */
 import { assertNever } from "../../platform/base/index.ts";
 import type { LocalAssignment } from "../../platform/wire/thrift/index.ts";
@@ -69,8 +69,8 @@ export interface SlotStep {
 }
 
 /**
- * Returns the next step. The same state without actions means that there is nothing to do now. After a `launch`, the caller sets the state
- * WAITING_FOR_WORKER_START.
+ * Returns the next step. The same state without actions means that there is nothing to do now.
+ * After a `launch`, the caller sets the state WAITING_FOR_WORKER_START.
  */
 export function nextStep(state: SlotState, facts: SlotFacts, times: SlotTimes): SlotStep {
   switch (state.name) {

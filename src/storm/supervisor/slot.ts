@@ -38,7 +38,10 @@ export interface SlotContext {
   readonly onError: (error: unknown) => void;
   /** Called when a worker of this slot has ended. */
   readonly ended: (topologyId: string, port: number) => void;
-  /** Gets the errors that a worker cannot report itself: a call that does not return, a start that has failed, and a full heap. */
+  /**
+   * Gets the errors that a worker cannot report itself:
+   * a call that does not return, a start that has failed, and a full heap.
+   */
   readonly reportError: (topologyId: string, port: number, report: ErrorReport) => void;
 }
 
@@ -49,9 +52,9 @@ const provenMs = 60_000;
 /** A process that was found again may take this long to write its process id. */
 const numberWithinMs = 5000;
 /**
- * When a heartbeat is this old, the slot checks whether the worker uses the processor. User code that blocks the event loop leaves
- * no time for heartbeats; its use of the processor shows that it is alive. Storm's workers send heartbeats from a thread of their own. A
- * worker that does neither is hung.
+ * When a heartbeat is this old, the slot checks whether the worker uses the processor.
+ * User code that blocks the event loop leaves no time for heartbeats; its use of the processor shows that it is alive.
+ * Storm's workers send heartbeats from a thread of their own. A worker that does neither is hung.
  */
 const busyCheckMs = 2000;
 /** The share of a processor that counts as busy. The machine may be busy with other work, too. */
@@ -80,7 +83,8 @@ export class Slot {
   #failedTopology: string | null = null;
   #notBeforeMs = 0;
   /**
-   * Whether the worker that this process has launched has ended. Null means that the worker was adopted, and only its pid file shows that.
+   * Whether the worker that this process has launched has ended.
+   * Null means that the worker was adopted, and only its pid file shows that.
    */
   #launched: { ended: boolean } | null = null;
   /** The generation of the code that the worker was launched with. */
@@ -107,8 +111,8 @@ export class Slot {
   }
 
   /**
-   * True while a worker starts in place of one that has just ended. A Java process needs longer for that than nimbus waits for heartbeats,
-   * so the supervisor sends them.
+   * True while a worker starts in place of one that has just ended.
+   * A Java process needs longer for that than nimbus waits for heartbeats, so the supervisor sends them.
    */
   get isRestarting(): boolean {
     const { clock, times } = this.#context;
@@ -226,8 +230,8 @@ export class Slot {
   }
 
   /**
-   * Measured on this process's monotonic clock, since the heartbeat was first seen. A wall clock that is set forward must not end healthy
-   * workers.
+   * Measured on this process's monotonic clock, since the heartbeat was first seen.
+   * A wall clock that is set forward must not end healthy workers.
    */
   async #computeBeatAge(workerId: string, timeSecs: number, nowMs: number): Promise<number> {
     const seen = this.#seen;

@@ -1,6 +1,7 @@
 /**
- * Starts the next worker of a slot before its topology is known, for `storm-lab dev --cluster`, which replaces its topology at each save.
- * The process loads storm-lab, and waits for a topology's id. It ends when the supervisor ends before that. Decision 078 says why.
+ * Starts the next worker of a slot before its topology is known, for `storm-lab dev --cluster`,
+ * which replaces its topology at each save. The process loads storm-lab, and waits for a topology's id.
+ * It ends when the supervisor ends before that. Decision 078 says why.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { type Child, type Runtime, Scope, type SpawnOptions, type Timer } from "../../runtime/index.ts";
@@ -60,8 +61,8 @@ export class StandbyWorkers {
   }
 
   /**
-   * Returns the slot's standby, whose output goes to the folder `artifacts` from now on. The caller sends it the topology's id, or kills
-   * it. Returns null if there is none, or that folder has the output of an earlier worker.
+   * Returns the slot's standby, whose output goes to the folder `artifacts` from now on. The caller sends it the
+   * topology's id, or kills it. Returns null if there is none, or that folder has the output of an earlier worker.
    */
   async take(port: number, artifacts: string): Promise<StandbyWorker | null> {
     const { fs } = this.#runtime;

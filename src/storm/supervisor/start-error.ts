@@ -1,4 +1,7 @@
-/** Explains why a worker has not started. A Java worker that ends before its components start writes that only into its log. */
+/**
+ * Explains why a worker has not started.
+ * A Java worker that ends before its components start writes that only into its log.
+ */
 import { getErrorMessage, isStormLabError, splitLines } from "../../platform/base/index.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import { formatJavaException, readJavaException } from "../java/java-exception.ts";
@@ -10,8 +13,8 @@ const framesMax = 10;
 const componentsStarted = /\[INFO\] (Preparing bolt|Opening spout) /;
 
 /**
- * Call it before the worker starts: earlier workers of the slot have written to the same files in the folder `artifacts`. Returns a
- * function that reads the new worker's first error.
+ * Call it before the worker starts: earlier workers of the slot have written to the same files in the
+ * folder `artifacts`. Returns a function that reads the new worker's first error.
  */
 export async function watchStart(fs: FileSystem, artifacts: string): Promise<() => Promise<string | null>> {
   const paths = ["worker.log", "worker.log.err", "worker.log.out"].map((name) => `${artifacts}/${name}`);
@@ -23,8 +26,8 @@ export async function watchStart(fs: FileSystem, artifacts: string): Promise<() 
 }
 
 /**
- * Returns the original cause of the first error, with its frames. `printed` is what Java itself has printed, which counts if nothing was
- * logged. Returns null if the components have started, or there is no error.
+ * Returns the original cause of the first error, with its frames. `printed` is what Java itself has printed,
+ * which counts if nothing was logged. Returns null if the components have started, or there is no error.
  */
 function findStartError(log: string, printed: string): string | null {
   if (componentsStarted.test(log)) return null;

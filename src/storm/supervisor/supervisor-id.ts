@@ -21,7 +21,10 @@ export async function loadSupervisorId(
   return id;
 }
 
-/** A copied local folder gives two supervisors the same id. Each would then take the other's work. Throws SL-SUPERVISOR-ID. */
+/**
+ * A copied local folder gives two supervisors the same id. Each would then take the other's work.
+ * Throws SL-SUPERVISOR-ID.
+ */
 export async function requireUniqueId(
   state: ClusterState,
   id: string,

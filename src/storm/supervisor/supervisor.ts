@@ -1,4 +1,7 @@
-/** The supervisor of a node keeps its slots equal to nimbus's assignments, and sends heartbeats for itself and its workers. */
+/**
+ * The supervisor of a node keeps its slots equal to nimbus's assignments, and sends heartbeats for
+ * itself and its workers.
+ */
 
 import { servePages } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Keeps the blobs of `topology.blobstore.map` beside a topology's code. `NAME` is a link to `NAME.VERSION`, so a worker sees either the old
- * blob or the new one. Source: LocalizedResource and ServerUtils.unpack of Storm 2.8.
+ * Keeps the blobs of `topology.blobstore.map` beside a topology's code. `NAME` is a link to `NAME.VERSION`,
+ * so a worker sees either the old blob or the new one. Source: LocalizedResource and ServerUtils.unpack of Storm 2.8.
  */
 import type { FileSystem } from "../../runtime/index.ts";
 import type { MappedBlob } from "../conf/index.ts";
@@ -21,7 +21,9 @@ export interface BlobContext {
   readonly download: (key: string, path: string) => Promise<void>;
 }
 
-/** Returns false when this version is there already. Rejects when the blob cannot be had; the old version then stays. */
+/**
+ * Returns false when this version is there already. Rejects when the blob cannot be had; the old version then stays.
+ */
 export async function localizeBlob(
   context: BlobContext,
   { key, name, uncompress }: MappedBlob,

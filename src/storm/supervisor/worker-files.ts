@@ -1,6 +1,7 @@
 /**
- * The files that a node keeps for each worker that it has launched, in `workers/<worker id>/` as in Storm. `pids/<pid>` holds what tells
- * the process from a later one with the same id. The worker writes `heartbeats/`. `port` and `topology` say what it runs.
+ * The files that a node keeps for each worker that it has launched, in `workers/<worker id>/` as in Storm.
+ * `pids/<pid>` holds what tells the process from a later one with the same id. The worker writes `heartbeats/`.
+ * `port` and `topology` say what it runs.
  */
 
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
@@ -17,15 +18,17 @@ export interface WorkerPid {
 /** Storm's key in a worker's heartbeat files. */
 const heartbeatKey = "worker-heartbeat";
 /**
- * A Java worker gets this much more time to end. It needs about four seconds to close Netty, and calls its hooks only after that. With
- * Storm's three seconds this makes the ten that `storm-lab down` waits.
+ * A Java worker gets this much more time to end. It needs about four seconds to close Netty, and calls its hooks only
+ * after that. With Storm's three seconds this makes the ten that `storm-lab down` waits.
  */
 export const javaShutdownSecs = 7;
 
 export class WorkerFiles {
   readonly #runtime: Runtime;
   readonly #root: string;
-  /** The readers of heartbeats by worker id. A heartbeat is asked for three times a second, and its reader remembers it. */
+  /**
+   * The readers of heartbeats by worker id. A heartbeat is asked for three times a second, and its reader remembers it.
+   */
   readonly #heartbeats = new Map<string, LocalState>();
 
   constructor(runtime: Runtime, localDir: string) {
@@ -85,8 +88,8 @@ export class WorkerFiles {
   }
 
   /**
-   * Returns null when there is no readable heartbeat yet. Storm's own worker also names the executor of `__system`, which nimbus never
-   * assigns.
+   * Returns null when there is no readable heartbeat yet. Storm's own worker also names the executor of `__system`,
+   * which nimbus never assigns.
    */
   async readHeartbeat(workerId: string): Promise<LSWorkerHeartbeat | null> {
     const state =

@@ -35,7 +35,8 @@ export class WorkerHeartbeats {
     if (running.length === 0) return;
     this.#sending = true;
     try {
-      // All heartbeats are read at the same time. On a busy machine, reading fifty one after the other takes longer than nimbus waits.
+      // All heartbeats are read at the same time.
+      // On a busy machine, reading fifty one after the other takes longer than nimbus waits.
       const beats = await Promise.all(running.map(({ worker }) => this.#readBeat(worker)));
       const heartbeats = { supervisor_id: supervisorId, worker_heartbeats: beats.filter((beat) => beat !== null) };
       await this.#nimbus.calls.sendSupervisorWorkerHeartbeats({ heartbeats }, { timeoutMs: responseTimeoutMs });
@@ -51,7 +52,8 @@ export class WorkerHeartbeats {
     if (worker === null) return null;
     const { topology_id, executors } = worker.assignment;
     const beat = await this.#files.readHeartbeat(worker.workerId);
-    // The worker's first heartbeats come before it has read its assignment, and user code may block it right after them.
+    // The worker's first heartbeats come before it has read its assignment, and user code may block
+    // it right after them.
     return {
       storm_id: topology_id,
       executors: beat === null || beat.executors.length === 0 ? executors : beat.executors,

@@ -45,7 +45,9 @@ export interface LauncherOptions {
 
 export interface LaunchedWorker {
   readonly workerId: string;
-  /** Resolves when the worker's process has ended: with an error that it could not report itself, otherwise with null. */
+  /**
+   * Resolves when the worker's process has ended: with an error that it could not report itself, otherwise with null.
+   */
   readonly ended: Promise<string | null>;
 }
 
@@ -88,7 +90,10 @@ export class WorkerLauncher {
     return new Map(this.#approved);
   }
 
-  /** The worker is recorded as approved first, so that a supervisor that dies on the way finds it again. A failed launch is undone. */
+  /**
+   * The worker is recorded as approved first, so that a supervisor that dies on the way finds it again.
+   * A failed launch is undone.
+   */
   async launch(port: number, assignment: LocalAssignment, codeDirectory: string): Promise<LaunchedWorker> {
     const { fs, log, random } = this.#runtime;
     const { supervisorId, logDir } = this.#options;
@@ -150,7 +155,8 @@ export class WorkerLauncher {
   }
 
   /**
-   * Gets the programs for a Java topology, and opens its nodes in ZooKeeper to its workers. Returns undefined if it is no Java topology.
+   * Gets the programs for a Java topology, and opens its nodes in ZooKeeper to its workers.
+   * Returns undefined if it is no Java topology.
    */
   async #prepareJava(
     topologyId: string,

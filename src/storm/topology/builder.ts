@@ -49,8 +49,8 @@ export class TopologyBuilder {
   private readonly drafts: Draft[] = [];
 
   /**
-   * Adds a spout, like Storm's `setSpout`. Pass the result to a grouping to subscribe to the spout. Throws SL-COMPONENT-KIND if `spout` is
-   * a class instead of an object; `createTopology` checks the rest.
+   * Adds a spout, like Storm's `setSpout`. Pass the result to a grouping to subscribe to the spout.
+   * Throws SL-COMPONENT-KIND if `spout` is a class instead of an object; `createTopology` checks the rest.
    *
    * @param id The spout's name. It must be unique in the topology.
    * @param spout The spout, or a function that makes one for each task.
@@ -67,8 +67,8 @@ export class TopologyBuilder {
   }
 
   /**
-   * Adds a bolt, like Storm's `setBolt`. Call a grouping on the result to give the bolt its input. Throws SL-COMPONENT-KIND if `bolt` is a
-   * class instead of an object; `createTopology` checks the rest.
+   * Adds a bolt, like Storm's `setBolt`. Call a grouping on the result to give the bolt its input.
+   * Throws SL-COMPONENT-KIND if `bolt` is a class instead of an object; `createTopology` checks the rest.
    *
    * @param id The bolt's name. It must be unique in the topology.
    * @param bolt The bolt, or a function that makes one for each task.
@@ -87,9 +87,9 @@ export class TopologyBuilder {
   }
 
   /**
-   * Checks the whole topology and freezes it. Throws SL-NO-SPOUT, SL-COMPONENT-ID, SL-COMPONENT-DUPLICATE, SL-COMPONENT-KIND,
-   * SL-COMPONENT-UNKNOWN, SL-STREAM-UNKNOWN, SL-STREAM-DECLARED, SL-FIELD-UNKNOWN, SL-GROUPING-DIRECT, SL-NO-INPUT, SL-PARALLELISM and
-   * SL-CONF-VALUE.
+   * Checks the whole topology and freezes it. Throws SL-NO-SPOUT, SL-COMPONENT-ID, SL-COMPONENT-DUPLICATE,
+   * SL-COMPONENT-KIND, SL-COMPONENT-UNKNOWN, SL-STREAM-UNKNOWN, SL-STREAM-DECLARED, SL-FIELD-UNKNOWN,
+   * SL-GROUPING-DIRECT, SL-NO-INPUT, SL-PARALLELISM and SL-CONF-VALUE.
    */
   createTopology(): StormTopology {
     const description = describeTopology(this.drafts);
@@ -193,14 +193,17 @@ class ComponentDeclarer<S extends StreamFields> implements ComponentHandle<S> {
     return this.addConfiguration("topology.tasks", tasks);
   }
 
-  /** Limits the number of this component's tasks (`topology.max.task.parallelism`). Default: the topology's limit, if it has one. */
+  /**
+   * Limits the number of this component's tasks (`topology.max.task.parallelism`).
+   * Default: the topology's limit, if it has one.
+   */
   setMaxTaskParallelism(tasks: number): this {
     return this.addConfiguration("topology.max.task.parallelism", tasks);
   }
 
   /**
-   * Limits how many tracked tuples each task of this spout may have pending (`topology.max.spout.pending`). At the limit, `nextTuple` is
-   * not called. Default: the topology's limit, if it has one.
+   * Limits how many tracked tuples each task of this spout may have pending (`topology.max.spout.pending`).
+   * At the limit, `nextTuple` is not called. Default: the topology's limit, if it has one.
    */
   setMaxSpoutPending(tuples: number): this {
     return this.addConfiguration("topology.max.spout.pending", tuples);
@@ -211,7 +214,10 @@ class ComponentDeclarer<S extends StreamFields> implements ComponentHandle<S> {
     return this.addConfiguration("topology.debug", on);
   }
 
-  /** Sets the memory in MB that an executor needs, for the resource-aware scheduler. Default: 128 on the heap, and 0 outside it. */
+  /**
+   * Sets the memory in MB that an executor needs, for the resource-aware scheduler.
+   * Default: 128 on the heap, and 0 outside it.
+   */
   setMemoryLoad(onHeapMb: number, offHeapMb = 0): this {
     this.addConfiguration("topology.component.resources.offheap.memory.mb", offHeapMb);
     return this.addConfiguration("topology.component.resources.onheap.memory.mb", onHeapMb);
@@ -223,8 +229,8 @@ class ComponentDeclarer<S extends StreamFields> implements ComponentHandle<S> {
   }
 
   /**
-   * Sets how much of a named resource, such as a GPU, an executor needs (`topology.component.resources.map`). The resource-aware scheduler
-   * reads it. Default: none.
+   * Sets how much of a named resource, such as a GPU, an executor needs (`topology.component.resources.map`).
+   * The resource-aware scheduler reads it. Default: none.
    */
   addResource(name: string, amount: number): this {
     const key = "topology.component.resources.map";
@@ -245,7 +251,9 @@ class ComponentDeclarer<S extends StreamFields> implements ComponentHandle<S> {
     return this.addConfigurations({ [key]: value });
   }
 
-  /** Sets several conf keys for this component alone, like `addConfiguration`. A later value replaces an earlier one. */
+  /**
+   * Sets several conf keys for this component alone, like `addConfiguration`. A later value replaces an earlier one.
+   */
   addConfigurations(conf: ConfLike): this {
     this.draft.conf = { ...this.draft.conf, ...toConf(conf) };
     return this;
@@ -255,11 +263,14 @@ class ComponentDeclarer<S extends StreamFields> implements ComponentHandle<S> {
 /** Sets the tasks and the conf of a spout. `setSpout` returns it. */
 export class SpoutDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {}
 
-/** Declares a bolt's groupings. Each method takes the source, then the stream if it is not `default`, and returns the declarer. */
+/**
+ * Declares a bolt's groupings. Each method takes the source, then the stream if it is not `default`,
+ * and returns the declarer.
+ */
 export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
   /**
-   * Spreads the tuples over the bolt's tasks, like Storm's `shuffleGrouping`. Use it if any task can process any tuple. It prefers tasks
-   * in the same worker until they are busy, unless `topology.disable.loadaware.messaging` is true.
+   * Spreads the tuples over the bolt's tasks, like Storm's `shuffleGrouping`. Use it if any task can process any tuple.
+   * It prefers tasks in the same worker until they are busy, unless `topology.disable.loadaware.messaging` is true.
    *
    * @param source The result of `setSpout` or `setBolt`, or the component's id.
    * @param streamId The source's stream. Default: `default`.
@@ -269,8 +280,8 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
   }
 
   /**
-   * Shuffles the tuples among the bolt's tasks in the sender's worker, or among all its tasks if that worker has none. It is Storm's
-   * `localOrShuffleGrouping`.
+   * Shuffles the tuples among the bolt's tasks in the sender's worker, or among all its tasks if that worker has none.
+   * It is Storm's `localOrShuffleGrouping`.
    *
    * @param source The result of `setSpout` or `setBolt`, or the component's id.
    * @param streamId The source's stream. Default: `default`.
@@ -280,8 +291,8 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
   }
 
   /**
-   * Sends tuples with equal values in `fields` to the same task, like Storm's `fieldsGrouping`. Use it to count or join by key.
-   * `createTopology` throws SL-FIELD-UNKNOWN if the source does not declare a field.
+   * Sends tuples with equal values in `fields` to the same task, like Storm's `fieldsGrouping`.
+   * Use it to count or join by key. `createTopology` throws SL-FIELD-UNKNOWN if the source does not declare a field.
    *
    * @param source The result of `setSpout` or `setBolt`, or the component's id. The bolt gets its `default` stream.
    * @param fields The fields of the key, as a list: `["word"]`.
@@ -292,8 +303,8 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
    */
   fieldsGrouping<T extends StreamFields>(source: Source<T>, fields: FieldList<FieldOf<T, "default">>): this;
   /**
-   * Sends the tuples of the stream `streamId` with equal values in `fields` to the same task. `createTopology` throws SL-STREAM-UNKNOWN or
-   * SL-FIELD-UNKNOWN if the source does not declare them.
+   * Sends the tuples of the stream `streamId` with equal values in `fields` to the same task.
+   * `createTopology` throws SL-STREAM-UNKNOWN or SL-FIELD-UNKNOWN if the source does not declare them.
    */
   fieldsGrouping<T extends StreamFields, Id extends StreamOf<T>>(
     source: Source<T>,
@@ -305,9 +316,9 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
   }
 
   /**
-   * Divides the tuples with equal values in `fields` between two tasks, like Storm's `partialKeyGrouping`. Use it if a few keys are very
-   * frequent; a later bolt must combine the two partial results. `createTopology` throws SL-FIELD-UNKNOWN if the source does not declare a
-   * field.
+   * Divides the tuples with equal values in `fields` between two tasks, like Storm's `partialKeyGrouping`.
+   * Use it if a few keys are very frequent; a later bolt must combine the two partial results.
+   * `createTopology` throws SL-FIELD-UNKNOWN if the source does not declare a field.
    */
   partialKeyGrouping<T extends StreamFields>(source: Source<T>, fields: FieldList<FieldOf<T, "default">>): this;
   /** Divides the tuples of the stream `streamId` with equal values in `fields` between two tasks. */
@@ -331,7 +342,8 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
   }
 
   /**
-   * Sends all tuples to the bolt's task with the lowest id, like Storm's `globalGrouping`. Use it for a total or a ranking.
+   * Sends all tuples to the bolt's task with the lowest id, like Storm's `globalGrouping`.
+   * Use it for a total or a ranking.
    *
    * @param source The result of `setSpout` or `setBolt`, or the component's id.
    * @param streamId The source's stream. Default: `default`.
@@ -341,7 +353,8 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
   }
 
   /**
-   * Sends each tuple to a random task of the bolt, like Storm's `noneGrouping`. It says that the choice does not matter.
+   * Sends each tuple to a random task of the bolt, like Storm's `noneGrouping`.
+   * It says that the choice does not matter.
    *
    * @param source The result of `setSpout` or `setBolt`, or the component's id.
    * @param streamId The source's stream. Default: `default`.
@@ -351,8 +364,8 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
   }
 
   /**
-   * Lets the sender choose the task with `emitDirect`, like Storm's `directGrouping`. `createTopology` throws SL-GROUPING-DIRECT unless
-   * the stream is declared direct.
+   * Lets the sender choose the task with `emitDirect`, like Storm's `directGrouping`.
+   * `createTopology` throws SL-GROUPING-DIRECT unless the stream is declared direct.
    *
    * @param source The result of `setSpout` or `setBolt`, or the component's id.
    * @param streamId The source's stream. Default: `default`.
@@ -362,8 +375,8 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
   }
 
   /**
-   * Lets your own `CustomStreamGrouping` choose the tasks, like Storm's `customGrouping`. `grouping` is the object, or a function that
-   * makes one for each emitting task. `streamId` is `default` unless it is given.
+   * Lets your own `CustomStreamGrouping` choose the tasks, like Storm's `customGrouping`. `grouping` is the object,
+   * or a function that makes one for each emitting task. `streamId` is `default` unless it is given.
    */
   customGrouping<T extends StreamFields>(
     source: Source<T>,
@@ -397,7 +410,8 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
     const { inputs, groupings, replaced } = this.draft;
     const componentId = typeof source === "string" ? source : source.id;
     if (componentId === Constants.SYSTEM_COMPONENT_ID && streamId === Constants.SYSTEM_TICK_STREAM_ID) {
-      // Ticks come by topology.tick.tuple.freq.secs, named or not. Apache Storm ends the worker of a process that names them.
+      // Ticks come by topology.tick.tuple.freq.secs, named or not.
+      // Apache Storm ends the worker of a process that names them.
       this.draft.namesTicks = true;
       return this;
     }

@@ -1,12 +1,15 @@
 /**
- * Copies a component, so that each task gets its own object, as Storm's serialization does. A component that cannot be copied exactly is
- * refused, because two tasks that silently share a member would be worse.
+ * Copies a component, so that each task gets its own object, as Storm's serialization does.
+ * A component that cannot be copied exactly is refused, because two tasks that silently share a member would be worse.
  */
 
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
-/** Makes a deep copy that keeps prototypes. Throws SL-COMPONENT-COPY for functions, symbols, private members and handles. */
+/**
+ * Makes a deep copy that keeps prototypes.
+ * Throws SL-COMPONENT-COPY for functions, symbols, private members and handles.
+ */
 export function copyComponent<T extends object>(component: T, owner: string): T {
   return copyValue(component, owner, new Map()) as T;
 }
@@ -59,8 +62,8 @@ function copyObject(value: object, path: string, seen: Map<object, unknown>): un
 }
 
 /**
- * Refuses what code outside a class cannot copy. This is the case for `#private` members, which show in the class's source, and for the
- * inner state of platform objects (sockets, promises, weak maps, subclasses of Map …).
+ * Refuses what code outside a class cannot copy. This is the case for `#private` members, which show in the class's
+ * source, and for the inner state of platform objects (sockets, promises, weak maps, subclasses of Map …).
  */
 function refuseHiddenState(value: object, path: string): void {
   let prototype: unknown = Object.getPrototypeOf(value);

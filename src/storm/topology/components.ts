@@ -9,8 +9,8 @@ import type { Tuple } from "./tuple.ts";
 
 interface Component {
   /**
-   * Declares the streams that the component emits, and their fields. Return the declarer, so that the compiler can check groupings. If it
-   * returns nothing, they are checked only at run time.
+   * Declares the streams that the component emits, and their fields. Return the declarer, so that the compiler can
+   * check groupings. If it returns nothing, they are checked only at run time.
    */
   declareOutputFields(declarer: OutputFieldsDeclarer): unknown;
   /** The conf of this component alone. It overrides the topology's conf. */
@@ -21,13 +21,16 @@ interface Component {
   readonly shellCommand?: readonly [string, string] | undefined;
 }
 
-/** A spout. The calls come in the order `open` → `activate` → `nextTuple`, `ack`, `fail` … → `deactivate` → `close`. They never overlap. */
+/**
+ * A spout. The calls come in the order `open` → `activate` → `nextTuple`, `ack`, `fail` … → `deactivate` → `close`.
+ * They never overlap.
+ */
 export interface IRichSpout extends Component {
   /** Identifies the kind of component for the builder. The base classes set it. */
   readonly componentKind: "spout";
   /**
-   * Prepares a task, once, before any other call, like Storm's `ISpout.open`. Keep `collector` for `nextTuple`, and open files and
-   * connections here, not in the constructor. If it returns a promise, the task waits for it.
+   * Prepares a task, once, before any other call, like Storm's `ISpout.open`. Keep `collector` for `nextTuple`,
+   * and open files and connections here, not in the constructor. If it returns a promise, the task waits for it.
    */
   open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): MaybeAsync;
   /** Releases what `open` has opened, when the task stops. A killed worker never calls it. */
@@ -37,20 +40,21 @@ export interface IRichSpout extends Component {
   /** Called when the topology is deactivated. `nextTuple` is not called until the next `activate`. */
   deactivate(): void;
   /**
-   * Emits some tuples or none. It must not block. It may return a promise: the next call then waits for it, and so do this task's `ack` and
-   * `fail`.
+   * Emits some tuples or none. It must not block. It may return a promise: the next call then waits for it,
+   * and so do this task's `ack` and `fail`.
    */
   nextTuple(): MaybeAsync;
   /**
-   * Called when a tuple and all tuples anchored to it have been acked, like Storm's `ISpout.ack`. The spout can forget the message now.
-   * Tuples that were emitted without a message id get neither `ack` nor `fail`.
+   * Called when a tuple and all tuples anchored to it have been acked, like Storm's `ISpout.ack`.
+   * The spout can forget the message now. Tuples that were emitted without a message id get neither `ack` nor `fail`.
    *
    * @param messageId The id that this task gave to `emit`.
    */
   ack(messageId: unknown): void;
   /**
-   * Called when a bolt has failed a tuple of the message's tree, or when the tree was not complete within `topology.message.timeout.secs`
-   * (default: 30 seconds). It is Storm's `ISpout.fail`. Nothing is replayed automatically: emit the message again in `nextTuple`.
+   * Called when a bolt has failed a tuple of the message's tree, or when the tree was not complete within
+   * `topology.message.timeout.secs` (default: 30 seconds). It is Storm's `ISpout.fail`.
+   * Nothing is replayed automatically: emit the message again in `nextTuple`.
    *
    * @param messageId The id that this task gave to `emit`.
    */
@@ -62,32 +66,34 @@ export interface IRichBolt extends Component {
   /** Identifies the kind of component for the builder. The base classes set it. */
   readonly componentKind: "rich-bolt";
   /**
-   * Prepares a task, once, before its first tuple, like Storm's `IBolt.prepare`. Keep `collector` for `execute`, and open files and
-   * connections here, not in the constructor. If it returns a promise, the task waits for it.
+   * Prepares a task, once, before its first tuple, like Storm's `IBolt.prepare`. Keep `collector` for `execute`,
+   * and open files and connections here, not in the constructor. If it returns a promise, the task waits for it.
    */
   prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): MaybeAsync;
   /**
-   * Takes one tuple, and acks or fails it now or later, like Storm's `IBolt.execute`. It may return a promise. Then the next tuple waits
-   * for it, so tuples keep their order. `storm-lab.task.execute.max.in.flight` is 1 by default. If you raise it, executions overlap, and
-   * their emits come in the order in which they are made.
+   * Takes one tuple, and acks or fails it now or later, like Storm's `IBolt.execute`. It may return a promise. Then the
+   * next tuple waits for it, so tuples keep their order. `storm-lab.task.execute.max.in.flight` is 1 by default.
+   * If you raise it, executions overlap, and their emits come in the order in which they are made.
    */
   execute(tuple: Tuple): MaybeAsync;
   /** Releases what `prepare` has opened, when the task stops. A killed worker never calls it. */
   cleanup(): MaybeAsync;
 }
 
-/** A bolt whose emits are anchored and whose input is acked by the runtime. Throw `FailedException` to fail the input. */
+/**
+ * A bolt whose emits are anchored and whose input is acked by the runtime. Throw `FailedException` to fail the input.
+ */
 export interface IBasicBolt extends Component {
   /** Identifies the kind of component for the builder. The base classes set it. */
   readonly componentKind: "basic-bolt";
   /**
-   * Prepares a task, once, before its first tuple, like Storm's `IBasicBolt.prepare`. Open files and connections here, not in the
-   * constructor. If it returns a promise, the task waits for it.
+   * Prepares a task, once, before its first tuple, like Storm's `IBasicBolt.prepare`.
+   * Open files and connections here, not in the constructor. If it returns a promise, the task waits for it.
    */
   prepare(conf: Conf, context: TopologyContext): MaybeAsync;
   /**
-   * Processes one tuple, like Storm's `IBasicBolt.execute`. Each emit is anchored to `tuple`, which is acked when this returns, or when
-   * its promise resolves. Throw `FailedException` to fail the tuple. Any other error ends the worker.
+   * Processes one tuple, like Storm's `IBasicBolt.execute`. Each emit is anchored to `tuple`, which is acked when this
+   * returns, or when its promise resolves. Throw `FailedException` to fail the tuple. Any other error ends the worker.
    */
   execute(tuple: Tuple, collector: BasicOutputCollector): MaybeAsync;
   /** Releases what `prepare` has opened, when the task stops. A killed worker never calls it. */
@@ -95,8 +101,8 @@ export interface IBasicBolt extends Component {
 }
 
 /**
- * A bolt that another bolt runs. That one gives it windows instead of tuples, or a state of its own. `setBolt` puts the other bolt into the
- * topology.
+ * A bolt that another bolt runs. That one gives it windows instead of tuples, or a state of its own.
+ * `setBolt` puts the other bolt into the topology.
  */
 export interface HostedBolt extends Component {
   /** Identifies the kind of component for the builder. The base classes set it. */

@@ -68,23 +68,35 @@ export class Config {
   static readonly TOPOLOGY_ENABLE_MESSAGE_TIMEOUTS = "topology.enable.message.timeouts";
   /** The most tracked tuples that a spout task may have pending. Default: no limit; in Trident, 1 batch. */
   static readonly TOPOLOGY_MAX_SPOUT_PENDING = "topology.max.spout.pending";
-  /** True means that Apache Storm's workers log every tuple. The workers of storm-lab do not; see `setDebug`. Default: false. */
+  /**
+   * True means that Apache Storm's workers log every tuple. The workers of storm-lab do not; see `setDebug`.
+   * Default: false.
+   */
   static readonly TOPOLOGY_DEBUG = "topology.debug";
   /** The seconds between the tick tuples that a bolt gets; see `Constants`. Default: no ticks. */
   static readonly TOPOLOGY_TICK_TUPLE_FREQ_SECS = "topology.tick.tuple.freq.secs";
   /** The share of tuples whose latency is measured, above 0 and up to 1. Counts are exact. Default: 0.05. */
   static readonly TOPOLOGY_STATS_SAMPLE_RATE = "topology.stats.sample.rate";
-  /** The most tuples that an executor's queue holds before its senders must wait. Default: 32768, but storm-lab uses at most 2048. */
+  /**
+   * The most tuples that an executor's queue holds before its senders must wait.
+   * Default: 32768, but storm-lab uses at most 2048.
+   */
   static readonly TOPOLOGY_EXECUTOR_RECEIVE_BUFFER_SIZE = "topology.executor.receive.buffer.size";
   /** True means that a shuffle grouping ignores how near and how busy a task is. Default: false. */
   static readonly TOPOLOGY_DISABLE_LOADAWARE_MESSAGING = "topology.disable.loadaware.messaging";
   /** The milliseconds between the checkpoints of stateful bolts. Default: 1000. */
   static readonly TOPOLOGY_STATE_CHECKPOINT_INTERVAL = "topology.state.checkpoint.interval.ms";
-  /** The class that stores the states of stateful bolts. Default: `org.apache.storm.state.InMemoryKeyValueStateProvider`. */
+  /**
+   * The class that stores the states of stateful bolts.
+   * Default: `org.apache.storm.state.InMemoryKeyValueStateProvider`.
+   */
   static readonly TOPOLOGY_STATE_PROVIDER = "topology.state.provider";
   /** The settings of the state provider, as a string. Default: none. */
   static readonly TOPOLOGY_STATE_PROVIDER_CONFIG = "topology.state.provider.config";
-  /** True means that stateful bolts save their states as changelogs, not as a row for each key. Default: false. Storm has no such key. */
+  /**
+   * True means that stateful bolts save their states as changelogs, not as a row for each key. Default: false.
+   * Storm has no such key.
+   */
   static readonly STORM_LAB_STATE_CHANGELOG = "storm-lab.state.changelog";
   /** How many asynchronous `execute` calls of one task may overlap. Default: 1. Storm has no such key. */
   static readonly STORM_LAB_TASK_EXECUTE_MAX_IN_FLIGHT = "storm-lab.task.execute.max.in.flight";
@@ -92,31 +104,34 @@ export class Config {
   private readonly values = new Map<string, unknown>();
 
   /**
-   * Sets any key, Storm's or your own; components read it in `conf`. Like all setters it checks nothing: a value that is not permitted
-   * throws SL-CONF-VALUE when the topology is submitted or run.
+   * Sets any key, Storm's or your own; components read it in `conf`. Like all setters it checks nothing:
+   * a value that is not permitted throws SL-CONF-VALUE when the topology is submitted or run.
    */
   put(key: string, value: unknown): this {
     this.values.set(key, value);
     return this;
   }
 
-  /** Sets the number of worker processes (`topology.workers`): an integer above 0. Each takes one slot of a supervisor. Default: 1. */
+  /**
+   * Sets the number of worker processes (`topology.workers`): an integer above 0.
+   * Each takes one slot of a supervisor. Default: 1.
+   */
   setNumWorkers(workers: number): this {
     return this.put(Config.TOPOLOGY_WORKERS, workers);
   }
 
   /**
-   * Sets the number of ackers (`topology.acker.executors`). With 0, tuples are acked as soon as they are emitted, and nothing is
-   * guaranteed. Default: as many as workers.
+   * Sets the number of ackers (`topology.acker.executors`). With 0, tuples are acked as soon as they are emitted,
+   * and nothing is guaranteed. Default: as many as workers.
    */
   setNumAckers(executors: number): this {
     return this.put(Config.TOPOLOGY_ACKER_EXECUTORS, executors);
   }
 
   /**
-   * Limits how many tuples each spout task may have emitted that are not yet acked or failed (`topology.max.spout.pending`): an integer
-   * above 0. At the limit, `nextTuple` is not called. Only tuples with a message id count. Default: no limit. In Trident it counts
-   * batches, and the default is 1.
+   * Limits how many tuples each spout task may have emitted that are not yet acked or
+   * failed (`topology.max.spout.pending`): an integer above 0. At the limit, `nextTuple` is not called.
+   * Only tuples with a message id count. Default: no limit. In Trident it counts batches, and the default is 1.
    *
    * @example
    * new Config().setMaxSpoutPending(1000);
@@ -126,8 +141,8 @@ export class Config {
   }
 
   /**
-   * Sets the seconds that a tuple and all tuples anchored to it may take (`topology.message.timeout.secs`): a number above 0. After that,
-   * the spout's `fail` is called. Time in queues counts too. Default: 30.
+   * Sets the seconds that a tuple and all tuples anchored to it may take (`topology.message.timeout.secs`):
+   * a number above 0. After that, the spout's `fail` is called. Time in queues counts too. Default: 30.
    *
    * @example
    * new Config().setMessageTimeoutSecs(60);
@@ -136,22 +151,25 @@ export class Config {
     return this.put(Config.TOPOLOGY_MESSAGE_TIMEOUT_SECS, seconds);
   }
 
-  /** Limits the number of tasks of each component (`topology.max.task.parallelism`): an integer above 0. Default: no limit. */
+  /**
+   * Limits the number of tasks of each component (`topology.max.task.parallelism`): an integer above 0.
+   * Default: no limit.
+   */
   setMaxTaskParallelism(tasks: number): this {
     return this.put(Config.TOPOLOGY_MAX_TASK_PARALLELISM, tasks);
   }
 
   /**
-   * Sets `topology.debug`, with which Apache Storm's workers log every tuple. The workers of storm-lab accept the key, but log nothing
-   * more. To see a task's tuples there, use `TopologyContext.addTaskHook`. Default: false.
+   * Sets `topology.debug`, with which Apache Storm's workers log every tuple. The workers of storm-lab accept the key,
+   * but log nothing more. To see a task's tuples there, use `TopologyContext.addTaskHook`. Default: false.
    */
   setDebug(on: boolean): this {
     return this.put(Config.TOPOLOGY_DEBUG, on);
   }
 
   /**
-   * Sets the share of tuples whose latency is measured (`topology.stats.sample.rate`): above 0 and up to 1. Unlike in Storm, counts are
-   * always exact. Default: 0.05.
+   * Sets the share of tuples whose latency is measured (`topology.stats.sample.rate`): above 0 and up to 1.
+   * Unlike in Storm, counts are always exact. Default: 0.05.
    */
   setStatsSampleRate(rate: number): this {
     return this.put(Config.TOPOLOGY_STATS_SAMPLE_RATE, rate);
@@ -267,7 +285,8 @@ export function isWindowed(conf: Conf): boolean {
 }
 
 /**
- * Throws SL-CONF-VALUE if a key has a value that is not permitted. Keys that Storm does not know are the user's own, and are not checked.
+ * Throws SL-CONF-VALUE if a key has a value that is not permitted.
+ * Keys that Storm does not know are the user's own, and are not checked.
  */
 export function validateConf(conf: Conf, where: Text): void {
   for (const [key, value] of Object.entries(conf)) {

@@ -59,21 +59,24 @@ export interface TopologyContext extends WorkerTopologyContext {
   /** The topology's conf, overridden by this component's own. */
   readonly conf: Conf;
   /**
-   * Publishes a result of this task under a name. The value is read when a result is needed: while a live table is drawn, and at the end.
-   * So publish it once, in `prepare`: as a function, `() => this.top`, or itself if you never assign the field again.
-   * Values that several tasks publish under the same name are
-   * merged: numbers are added, lists are joined, maps and objects are merged key by key. `storm-lab local --output json` prints the merged
-   * values by name. On a cluster, `storm-lab results NAME` shows them. Publish a large `Map` or `KeyValueState` itself, not a function
-   * that copies it: tables then read only its largest entries.
+   * Publishes a result of this task under a name. The value is read when a result is needed:
+   * while a live table is drawn, and at the end. So publish it once, in `prepare`: as a function, `() => this.top`,
+   * or itself if you never assign the field again. Values that several tasks publish under the same name are merged:
+   * numbers are added, lists are joined, maps and objects are merged key by key. `storm-lab local --output json` prints
+   * the merged values by name. On a cluster, `storm-lab results NAME` shows them. Publish a large `Map` or
+   * `KeyValueState` itself, not a function that copies it: tables then read only its largest entries.
    */
   publish(name: string, value: Published | PublishedState | (() => Published | PublishedState)): void;
-  /** Adds a hook that sees what this task emits, executes, acks and fails, like Storm's `addTaskHook`. Call it in `open` or `prepare`. */
+  /**
+   * Adds a hook that sees what this task emits, executes, acks and fails, like Storm's `addTaskHook`.
+   * Call it in `open` or `prepare`.
+   */
   addTaskHook(hook: TaskHook): void;
   /** Makes a counter of this task that shows in the topology's metrics. */
   registerCounter(name: string): Counter;
   /**
-   * Adds a gauge of this task to the topology's metrics, like Storm's `registerGauge`. `read` returns the current value. A second gauge
-   * with the same name replaces the first.
+   * Adds a gauge of this task to the topology's metrics, like Storm's `registerGauge`.
+   * `read` returns the current value. A second gauge with the same name replaces the first.
    *
    * @example
    * const watchSize = (context: TopologyContext, cache: Map<string, number>) =>

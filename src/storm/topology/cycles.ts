@@ -1,6 +1,6 @@
 /**
- * Finds cycles among components. Storm permits them, and storm-lab warns about them. Back-pressure does not apply within a cycle, because
- * its components would wait for one another for ever.
+ * Finds cycles among components. Storm permits them, and storm-lab warns about them.
+ * Back-pressure does not apply within a cycle, because its components would wait for one another for ever.
  */
 
 /** A component that reads from others. */
@@ -9,7 +9,10 @@ interface Subscriber {
   readonly inputs: readonly { readonly componentId: string }[];
 }
 
-/** Returns the strongly connected groups of more than one component, and each component that subscribes to itself. The ids are sorted. */
+/**
+ * Returns the strongly connected groups of more than one component, and each component that subscribes to itself.
+ * The ids are sorted.
+ */
 export function findCycles(all: readonly Subscriber[]): string[][] {
   const components = findBehindCycles(all);
   const reach = new Map(components.map((component) => [component.id, findReachable(component.id, components)]));
@@ -27,8 +30,8 @@ export function findCycles(all: readonly Subscriber[]): string[][] {
 }
 
 /**
- * Returns the components on a cycle or behind one. Usually there are none. This check is fast, since a topology is built again for each of
- * its tasks.
+ * Returns the components on a cycle or behind one. Usually there are none.
+ * This check is fast, since a topology is built again for each of its tasks.
  */
 function findBehindCycles(components: readonly Subscriber[]): Subscriber[] {
   const ids = new Set(components.map(({ id }) => id));

@@ -26,8 +26,9 @@ export function isSameMachine(a: string, b: string): boolean {
 }
 
 /**
- * Call it when `path` was last used on `dataHost`, which is another machine. It throws SL-DATA-ELSEWHERE, and the worker then asks nimbus
- * to move the topology there. If the topology's conf names this host, the user has decided: it reports SL-DATA-LEFT, and returns.
+ * Call it when `path` was last used on `dataHost`, which is another machine.
+ * It throws SL-DATA-ELSEWHERE, and the worker then asks nimbus to move the topology there.
+ * If the topology's conf names this host, the user has decided: it reports SL-DATA-LEFT, and returns.
  */
 export function requireDataHost(task: Task, path: string, dataHost: string): void {
   const { host, conf, topologyName, reportError } = task;
@@ -41,7 +42,10 @@ export function requireDataHost(task: Task, path: string, dataHost: string): voi
   reportError(dataLeftError(path, dataHost, host));
 }
 
-/** Works like `requireDataHost`, but only the user may leave a state behind: a move for another file of the topology does not count. */
+/**
+ * Works like `requireDataHost`, but only the user may leave a state behind:
+ * a move for another file of the topology does not count.
+ */
 export function requireStateHost(task: Task, path: string, dataHost: string): void {
   const { host, conf } = task;
   if (conf[automaticHostKey] === host) throw dataElsewhereError(host, path, dataHost, getCopyHint(host, dataHost));

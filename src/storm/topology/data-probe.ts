@@ -1,4 +1,7 @@
-/** A command reaches neither the hosts' disks nor, perhaps, their Redis. So it asks each host what a task would find there. */
+/**
+ * A command reaches neither the hosts' disks nor, perhaps, their Redis.
+ * So it asks each host what a task would find there.
+ */
 import type { ErrorData } from "../../platform/base/index.ts";
 
 export interface ProbeRequest {
@@ -8,7 +11,10 @@ export interface ProbeRequest {
   readonly patterns: readonly string[];
 }
 
-/** `value`: null if the database lacks the key, or if its file does not exist yet. `error`: a task could not use the database. */
+/**
+ * `value`: null if the database lacks the key, or if its file does not exist yet.
+ * `error`: a task could not use the database.
+ */
 export type ProbedDatabase = { readonly value: string | null } | { readonly error: ErrorData };
 
 /** The lists have the order of the request. Null means that it could not be found out. */

@@ -1,4 +1,7 @@
-/** Records where the user's code adds each component, for the reports of `storm-lab check`. Nothing is recorded otherwise. */
+/**
+ * Records where the user's code adds each component, for the reports of `storm-lab check`.
+ * Nothing is recorded otherwise.
+ */
 
 /** A site is `file:line`. */
 export interface Declaration {
@@ -14,7 +17,10 @@ export interface Declaration {
 let recording: { readonly locate: () => string | undefined; readonly declarations: Map<string, Declaration> } | null =
   null;
 
-/** Returns the result of `build`, and what it has declared by the components' ids. `locate` returns the site of the user's running code. */
+/**
+ * Returns the result of `build`, and what it has declared by the components' ids.
+ * `locate` returns the site of the user's running code.
+ */
 export async function recordDeclarations<T>(
   locate: () => string | undefined,
   build: () => Promise<T>,

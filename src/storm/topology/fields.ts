@@ -25,7 +25,9 @@ export class Fields<F extends string = string> {
     return this.names[index];
   }
 
-  /** Returns the index of a field, counted from 0, or −1 if there is no such field. Storm's `fieldIndex` throws instead. */
+  /**
+   * Returns the index of a field, counted from 0, or −1 if there is no such field. Storm's `fieldIndex` throws instead.
+   */
   indexOf(name: string): number {
     return (this.names as readonly string[]).indexOf(name);
   }
@@ -49,7 +51,10 @@ export function toFieldNames(fields: FieldList): readonly string[] {
   return (fields as Fields | null | undefined)?.names ?? (fields as readonly string[]);
 }
 
-/** The emitted values, one for each declared field. They must not change after the emit, since tasks of one worker share them. */
+/**
+ * The emitted values, one for each declared field.
+ * They must not change after the emit, since tasks of one worker share them.
+ */
 export type Values = readonly unknown[];
 
 interface ValuesConstructor {
@@ -64,7 +69,10 @@ interface ValuesConstructor {
  */
 export const Values = createValues as unknown as ValuesConstructor;
 
-/** A constructor that returns an object gives that object. A plain array is several times faster than a subclass of Array. */
+/**
+ * A constructor that returns an object gives that object.
+ * A plain array is several times faster than a subclass of Array.
+ */
 function createValues(...values: Values): Values {
   return values;
 }

@@ -4,19 +4,23 @@ import type { ComponentSpec, InputSpec } from "./topology.ts";
 import type { DraftComponent } from "./validate.ts";
 
 /**
- * A spout whose markers pass through the whole topology, from each bolt to those that read from it. In the description, this spout and its
- * stream look like any other.
+ * A spout whose markers pass through the whole topology, from each bolt to those that read from it.
+ * In the description, this spout and its stream look like any other.
  */
 export interface TopologyFrame {
   readonly spoutId: string;
   /**
-   * The stream of the markers. The spout and every bolt declare it. Each task of a bolt gets the markers of all tasks that it reads from.
+   * The stream of the markers. The spout and every bolt declare it.
+   * Each task of a bolt gets the markers of all tasks that it reads from.
    */
   readonly streamId: string;
   /** Throws if the topology cannot have this frame. */
   check(components: readonly ComponentSpec[]): void;
   makeSpout(): IRichSpout;
-  /** Wraps a bolt that knows nothing of markers, so that it passes them on. It is not called for components that bring this frame. */
+  /**
+   * Wraps a bolt that knows nothing of markers, so that it passes them on.
+   * It is not called for components that bring this frame.
+   */
   wrap(bolt: BoltComponent): IRichBolt;
 }
 
@@ -24,7 +28,10 @@ export interface FramedDraft extends DraftComponent {
   readonly make: (() => AnyComponent) | undefined;
 }
 
-/** Adds the frames that the components bring to a topology, each frame once. `components` are the components without frames. */
+/**
+ * Adds the frames that the components bring to a topology, each frame once.
+ * `components` are the components without frames.
+ */
 export function withFrames<D extends FramedDraft>(
   drafts: readonly D[],
   components: readonly ComponentSpec[],

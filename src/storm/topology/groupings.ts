@@ -14,22 +14,25 @@ export type GroupingSpec =
 
 interface GroupingProperties {
   /**
-   * Where tuples with equal values go. `by-key`: to the one task of their key. `fixed`: to the same tasks as all others. `scattered`: to
-   * any task. `by-user`: where the user's code says.
+   * Where tuples with equal values go. `by-key`: to the one task of their key.
+   * `fixed`: to the same tasks as all others. `scattered`: to any task. `by-user`: where the user's code says.
    */
   readonly routing: "by-key" | "fixed" | "scattered" | "by-user";
   /** True means that each emitting task has a route of its own, since the route remembers what that task has sent. */
   readonly isPerTask: boolean;
   /**
-   * True means that on Apache Storm our process chooses the tasks, since Java hashes other values than we do, and cannot run a user's
-   * class.
+   * True means that on Apache Storm our process chooses the tasks, since Java hashes other values than we do,
+   * and cannot run a user's class.
    */
   readonly isChosenBySource: boolean;
   /** Whether Storm's own worker can apply it. `first-field`: only to the first field of the stream. */
   readonly inJava: "yes" | "first-field" | "no";
 }
 
-/** Code outside a `switch` asks this table, and keeps no list of its own. So the compiler demands each decision for a new grouping. */
+/**
+ * Code outside a `switch` asks this table, and keeps no list of its own.
+ * So the compiler demands each decision for a new grouping.
+ */
 export const groupingProperties: Readonly<Record<GroupingSpec["type"], GroupingProperties>> = {
   shuffle: { routing: "scattered", isPerTask: false, isChosenBySource: false, inJava: "yes" },
   fields: { routing: "by-key", isPerTask: false, isChosenBySource: true, inJava: "yes" },
@@ -68,7 +71,10 @@ export interface LoadMapping {
 
 /** A user's own grouping. Each emitting task has its own instance. */
 export interface CustomStreamGrouping {
-  /** Called once, before the first tuple. `targetTasks` are the ids of the bolt's tasks, among which `chooseTasks` chooses. */
+  /**
+   * Called once, before the first tuple.
+   * `targetTasks` are the ids of the bolt's tasks, among which `chooseTasks` chooses.
+   */
   prepare(context: WorkerTopologyContext, stream: StreamId, targetTasks: readonly number[]): void;
   /** Returns the tasks that get these values. The list may be empty. */
   chooseTasks(taskId: number, values: readonly unknown[]): readonly number[];

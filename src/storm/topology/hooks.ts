@@ -1,6 +1,6 @@
 /**
- * Task hooks, through which a user sees what a task does (Storm, Hooks). Times are in milliseconds, and undefined if the tuple was not
- * sampled.
+ * Task hooks, through which a user sees what a task does (Storm, Hooks).
+ * Times are in milliseconds, and undefined if the tuple was not sampled.
  */
 import type { Conf } from "./config.ts";
 import type { TopologyContext } from "./context.ts";

@@ -1,4 +1,7 @@
-/** Everything that a user needs to write a topology: fields, tuples, streams, groupings, spouts, bolts, the builder and conf. */
+/**
+ * Everything that a user needs to write a topology: fields, tuples, streams, groupings, spouts, bolts,
+ * the builder and conf.
+ */
 export { BoltDeclarer, type ComponentHandle, type Source, SpoutDeclarer, TopologyBuilder } from "./builder.ts";
 export type { Anchors, BasicOutputCollector, OutputCollector, SpoutOutputCollector } from "./collectors.ts";
 export { copyComponent } from "./component-copy.ts";

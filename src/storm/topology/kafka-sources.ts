@@ -1,4 +1,7 @@
-/** A component tells in its conf which topics of Kafka it reads. So a command can create them, and wait for their records. */
+/**
+ * A component tells in its conf which topics of Kafka it reads.
+ * So a command can create them, and wait for their records.
+ */
 import type { Conf } from "./config.ts";
 
 export interface KafkaSource {

@@ -1,6 +1,6 @@
 /**
- * The one rule that says when two keys are equal: by value, as `equals` says for what the values are in Java. Equal keys have the same
- * hash in java-hash.ts, so they reach the same task. Decision 088 has the rule.
+ * The one rule that says when two keys are equal: by value, as `equals` says for what the values are in Java.
+ * Equal keys have the same hash in java-hash.ts, so they reach the same task. Decision 088 has the rule.
  */
 import { defineError, exitCodes, readTaggedJson } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -14,8 +14,9 @@ const encodedMark = "\0";
 const depthMax = 64;
 
 /**
- * Returns what a `Map` needs to find a key by value: the results for two keys are the same exactly if the keys are equal. A string or a
- * number stands for itself, and costs nothing. For a key of several fields, pass their values as a list. Throws SL-KEY-VALUE.
+ * Returns what a `Map` needs to find a key by value: the results for two keys are the same exactly if the
+ * keys are equal. A string or a number stands for itself, and costs nothing.
+ * For a key of several fields, pass their values as a list. Throws SL-KEY-VALUE.
  *
  * @example
  * groups.get(toMapKey(tuple.getValueByField("user")));
@@ -32,15 +33,18 @@ export function fromMapKey(mapKey: MapKey): unknown {
 }
 
 /**
- * Returns the text under which a key is saved: the texts of two keys are the same exactly if the keys are equal. It is tagged JSON, with
- * the members of objects, Maps and Sets sorted. For strings, finite numbers, booleans, null and lists of them, it is their plain JSON.
- * Throws SL-KEY-VALUE.
+ * Returns the text under which a key is saved: the texts of two keys are the same exactly if the keys are equal.
+ * It is tagged JSON, with the members of objects, Maps and Sets sorted.
+ * For strings, finite numbers, booleans, null and lists of them, it is their plain JSON. Throws SL-KEY-VALUE.
  */
 export function encodeKey(key: unknown): string {
   return encode(key, 0);
 }
 
-/** Returns a key that equals the encoded one. A small bigint comes back as a number, and a Map whose keys are strings as an object. */
+/**
+ * Returns a key that equals the encoded one.
+ * A small bigint comes back as a number, and a Map whose keys are strings as an object.
+ */
 export function decodeKey(text: string): unknown {
   return readTaggedJson(text);
 }

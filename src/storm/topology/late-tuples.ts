@@ -27,7 +27,10 @@ export class LateTuples {
     this.#dropped += count;
   }
 
-  /** Call it whenever the watermark may move. A run on a cluster has no end, so the task reports SL-WINDOW-LATE with its total so far. */
+  /**
+   * Call it whenever the watermark may move. A run on a cluster has no end, so the task reports SL-WINDOW-LATE
+   * with its total so far.
+   */
   report(): void {
     const context = this.#context;
     if (this.#dropped === this.#reported || isLocalRun(context)) return;

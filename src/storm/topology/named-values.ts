@@ -49,8 +49,8 @@ export abstract class NamedValues {
   }
 
   /**
-   * Returns the string at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index, and SL-TUPLE-TYPE if the value has
-   * another type.
+   * Returns the string at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index,
+   * and SL-TUPLE-TYPE if the value has another type.
    */
   getString(index: number): string {
     const value = this.values[index];
@@ -58,7 +58,10 @@ export abstract class NamedValues {
     throw this.wrongTypeError(describeIndex(index), typeNames.string, this.getValue(index));
   }
 
-  /** Returns the string in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. */
+  /**
+   * Returns the string in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the
+   * value has another type.
+   */
   getStringByField(field: string): string {
     const value = this.getValueByField(field);
     if (typeof value !== "string") throw this.wrongTypeError(describeField(field), typeNames.string, value);
@@ -66,8 +69,8 @@ export abstract class NamedValues {
   }
 
   /**
-   * Returns the number at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index, and SL-TUPLE-TYPE if the value has
-   * another type. It stands for Storm's `getInteger`, `getLong` and `getDouble`.
+   * Returns the number at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index,
+   * and SL-TUPLE-TYPE if the value has another type. It stands for Storm's `getInteger`, `getLong` and `getDouble`.
    */
   getNumber(index: number): number {
     const value = this.values[index];
@@ -76,8 +79,8 @@ export abstract class NamedValues {
   }
 
   /**
-   * Returns the number in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. It
-   * stands for Storm's `getIntegerByField`, `getLongByField` and `getDoubleByField`.
+   * Returns the number in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has
+   * another type. It stands for Storm's `getIntegerByField`, `getLongByField` and `getDoubleByField`.
    */
   getNumberByField(field: string): number {
     const value = this.getValueByField(field);
@@ -86,8 +89,8 @@ export abstract class NamedValues {
   }
 
   /**
-   * Returns the boolean at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index, and SL-TUPLE-TYPE if the value has
-   * another type.
+   * Returns the boolean at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index,
+   * and SL-TUPLE-TYPE if the value has another type.
    */
   getBoolean(index: number): boolean {
     const value = this.values[index];
@@ -95,7 +98,10 @@ export abstract class NamedValues {
     throw this.wrongTypeError(describeIndex(index), typeNames.boolean, this.getValue(index));
   }
 
-  /** Returns the boolean in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. */
+  /**
+   * Returns the boolean in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the
+   * value has another type.
+   */
   getBooleanByField(field: string): boolean {
     const value = this.getValueByField(field);
     if (typeof value !== "boolean") throw this.wrongTypeError(describeField(field), typeNames.boolean, value);
@@ -103,8 +109,8 @@ export abstract class NamedValues {
   }
 
   /**
-   * Returns the bytes at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index, and SL-TUPLE-TYPE if the value has
-   * another type.
+   * Returns the bytes at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index,
+   * and SL-TUPLE-TYPE if the value has another type.
    */
   getBinary(index: number): Uint8Array {
     const value = this.getValue(index);
@@ -112,7 +118,10 @@ export abstract class NamedValues {
     return value;
   }
 
-  /** Returns the bytes in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. */
+  /**
+   * Returns the bytes in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the
+   * value has another type.
+   */
   getBinaryByField(field: string): Uint8Array {
     const value = this.getValueByField(field);
     if (!(value instanceof Uint8Array)) throw this.wrongTypeError(describeField(field), typeNames.bytes, value);

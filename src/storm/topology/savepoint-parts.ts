@@ -1,9 +1,14 @@
 /** How storm-lab's own components take part in a savepoint (docs/decisions/096). */
 
 export const savepointKeys = {
-  /** In a component's conf: set if it writes Trident states. It lists the names of those that storm-lab keeps in a database. */
+  /**
+   * In a component's conf: set if it writes Trident states.
+   * It lists the names of those that storm-lab keeps in a database.
+   */
   states: "storm-lab.savepoint.states",
-  /** In a component's conf: the names of all Trident states that it writes. Absent if one is of the user's own class. */
+  /**
+   * In a component's conf: the names of all Trident states that it writes. Absent if one is of the user's own class.
+   */
   stateNames: "storm-lab.savepoint.state.names",
   /** In the conf of a Trident coordinator: the names of its streams. */
   streams: "storm-lab.savepoint.streams",
@@ -29,7 +34,10 @@ export type SavedContent =
   | { readonly kind: "kafka"; readonly entries: SavedEntries }
   /** How far files are read, by inode. `name`: the id of a Trident stream. */
   | { readonly kind: "files"; readonly name?: string; readonly entries: SavedEntries }
-  /** The nodes of the `TransactionalState` at and below these paths, as `resolveStatePath` takes them. `name`: only for Trident. */
+  /**
+   * The nodes of the `TransactionalState` at and below these paths, as `resolveStatePath` takes them.
+   * `name`: only for Trident.
+   */
   | { readonly kind: "positions"; readonly name?: string; readonly paths: readonly string[] }
   /** A state of the user's own class, which the savepoint cannot hold. */
   | { readonly kind: "foreign" };
@@ -37,8 +45,8 @@ export type SavedContent =
 /** Something of a task that a savepoint waits for, or holds. */
 export interface SavepointPart {
   /**
-   * True means that the task is a spout that needs its `nextTuple` to come to rest, or that changes no state. It is not paused. Default:
-   * false.
+   * True means that the task is a spout that needs its `nextTuple` to come to rest, or that changes no state.
+   * It is not paused. Default: false.
    */
   readonly keepsRunning?: boolean;
   /** Returns false if it has work that is not saved yet. Default: it is at rest. */
@@ -55,7 +63,10 @@ export interface RestoredContent {
   readonly txid: number;
   /** A stateful bolt gets its own entries. A Trident state and a spout get those of all tasks. */
   readonly entries: SavedEntries;
-  /** True means that these are exactly the entries that the task with the same index has saved, among the same number of tasks. */
+  /**
+   * True means that these are exactly the entries that the task with the same index has saved,
+   * among the same number of tasks.
+   */
   readonly isOwn: boolean;
 }
 
@@ -65,8 +76,9 @@ export interface TaskSavepoints {
   /** Call it while the task is opened or prepared. */
   add(part: SavepointPart): void;
   /**
-   * Returns what the task must load in place of its state, while it is opened or prepared. Returns null if the topology was not submitted
-   * with `--from`, the task has loaded it before, or the savepoint has nothing of this kind. `name`: that of a Trident state or stream.
+   * Returns what the task must load in place of its state, while it is opened or prepared. Returns null if the topology
+   * was not submitted with `--from`, the task has loaded it before, or the savepoint has nothing of this kind.
+   * `name`: that of a Trident state or stream.
    */
   findRestored(kind: "bolt" | "trident" | "kafka" | "files", name?: string): RestoredContent | null;
   /** Returns true if `findRestored` would return something. */

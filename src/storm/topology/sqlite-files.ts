@@ -1,4 +1,6 @@
-/** What ZooKeeper knows about the SQLite files of states: the host of each, and the topology that has opened it last. */
+/**
+ * What ZooKeeper knows about the SQLite files of states: the host of each, and the topology that has opened it last.
+ */
 import { isLoopback } from "../../runtime/index.ts";
 import { topologyHostKey } from "./data-host.ts";
 import { parseTopologyName } from "./topology-id.ts";
@@ -19,7 +21,10 @@ export interface SqliteFileRecord extends SqliteFile {
   readonly isLost: boolean;
 }
 
-/** The node has the children `host`, `topology` and `lost`. The last holds the id of the topology whose file was deleted. */
+/**
+ * The node has the children `host`, `topology` and `lost`.
+ * The last holds the id of the topology whose file was deleted.
+ */
 export function getSqliteFilePath(key: string): string {
   return `${root}/${encodeURIComponent(key)}`;
 }
@@ -67,7 +72,10 @@ export function findAwaitedFiles(
   return files.filter((file) => isOwn(file) && isHostAway(file, supervisorHosts));
 }
 
-/** Returns the options of `submit` that give up a file. They name a host, since a task leaves a file behind only if the user says so. */
+/**
+ * Returns the options of `submit` that give up a file.
+ * They name a host, since a task leaves a file behind only if the user says so.
+ */
 export function formatRecoveryOptions(
   { host }: SqliteFile,
   supervisorHosts: readonly string[],

@@ -1,6 +1,7 @@
 /**
- * A topology that is submitted again continues with the state of its name. `submit --fresh` begins a new generation of that state, under
- * other keys. So a worker of the old topology that is still ending cannot write into it (docs/decisions/077).
+ * A topology that is submitted again continues with the state of its name.
+ * `submit --fresh` begins a new generation of that state, under other keys.
+ * So a worker of the old topology that is still ending cannot write into it (docs/decisions/077).
  */
 import type { Conf } from "./config.ts";
 import type { TopologyContext } from "./context.ts";
@@ -27,8 +28,10 @@ export const stateKeys = {
 } as const;
 
 /**
- * What a component keeps beyond its topology. `position`: how far it has read, in ZooKeeper. `keyed`: a `KeyValueState` for each task.
- * `kafka`: the offsets of a consumer group. `database`: a Trident stream's position, which must fit a state in the user's database.
+ * What a component keeps beyond its topology. `position`: how far it has read, in ZooKeeper.
+ * `keyed`: a `KeyValueState` for each task.
+ * `kafka`: the offsets of a consumer group. `database`: a Trident stream's position, which must fit a state in
+ * the user's database.
  */
 type StateKind = "position" | "keyed" | "kafka" | "database";
 

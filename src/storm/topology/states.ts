@@ -1,4 +1,7 @@
-/** A second entry point with what commands need to know about states. It loads nothing else of the module, so they start quickly. */
+/**
+ * A second entry point with what commands need to know about states.
+ * It loads nothing else of the module, so they start quickly.
+ */
 export type { Conf } from "./config.ts";
 export { topologyHostKey } from "./data-host.ts";
 export {

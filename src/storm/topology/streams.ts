@@ -6,7 +6,10 @@ export const defaultStreamId = "default";
 /** A type that maps each stream id to the union of its field names. */
 export type StreamFields = Readonly<Record<string, string>>;
 
-/** The same streams as one object type. The `& {}` makes an editor show `{ default: "word" }` instead of the types that built it. */
+/**
+ * The same streams as one object type. The `& {}` makes an editor show `{ default: "word" }` instead of the
+ * types that built it.
+ */
 type Flatten<S extends StreamFields> = { -readonly [Id in keyof S]: S[Id] } & {};
 
 export interface StreamSpec {
@@ -34,15 +37,15 @@ export function isTick(tuple: { getSourceStreamId(): string }): boolean {
 }
 
 /**
- * Declares the streams that a component emits. Each call returns the declarer. A user who returns it from `declareOutputFields` lets the
- * compiler check every grouping on the component's handle.
+ * Declares the streams that a component emits. Each call returns the declarer.
+ * A user who returns it from `declareOutputFields` lets the compiler check every grouping on the component's handle.
  */
 export interface OutputFieldsDeclarer<S extends StreamFields = Flatten<Record<never, never>>> {
   /** Never set. It only carries `S` for the compiler. */
   readonly streamFields?: S;
   /**
-   * Declares the fields of the `default` stream, like Storm's `declare`. Each emit must give one value for each field, in this order.
-   * `createTopology` throws SL-STREAM-DECLARED if a stream is declared twice.
+   * Declares the fields of the `default` stream, like Storm's `declare`. Each emit must give one value for each field,
+   * in this order. `createTopology` throws SL-STREAM-DECLARED if a stream is declared twice.
    *
    * @example
    * const declareOutputFields = (declarer: OutputFieldsDeclarer) => declarer.declare(["word", "count"]);
@@ -54,8 +57,8 @@ export interface OutputFieldsDeclarer<S extends StreamFields = Flatten<Record<ne
     fields: FieldList<F>,
   ): OutputFieldsDeclarer<Flatten<S & Record<"default", F>>>;
   /**
-   * Declares a named stream and its fields, like Storm's `declareStream`. Emits and groupings name it by `streamId`. `createTopology`
-   * throws SL-STREAM-DECLARED if a stream is declared twice.
+   * Declares a named stream and its fields, like Storm's `declareStream`. Emits and groupings name it by `streamId`.
+   * `createTopology` throws SL-STREAM-DECLARED if a stream is declared twice.
    *
    * @example
    * const declareOutputFields = (declarer: OutputFieldsDeclarer) =>
@@ -74,15 +77,17 @@ export interface OutputFieldsDeclarer<S extends StreamFields = Flatten<Record<ne
 }
 
 /**
- * A component that emits to more streams than its `declareOutputFields` declares. It exists only for the compiler, and no such member
- * exists at run time.
+ * A component that emits to more streams than its `declareOutputFields` declares.
+ * It exists only for the compiler, and no such member exists at run time.
  */
 export interface AlsoEmits<S extends StreamFields> {
   /** The field names of the further streams, for the compiler. */
   readonly alsoEmits: S;
 }
 
-/** The field names by stream of a component class. They may be any names if its `declareOutputFields` returns nothing. */
+/**
+ * The field names by stream of a component class. They may be any names if its `declareOutputFields` returns nothing.
+ */
 export type StreamsOf<C> = C extends { declareOutputFields(declarer: never): OutputFieldsDeclarer<infer S> }
   ? C extends AlsoEmits<infer More>
     ? Flatten<S & More>

@@ -1,6 +1,7 @@
 /**
- * On Apache Storm each component is a subprocess, and Java's worker would group its tuples. Where the result depends on the grouping, the
- * subprocess chooses the tasks itself, and Storm sees a direct grouping (docs/decisions/094). This code is pure.
+ * On Apache Storm each component is a subprocess, and Java's worker would group its tuples. Where the result depends
+ * on the grouping, the subprocess chooses the tasks itself, and Storm sees a direct grouping (docs/decisions/094).
+ * This code is pure.
  */
 import type { Conf } from "./config.ts";
 import { type GroupingSpec, groupingProperties, type StreamId } from "./groupings.ts";
@@ -20,7 +21,10 @@ export const subprocessKeys = {
 export interface SubprocessStream extends StreamId {
   /** True means that storm-lab runs the source and all readers, so values that JSON would change travel encoded. */
   readonly isEncoded: boolean;
-  /** The user's grouping of each reader, if the source chooses the tasks. An empty list means that Storm's worker chooses them. */
+  /**
+   * The user's grouping of each reader, if the source chooses the tasks.
+   * An empty list means that Storm's worker chooses them.
+   */
   readonly groupings: readonly (readonly [readerId: string, grouping: GroupingSpec])[];
 }
 
@@ -78,7 +82,8 @@ function planStreams(source: ComponentSpec, { components }: TopologyDescription)
     const readers = components.flatMap((reader) =>
       reader.inputs.filter((input) => isSameStream(input, stream)).map(({ grouping }) => ({ reader, grouping })),
     );
-    // Storm refuses a plain emit if one reader has a direct grouping. So the source chooses for all readers of a stream, or for none.
+    // Storm refuses a plain emit if one reader has a direct grouping.
+    // So the source chooses for all readers of a stream, or for none.
     const isChosen =
       source.conf[subprocessKeys.needsTaskIds] === true ||
       readers.some(({ grouping }) => groupingProperties[grouping.type].isChosenBySource);

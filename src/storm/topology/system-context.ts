@@ -18,16 +18,22 @@ export interface SystemContext extends TopologyContext {
   reportError(error: unknown): void;
   /** The name of the worker's host in its cluster. Null means a local run. */
   readonly host: string | null;
-  /** Returns true if the queues that this task emits to are full. The task is not called meanwhile, and should not emit by itself. */
+  /**
+   * Returns true if the queues that this task emits to are full.
+   * The task is not called meanwhile, and should not emit by itself.
+   */
   isBlocked(): boolean;
   /** Calls `end` once when the worker has failed, and logs its error. `cleanup` and `close` are not called then. */
   addFailureCleanup(end: () => Promise<unknown>): void;
   /**
-   * True means that the component runs in a process of its own, where `emit` returns the task ids only with `subprocessKeys.needsTaskIds`.
-   * Hooks are told them after `emit` has returned.
+   * True means that the component runs in a process of its own, where `emit` returns the task ids only
+   * with `subprocessKeys.needsTaskIds`. Hooks are told them after `emit` has returned.
    */
   readonly defersTaskIds: boolean;
-  /** The number of tuples that the component still works on after `execute` has returned. A local run does not end before it is 0. */
+  /**
+   * The number of tuples that the component still works on after `execute` has returned.
+   * A local run does not end before it is 0.
+   */
   unfinished: number;
   /** Like `publish` with a `Map`, for a state that has no `Map` to show. */
   publishEntries<Handle>(name: string, entries: PublishedEntries<Handle>): void;
@@ -40,14 +46,15 @@ export interface SystemContext extends TopologyContext {
   /** Set by a component that holds tuples while it waits for more. */
   holder: TupleHolder | null;
   /**
-   * For a windowed bolt: until the next call, all emits whose anchors are this very list share one node in the tuple trees. The guarantee
-   * stays the same. Null ends the sharing, and no tree of the list is complete before that.
+   * For a windowed bolt: until the next call, all emits whose anchors are this very list share one node in the
+   * tuple trees. The guarantee stays the same. Null ends the sharing, and no tree of the list is complete before that.
    */
   shareAnchors(anchors: readonly Tuple[] | null): void;
   /** The topology's `resources` directory. A component that is a process works there. */
   readonly resourcesDirectory: string;
   /**
-   * The directory where such a process leaves a file with its id, so that it can be ended with the worker. Null means that nobody looks.
+   * The directory where such a process leaves a file with its id, so that it can be ended with the worker.
+   * Null means that nobody looks.
    */
   readonly pidDirectory: string | null;
 }
@@ -56,7 +63,10 @@ export interface SystemContext extends TopologyContext {
 export interface TupleHolder {
   /** The number of tuples that it holds now. */
   readonly size: number;
-  /** Called at the end of a local run, when nothing else is under way: no further tuples will come. Then `size` becomes 0 by itself. */
+  /**
+   * Called at the end of a local run, when nothing else is under way: no further tuples will come.
+   * Then `size` becomes 0 by itself.
+   */
   releaseHeld(): void;
 }
 
@@ -66,7 +76,10 @@ export function toSystemContext(context: TopologyContext): SystemContext {
   return context as SystemContext;
 }
 
-/** Returns true if the task runs on no cluster. Its streams begin anew in each run then, since no ZooKeeper keeps their positions. */
+/**
+ * Returns true if the task runs on no cluster.
+ * Its streams begin anew in each run then, since no ZooKeeper keeps their positions.
+ */
 export function isLocalRun({ host, defersTaskIds }: Pick<SystemContext, "host" | "defersTaskIds">): boolean {
   return host === null && !defersTaskIds;
 }

@@ -1,6 +1,6 @@
 /**
- * Computes how many tasks a component has and how its executors share them. Nimbus and local runs use the same rule. Source: Storm's
- * Nimbus.componentParallelism and Utils.partitionFixed, 2.8.
+ * Computes how many tasks a component has and how its executors share them. Nimbus and local runs use the same rule.
+ * Source: Storm's Nimbus.componentParallelism and Utils.partitionFixed, 2.8.
  */
 import type { Conf } from "./config.ts";
 

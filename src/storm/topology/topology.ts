@@ -1,6 +1,6 @@
 /**
- * A topology as data, and the functions that make its components. The description is plain data, so that nimbus can store it and Storm's
- * Thrift can carry it. The components are made again wherever their tasks run.
+ * A topology as data, and the functions that make its components. The description is plain data,
+ * so that nimbus can store it and Storm's Thrift can carry it. The components are made again wherever their tasks run.
  */
 import type { Text } from "../../platform/i18n/index.ts";
 import type { AnyComponent, ComponentKind } from "./components.ts";
@@ -22,7 +22,10 @@ export interface ComponentSpec {
   readonly inputs: readonly InputSpec[];
   /** The component's conf, which overrides the topology's. It may hold `topology.tasks`. */
   readonly conf: Conf;
-  /** For a component that is a process in any language: the program and its argument. It needs no code of the topology's module. */
+  /**
+   * For a component that is a process in any language: the program and its argument.
+   * It needs no code of the topology's module.
+   */
   readonly shell?: readonly [executionCommand: string, script: string];
 }
 
@@ -37,7 +40,10 @@ export interface TopologyDescription {
 export interface StormTopology {
   /** The components, streams and groupings as plain data, with the warnings of `createTopology`. */
   readonly description: TopologyDescription;
-  /** Makes a component for one more task. It never returns the same object twice if the component has more than one task. */
+  /**
+   * Makes a component for one more task.
+   * It never returns the same object twice if the component has more than one task.
+   */
   makeComponent(componentId: string): AnyComponent;
   /** Makes the custom grouping at `description…inputs[inputIndex]` of a component, for one more emitting task. */
   makeGrouping(componentId: string, inputIndex: number): CustomStreamGrouping;
@@ -54,14 +60,14 @@ export interface TopologyDefinition {
 }
 
 /**
- * A topology module's default export. It gets the arguments that `storm-lab` does not know, and returns the topology. It is called again
- * for every task, so it must be quick and have no side effects.
+ * A topology module's default export. It gets the arguments that `storm-lab` does not know, and returns the topology.
+ * It is called again for every task, so it must be quick and have no side effects.
  */
 export type TopologyFunction = (args: readonly string[]) => TopologyDefinition | Promise<TopologyDefinition>;
 
 /**
- * A topology that is built again for each task, as a worker does with a module. So components may have any kind of members, such as
- * closures, private fields, and handles that a constructor has opened.
+ * A topology that is built again for each task, as a worker does with a module. So components may have any kind of
+ * members, such as closures, private fields, and handles that a constructor has opened.
  */
 export function withRebuildPerTask(first: StormTopology, build: () => StormTopology): StormTopology {
   return {

@@ -1,4 +1,7 @@
-/** Trident's code names the databases of its states. The components repeat them in their conf, where `submit` finds them. */
+/**
+ * Trident's code names the databases of its states.
+ * The components repeat them in their conf, where `submit` finds them.
+ */
 import { hiddenText } from "../../platform/base/index.ts";
 import type { Conf } from "./config.ts";
 import { stateKeys } from "./state-generation.ts";
@@ -24,7 +27,10 @@ export function listTridentStates(conf: Conf): readonly TridentStateSpec[] {
   return (conf[stateKeys.tridentStates] ?? []) as readonly TridentStateSpec[];
 }
 
-/** Returns the nodes that hold the position of streams with one coordinator, as `resolveStatePath` takes them. The first is its own. */
+/**
+ * Returns the nodes that hold the position of streams with one coordinator, as `resolveStatePath` takes them.
+ * The first is its own.
+ */
 export function listStreamPositionPaths(streams: readonly string[]): [string, ...string[]] {
   return [`${streams.join("+")}/coordinator`, ...streams.flatMap((stream) => [`${stream}/user`, `${stream}/files`])];
 }

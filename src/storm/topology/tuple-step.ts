@@ -1,6 +1,9 @@
 /** Workers report these steps of the tuples that they follow while a spout is debugged or traced. */
 
-/** What became of a followed tuple, or of its root. Ids are 16 hexadecimal digits. Times are milliseconds since 1970, with fractions. */
+/**
+ * What became of a followed tuple, or of its root. Ids are 16 hexadecimal digits.
+ * Times are milliseconds since 1970, with fractions.
+ */
 export type TupleStep =
   | {
       readonly step: "emitted";

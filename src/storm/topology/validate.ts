@@ -26,7 +26,8 @@ import {
 } from "./validation-errors.ts";
 
 /**
- * The maximum number of executors or tasks of one component. No storm-lab cluster needs so many, and a typing error such as 1e9 is found.
+ * The maximum number of executors or tasks of one component.
+ * No storm-lab cluster needs so many, and a typing error such as 1e9 is found.
  */
 export const parallelismMax = 10_000;
 

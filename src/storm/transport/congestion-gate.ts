@@ -1,4 +1,6 @@
-/** A gate has the two marks of an outbox. It reports once that the outbox is congested, and once that it no longer is. */
+/**
+ * A gate has the two marks of an outbox. It reports once that the outbox is congested, and once that it no longer is.
+ */
 import type { WaterMarks } from "./transport.ts";
 
 export class CongestionGate {

@@ -1,4 +1,7 @@
-/** This module carries tuples between workers, in one process or over message links, and between the threads of a worker. */
+/**
+ * This module carries tuples between workers, in one process or over message links, and between the
+ * threads of a worker.
+ */
 export type { AddressedTuple } from "../../platform/wire/tuple/index.ts";
 export { createFrameTransport, type FrameRuntime, type FrameTransportOptions } from "./frames/endpoint.ts";
 export { InprocessHub, type InprocessRuntime, type InprocessTransportOptions } from "./inprocess/hub.ts";

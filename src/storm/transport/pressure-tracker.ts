@@ -1,9 +1,10 @@
 /**
  * Knows which tasks are under back-pressure: this worker's own, which it tells every peer, and those of its peers.
  *
- * A status is repeated every 50 ms while it holds, as set by Storm's `topology.backpressure.check.millis`. A peer's status does not expire:
- * a worker that is busy in one long `execute` cannot repeat it, and must not be flooded just then. After four silent periods this worker
- * asks the peer with a greeting, and the answer is a status. So a lost "pressure is over" does no lasting harm.
+ * A status is repeated every 50 ms while it holds, as set by Storm's `topology.backpressure.check.millis`.
+ * A peer's status does not expire: a worker that is busy in one long `execute` cannot repeat it, and must not be
+ * flooded just then. After four silent periods this worker asks the peer with a greeting, and the answer is a status.
+ * So a lost "pressure is over" does no lasting harm.
  */
 import type { Clock, Timer, Timers } from "../../runtime/index.ts";
 

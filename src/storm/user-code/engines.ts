@@ -1,6 +1,7 @@
 /**
- * Lists which features of a topology work on which engine. storm-lab's workers support all of them. Apache Storm's workers run a component
- * in TypeScript as a process, and know only what Thrift can say about a topology. docs/engines.md is made from this table.
+ * Lists which features of a topology work on which engine. storm-lab's workers support all of them. Apache Storm's
+ * workers run a component in TypeScript as a process, and know only what Thrift can say about a topology.
+ * docs/engines.md is made from this table.
  */
 import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -168,7 +169,9 @@ export function checkForApacheStorm({ components }: TopologyDescription): void {
   }
 }
 
-/** Returns the features in the user's sources that work only partly on Apache Storm, each once. `conf`: the topology's. */
+/**
+ * Returns the features in the user's sources that work only partly on Apache Storm, each once. `conf`: the topology's.
+ */
 export function findLimitedFeatures(
   sources: readonly string[],
   conf: Conf = {},

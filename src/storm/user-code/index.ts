@@ -34,7 +34,9 @@ const sampleModule = `import { A, type B } from "a";
 class C<T> extends A { private d!: Map<string, T[]>; e(f: B, g = 1): void { if (f) return this.h(["i" + \`\${g}\`], { f }); } }
 export default async () => { for (const j of new C() as B) await j?.k; };`;
 
-/** Loads Node's parser of TypeScript and the package `storm-lab` now, so that the first topology does not wait for them. */
+/**
+ * Loads Node's parser of TypeScript and the package `storm-lab` now, so that the first topology does not wait for them.
+ */
 export async function preloadLoader(): Promise<void> {
   findErrorLine(sampleModule);
   await importOwnPackage();

@@ -1,4 +1,6 @@
-/** Turns what user code threw into the error that the user reads: which component, and which line of the user's file. */
+/**
+ * Turns what user code threw into the error that the user reads: which component, and which line of the user's file.
+ */
 
 import {
   bugError,
@@ -32,8 +34,8 @@ export function componentError({ componentId, taskId, thrown }: ComponentFailure
 }
 
 /**
- * Returns the error for something that nobody caught, such as an error in a timer's callback, if user code is to blame; null if it
- * is storm-lab's. Call it from Node's own event: only then it is known whose code ran.
+ * Returns the error for something that nobody caught, such as an error in a timer's callback, if user code is to blame;
+ * null if it is storm-lab's. Call it from Node's own event: only then it is known whose code ran.
  */
 export function uncaughtError(thrown: unknown): StormLabError | null {
   const scope = getUserCodeScope();
@@ -48,7 +50,9 @@ export function uncaughtError(thrown: unknown): StormLabError | null {
   }));
 }
 
-/** Returns the error that ends a worker process. Anything but a StormLabError or a shortage is a mistake of storm-lab's. */
+/**
+ * Returns the error that ends a worker process. Anything but a StormLabError or a shortage is a mistake of storm-lab's.
+ */
 export function toWorkerError(thrown: unknown): StormLabError {
   const known = isStormLabError(thrown) ? thrown : toShortageError(thrown);
   if (known !== null) return known;

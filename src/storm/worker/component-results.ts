@@ -15,8 +15,8 @@ interface ResultsSource {
 }
 
 /**
- * Writes the results next to the worker's log, where `lab` and others look for them. The worker's pid directory shows the way. On Apache's
- * own machines there is no such folder, and nothing is written.
+ * Writes the results next to the worker's log, where `lab` and others look for them.
+ * The worker's pid directory shows the way. On Apache's own machines there is no such folder, and nothing is written.
  */
 export async function publishComponentResults(
   runtime: Runtime,

@@ -1,4 +1,7 @@
-/** Finds out what a component that runs as a subprocess must know about its worker, beyond the handshake (docs/decisions/094). */
+/**
+ * Finds out what a component that runs as a subprocess must know about its worker,
+ * beyond the handshake (docs/decisions/094).
+ */
 import type { Handshake } from "../../platform/wire/multilang/index.ts";
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
 import { type Runtime, stretchTimeout } from "../../runtime/index.ts";
@@ -26,8 +29,8 @@ export interface ComponentWorker extends AsyncDisposable {
 }
 
 /**
- * All subprocesses of a worker start at once, and keep the machine busy. If one gives up, the worker starts all of them again. So the
- * classroom's three seconds are too few here.
+ * All subprocesses of a worker start at once, and keep the machine busy.
+ * If one gives up, the worker starts all of them again. So the classroom's three seconds are too few here.
  */
 const zooKeeperTimeoutMs = 60_000;
 
@@ -40,7 +43,8 @@ export async function openComponentWorker(
 ): Promise<ComponentWorker> {
   const { conf, context, pidDir } = handshake;
   const slot = await readSlot(runtime, pidDir);
-  // Storm's worker passes on its node's storm.yaml, below the topology's conf. A local run has no ZooKeeper that outlives it.
+  // Storm's worker passes on its node's storm.yaml, below the topology's conf.
+  // A local run has no ZooKeeper that outlives it.
   if (conf["storm.cluster.mode"] !== "distributed" || conf["storm.local.dir"] === undefined)
     return { handshake, identity: { ...slot, components }, [Symbol.asyncDispose]: async () => {} };
   const settings = getTransactionalSettings(new StormConf(addLogin(conf)));
@@ -84,7 +88,10 @@ async function readSlot(runtime: Runtime, pidDir: string): Promise<ComponentWork
   return { port: heartbeat.port, tasks: tasks.filter((task) => task > 0).sort((a, b) => a - b) };
 }
 
-/** Our workers write with the node's login, so it must be the same here. Without one, the topology's login counts, as in Storm. */
+/**
+ * Our workers write with the node's login, so it must be the same here.
+ * Without one, the topology's login counts, as in Storm.
+ */
 function addLogin(conf: Conf): Conf {
   if (typeof conf["storm.zookeeper.auth.payload"] === "string") return conf;
   return {
@@ -95,8 +102,9 @@ function addLogin(conf: Conf): Conf {
 }
 
 /**
- * Returns the generation of the topology's state. Apache's nimbus knows no generations. So the tasks of a fresh submit record theirs where
- * our nimbus does, and the tasks of later submits find it there. A task of a replaced topology keeps to its own.
+ * Returns the generation of the topology's state. Apache's nimbus knows no generations.
+ * So the tasks of a fresh submit record theirs where our nimbus does, and the tasks of later submits find it there.
+ * A task of a replaced topology keeps to its own.
  */
 async function recordGeneration(state: TransactionalState, conf: Conf): Promise<number> {
   const path = getGenerationsPath(String(conf["topology.name"]));

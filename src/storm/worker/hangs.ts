@@ -20,9 +20,9 @@ const framesMax = 200;
 const framesShownMax = 5;
 
 /**
- * Returns the function for `startLoopWatchdog`. It calls `onHang` when one call has lasted `afterSecs`, and again whenever this time has
- * doubled, or a minute has passed. Many slow calls in a row are no hang. It also calls `onHang` when a component's call has
- * lasted `fatalSecs`.
+ * Returns the function for `startLoopWatchdog`. It calls `onHang` when one call has lasted `afterSecs`,
+ * and again whenever this time has doubled, or a minute has passed. Many slow calls in a row are no hang.
+ * It also calls `onHang` when a component's call has lasted `fatalSecs`.
  */
 export function createHangDetector(
   afterSecs: number,

@@ -1,4 +1,7 @@
-/** Watches a worker's memory: it warns at 80 % of a limit, and tells when the worker must end. Both name the largest state. */
+/**
+ * Watches a worker's memory: it warns at 80 % of a limit, and tells when the worker must end.
+ * Both name the largest state.
+ */
 
 import { defineError, exitCodes, getErrorMessage, verbatim } from "../../platform/base/index.ts";
 import { type MemoryUsage, type Runtime, Scope, type Timer } from "../../runtime/index.ts";
@@ -12,7 +15,10 @@ export interface ThreadMemory extends MemoryUsage {
 
 export interface MemoryWatchOptions {
   readonly runtime: Pick<Runtime, "clock" | "timers" | "threads" | "log">;
-  /** The limit for the objects and buffers of all threads. Null means that only the limits of V8 and of the machine count. */
+  /**
+   * The limit for the objects and buffers of all threads.
+   * Null means that only the limits of V8 and of the machine count.
+   */
   readonly limitMb: number | null;
   readonly worker: {
     /** The heap limit of its further threads. Null means that it has none. */
@@ -33,11 +39,16 @@ interface Reading {
 
 const checkMs = 250;
 const warningShare = 0.8;
-/** Beyond this share of its heap, V8 does little but collect garbage, and then ends the process without a word about the state. */
+/**
+ * Beyond this share of its heap, V8 does little but collect garbage, and then ends the process without a
+ * word about the state.
+ */
 const fullHeapShare = 0.95;
 /** `storm-lab status` shows an error for ten minutes. */
 const warnAgainMs = 5 * 60_000;
-/** Near a limit, collecting garbage for the watch takes at most this share of the time, unless the memory grows fast. */
+/**
+ * Near a limit, collecting garbage for the watch takes at most this share of the time, unless the memory grows fast.
+ */
 const timeShareMax = 0.1;
 const megabyte = 1024 * 1024;
 
@@ -116,7 +127,9 @@ function sumBytes(memory: readonly ThreadMemory[]): number {
   return memory.reduce((sum, { heapBytes, externalBytes }) => sum + heapBytes + externalBytes, 0);
 }
 
-/** A further thread whose heap is full ends in good order by itself, and the system decides about the machine's memory. */
+/**
+ * A further thread whose heap is full ends in good order by itself, and the system decides about the machine's memory.
+ */
 function findFull(memory: readonly ThreadMemory[], limitMb: number | null): MemoryProblem | null {
   return (
     findOverConf(memory, limitMb, 1) ?? findOverHeap(memory.slice(0, 1), fullHeapShare, ({ heapBytes }) => heapBytes)
@@ -145,7 +158,10 @@ function findOverHeap(
   return thread === undefined ? null : createProblem("heap", getBytes(thread), thread.heapBytesMax, [thread]);
 }
 
-/** Large objects leave gaps that count for V8's limit. Gaps are worth a warning, but V8 may still close them, so they end no worker. */
+/**
+ * Large objects leave gaps that count for V8's limit. Gaps are worth a warning, but V8 may still close them,
+ * so they end no worker.
+ */
 function getOccupiedBytes({ heapBytes, heapPagesBytes }: MemoryUsage): number {
   return Math.max(heapBytes, heapPagesBytes);
 }

@@ -1,8 +1,8 @@
 /**
- * Connects the tasks of this worker to the transport. It knows which worker has which task, sends and receives tuples, and handles
- * back-pressure in both directions. Tuples for a task of another worker wait while that task is under pressure, or while its worker's
- * outbox is full. The first thread of a worker has two of these, one for the other workers and one for its further threads. Each passes on
- * the tuples and the pressure that concern the other.
+ * Connects the tasks of this worker to the transport. It knows which worker has which task, sends and receives tuples,
+ * and handles back-pressure in both directions. Tuples for a task of another worker wait while that task is under
+ * pressure, or while its worker's outbox is full. The first thread of a worker has two of these, one for the other
+ * workers and one for its further threads. Each passes on the tuples and the pressure that concern the other.
  */
 import { defineError, pluralize, type StormLabError } from "../../platform/base/index.ts";
 import {
@@ -61,7 +61,10 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     this.#setRoutes(assignment);
   }
 
-  /** From now on, these two pass on what concerns the other. `threads` is new, and learns of the pressure that holds now. */
+  /**
+   * From now on, these two pass on what concerns the other.
+   * `threads` is new, and learns of the pressure that holds now.
+   */
   bridge(threads: Peers): void {
     this.#bridged = threads;
     threads.#bridged = this;
@@ -219,8 +222,8 @@ export class Peers implements RemoteOutlet, TransportHandlers {
 const noValues: readonly unknown[] = [];
 
 /**
- * An ack has four integers at most, and an init also the spout's task, which is its source. They travel where other tuples have their root
- * and edge.
+ * An ack has four integers at most, and an init also the spout's task, which is its source.
+ * They travel where other tuples have their root and edge.
  */
 function sendAck(endpoint: Endpoint, peer: number, { targetTask, sourceTask, stream, values }: TaskTuple): void {
   const numbers = values as readonly number[];

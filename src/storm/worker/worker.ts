@@ -1,6 +1,6 @@
 /**
- * One worker of a topology: its tasks, connected to those of the other workers. A cluster gives each worker a process; LocalCluster runs
- * several in one.
+ * One worker of a topology: its tasks, connected to those of the other workers.
+ * A cluster gives each worker a process; LocalCluster runs several in one.
  */
 import { must, SerialQueue, type StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -79,7 +79,10 @@ export interface WorkerListener extends Omit<RunnerListener, "onPressure"> {
   onPeerUp?(worker: number): void;
 }
 
-/** When all workers give the same answer twice in a row, and the sums of `sent` and `received` are equal, nothing is left to do. */
+/**
+ * When all workers give the same answer twice in a row, and the sums of `sent` and `received` are equal,
+ * nothing is left to do.
+ */
 export interface WorkerProgress {
   /** True means that nothing is queued or pending, and the spouts are exhausted. */
   readonly quiet: boolean;
@@ -180,8 +183,8 @@ export class Worker {
   }
 
   /**
-   * Takes a new assignment for the tasks of other workers; this worker's own stay. Drops what waits for workers that are gone: its tracked
-   * tuples time out and are replayed.
+   * Takes a new assignment for the tasks of other workers; this worker's own stay.
+   * Drops what waits for workers that are gone: its tracked tuples time out and are replayed.
    */
   reassign(assignment: TasksByWorker, addresses: ReadonlyMap<number, string>): void {
     this.connect(addresses);
@@ -252,7 +255,10 @@ export class Worker {
     this.#threads?.abandon();
   }
 
-  /** Storm's name for the thread that would run user code now, such as `split-executor[3, 4]`. Null means that none does. */
+  /**
+   * Storm's name for the thread that would run user code now, such as `split-executor[3, 4]`.
+   * Null means that none does.
+   */
   get threadName(): string | null {
     const executing = this.runner.executing;
     if (executing === null) return this.#threads?.pool?.speaker ?? null;
@@ -265,15 +271,17 @@ export class Worker {
     return { quiet, sent, received };
   }
 
-  /** Further threads count with their answers to the previous call. Until these have come, the worker counts as busy. */
+  /**
+   * Further threads count with their answers to the previous call. Until these have come, the worker counts as busy.
+   */
   get localProgress(): LocalProgress {
     const progress = this.#readProgress();
     return this.#threads?.pool?.requestProgress() === false ? { ...progress, quiet: false, resting: false } : progress;
   }
 
   /**
-   * Asks the further threads for what `progress`, `counters`, `metrics` and `threadFacts` tell. Never rejects, and waits for a limited
-   * time. Returns null if there is only this thread.
+   * Asks the further threads for what `progress`, `counters`, `metrics` and `threadFacts` tell.
+   * Never rejects, and waits for a limited time. Returns null if there is only this thread.
    */
   gather(): Promise<void> | null {
     return this.#threads?.pool?.gather(null) ?? null;
@@ -314,8 +322,8 @@ export class Worker {
   }
 
   /**
-   * `entriesMax`: the most entries of a task's large value. Throws what user code throws while its values are read, after the
-   * listener was told.
+   * `entriesMax`: the most entries of a task's large value. Throws what user code throws while its values are read,
+   * after the listener was told.
    */
   report(results: boolean, entriesMax = Number.POSITIVE_INFINITY): WorkerReport {
     const own = createWorkerReport(results ? this.runner.results(entriesMax) : [], this.runner.metrics());

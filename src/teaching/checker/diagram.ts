@@ -1,4 +1,7 @@
-/** Draws a run for a terminal: a line for each process, and a row for each event, with its words at the right. This code is pure. */
+/**
+ * Draws a run for a terminal: a line for each process, and a row for each event, with its words at the right.
+ * This code is pure.
+ */
 import { displayWidth, type Language, localize, padEnd, truncateLine, wrapText } from "../../platform/i18n/index.ts";
 import type { Row, Run } from "./trial.ts";
 

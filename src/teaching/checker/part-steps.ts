@@ -1,4 +1,7 @@
-/** Makes the steps of a lab from a part. A check tries the student's file in a thread, and leaves the failing run in the folder. */
+/**
+ * Makes the steps of a lab from a part.
+ * A check tries the student's file in a thread, and leaves the failing run in the folder.
+ */
 
 import { pluralize } from "../../platform/base/index.ts";
 import { type Language, languages, type Text, wrapText } from "../../platform/i18n/index.ts";

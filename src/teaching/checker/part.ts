@@ -1,11 +1,14 @@
-/** Defines a part: a function that the student writes, and the worlds in which the checker tries it. docs/labs.md explains how. */
+/**
+ * Defines a part: a function that the student writes, and the worlds in which the checker tries it.
+ * docs/labs.md explains how.
+ */
 import type { MaybeAsync } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { SeededRandom } from "../../runtime/index.ts";
 
 /**
- * `Scenario` is plain data that survives JSON. `Code` is the type of the student's function. The methods are pure: the same scenario and
- * the same code give the same run. `Math.random` repeats in each run.
+ * `Scenario` is plain data that survives JSON. `Code` is the type of the student's function.
+ * The methods are pure: the same scenario and the same code give the same run. `Math.random` repeats in each run.
  */
 export interface Part<Scenario = unknown, Code = unknown> {
   /** The id of the lab. */
@@ -24,9 +27,10 @@ export interface Part<Scenario = unknown, Code = unknown> {
   /** The lines of the diagram, from left to right: at most seven short names. */
   listProcesses(scenario: Scenario): readonly string[];
   /**
-   * Runs the code, calls `onEvent` for each thing that happens, and stops at the first broken promise. Returns null if all are kept. It
-   * lets the code's exceptions pass, checks the shape of what the code returns, and gives it no piece of the scenario that it could change.
-   * `show` says what the processes hold after the last event, a line each. Only stepping shows that, and it costs nothing in other runs.
+   * Runs the code, calls `onEvent` for each thing that happens, and stops at the first broken promise.
+   * Returns null if all are kept. It lets the code's exceptions pass, checks the shape of what the code returns, and
+   * gives it no piece of the scenario that it could change. `show` says what the processes hold after the last event,
+   * a line each. Only stepping shows that, and it costs nothing in other runs.
    */
   run(
     code: Code,
@@ -34,7 +38,10 @@ export interface Part<Scenario = unknown, Code = unknown> {
     onEvent: (event: RunEvent) => void,
     show: (state: () => readonly Label[]) => void,
   ): MaybeAsync<Violation | null>;
-  /** Scenarios that are a little simpler, the boldest first. The checker goes on from the first one that breaks the same promise. */
+  /**
+   * Scenarios that are a little simpler, the boldest first.
+   * The checker goes on from the first one that breaks the same promise.
+   */
   shrink(scenario: Scenario): Iterable<Scenario>;
 }
 

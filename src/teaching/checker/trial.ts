@@ -33,8 +33,8 @@ export const codePromises = {
 } as const;
 
 /**
- * All processes of a run call one copy of the student's file. A `variable` outside the function would join them, and outlive their deaths.
- * So its runs prove nothing, unless the code itself has failed.
+ * All processes of a run call one copy of the student's file. A `variable` outside the function would join them,
+ * and outlive their deaths. So its runs prove nothing, unless the code itself has failed.
  */
 export function withVariable(verdict: Verdict, variable: string | null): Verdict {
   if (variable === null || ["loads", "throws", "hangs"].includes(verdict.broken?.promise ?? "")) return verdict;

@@ -11,8 +11,8 @@ const tunnelMac = /^(00:00:00:00:00:00$|00:ff:)/i;
 const usual = [/^192\.168\./, /^10\./, /^172\.(1[6-9]|2\d|3[01])\./];
 
 /**
- * Returns IPv4 addresses, the most likely first. That is `defaultAddress`, the one of the default route, unless it is a tunnel's. Without a
- * network, only the machine's own loopback address is left.
+ * Returns IPv4 addresses, the most likely first. That is `defaultAddress`, the one of the default route,
+ * unless it is a tunnel's. Without a network, only the machine's own loopback address is left.
  */
 export function listReachableAddresses(
   interfaces: NodeJS.Dict<NetworkInterfaceInfo[]>,

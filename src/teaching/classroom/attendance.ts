@@ -1,6 +1,7 @@
 /**
- * Notices students whose machines fall silent, and writes that into the class's book. A machine asks every second while `lab start` runs.
- * So silence means that it sleeps, is frozen, has left the network, or that the student has closed the lab.
+ * Notices students whose machines fall silent, and writes that into the class's book.
+ * A machine asks every second while `lab start` runs. So silence means that it sleeps, is frozen, has left the network,
+ * or that the student has closed the lab.
  */
 import { SerialQueue } from "../../platform/base/index.ts";
 import { FsError, pause, type Runtime } from "../../runtime/index.ts";
@@ -13,7 +14,10 @@ const pollIntervalMs = 5000;
 export class Attendance {
   readonly #runtime: Runtime;
   readonly #store: ClassStore;
-  /** The monotonic time at which each student was last heard. That clock stands still while the teacher's machine sleeps. */
+  /**
+   * The monotonic time at which each student was last heard.
+   * That clock stands still while the teacher's machine sleeps.
+   */
   readonly #lastSeenMs = new Map<string, number>();
   /** The book takes one writer at a time. */
   readonly #writes = new SerialQueue();

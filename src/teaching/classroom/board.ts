@@ -1,4 +1,7 @@
-/** Computes the board of a class: a row for each student, a cell for each step, and numbers about the whole class. This code is pure. */
+/**
+ * Computes the board of a class: a row for each student, a cell for each step, and numbers about the whole class.
+ * This code is pure.
+ */
 import type { LabProgress } from "../lab-engine/index.ts";
 import type { Student } from "./student.ts";
 
@@ -14,7 +17,10 @@ export interface BoardLab {
   }[];
 }
 
-/** `left`: the student went on without finishing the step. `stuck`: has worked on it for too long. `hint`: works on it, with a hint. */
+/**
+ * `left`: the student went on without finishing the step. `stuck`: has worked on it for too long.
+ * `hint`: works on it, with a hint.
+ */
 export type StepState = "new" | "working" | "hint" | "stuck" | "done" | "left";
 
 export interface BoardRow {
@@ -38,8 +44,9 @@ export interface BoardRow {
 }
 
 /**
- * A reason to go to a student, and how long it has lasted. `silent`: their machine sends nothing. `not-begun`: they have joined, but have
- * begun no lab. `idle`: nothing has happened at their step, not even a check that sees something new.
+ * A reason to go to a student, and how long it has lasted.
+ * `silent`: their machine sends nothing. `not-begun`: they have joined, but have begun no lab.
+ * `idle`: nothing has happened at their step, not even a check that sees something new.
  */
 export interface Concern {
   readonly kind: "silent" | "not-begun" | "idle";
@@ -95,7 +102,9 @@ const orders: Readonly<Record<BoardOrder, (a: BoardRow, b: BoardRow) => number>>
   steps: (a, b) => a.doneSteps - b.doneSteps || byName(a, b),
 };
 
-/** The longest wait comes first. Students at other labs follow, then those who have finished, then those who have left. */
+/**
+ * The longest wait comes first. Students at other labs follow, then those who have finished, then those who have left.
+ */
 function computeUrgency({ student, atStepMs, isFinished, concern }: BoardRow): number {
   if (student.hasLeft) return -4;
   return atStepMs ?? concern?.forMs ?? (isFinished ? -3 : -2);

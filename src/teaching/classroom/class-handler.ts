@@ -1,6 +1,7 @@
 /**
- * Answers the students' questions to a class. It takes events in the order of their numbers, each once, so a student without an answer
- * simply sends them again. Every message gets a short answer, and no message can make anything grow without end.
+ * Answers the students' questions to a class.
+ * It takes events in the order of their numbers, each once, so a student without an answer simply sends them again.
+ * Every message gets a short answer, and no message can make anything grow without end.
  */
 import { createHash } from "node:crypto";
 import { isSameSecret } from "../../platform/base/index.ts";
@@ -27,7 +28,10 @@ const skewMs = 5_000;
 export interface ClassHandlerOptions {
   /** Called for each new student. */
   readonly onJoin?: (student: Student) => void;
-  /** The most rows of one address, so that one machine cannot take them all. Behind a router, a whole class may have the same address. */
+  /**
+   * The most rows of one address, so that one machine cannot take them all.
+   * Behind a router, a whole class may have the same address.
+   */
   readonly perAddress?: number;
   /** The lab that students of the class may fetch. */
   readonly lab?: ServedLab | null;
@@ -116,7 +120,10 @@ async function join(
   return { v: 1, said: "welcome", name, note: store.notes.length };
 }
 
-/** Two students may have the same name. The later one gets a number, so that the board and the exported table tell them apart. */
+/**
+ * Two students may have the same name. The later one gets a number, so that the board and the exported
+ * table tell them apart.
+ */
 function findFreeName(requested: string, others: readonly Student[]): string {
   const taken = new Set(others.map(({ name }) => name.toLowerCase()));
   let name = shortenText(requested, nameLength);

@@ -1,6 +1,7 @@
 /**
- * Stores a class on the teacher's machine: its identity, a file for each student, and the teacher's notes. Files only grow, so several
- * processes can read them at the same time: the one that serves the class, its board, and commands that send notes.
+ * Stores a class on the teacher's machine: its identity, a file for each student, and the teacher's notes.
+ * Files only grow, so several processes can read them at the same time: the one that serves the class, its board,
+ * and commands that send notes.
  */
 import { makeDurableDirectory, type Runtime } from "../../runtime/index.ts";
 import { LineFile } from "../lab-engine/index.ts";

@@ -19,7 +19,10 @@ const head = [
   "last_seen",
 ];
 
-/** Has a line for each student, and columns for each lab that somebody has begun. `getName` returns the student's name on the board. */
+/**
+ * Has a line for each student, and columns for each lab that somebody has begun.
+ * `getName` returns the student's name on the board.
+ */
 export function formatResultsCsv(
   students: readonly Student[],
   labs: readonly BoardLab[],

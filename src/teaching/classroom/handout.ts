@@ -1,4 +1,7 @@
-/** A lab that a class hands out. It travels in pieces, and its digest shows that they are what the student has agreed to. */
+/**
+ * A lab that a class hands out. It travels in pieces, and its digest shows that they are what the
+ * student has agreed to.
+ */
 import { createHash } from "node:crypto";
 import { defineError, exitCodes, isRecord, suggestCommand } from "../../platform/base/index.ts";
 import { parseCount, shortenText } from "./shared-event.ts";
@@ -44,7 +47,10 @@ export function parseOffer(value: unknown): LabOffer | null {
     : null;
 }
 
-/** Returns the start of the digest, which teacher and student compare on their screens. Nobody finds a second zip for 80 bits. */
+/**
+ * Returns the start of the digest, which teacher and student compare on their screens.
+ * Nobody finds a second zip for 80 bits.
+ */
 export function formatFingerprint({ digest }: LabOffer): string {
   return digest.slice(0, 20).replaceAll(/.{4}(?!$)/g, "$&-");
 }

@@ -1,9 +1,9 @@
 /**
- * The word by which students find their teacher's machine: its address and port in letters that can be read aloud and typed, such as
- * `00H-8YY`. Pure.
+ * The word by which students find their teacher's machine: its address and port in letters that can be read aloud and
+ * typed, such as `00H-8YY`. Pure.
  *
- * In bits: which network (2), whether a port follows (1), the part of the address that the network leaves open, the port, a check sum
- * (10). A home or school network and the usual port make six letters.
+ * In bits: which network (2), whether a port follows (1), the part of the address that the network leaves open,
+ * the port, a check sum (10). A home or school network and the usual port make six letters.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 
@@ -20,7 +20,10 @@ const bitsPerChar = 5;
 const groupLength = 4;
 const portBits = 16;
 
-/** Private networks (RFC 1918), whose first bits need not be part of the word. The last entry stands for any other network. */
+/**
+ * Private networks (RFC 1918), whose first bits need not be part of the word.
+ * The last entry stands for any other network.
+ */
 const networks: readonly { readonly prefix: string }[] = [
   { prefix: toBits(192, 8) + toBits(168, 8) },
   { prefix: toBits(10, 8) },
@@ -77,7 +80,10 @@ function decodeJoinCode(typed: string): ClassAddress | null {
   };
 }
 
-/** Returns the remainder of a division without carries (CRC). The division begins with a one, so that leading zeros count. */
+/**
+ * Returns the remainder of a division without carries (CRC).
+ * The division begins with a one, so that leading zeros count.
+ */
 function checkSum(payload: string): string {
   let rest = 1;
   for (const bit of payload + toBits(0, checkBits)) {

@@ -1,6 +1,6 @@
 /**
- * A student's side of a class. It sends the class new events from the labs, and receives the teacher's notes. The events also stay in the
- * student's own file, so nothing is lost when nobody answers.
+ * A student's side of a class. It sends the class new events from the labs, and receives the teacher's notes.
+ * The events also stay in the student's own file, so nothing is lost when nobody answers.
  */
 import { createHash } from "node:crypto";
 import { defineError, exitCodes, isRecord, pushAll, type StormLabError, suggest } from "../../platform/base/index.ts";
@@ -93,7 +93,9 @@ export class ClassMember implements AsyncDisposable {
     return membership === null ? null : new ClassMember(context, membership);
   }
 
-  /** Opens the class that the student is in, or else the one that they have left. Returns null when there is neither. */
+  /**
+   * Opens the class that the student is in, or else the one that they have left. Returns null when there is neither.
+   */
   static async openLast(context: MemberContext): Promise<ClassMember | null> {
     const membership = (await readMembership(context)) ?? (await readMembership(context, formerFile));
     return membership === null ? null : new ClassMember(context, membership);
@@ -126,13 +128,17 @@ export class ClassMember implements AsyncDisposable {
     return this.#membership;
   }
 
-  /** Sends all new events, and receives new notes. Other commands of the student may show the same notes again until `keepNotes`. */
+  /**
+   * Sends all new events, and receives new notes.
+   * Other commands of the student may show the same notes again until `keepNotes`.
+   */
   async sync(timeoutMs: number): Promise<SyncResult> {
     const { clock } = this.#context.runtime;
     const endMs = clock.monotonicMs() + timeoutMs;
     if (!(await this.#isStillIn())) return { kind: "left" };
     const lines = await this.#events.read();
-    // An event must not be sent before it is on stable storage: after a power failure, the next event would get its number.
+    // An event must not be sent before it is on stable storage:
+    // after a power failure, the next event would get its number.
     if (lines.length > 0) await this.#events.sync();
     pushAll(this.#lines, lines);
     const notes: SentNote[] = [];
@@ -156,7 +162,9 @@ export class ClassMember implements AsyncDisposable {
     if (this.#note > this.#membership.note && (await this.#isStillIn())) await this.#keep({ note: this.#note });
   }
 
-  /** Returns everything that the class stores of this student, line by line. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+  /**
+   * Returns everything that the class stores of this student, line by line. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED.
+   */
   async fetchData(): Promise<string[]> {
     const lines: string[] = [];
     for (let from: number | null = 0; from !== null; ) {
@@ -185,8 +193,8 @@ export class ClassMember implements AsyncDisposable {
   }
 
   /**
-   * Stops sending. `forget`: the class deletes everything that it stores of the student. If it cannot, this throws SL-CLASS-AWAY or
-   * SL-CLASS-REFUSED, and nothing changes.
+   * Stops sending. `forget`: the class deletes everything that it stores of the student.
+   * If it cannot, this throws SL-CLASS-AWAY or SL-CLASS-REFUSED, and nothing changes.
    */
   async leave(forget: boolean): Promise<void> {
     const reply = await this.#request({ ask: "leave", forget }, joinMs);
@@ -278,8 +286,8 @@ export class ClassMember implements AsyncDisposable {
 }
 
 /**
- * The identity is stored before it is first sent. Otherwise, after a lost answer, students would find their own rows taken by somebody
- * else.
+ * The identity is stored before it is first sent.
+ * Otherwise, after a lost answer, students would find their own rows taken by somebody else.
  */
 async function loadIdentity(context: MemberContext): Promise<Identity> {
   const { runtime, folder } = context;

@@ -1,6 +1,6 @@
 /**
- * The questions of students to a class, and its answers, as JSON in one frame each. Both sides check what they get, since anybody on the
- * network can send. This code is pure.
+ * The questions of students to a class, and its answers, as JSON in one frame each.
+ * Both sides check what they get, since anybody on the network can send. This code is pure.
  */
 import { isRecord } from "../../platform/base/index.ts";
 import { type LabOffer, parseOffer } from "./handout.ts";

@@ -1,4 +1,7 @@
-/** What a teacher can send to everyone: a text, permission to skip a step, or a fault for each student's own cluster. This code is pure. */
+/**
+ * What a teacher can send to everyone: a text, permission to skip a step, or a fault for each student's own cluster.
+ * This code is pure.
+ */
 import { isRecord } from "../../platform/base/index.ts";
 import { parseCount, parseToken, shortenText } from "./shared-event.ts";
 
@@ -20,8 +23,8 @@ export interface SentNote {
 }
 
 /**
- * Every fault that a teacher can cause for everyone, with the command that each student's machine then runs. Only the fault's name is sent,
- * so nobody can send a command.
+ * Every fault that a teacher can cause for everyone, with the command that each student's machine then runs.
+ * Only the fault's name is sent, so nobody can send a command.
  */
 export const classFaults = {
   "kill-worker": ["fault", "kill", "worker"],

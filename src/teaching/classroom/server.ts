@@ -89,8 +89,8 @@ export async function serveClass(runtime: Runtime, options: ServeOptions): Promi
 }
 
 /**
- * Deletes the class in `folder` and all earlier ones, and returns their folders. If there are any, `confirm` is called first, and may
- * reject. Throws SL-CLASS-PORT while the class is served.
+ * Deletes the class in `folder` and all earlier ones, and returns their folders.
+ * If there are any, `confirm` is called first, and may reject. Throws SL-CLASS-PORT while the class is served.
  */
 export async function forgetClasses(
   runtime: Runtime,

@@ -1,6 +1,7 @@
 /**
- * Reduces a lab event to what a class may get, and checks events that come from others: known fields, short texts, no characters that
- * control a terminal. Folders, the cluster's name and earlier observations stay with the student. This code is pure.
+ * Reduces a lab event to what a class may get, and checks events that come from others: known fields, short texts,
+ * no characters that control a terminal. Folders, the cluster's name and earlier observations stay with the student.
+ * This code is pure.
  */
 import { escapeControls, isRecord } from "../../platform/base/index.ts";
 import type { LabEvent } from "../lab-engine/index.ts";

@@ -1,4 +1,7 @@
-/** One student as the class knows them, computed from the lines of their file. Lines are only ever added. This code is pure. */
+/**
+ * One student as the class knows them, computed from the lines of their file. Lines are only ever added.
+ * This code is pure.
+ */
 import { isRecord } from "../../platform/base/index.ts";
 import { applyEvent, type LabEvent, noProgress, type Progress } from "../lab-engine/index.ts";
 import { parseCount, parseToken, shortenText, toSharedEvent } from "./shared-event.ts";

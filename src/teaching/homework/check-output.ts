@@ -1,4 +1,7 @@
-/** Reads what `storm-lab check --output json` has printed. The student's code has run in that process, so nothing is trusted. */
+/**
+ * Reads what `storm-lab check --output json` has printed.
+ * The student's code has run in that process, so nothing is trusted.
+ */
 import * as z from "zod";
 import { escapeControls, findErrorJson, type StormLabError, truncateText } from "../../platform/base/index.ts";
 import { localize, type Text } from "../../platform/i18n/index.ts";
@@ -17,7 +20,10 @@ export interface JudgedReport extends Pick<CheckReport, "notes"> {
   })[];
 }
 
-/** Why there is no report. `files`: the submission could not be read or started. `error`: the topology does not load, or throws. */
+/**
+ * Why there is no report. `files`: the submission could not be read or started.
+ * `error`: the topology does not load, or throws.
+ */
 export interface Failure {
   readonly kind: "files" | "error" | ExceededLimit;
   readonly sentence: Text;
@@ -25,7 +31,10 @@ export interface Failure {
   readonly output: readonly string[];
 }
 
-/** These errors say nothing about the student's code: its main class is not found, or this machine lacks a library or a Java. */
+/**
+ * These errors say nothing about the student's code: its main class is not found, or this machine lacks
+ * a library or a Java.
+ */
 const notStartedCodes = /^SL-(JAR|JAR-CLASS|JAR-JAVA|JAR-ARTIFACTS|JAVA-SUPPORT|MAVEN-FILE|APACHE-[A-Z]+)$/;
 const lineLengthMax = 600;
 /** A longer run is not drawn. */

@@ -9,8 +9,8 @@ const relativeTolerance = 1e-9;
 const valueLengthMax = 80;
 
 /**
- * `name` is a published name, the id of a last bolt, `bolt.field`, or a field alone, in this order. Returns undefined if the outcome has no
- * such result.
+ * `name` is a published name, the id of a last bolt, `bolt.field`, or a field alone, in this order.
+ * Returns undefined if the outcome has no such result.
  */
 export function findResult(
   { published, tuples, fields }: JudgedReport["outcome"],
@@ -41,8 +41,8 @@ export function describeMissingResult({ published, tuples, fields }: JudgedRepor
 }
 
 /**
- * Names the first wrong value beside the right one, or returns null. Tasks run side by side, so the order of a result's list does not
- * count. That of a list inside it does.
+ * Names the first wrong value beside the right one, or returns null.
+ * Tasks run side by side, so the order of a result's list does not count. That of a list inside it does.
  */
 export function describeDifference(name: string, expected: ResultValue, actual: ResultValue): Text | null {
   if (Array.isArray(expected) && Array.isArray(actual)) return compareLists(name, expected, actual);
@@ -109,7 +109,10 @@ function compareLists(name: string, expected: readonly ResultValue[], actual: re
   return { en: `${sizes.en} ${show(wrong)} is one too many.`, zh: `${sizes.zh}多了 ${show(wrong)}。` };
 }
 
-/** Returns the candidate whose JSON has the longest beginning in common with that of `item`, since a tuple's key usually comes first. */
+/**
+ * Returns the candidate whose JSON has the longest beginning in common with that of `item`, since a tuple's key
+ * usually comes first.
+ */
 function findMostSimilar(item: ResultValue, candidates: readonly ResultValue[]): ResultValue | undefined {
   const text = JSON.stringify(item);
   const scored = candidates.map((candidate) => {

@@ -1,4 +1,7 @@
-/** Reads other people's files into memory, from a folder or an archive, within limits. No path and no link leads out of them. */
+/**
+ * Reads other people's files into memory, from a folder or an archive, within limits.
+ * No path and no link leads out of them.
+ */
 
 import { createHash } from "node:crypto";
 import { gunzipSync } from "node:zlib";
@@ -19,7 +22,10 @@ const entriesMax = 10_000;
 /** Editors, Git and the zip tool of macOS write these. */
 const ignored = /(^|\/)(\.[^/]*|__MACOSX|Thumbs\.db)(\/|$)/;
 
-/** Returns the files below `folder` whose path `accepts`. It is asked for folders, too. Links are left out. Throws SL-LAB-FILES. */
+/**
+ * Returns the files below `folder` whose path `accepts`. It is asked for folders, too. Links are left out.
+ * Throws SL-LAB-FILES.
+ */
 export async function readFolder(
   fs: FileSystem,
   folder: string,

@@ -17,10 +17,16 @@ export interface Handout {
   readonly zip: Uint8Array;
 }
 
-/** Only these names leave the teacher's machine. A list of secret ones would miss a copy of the solution, or last year's grades. */
+/**
+ * Only these names leave the teacher's machine. A list of secret ones would miss a copy of the solution,
+ * or last year's grades.
+ */
 const handedOut = /^(lab\.(yaml|ts)|(en|zh)\.md|java|(starter|java\/starter|inputs|checks)(\/.*)?)$/;
 
-/** It runs the solution to get the right results of `inputs/`. Throws SL-LAB-DEFINITION, SL-LAB-FILES and SL-GRADE-SOLUTION. */
+/**
+ * It runs the solution to get the right results of `inputs/`.
+ * Throws SL-LAB-DEFINITION, SL-LAB-FILES and SL-GRADE-SOLUTION.
+ */
 export async function packHandout(runtime: Runtime, { id, folder }: Lab): Promise<Handout> {
   if (folder === undefined)
     throw definitionError(id, { en: "every storm-lab has this lab already", zh: "每个 storm-lab 都自带这个实验" });
@@ -39,7 +45,10 @@ export async function packHandout(runtime: Runtime, { id, folder }: Lab): Promis
   };
 }
 
-/** Unpacks a handout below `home`, and returns the lab's folder. Each version has its own. `name` is for errors. Throws SL-LAB-FILES. */
+/**
+ * Unpacks a handout below `home`, and returns the lab's folder. Each version has its own. `name` is for errors.
+ * Throws SL-LAB-FILES.
+ */
 export async function unpackHandout({ fs }: Runtime, zip: Uint8Array, name: string, home: string): Promise<string> {
   const all = readZip(zip, name);
   const [id = ""] = ([...all.keys()].find((path) => /^[^/]+\/lab\.(yaml|ts)$/.test(path)) ?? "").split("/");

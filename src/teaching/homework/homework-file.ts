@@ -23,7 +23,10 @@ export interface Homework {
   readonly mainClass: string | null;
   /** A name that the topology publishes, or the id of a last bolt. */
   readonly result: string;
-  /** The number of runs with seeded faults for each input, beyond the decisive ones. Null means the default for the topology's language. */
+  /**
+   * The number of runs with seeded faults for each input, beyond the decisive ones.
+   * Null means the default for the topology's language.
+   */
   readonly seeds: number | null;
   /** In the order of `checkNames`. */
   readonly checks: readonly { readonly name: CheckName; readonly points: number }[];
@@ -101,7 +104,10 @@ export async function readMistakes(fs: FileSystem, folder: string): Promise<z.in
   });
 }
 
-/** Returns the files of `inputs/` or `hidden/`. Each is the input of one check. Throws SL-LAB-DEFINITION if there is none. */
+/**
+ * Returns the files of `inputs/` or `hidden/`. Each is the input of one check.
+ * Throws SL-LAB-DEFINITION if there is none.
+ */
 export async function readInputs(fs: FileSystem, { folder }: Homework, kind: "inputs" | "hidden"): Promise<FileTree> {
   const inputs = await readFolder(fs, join(folder, kind), (path) => !path.includes("/"));
   if (inputs.size > 0) return inputs;
@@ -111,7 +117,10 @@ export async function readInputs(fs: FileSystem, { folder }: Homework, kind: "in
   });
 }
 
-/** Returns the starter's files, with those of the solution in their place. Throws SL-LAB-DEFINITION if there is no solution. */
+/**
+ * Returns the starter's files, with those of the solution in their place.
+ * Throws SL-LAB-DEFINITION if there is no solution.
+ */
 export async function readSolution(fs: FileSystem, { folder }: Homework): Promise<FileTree> {
   const solution = await readFolder(fs, join(folder, "solution"));
   if (solution.size > 0) return new Map([...(await readFolder(fs, join(folder, "starter"))), ...solution]);

@@ -1,4 +1,6 @@
-/** Makes a lab from a `lab.yaml`. Each of its checks is a step, and every other heading of the text is a step to read. */
+/**
+ * Makes a lab from a `lab.yaml`. Each of its checks is a step, and every other heading of the text is a step to read.
+ */
 import { getErrorMessage, isStormLabError, quoteTypedArg } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import type { Language } from "../../platform/i18n/index.ts";
@@ -83,7 +85,10 @@ async function loadMistakes(fs: FileSystem, folder: string): Promise<Mistakes> {
   return Object.fromEntries(entries);
 }
 
-/** Returns the right result of each input: that in `expected/`, or else the solution's. Throws SL-LAB-DEFINITION and SL-GRADE-SOLUTION. */
+/**
+ * Returns the right result of each input: that in `expected/`, or else the solution's.
+ * Throws SL-LAB-DEFINITION and SL-GRADE-SOLUTION.
+ */
 export async function loadExpected(
   runtime: Runtime,
   homework: Homework,
@@ -115,7 +120,9 @@ export function getExpectedPath(input: string): string {
 
 type Judge = (context: FolderCheckContext) => Promise<{ readonly judgement: Judgement; readonly files: FileTree }>;
 
-/** Checks come every two seconds, and all steps share their reports. So the same files are checked once on each input. */
+/**
+ * Checks come every two seconds, and all steps share their reports. So the same files are checked once on each input.
+ */
 function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
   const reports = new Map<string, Awaited<ReturnType<CheckInput>>>();
   return async ({ runtime, folder }) => {

@@ -64,8 +64,8 @@ interface CheckedInput {
 }
 
 /**
- * `expected` has the right result of each input. Each input is judged by itself. No check holds for a topology whose result is always
- * complete before its first tuple: no fault can harm such a result, so the teacher must decide.
+ * `expected` has the right result of each input. Each input is judged by itself. No check holds for a topology whose
+ * result is always complete before its first tuple: no fault can harm such a result, so the teacher must decide.
  */
 export async function judgeTopology(
   homework: Pick<Homework, "result" | "checks">,

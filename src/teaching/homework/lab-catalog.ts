@@ -1,6 +1,6 @@
 /**
- * All labs of this machine: storm-lab's own, and the folders that the user has started or served. A folder gets a number from 101 on, and
- * keeps it, so every command takes it like any other lab.
+ * All labs of this machine: storm-lab's own, and the folders that the user has started or served.
+ * A folder gets a number from 101 on, and keeps it, so every command takes it like any other lab.
  */
 import { isRecord, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import { join, resolve } from "../../platform/base/paths.ts";
@@ -77,8 +77,8 @@ export class LabCatalog {
   }
 
   /**
-   * `arg` is a folder, a number or an id. A word without a slash means a folder only if that has a lab. The catalog stays as it is. Throws
-   * SL-LAB-UNKNOWN and SL-LAB-DEFINITION.
+   * `arg` is a folder, a number or an id. A word without a slash means a folder only if that has a lab.
+   * The catalog stays as it is. Throws SL-LAB-UNKNOWN and SL-LAB-DEFINITION.
    */
   async resolve(arg: string): Promise<Lab> {
     const { fs } = this.#runtime;

@@ -1,4 +1,6 @@
-/** Runs a command with limits on its time, memory, output and number of processes. It ends with all that it has started. */
+/**
+ * Runs a command with limits on its time, memory, output and number of processes. It ends with all that it has started.
+ */
 import { listProcessTree, type Runtime, type SpawnOptions } from "../../runtime/index.ts";
 
 export interface Limits {
@@ -26,7 +28,9 @@ const errorLinesMax = 40;
 /** A program fills some hundred MB in this time. */
 const pollIntervalMs = 200;
 
-/** Rejects with the signal's reason after it has aborted, since the command's end then says nothing about the command. */
+/**
+ * Rejects with the signal's reason after it has aborted, since the command's end then says nothing about the command.
+ */
 export async function runLimited(
   { processes, timers }: Runtime,
   command: Omit<SpawnOptions, "output">,
@@ -37,7 +41,9 @@ export async function runLimited(
   const child = await processes.spawn({ ...command, output: "pipe" });
   const stdout: string[] = [];
   const stderr: string[] = [];
-  /** The identities of all processes that were seen. A child may outlive its parent, and is then no longer in the tree. */
+  /**
+   * The identities of all processes that were seen. A child may outlive its parent, and is then no longer in the tree.
+   */
   const seen = new Map<number, string | null>([[child.pid, processes.getIdentity(child.pid)]]);
   let exceeded: ExceededLimit | null = null;
   let outputBytes = 0;

@@ -4,7 +4,10 @@ import type { FileSystem } from "../../runtime/index.ts";
 import { readFolder, writeFolder } from "./file-tree.ts";
 import { idPattern } from "./homework-file.ts";
 
-/** Returns the lab's id, which comes from the folder's name and is none of `takenIds`. Further templates give only their inputs. */
+/**
+ * Returns the lab's id, which comes from the folder's name and is none of `takenIds`.
+ * Further templates give only their inputs.
+ */
 export async function createLab(
   fs: FileSystem,
   [template = "", ...further]: readonly string[],

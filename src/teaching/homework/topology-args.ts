@@ -1,4 +1,7 @@
-/** Finds the program in a student's files. A main class may have a package or a name of the student's own. This code is pure. */
+/**
+ * Finds the program in a student's files. A main class may have a package or a name of the student's own.
+ * This code is pure.
+ */
 import { basename } from "../../platform/base/paths.ts";
 import { listZipEntries } from "../../platform/base/zip-archive.ts";
 import type { FileTree } from "./file-tree.ts";

@@ -52,7 +52,10 @@ export class ActionRunner implements AsyncDisposable {
     else await this.#finish(["storm-lab", ...action]);
   }
 
-  /** Saves the files that these acts would write. The returned function restores them, and removes those that were not there. */
+  /**
+   * Saves the files that these acts would write.
+   * The returned function restores them, and removes those that were not there.
+   */
   async snapshot(acts: readonly Action[]): Promise<() => Promise<void>> {
     const { runtime, folder } = this.#context;
     const { fs } = runtime;

@@ -1,4 +1,6 @@
-/** Makes the Java form of a lab. It has the same text, steps and checks. Its programs are in the lab's folder `java`. */
+/**
+ * Makes the Java form of a lab. It has the same text, steps and checks. Its programs are in the lab's folder `java`.
+ */
 import type { Action, EditAction, Lab, LabStep, Mistakes } from "./lab.ts";
 import { getLabFolderName } from "./lab.ts";
 

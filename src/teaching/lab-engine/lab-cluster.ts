@@ -121,8 +121,8 @@ export class LabCluster {
   }
 
   /**
-   * Returns the fields by which a bolt's input from `source` is grouped. Returns null if it has another grouping. REST does not name the
-   * fields.
+   * Returns the fields by which a bolt's input from `source` is grouped. Returns null if it has another grouping.
+   * REST does not name the fields.
    */
   async readGroupingFields(topologyId: string, boltId: string, source: string): Promise<readonly string[] | null> {
     const { bolts } = await this.#fetchUserTopology(topologyId);

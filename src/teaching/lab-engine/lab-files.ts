@@ -99,7 +99,10 @@ export async function hashLabContent(runtime: Runtime, root: string, lab: Lab): 
   return hash.digest("hex").slice(0, 16);
 }
 
-/** Writes files into a folder. An existing file with other contents is moved to `before-reset/`, and its new place is returned. */
+/**
+ * Writes files into a folder. An existing file with other contents is moved to `before-reset/`,
+ * and its new place is returned.
+ */
 export async function installFiles(
   { fs }: Runtime,
   files: ReadonlyMap<string, Uint8Array>,

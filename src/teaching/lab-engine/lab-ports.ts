@@ -1,6 +1,6 @@
 /**
- * A lab's texts and files name ports. When one of them is taken on this machine, all of them move by the same number wherever they are
- * written, so students can follow the text literally.
+ * A lab's texts and files name ports. When one of them is taken on this machine, all of them move by the same number
+ * wherever they are written, so students can follow the text literally.
  */
 import type { Runtime } from "../../runtime/index.ts";
 import type { Lab } from "./lab.ts";

@@ -1,6 +1,6 @@
 /**
- * Reads a lab's text in one language from Markdown: `# Title`, an introduction, and its goals as a list. Then each step has `## step:
- * Title`, its text, three `### hint`, and possibly `### why` for after the step. This code is pure.
+ * Reads a lab's text in one language from Markdown: `# Title`, an introduction, and its goals as a list. Then each step
+ * has `## step: Title`, its text, three `### hint`, and possibly `### why` for after the step. This code is pure.
  */
 import { unwrapLines, wrapText } from "../../platform/i18n/index.ts";
 import type { LabLanguage } from "./lab.ts";

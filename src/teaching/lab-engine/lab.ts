@@ -29,22 +29,30 @@ interface LabParts<Given extends FolderCheckContext> {
   /** The lab's folder in `labs/` has its number and this id: `02-word-count`. */
   readonly id: string;
   readonly number: number;
-  /** The absolute path of a lab that was loaded from its folder. The paths below then count from there, not from `labs/`. */
+  /**
+   * The absolute path of a lab that was loaded from its folder.
+   * The paths below then count from there, not from `labs/`.
+   */
   readonly folder?: string;
   /** The time that a student needs for the first time. */
   readonly minutes: number;
-  /** The student's files at the beginning, and the finished ones, as folders in `labs/`. Default: those of these names in the lab's own. */
+  /**
+   * The student's files at the beginning, and the finished ones, as folders in `labs/`.
+   * Default: those of these names in the lab's own.
+   */
   readonly starter?: string;
   readonly solution?: string;
-  /** What the solution changes in the starter's files. Without it, the solution has only the files of its own folder. */
+  /**
+   * What the solution changes in the starter's files. Without it, the solution has only the files of its own folder.
+   */
   readonly edits?: readonly EditAction[];
   /** Further files for the student, in `labs/`. */
   readonly files?: readonly string[];
   /** The ports that the lab's texts and files name. When one is taken, all of them move wherever they are written. */
   readonly ports?: readonly number[];
   /**
-   * The names of the student's own machines that the lab uses. STORM_LAB_EXECUTABLE then names the storm-lab executable for them. `lab
-   * verify` proves such a lab only when it is named.
+   * The names of the student's own machines that the lab uses. STORM_LAB_EXECUTABLE then names the storm-lab executable
+   * for them. `lab verify` proves such a lab only when it is named.
    */
   readonly machines?: readonly string[];
   /** Programs that must be on the PATH, such as `python3`. Without them the lab does not begin, and is not proven. */
@@ -63,12 +71,16 @@ interface LabParts<Given extends FolderCheckContext> {
   readonly mistakes: Mistakes;
 }
 
-/** For each step with a check, by its id: the half-right answers that students give, or the reason why `lab verify` can try none. */
+/**
+ * For each step with a check, by its id: the half-right answers that students give, or the reason why
+ * `lab verify` can try none.
+ */
 export type Mistakes = Readonly<Record<string, readonly Mistake[] | { readonly none: string }>>;
 
 /**
- * A half-right answer. `lab verify` gives it after the step's `starter` and before its `solution`, and the check must never succeed. The
- * files that `actions` write are restored afterwards. What they change on the cluster stays, unless `undo` takes it back.
+ * A half-right answer. `lab verify` gives it after the step's `starter` and before its `solution`,
+ * and the check must never succeed. The files that `actions` write are restored afterwards.
+ * What they change on the cluster stays, unless `undo` takes it back.
  */
 export interface Mistake {
   /** What the student does, such as "anchors no word". */
@@ -92,8 +104,8 @@ export interface LabNeeds {
 }
 
 /**
- * `read`: nothing to do. `do`: a command or an edit. `predict`: say what will happen. `break`: cause a fault. `observe`: look at the
- * result.
+ * `read`: nothing to do. `do`: a command or an edit. `predict`: say what will happen. `break`: cause a fault.
+ * `observe`: look at the result.
  */
 type StepKind = "read" | "do" | "predict" | "break" | "observe";
 
@@ -155,8 +167,8 @@ export interface Proof {
   /** Must match what the check then reports, in English. The lab's ports have moved in it. */
   readonly fails: RegExp;
   /**
-   * True means that the check reads only files, so it is asked once. Default: it is asked until it reports what is intended, for two
-   * minutes.
+   * True means that the check reads only files, so it is asked once.
+   * Default: it is asked until it reports what is intended, for two minutes.
    */
   readonly once?: boolean;
   /** Does the step. */
@@ -165,7 +177,10 @@ export interface Proof {
   readonly thorough?: Check<FolderCheckContext>;
 }
 
-/** An action of a student: a storm-lab command that runs to its end, the lab's files written into the folder, or one of these. */
+/**
+ * An action of a student: a storm-lab command that runs to its end, the lab's files written into the
+ * folder, or one of these.
+ */
 export type Action =
   | readonly string[]
   | "starter"
@@ -184,7 +199,8 @@ export interface StartAction {
   /** The name by which it is stopped. */
   readonly name: string;
   /**
-   * A line that the command prints when it is ready for the next act. Without `ready`, the proof does not wait, and the command may fail.
+   * A line that the command prints when it is ready for the next act.
+   * Without `ready`, the proof does not wait, and the command may fail.
    */
   readonly ready?: RegExp;
 }
@@ -208,7 +224,10 @@ export interface EditAction {
   readonly to: string;
 }
 
-/** Runs a shell command in the student's folder to its end, when storm-lab has no command for it. On Windows, cmd runs it. */
+/**
+ * Runs a shell command in the student's folder to its end, when storm-lab has no command for it.
+ * On Windows, cmd runs it.
+ */
 export interface ShellAction {
   readonly shell: string;
 }

@@ -7,7 +7,10 @@ import { findLastEditMs } from "./lab-files.ts";
 const runTimeoutMs = 120_000;
 const linesMax = 1000;
 
-/** Returns a function that gives the lines of a run. Checks come every two seconds, so it runs the program again only after an edit. */
+/**
+ * Returns a function that gives the lines of a run.
+ * Checks come every two seconds, so it runs the program again only after an edit.
+ */
 export function createLocalRun(args: readonly string[]): (context: FolderCheckContext) => Promise<readonly string[]> {
   let last = { folder: "", editMs: 0, lines: [] as readonly string[] };
   return async (context) => {

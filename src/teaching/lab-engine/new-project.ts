@@ -1,4 +1,7 @@
-/** Creates a project from a template in `labs/projects`. It is an entry point of its own, so that `new` loads nothing else of the labs. */
+/**
+ * Creates a project from a template in `labs/projects`.
+ * It is an entry point of its own, so that `new` loads nothing else of the labs.
+ */
 
 import { join } from "../../platform/base/paths.ts";
 import type { Language } from "../../platform/i18n/index.ts";
@@ -36,7 +39,10 @@ export async function createProject(fs: FileSystem, packageFolder: string, optio
   if (generated !== null) await writeMissingFiles(fs, generated, name);
 }
 
-/** Returns texts by path. In the template, these files would count for storm-lab's own sources, and npm would not pack `.gitignore`. */
+/**
+ * Returns texts by path. In the template, these files would count for storm-lab's own sources,
+ * and npm would not pack `.gitignore`.
+ */
 async function generateTypeScriptFiles(fs: FileSystem, packageFolder: string, name: string) {
   const manifest = { name, scripts: { test: "storm-lab run topology.test.ts" } };
   return new Map([...(await readTypeFiles(fs, packageFolder, manifest)), [".gitignore", "node_modules/\n"]]);

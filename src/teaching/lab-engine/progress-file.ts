@@ -1,4 +1,7 @@
-/** The file of a student's events, with one in each line. A line that a crash has cut short is skipped, which loses no work. */
+/**
+ * The file of a student's events, with one in each line.
+ * A line that a crash has cut short is skipped, which loses no work.
+ */
 import { dataFormats, type Runtime, requireDataFormat } from "../../runtime/index.ts";
 import { LineFile } from "./line-file.ts";
 import { applyEvent, type LabEvent, noProgress, type Progress } from "./progress.ts";

@@ -164,8 +164,9 @@ function withStep(lab: LabProgress, id: string, step: StepProgress): LabProgress
 }
 
 /**
- * Returns the id of the lab that a command in `directory` means: the unfinished lab whose folder holds it, and otherwise the lab that was
- * started last. A lab that was started from within another lab's folder counts there, too. Null means that none was started.
+ * Returns the id of the lab that a command in `directory` means: the unfinished lab whose folder holds it, and
+ * otherwise the lab that was started last. A lab that was started from within another lab's folder counts there, too.
+ * Null means that none was started.
  */
 export function findLabAt({ current, labs }: Progress, directory: string): string | null {
   if (contains(directory, labs.get(current ?? "")?.folder ?? "")) return current;

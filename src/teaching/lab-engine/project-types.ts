@@ -36,8 +36,8 @@ const tsconfig = {
 export const typeFileNames: readonly string[] = ["package.json", "tsconfig.json", typesFolder];
 
 /**
- * Returns texts by path. `packageFolder` has `dist/`. `manifest` has further keys of package.json. storm-lab must never be a dependency
- * there: npm would ask its registry for that name, which is not ours.
+ * Returns texts by path. `packageFolder` has `dist/`. `manifest` has further keys of package.json.
+ * storm-lab must never be a dependency there: npm would ask its registry for that name, which is not ours.
  */
 export async function readTypeFiles(
   fs: FileSystem,

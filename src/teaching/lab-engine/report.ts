@@ -1,6 +1,6 @@
 /**
- * Reports what a student has done in a lab, as data, Markdown and HTML: times, hints, and predictions with the right answers. This code is
- * pure.
+ * Reports what a student has done in a lab, as data, Markdown and HTML:
+ * times, hints, and predictions with the right answers. This code is pure.
  */
 import { escapeMarkup } from "../../platform/base/index.ts";
 import type { Language, Translator } from "../../platform/i18n/index.ts";

@@ -63,7 +63,10 @@ export async function killTopologies({ topologies }: ClusterLab, cluster: LabClu
   return killed;
 }
 
-/** Removes network faults, resumes paused processes, and starts daemons that do not run. Without a cluster there is nothing to repair. */
+/**
+ * Removes network faults, resumes paused processes, and starts daemons that do not run.
+ * Without a cluster there is nothing to repair.
+ */
 export function healCluster(lab: Lab, open: OpenCluster): Promise<string[]> {
   return onCluster(lab, open, [], async ({ context, layout }) => {
     const network = await healNetwork(context, layout, null);
@@ -81,7 +84,10 @@ function killOwn(lab: Lab, open: OpenCluster): Promise<string[]> {
   );
 }
 
-/** Goes back to Storm's scheduler, if nimbus has one from the lab's folder. Any other scheduler is the user's own choice, and stays. */
+/**
+ * Goes back to Storm's scheduler, if nimbus has one from the lab's folder.
+ * Any other scheduler is the user's own choice, and stays.
+ */
 function removeScheduler(
   { fs }: Runtime,
   lab: Lab,

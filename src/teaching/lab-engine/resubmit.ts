@@ -1,9 +1,12 @@
-/** A new submit replaces all processes of a topology, too. A check that waits for a killed process must not take one for the other. */
+/**
+ * A new submit replaces all processes of a topology, too.
+ * A check that waits for a killed process must not take one for the other.
+ */
 import type { Text } from "../../platform/i18n/index.ts";
 
 /**
- * Compares the topology's id at the beginning of the step with its id now; undefined: it did not run, or does not. Returns what the student
- * must do if the topology itself was killed, and otherwise null.
+ * Compares the topology's id at the beginning of the step with its id now; undefined: it did not run, or does not.
+ * Returns what the student must do if the topology itself was killed, and otherwise null.
  */
 export function describeResubmit(name: string, beforeId: string | undefined, nowId: string | undefined): Text | null {
   if (nowId === undefined)

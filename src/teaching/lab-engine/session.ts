@@ -1,6 +1,6 @@
 /**
- * Leads a student through a lab: begin, check, predict, hint, go on, begin again. It records what happens and asks the cluster, but prints
- * nothing.
+ * Leads a student through a lab: begin, check, predict, hint, go on, begin again.
+ * It records what happens and asks the cluster, but prints nothing.
  */
 import { getErrorMessage, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import { localize } from "../../platform/i18n/index.ts";
@@ -51,8 +51,8 @@ export class LabSession {
   }
 
   /**
-   * True means that a screen should check this step. A student may go on changing code that has kept its promises, so that is always
-   * checked.
+   * True means that a screen should check this step. A student may go on changing code that has kept its promises,
+   * so that is always checked.
    */
   get isWatched(): boolean {
     return this.step.check !== undefined && (!this.isDone || this.step.promises !== undefined);
@@ -134,7 +134,10 @@ export class LabSession {
     await this.#begin(this.step);
   }
 
-  /** The student's prediction and the right answer. Null means that there was no prediction, or the answer is not known yet. */
+  /**
+   * The student's prediction and the right answer.
+   * Null means that there was no prediction, or the answer is not known yet.
+   */
   get prediction(): { readonly answer: string; readonly reality: string } | null {
     const { reveals } = this.step;
     const answer = reveals === undefined ? null : (this.progress?.steps.get(reveals)?.prediction ?? null);
@@ -158,7 +161,10 @@ export class LabSession {
     }
   }
 
-  /** A check may take a minute. If the student has saved a program meanwhile, its failure is about a file that no longer exists. */
+  /**
+   * A check may take a minute. If the student has saved a program meanwhile, its failure is about a file
+   * that no longer exists.
+   */
   async #checkNewestFiles(step: LabStep): Promise<Evidence> {
     const findEditMs = () => findLastEditMs(this.#runtime, this.progress?.folder ?? "");
     for (let tries = 1; ; tries++) {

@@ -16,16 +16,25 @@ import type { LabSession } from "./session.ts";
 export interface StartOptions {
   /** The package's folder `labs/`. */
   readonly root: string;
-  /** An empty folder, in which the lab begins anew. Default: the folder of an unfinished attempt, or a new one in `workingDirectory`. */
+  /**
+   * An empty folder, in which the lab begins anew.
+   * Default: the folder of an unfinished attempt, or a new one in `workingDirectory`.
+   */
   readonly folder: string | undefined;
   readonly workingDirectory: string;
   /** True means that the student has chosen the lab's language just now. */
   readonly isChosen: boolean;
-  /** Called after the checks, before any file is written. Resolves with the cluster's name. Null means that the lab has no cluster yet. */
+  /**
+   * Called after the checks, before any file is written. Resolves with the cluster's name.
+   * Null means that the lab has no cluster yet.
+   */
   readonly prepareCluster: () => Promise<string | null>;
 }
 
-/** `resumed` is true if an unfinished attempt continues with its files. Throws SL-LAB-NEEDS, and refuses a folder that is not empty. */
+/**
+ * `resumed` is true if an unfinished attempt continues with its files.
+ * Throws SL-LAB-NEEDS, and refuses a folder that is not empty.
+ */
 export async function startLab(
   context: ProvisionContext,
   session: LabSession,

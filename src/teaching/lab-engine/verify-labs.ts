@@ -1,4 +1,7 @@
-/** Verifies labs: it checks their texts and imports, and then solves each for real. Labs that need a Storm cluster share one. */
+/**
+ * Verifies labs: it checks their texts and imports, and then solves each for real.
+ * Labs that need a Storm cluster share one.
+ */
 import { loadCluster, type ProvisionContext } from "../../../provision/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { createTemporaryFolder, type Runtime } from "../../runtime/index.ts";
@@ -12,7 +15,10 @@ import { findMissingPrograms, isLabSupported, requirePrograms } from "./programs
 import { killTopologies } from "./reset.ts";
 import { listForeignImports, proveLab, type StageReport, validateLabs } from "./verify.ts";
 
-/** Returns what is wrong in the texts and imports of the labs and of their Java versions. `root` is the package's folder `labs/`. */
+/**
+ * Returns what is wrong in the texts and imports of the labs and of their Java versions.
+ * `root` is the package's folder `labs/`.
+ */
 export async function lintLabs(runtime: Runtime, root: string, labs: readonly Lab[]): Promise<string[]> {
   const inJava = labs.flatMap(({ java }) => java ?? []);
   return [
@@ -62,7 +68,10 @@ export interface VerifyCallbacks {
 
 const ownCluster = "lab-verify";
 
-/** Returns every stage that was tried. Throws SL-LAB-NEEDS and SL-LAB-UNKNOWN for a named lab that cannot be solved here. */
+/**
+ * Returns every stage that was tried.
+ * Throws SL-LAB-NEEDS and SL-LAB-UNKNOWN for a named lab that cannot be solved here.
+ */
 export async function verifyLabs(
   context: ProvisionContext,
   options: VerifyOptions,

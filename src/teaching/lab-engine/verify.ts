@@ -1,6 +1,6 @@
 /**
- * Proves labs, for authors and CI. A lab must be complete. At the beginning of a step its check must fail with the intended words, and when
- * the step is done it must succeed. In between, it must refuse each half-right answer.
+ * Proves labs, for authors and CI. A lab must be complete. At the beginning of a step its check must fail with the
+ * intended words, and when the step is done it must succeed. In between, it must refuse each half-right answer.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { dirname, join } from "../../platform/base/paths.ts";
@@ -34,7 +34,10 @@ const stageTimeoutMs = 120_000;
 const pollIntervalMs = 500;
 /** How long a topology may take to reach its supervisors. */
 const fetchedMs = 60_000;
-/** A growing count may pass the right number by chance. So a starter is wrong only when its check succeeds this many times in a row. */
+/**
+ * A growing count may pass the right number by chance.
+ * So a starter is wrong only when its check succeeds this many times in a row.
+ */
 const metPollsMax = 10;
 /** A lab in which the student writes a part names at least this many mistakes. */
 const mistakesMin = 6;
@@ -109,8 +112,8 @@ export async function proveLab(proving: ProofContext): Promise<boolean> {
 }
 
 /**
- * Apache Storm's supervisor ends itself when a topology changes while it is being downloaded, and must be started again. A person is slower
- * than a proof, so this waits for the workers.
+ * Apache Storm's supervisor ends itself when a topology changes while it is being downloaded,
+ * and must be started again. A person is slower than a proof, so this waits for the workers.
  */
 async function waitUntilFetched(
   { runtime, interrupted }: ProofContext,
@@ -154,7 +157,10 @@ async function runStage(
   return ok;
 }
 
-/** A student's step is done at the first check that succeeds. So one success is enough to show that the lab judges wrongly. */
+/**
+ * A student's step is done at the first check that succeeds.
+ * So one success is enough to show that the lab judges wrongly.
+ */
 async function proveMistake(
   { lab, runtime, interrupted, onStage }: ProofContext,
   step: LabStep,

@@ -1,4 +1,7 @@
-/** The spout and the bolts of the scenarios, and the world in which their topologies run. Every tuple has one field, `value`. */
+/**
+ * The spout and the bolts of the scenarios, and the world in which their topologies run.
+ * Every tuple has one field, `value`.
+ */
 
 import type { Runtime } from "../../runtime/index.ts";
 import { SimulatedWorld } from "../../runtime/simulated/index.ts";

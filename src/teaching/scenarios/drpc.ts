@@ -1,4 +1,6 @@
-/** One DRPC call counts the distinct words of its argument: three tasks count a part each, and one adds the parts up. */
+/**
+ * One DRPC call counts the distinct words of its argument: three tasks count a part each, and one adds the parts up.
+ */
 import { BaseBatchBolt, type BatchOutputCollector } from "../../storm/coordination/index.ts";
 import { LinearDRPCTopologyBuilder, LocalDRPC } from "../../storm/drpc/topology/index.ts";
 import {

@@ -1,6 +1,6 @@
 /**
- * Two writes and a change of the leader, packet by packet. One write is committed although a server misses it, and survives. The other
- * reaches only the old leader's log, and is cut off when that server comes back.
+ * Two writes and a change of the leader, packet by packet. One write is committed although a server misses it,
+ * and survives. The other reaches only the old leader's log, and is cut off when that server comes back.
  */
 import { must } from "../../platform/base/index.ts";
 import { packetType, type QuorumPacket } from "../../platform/wire/zookeeper/quorum/index.ts";

@@ -1,6 +1,7 @@
 /**
- * An act is something that a person does to a simulated cluster, at a virtual time. Acts are written as one text, which the option `--do`
- * and the playground's address share: `5 submit, 9.5 kill node2:6700, 12 partition zk1 zk2, 20 heal zk1`. This code is pure.
+ * An act is something that a person does to a simulated cluster, at a virtual time.
+ * Acts are written as one text, which the option `--do` and the playground's address share:
+ * `5 submit, 9.5 kill node2:6700, 12 partition zk1 zk2, 20 heal zk1`. This code is pure.
  */
 import { nimbuses, slotPorts, zooKeepers } from "./cluster-conf.ts";
 
@@ -17,7 +18,10 @@ export interface Action {
 
 const form = /^(\d{1,5}(?:\.\d{1,3})?) (submit|kill|pause|partition|heal)(?: (\w+)(?::(\d+))?(?: (\w+))?)?$/;
 
-/** Returns the acts for a cluster with this many nodes, or the first part of the text that is no such act or comes too early. */
+/**
+ * Returns the acts for a cluster with this many nodes, or the first part of the text that is no such
+ * act or comes too early.
+ */
 export function parseActions(text: string, nodes: number): Action[] | string {
   const acts: Action[] = [];
   for (const part of text.split(",").map((each) => each.trim().replaceAll(/\s+/g, " "))) {

@@ -5,7 +5,10 @@ export interface Timing {
   readonly conf: Readonly<Record<string, unknown>>;
   /** The tick of the ZooKeeper servers; a session lasts 2 to 20 ticks. */
   readonly tickMs: number;
-  /** After the last fault, everything must be right again within this time, and nothing may be left of killed topologies. */
+  /**
+   * After the last fault, everything must be right again within this time, and nothing may be left
+   * of killed topologies.
+   */
   readonly convergeMsMax: number;
   /** Everything must stay right for this long. It is longer than nimbus waits for a worker's first heartbeat. */
   readonly stayMs: number;
@@ -18,7 +21,10 @@ export const nimbuses = 2;
 export const zooKeepers = 3;
 /** The slots of each node. */
 export const slotPorts = [6700, 6701, 6702, 6703] as const;
-/** With more nodes than this, daemons send heartbeats and poll every ten seconds: these make up most of a simulation's work. */
+/**
+ * With more nodes than this, daemons send heartbeats and poll every ten seconds:
+ * these make up most of a simulation's work.
+ */
 const classroomNodesMax = 100;
 
 /** The settings are like those of `pace: classroom` in cluster.yaml. Some limits are shorter. */

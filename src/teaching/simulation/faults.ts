@@ -1,5 +1,6 @@
 /**
- * Plans the faults: when, what and where. The seed decides all of it before anything runs, so no fault depends on the outcome of another.
+ * Plans the faults: when, what and where. The seed decides all of it before anything runs, so no fault depends on
+ * the outcome of another.
  */
 import type { SeededRandom } from "../../runtime/index.ts";
 import type { FaultKind, Victim } from "./events.ts";
@@ -36,7 +37,10 @@ const victims: Readonly<Record<FaultKind, readonly Victim[]>> = {
 /** The time between two faults, in a cluster small enough to follow by eye. */
 const everyMs = { min: 1500, max: 5000 } as const;
 const lastsMs = { min: 500, max: 12_000 } as const;
-/** A large cluster has one more series of faults for every so many nodes. Nimbus and ZooKeeper have no more faults than in a small one. */
+/**
+ * A large cluster has one more series of faults for every so many nodes.
+ * Nimbus and ZooKeeper have no more faults than in a small one.
+ */
 const nodesPerStream = 50;
 const streamsMax = 8;
 

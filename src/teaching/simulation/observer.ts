@@ -1,6 +1,6 @@
 /**
- * The observer watches the cluster all the time, from outside of every process. It reports what happens, and records what must never
- * happen.
+ * The observer watches the cluster all the time, from outside of every process.
+ * It reports what happens, and records what must never happen.
  */
 import type { Assignment, StormBase } from "../../platform/wire/thrift/index.ts";
 import type { Check, EventBody, SlotAddress } from "./events.ts";
@@ -114,8 +114,8 @@ export class Observer {
   }
 
   /**
-   * Two nimbuses may think that they lead while one's ZooKeeper server is cut off, for as long as that server does not notice. The same
-   * happens with Apache ZooKeeper. If the wrong one wrote anything, the ledger would see it.
+   * Two nimbuses may think that they lead while one's ZooKeeper server is cut off, for as long as that server does
+   * not notice. The same happens with Apache ZooKeeper. If the wrong one wrote anything, the ledger would see it.
    */
   #checkLeaders(leaders: readonly string[]): void {
     const { world, zooKeeper } = this.#cluster;

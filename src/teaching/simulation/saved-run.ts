@@ -1,4 +1,7 @@
-/** A file keeps a run: its command and its timeline. Whoever has the file can repeat the run and see that it is the same. */
+/**
+ * A file keeps a run: its command and its timeline.
+ * Whoever has the file can repeat the run and see that it is the same.
+ */
 
 import { type Language, languages } from "../../platform/i18n/language.ts";
 import { formatActions, parseActions } from "./actions.ts";

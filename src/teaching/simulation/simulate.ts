@@ -1,6 +1,7 @@
 /**
- * Runs one simulation from beginning to end. A cluster comes up, topologies are submitted, and faults disturb it while a student uses it.
- * Then the faults stop, and everything has to be right again in time. The same seed gives the same run, to the byte.
+ * Runs one simulation from beginning to end. A cluster comes up, topologies are submitted, and faults disturb it
+ * while a student uses it. Then the faults stop, and everything has to be right again in time.
+ * The same seed gives the same run, to the byte.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { type LogLine, SeededRandom } from "../../runtime/index.ts";
@@ -23,7 +24,10 @@ export interface SimulateOptions {
   readonly faults: readonly FaultKind[];
   /** How long faults happen, in virtual time. */
   readonly durationMs: number;
-  /** What somebody does by hand, in the order of time. Acts are done only while faults happen, and may be added during the run. */
+  /**
+   * What somebody does by hand, in the order of time.
+   * Acts are done only while faults happen, and may be added during the run.
+   */
   readonly actions?: readonly Action[];
   readonly onEvent?: (event: SimulationEvent) => void;
   /** Gets every line that a daemon logs. */

@@ -1,6 +1,6 @@
 /**
- * A whole cluster in a simulated world: ZooKeeper servers, nimbuses, supervisors and their workers, all of them storm-lab's own daemons.
- * Use `world` to disturb it.
+ * A whole cluster in a simulated world: ZooKeeper servers, nimbuses, supervisors and their workers,
+ * all of them storm-lab's own daemons. Use `world` to disturb it.
  */
 import type { LogLine, Runtime } from "../../runtime/index.ts";
 import { type SimulatedProcess, SimulatedWorld } from "../../runtime/simulated/index.ts";

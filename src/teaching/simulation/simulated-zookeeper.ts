@@ -41,7 +41,10 @@ export class SimulatedZooKeeper {
     for (const host of this.hosts) this.start(host);
   }
 
-  /** How long a follower that is cut off from its leader still answers its clients' pings. Their sessions may be over by then. */
+  /**
+   * How long a follower that is cut off from its leader still answers its clients' pings.
+   * Their sessions may be over by then.
+   */
   get followerTimeoutMs(): number {
     return syncLimit * this.#tickMs;
   }

@@ -1,6 +1,7 @@
 /**
- * The ledger reads every transaction that the ensemble commits, in order, and knows the resulting topologies, assignments, supervisors and
- * candidates for leadership. So it sees each state that a daemon could have read, and who wrote it.
+ * The ledger reads every transaction that the ensemble commits, in order, and knows the resulting topologies,
+ * assignments, supervisors and candidates for leadership.
+ * So it sees each state that a daemon could have read, and who wrote it.
  */
 
 import { Assignment, gzipThrift, StormBase, SupervisorInfo } from "../../platform/wire/thrift/index.ts";
@@ -37,7 +38,9 @@ export class StateTracker {
   /** The sessions that wrote as leaders. */
   readonly leaders = new Set<SessionId>();
   readonly #listener: StateListener;
-  /** The hosts of all supervisors so far. The last transaction of a supervisor deletes its node, and carries no value. */
+  /**
+   * The hosts of all supervisors so far. The last transaction of a supervisor deletes its node, and carries no value.
+   */
   readonly #hosts = new Map<string, string>();
   /** The nodes of the nimbuses that want to lead, and the session of each. */
   readonly #line = new Map<string, SessionId>();

@@ -1,4 +1,7 @@
-/** The student uses the cluster: submits, kills and rebalances topologies with Storm's own calls, and remembers the answers. */
+/**
+ * The student uses the cluster: submits, kills and rebalances topologies with Storm's own calls,
+ * and remembers the answers.
+ */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import { AlreadyAliveException, NotAliveException } from "../../platform/wire/thrift/index.ts";
 import type { Runtime, SeededRandom } from "../../runtime/index.ts";
@@ -26,8 +29,8 @@ const thinkMs = 4000;
 
 export class Student {
   /**
-   * Nimbus's last answer for each topology, as long as every call got an answer at once. A call that was repeated may be done late, and
-   * twice.
+   * Nimbus's last answer for each topology, as long as every call got an answer at once.
+   * A call that was repeated may be done late, and twice.
    */
   readonly confirmedStates = new Map<string, "alive" | "killed">();
   readonly #unsure = new Set<string>();

@@ -1,6 +1,6 @@
 /**
- * The simulated cluster runs this topology: sentences → words → counts, with every sentence tracked. The executors are the real ones. Only
- * the code is not loaded from a file, since a simulated world cannot import any.
+ * The simulated cluster runs this topology: sentences → words → counts, with every sentence tracked.
+ * The executors are the real ones. Only the code is not loaded from a file, since a simulated world cannot import any.
  */
 import type { SimulatedProcess } from "../../runtime/simulated/index.ts";
 import {

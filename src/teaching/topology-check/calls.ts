@@ -1,4 +1,6 @@
-/** Reads the DRPC calls of a check from text, and compares them with the functions of its topology. This code is pure. */
+/**
+ * Reads the DRPC calls of a check from text, and compares them with the functions of its topology. This code is pure.
+ */
 import { noCallsError } from "./errors.ts";
 import type { DrpcCall } from "./runner.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Checks a topology file. The simulator changes Node's globals, and the user's code may hang or end its process, so it runs in a child
- * process. If the code reaches outside, the check starts again on real workers.
+ * Checks a topology file. The simulator changes Node's globals, and the user's code may hang or end its process,
+ * so it runs in a child process. If the code reaches outside, the check starts again on real workers.
  */
 import { fromErrorData } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";

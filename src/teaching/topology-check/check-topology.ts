@@ -9,8 +9,8 @@ export interface CheckTopologyOptions extends CheckOptions {
   /** The arguments of the topology's function. For a jar, the class with `main` comes first. Default: none. */
   readonly args?: readonly string[];
   /**
-   * True means that code that reaches outside is checked, too, and repeats its writes in each run. Default: false, which throws
-   * SL-CHECK-OUTSIDE.
+   * True means that code that reaches outside is checked, too, and repeats its writes in each run.
+   * Default: false, which throws SL-CHECK-OUTSIDE.
    */
   readonly allowOutside?: boolean;
   /** Ends the check early. The promise then rejects with the signal's reason. Default: none. */
@@ -18,9 +18,10 @@ export interface CheckTopologyOptions extends CheckOptions {
 }
 
 /**
- * Finds out which guarantee the topology in `file` has, as `storm-lab check` does (docs/check.md). `file` is TypeScript, JavaScript,
- * YAML or a jar; a relative path starts at the working directory. The topology runs in other processes. Throws SL-CHECK-OUTSIDE,
- * SL-CHECK-STOPPED, SL-CHECK-JAVA, and the errors of a topology that does not load, or that fails without a fault.
+ * Finds out which guarantee the topology in `file` has, as `storm-lab check` does (docs/check.md).
+ * `file` is TypeScript, JavaScript, YAML or a jar; a relative path starts at the working directory.
+ * The topology runs in other processes. Throws SL-CHECK-OUTSIDE, SL-CHECK-STOPPED, SL-CHECK-JAVA,
+ * and the errors of a topology that does not load, or that fails without a fault.
  *
  * @example
  * const report = await checkTopology("topology.ts", { args: ["orders.csv"], expect: "exactly-once" });

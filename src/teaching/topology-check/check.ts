@@ -1,4 +1,7 @@
-/** The course of a check, on any runner, as docs/check.md specifies it: the reference, the parallel runs, and the runs with faults. */
+/**
+ * The course of a check, on any runner, as docs/check.md specifies it: the reference, the parallel runs,
+ * and the runs with faults.
+ */
 import type { Text } from "../../platform/i18n/index.ts";
 
 import type { Baseline } from "./analysis/diagnosis.ts";
@@ -16,21 +19,32 @@ import { CheckSession } from "./stages/session.ts";
 export interface CheckOptions {
   /** The guarantee that decides the report's `verdict`. Default: `at-least-once`. */
   readonly expect?: Guarantee | undefined;
-  /** The only result that counts: a published name, the id of a last bolt, `bolt.field`, a file or a database. Default: it is inferred. */
+  /**
+   * The only result that counts: a published name, the id of a last bolt, `bolt.field`, a file or a database.
+   * Default: it is inferred.
+   */
   readonly result?: string | undefined;
   /** The calls that a DRPC topology gets. Default: none. */
   readonly calls?: readonly DrpcCall[] | undefined;
-  /** The number of runs whose faults a seed decides, besides the decisive faults. Default: 12 on the simulator, and 2 on real processes. */
+  /**
+   * The number of runs whose faults a seed decides, besides the decisive faults.
+   * Default: 12 on the simulator, and 2 on real processes.
+   */
   readonly seeds?: number | undefined;
   /** True means that every single fault is tried at every step, in place of the seeds. Default: false. */
   readonly exhaustive?: boolean | undefined;
   /** The `seed` of a finding. Then its run is the only one with faults, and 0 has none. Default: none. */
   readonly seed?: number | undefined;
-  /** Each spout is stopped after this many tuples. Default: 500, and then 100 for a spout that has more; 20 with `exhaustive`. */
+  /**
+   * Each spout is stopped after this many tuples. Default: 500, and then 100 for a spout that has more;
+   * 20 with `exhaustive`.
+   */
   readonly tuples?: number | undefined;
   /** The brokers from which the topics of Kafka are read, as `host:port`. Default: those that each spout names. */
   readonly bootstrapServers?: string | undefined;
-  /** The values of the records of some topics, by the topics' names. Kafka is not asked for these topics. Default: none. */
+  /**
+   * The values of the records of some topics, by the topics' names. Kafka is not asked for these topics. Default: none.
+   */
   readonly topics?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 
@@ -39,7 +53,10 @@ export interface CheckProgress {
   /** The runs with faults that are done, and how many are planned. */
   readonly done: number;
   readonly total: number;
-  /** Only on real workers: the sentence of the first mistake that breaks the expected guarantee. No later run takes it back. */
+  /**
+   * Only on real workers: the sentence of the first mistake that breaks the expected guarantee.
+   * No later run takes it back.
+   */
   readonly finding?: Text | undefined;
 }
 

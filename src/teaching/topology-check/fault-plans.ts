@@ -74,7 +74,10 @@ export function listEveryFault(baseline: Baseline): PlannedFaults[] {
   ];
 }
 
-/** A value that a bolt changes without a `put` may matter only after one message. So such a bolt dies at rest after each of them. */
+/**
+ * A value that a bolt changes without a `put` may matter only after one message.
+ * So such a bolt dies at rest after each of them.
+ */
 export function listKillsOfChangedStates(reference: RunSummary, countMax: number): PlannedFaults[] {
   const changing = reference.nodes.filter(({ id }) => reference.hasChangedValue(id));
   return changing.flatMap(({ id }) => spread(listKillsAtRest(id, getTrace(reference).messages), countMax));
@@ -94,7 +97,9 @@ export function listOtherMoments(
   return { plans: spread(faults, countMax).map(toPlan), isComplete: faults.length <= countMax };
 }
 
-/** Loses some early messages as they leave their spout on the way to `last`, so that later ones overtake their replays. */
+/**
+ * Loses some early messages as they leave their spout on the way to `last`, so that later ones overtake their replays.
+ */
 export function listOvertakenLosses(reference: RunSummary, last: string): PlannedFaults[] {
   const upstream = listUpstream(reference.nodes, last);
   const firsts = getTrace(reference).executions.filter(
@@ -120,7 +125,10 @@ function toPlan(fault: Fault): PlannedFaults {
   return { faults: [fault], pauses: [] };
 }
 
-/** Returns a kill before each message, and one at the end. An earlier pause lets a checkpoint pass, so the state is saved twice. */
+/**
+ * Returns a kill before each message, and one at the end.
+ * An earlier pause lets a checkpoint pass, so the state is saved twice.
+ */
 function listKillsAtRest(component: string, messages: readonly MessageRef[]): PlannedFaults[] {
   const indexes = [...new Set(messages.map(({ index }) => index))].filter((index) => index > 0);
   return [...indexes, null].map((pause) => {
@@ -141,7 +149,10 @@ function hasCache({ views, reference }: Baseline, component: string): boolean {
   return own.some((view) => mayBeCache(view, reference)) && !own.some(({ kind }) => kind === "file");
 }
 
-/** What a bolt remembers matters most just before a message for which it emits or prints, such as the second payment of a fraud. */
+/**
+ * What a bolt remembers matters most just before a message for which it emits or prints,
+ * such as the second payment of a fraud.
+ */
 function choosePauses(reference: RunSummary, component: string, countMax: number): number[] {
   const own = getTrace(reference).executions.filter((execution) => execution.component === component);
   const listIndexes = (executions: readonly Execution[]) => {
@@ -203,8 +214,9 @@ function failRepeatedly(reference: RunSummary, component: string): Fault[] {
 }
 
 /**
- * Returns up to four steps: work that comes after its ack; an ack, whose work is done and will be done again; and a tuple for which a bolt
- * emits that does so only for some, as a join does. The fourth follows the commit of one of Trident's states.
+ * Returns up to four steps: work that comes after its ack; an ack, whose work is done and will be done again;
+ * and a tuple for which a bolt emits that does so only for some, as a join does.
+ * The fourth follows the commit of one of Trident's states.
  */
 function chooseSteps(reference: RunSummary, component: string): number[] {
   const { events } = reference.record;

@@ -60,7 +60,10 @@ export class Findings {
     return [...this.#found.values()].some((finding) => finding.property === property);
   }
 
-  /** Returns the first mistake that breaks the guarantee. One without a cause may still give way to another, so it does not count. */
+  /**
+   * Returns the first mistake that breaks the guarantee. One without a cause may still give way to another,
+   * so it does not count.
+   */
   findFirst(guarantee: Guarantee): Finding | undefined {
     return [...this.#found.values()].find(
       ({ property, cause }) => cause !== "unknown" && isNeeded(property, guarantee),

@@ -1,4 +1,7 @@
-/** Finds out which guarantee a user's topology really has: runs it in parallel and under faults, and names the cause of each difference. */
+/**
+ * Finds out which guarantee a user's topology really has: runs it in parallel and under faults,
+ * and names the cause of each difference.
+ */
 
 export { parseCalls } from "./calls.ts";
 export type { CheckProgress } from "./check.ts";

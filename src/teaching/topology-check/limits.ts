@@ -12,7 +12,10 @@ export const limits = {
   records: 100,
   /** The fault `failures` lets one message fail this often. */
   forcedFailures: 10,
-  /** A run is given up when one message has failed this often, and once more for each fault. Forced failures do not count. */
+  /**
+   * A run is given up when one message has failed this often, and once more for each fault.
+   * Forced failures do not count.
+   */
   failures: 3,
   /** If bolts fail tuples, a message may fail this often in addition. */
   retries: 20,

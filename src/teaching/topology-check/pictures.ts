@@ -6,7 +6,10 @@ import { renderSvg } from "../checker/index.ts";
 import { isNeeded, propertyTitles } from "./findings.ts";
 import type { CheckReport, Finding } from "./report.ts";
 
-/** Returns the path of each file. The name has the topology, the property, the cause and the component, so a later check replaces it. */
+/**
+ * Returns the path of each file. The name has the topology, the property, the cause and the component,
+ * so a later check replaces it.
+ */
 export async function writePictures(
   fs: FileSystem,
   folder: string,

@@ -3,7 +3,10 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
 import type { Run } from "../checker/index.ts";
 
-/** What a topology promises for each tuple of its spouts when workers die. Source: Storm, Guaranteeing Message Processing. */
+/**
+ * What a topology promises for each tuple of its spouts when workers die.
+ * Source: Storm, Guaranteeing Message Processing.
+ */
 export type Guarantee = "at-most-once" | "at-least-once" | "exactly-once";
 
 /** The properties of a report, in its order. */
@@ -61,7 +64,10 @@ export interface CheckReport {
 export interface ComparedResult {
   /** The id of the bolt that has it. */
   readonly component: string;
-  /** A published value, a database or state, a file, a field, the tuples that reach the bolt, what it prints, or DRPC's answers. */
+  /**
+   * A published value, a database or state, a file, a field, the tuples that reach the bolt,
+   * what it prints, or DRPC's answers.
+   */
   readonly kind: "published" | "stored" | "file" | "fields" | "tuples" | "printed" | "answers";
   /** The name of the value, the database, the file or the field. For the other kinds it is the bolt's id. */
   readonly name: string;
@@ -88,11 +94,17 @@ export interface PropertyResult {
 export interface Finding {
   /** The kind of the mistake. */
   readonly cause: Cause;
-  /** The id of the component that most likely has it. In Trident and DRPC it is the name of a stream, a state or a class. */
+  /**
+   * The id of the component that most likely has it.
+   * In Trident and DRPC it is the name of a stream, a state or a class.
+   */
   readonly component: string;
   /** What went wrong and why, with the values of this run. */
   readonly sentence: Text;
-  /** The line of the emit, the ack or the grouping, or else the one that adds the component, as `file:line`. Null if none is known. */
+  /**
+   * The line of the emit, the ack or the grouping, or else the one that adds the component, as `file:line`.
+   * Null if none is known.
+   */
   readonly site: string | null;
   /** What to change. */
   readonly advice: Text;
@@ -108,13 +120,18 @@ export interface Finding {
 export interface Outcome {
   /** The merged value of each published name, as `local --output json` prints it. */
   readonly published: Readonly<Record<string, ResultValue>>;
-  /** The values of the tuples that have reached each last bolt, in order. A last bolt is one to which nobody subscribes. */
+  /**
+   * The values of the tuples that have reached each last bolt, in order. A last bolt is one to which nobody subscribes.
+   */
   readonly tuples: Readonly<Record<string, readonly (readonly ResultValue[])[]>>;
   /** The maps of numbers in the fields of each last bolt, by `bolt.field`. */
   readonly fields: Readonly<Record<string, ResultValue>>;
   /** `published` and `fields`, as they were before each bolt's first tuple. */
   readonly initial: Pick<Outcome, "published" | "fields">;
-  /** What connectors and states have written, by the database's address or by `state of BOLT`, and the lines of each written file. */
+  /**
+   * What connectors and states have written, by the database's address or by `state of BOLT`,
+   * and the lines of each written file.
+   */
   readonly stored: Readonly<Record<string, ResultValue>>;
   /** The lines that each component has printed. */
   readonly printed: Readonly<Record<string, readonly string[]>>;

@@ -1,4 +1,6 @@
-/** Makes the scenarios of a check: those with chosen moments for their faults, and those from a seed. This code is pure. */
+/**
+ * Makes the scenarios of a check: those with chosen moments for their faults, and those from a seed. This code is pure.
+ */
 import { SeededRandom } from "../../runtime/index.ts";
 import type { RunSummary } from "./analysis/run-summary.ts";
 import { listMortalSpouts, type PlannedFaults } from "./fault-plans.ts";
@@ -26,7 +28,10 @@ export function placeTasks(
   );
 }
 
-/** The scenario has one task for each component, as the reference has, so its steps show the moments. A component that dies is alone. */
+/**
+ * The scenario has one task for each component, as the reference has, so its steps show the moments.
+ * A component that dies is alone.
+ */
 export function toScenario(graph: TopologyGraph, reference: RunSummary, plan: PlannedFaults, seed: number): Scenario {
   const dying = plan.faults.find(({ kind }) => kind === "kill" || kind === "rebalance" || kind === "kill-at-rest");
   const placement = placeTasks(

@@ -1,6 +1,7 @@
 /**
- * Fetches and unpacks Apache's own archives, and checks them with what Apache publishes beside them. Source: "How do I verify a downloaded
- * release" of the Apache Software Foundation: a file `.sha512`, a signature `.asc`, and the project's keys in `KEYS`.
+ * Fetches and unpacks Apache's own archives, and checks them with what Apache publishes beside them.
+ * Source: "How do I verify a downloaded release" of the Apache Software Foundation:
+ * a file `.sha512`, a signature `.asc`, and the project's keys in `KEYS`.
  */
 
 import { defineError, exitCodes, verbatim } from "../../platform/base/index.ts";
@@ -12,8 +13,8 @@ import { runTool } from "../tool.ts";
 import { type ApacheSoftware, formatSoftwareTitle } from "./software.ts";
 
 /**
- * Unpacks into the existing, empty folder `into`. An archive from a URL must have a checksum beside it. A signature is checked if there is
- * one. Throws SL-APACHE-ARCHIVE.
+ * Unpacks into the existing, empty folder `into`. An archive from a URL must have a checksum beside it.
+ * A signature is checked if there is one. Throws SL-APACHE-ARCHIVE.
  */
 export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, into: string): Promise<void> {
   const { fs } = runtime;
@@ -65,7 +66,10 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
   await fs.remove(beside);
 }
 
-/** The download page leads to mirrors, which have only the archives. The checksums and signatures are on Apache's own server. */
+/**
+ * The download page leads to mirrors, which have only the archives.
+ * The checksums and signatures are on Apache's own server.
+ */
 const checksumServers = ["//dlcdn.apache.org/", "//downloads.apache.org/"] as const;
 
 /** Source: curl(1), exit codes: with `-f`, the server has answered 400 or more. */

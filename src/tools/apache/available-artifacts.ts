@@ -1,6 +1,6 @@
 /**
- * Gets those libraries of a stranger's build file that can still be had. Old projects name repositories that are gone, and often a
- * program does not need what was only there.
+ * Gets those libraries of a stranger's build file that can still be had.
+ * Old projects name repositories that are gone, and often a program does not need what was only there.
  */
 import type { StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -33,11 +33,16 @@ const complaints = [
   /(?:Could not find artifact|Could not transfer artifact|Failure to find|No versions available for) (\S+)/,
 ];
 
-/** A library's own pom may name a further repository, so only a failure at Central, or with Maven's own plugin, counts. */
+/**
+ * A library's own pom may name a further repository, so only a failure at Central, or with Maven's own plugin, counts.
+ */
 const centralUnreachable =
   /Could not transfer \S+ \S+ from\/to central |Cannot access central |Plugin \S+ or one of its dependencies/;
 
-/** Leaves out what Maven cannot get, and tries again. The first attempt asks no further repository, since a dead one answers slowly. */
+/**
+ * Leaves out what Maven cannot get, and tries again.
+ * The first attempt asks no further repository, since a dead one answers slowly.
+ */
 export async function getAvailableArtifacts(runtime: Runtime, request: ArtifactRequest): Promise<AvailableArtifacts> {
   let artifacts = request.artifacts.filter(({ version }) => version !== "" || request.managedBy.length > 0);
   let repositories: readonly ArtifactRepository[] = [];

@@ -1,4 +1,7 @@
-/** Gets jars whose checksums are known, without Maven: from Maven's own folder, or with curl from the repository that Maven would ask. */
+/**
+ * Gets jars whose checksums are known, without Maven: from Maven's own folder, or with curl from the repository
+ * that Maven would ask.
+ */
 import { createHash } from "node:crypto";
 import { apacheMavenError, type StormLabError } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
@@ -22,7 +25,10 @@ const progressMs = 200;
 /** A download ends when no byte has come for a minute. */
 const curlOptions = ["-fsSL", "--retry", "2", "--connect-timeout", "20", "--speed-limit", "1", "--speed-time", "60"];
 
-/** Puts the jars into the existing folder `into`, which the caller removes after a failure. Throws SL-APACHE-MAVEN, SL-MAVEN-FILE. */
+/**
+ * Puts the jars into the existing folder `into`, which the caller removes after a failure.
+ * Throws SL-APACHE-MAVEN, SL-MAVEN-FILE.
+ */
 export async function downloadJars(
   runtime: Runtime,
   jars: readonly PinnedJar[],

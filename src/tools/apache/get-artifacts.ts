@@ -1,6 +1,6 @@
 /**
- * Gets a Java program's Maven artifacts as files on this machine. `storm jar` uses a resolver of its own that Maven Central does not have.
- * `mvn` resolves the same, and knows this machine's mirrors, proxies and passwords.
+ * Gets a Java program's Maven artifacts as files on this machine. `storm jar` uses a resolver of its own that Maven
+ * Central does not have. `mvn` resolves the same, and knows this machine's mirrors, proxies and passwords.
  */
 import { decodeText, defineError, exitCodes, splitLines } from "../../platform/base/index.ts";
 import { toSlashes } from "../../platform/base/paths.ts";
@@ -11,7 +11,10 @@ import { type Artifact, type ArtifactRepository, buildPom, describeMavenFailure,
 /** The file of each artifact, by its coordinates as Storm writes them: `redis.clients:jedis:jar:2.9.0`. */
 export type ArtifactFiles = Readonly<Record<string, string>>;
 
-/** Gets the artifacts with everything they need at run time. The files stay in Maven's own folder. Throws SL-JAR-ARTIFACTS. */
+/**
+ * Gets the artifacts with everything they need at run time. The files stay in Maven's own folder.
+ * Throws SL-JAR-ARTIFACTS.
+ */
 export async function getArtifacts(
   runtime: Runtime,
   artifacts: readonly Artifact[],
@@ -22,7 +25,10 @@ export async function getArtifacts(
   return files;
 }
 
-/** Has Maven resolve the dependencies of a pom. `files` is null if that has failed, and `run` is null if there is no Maven. */
+/**
+ * Has Maven resolve the dependencies of a pom.
+ * `files` is null if that has failed, and `run` is null if there is no Maven.
+ */
 export async function listArtifactFiles(
   runtime: Runtime,
   pom: string,
@@ -42,7 +48,10 @@ export async function listArtifactFiles(
   }
 }
 
-/** A line of Maven's list looks like ` redis.clients:jedis:jar:2.9.0:compile:/path/jedis-2.9.0.jar`; ` -- module jedis` may follow. */
+/**
+ * A line of Maven's list looks like ` redis.clients:jedis:jar:2.9.0:compile:/path/jedis-2.9.0.jar`;
+ * ` -- module jedis` may follow.
+ */
 const listed = /^ +(\S+):(?:compile|runtime):((?:\/|[A-Za-z]:|\\).+?)(?: -- module .*)?$/;
 
 export function parseArtifactList(list: string): ArtifactFiles {

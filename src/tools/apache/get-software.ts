@@ -59,7 +59,8 @@ export async function downloadPinnedJars(
 ): Promise<void> {
   await runtime.fs.makeDirectory(into);
   await downloadJars(runtime, pinned, into, onDownload).catch(async (error: unknown) => {
-    // Maven also knows encrypted passwords and Java's certificates. It fills its own folder, whose files are checked again.
+    // Maven also knows encrypted passwords and Java's certificates.
+    // It fills its own folder, whose files are checked again.
     const artifacts = pinned.map(({ artifact }) => artifact);
     if ((await getArtifacts(runtime, artifacts, []).catch(() => null)) === null) throw error;
     await downloadJars(runtime, pinned, into, onDownload);

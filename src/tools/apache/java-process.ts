@@ -1,6 +1,6 @@
 /**
- * Makes the commands that start Apache's daemons and programs that submit to Storm, like Apache's own scripts. Source: Storm's
- * `bin/storm.py`, ZooKeeper's `bin/zkServer.sh` and `bin/zkEnv.sh`. This code is pure.
+ * Makes the commands that start Apache's daemons and programs that submit to Storm, like Apache's own scripts.
+ * Source: Storm's `bin/storm.py`, ZooKeeper's `bin/zkServer.sh` and `bin/zkEnv.sh`. This code is pure.
  */
 
 import { pathToFileURL } from "node:url";
@@ -14,7 +14,8 @@ export interface JavaProcess {
 }
 
 /**
- * `config`: an absolute path, like all paths here. `flags`: further options of Java, which ZooKeeper's scripts take from SERVER_JVMFLAGS.
+ * `config`: an absolute path, like all paths here.
+ * `flags`: further options of Java, which ZooKeeper's scripts take from SERVER_JVMFLAGS.
  */
 export function buildZooKeeperProcess(home: string, config: string, flags: readonly string[] = []): JavaProcess {
   const conf = dirname(config);
@@ -75,7 +76,10 @@ export interface JarProcessOptions {
   readonly args: readonly string[];
   /** Further jars that the program needs. They travel to the workers, too. */
   readonly jars: readonly string[];
-  /** Maven artifacts that the program needs, by coordinates. Topologies that need the same one share it in the blob store. */
+  /**
+   * Maven artifacts that the program needs, by coordinates.
+   * Topologies that need the same one share it in the blob store.
+   */
   readonly artifacts: Readonly<Record<string, string>>;
   /** The path of storm.yaml. Null means Storm's defaults. */
   readonly config: string | null;
@@ -106,13 +110,16 @@ export function buildJarProcess({ home, library, jar, jars, artifacts, ...rest }
   return { args, env: {} };
 }
 
-/** The folder with the jars of workers. It is a link to `lib` in a Storm that storm-lab has installed, and Windows has no links. */
+/**
+ * The folder with the jars of workers. It is a link to `lib` in a Storm that storm-lab has installed,
+ * and Windows has no links.
+ */
 export const workerLibrary = systemFeatures.hasLinks ? "lib-worker" : "lib";
 
 /**
- * Returns the options that make Java use UTF-8. Otherwise it takes the code page on Windows, and ASCII on a Linux that lacks the user's
- * locale. Storm reads storm.yaml in Java's default charset, and storm-lab reads Java's output as UTF-8. `isTerminal`: standard output is
- * the user's terminal, whose code page Java knows.
+ * Returns the options that make Java use UTF-8. Otherwise it takes the code page on Windows, and ASCII on a Linux
+ * that lacks the user's locale. Storm reads storm.yaml in Java's default charset, and storm-lab reads Java's output
+ * as UTF-8. `isTerminal`: standard output is the user's terminal, whose code page Java knows.
  */
 export function listUtf8Options(isTerminal = false): string[] {
   const names = [

@@ -22,12 +22,15 @@ export type JavaLookup = Java | "missing" | "unneeded";
 
 /** Looks where Apache's scripts look. */
 const javaLookup = `if [ -n "$JAVA_HOME" ] && [ -x "$JAVA_HOME/bin/java" ]; then echo "$JAVA_HOME/bin/java"; else command -v java; fi`;
-/** Many people set JAVA_HOME in /etc/profile, which a program started over SSH or by systemd has not read. Then a login shell finds it. */
+/**
+ * Many people set JAVA_HOME in /etc/profile, which a program started over SSH or by systemd has not read.
+ * Then a login shell finds it.
+ */
 const loginShellJavaLookup = `bash -lc '${javaLookup}' 2>/dev/null | tail -n 1`;
 
 /**
- * Prints what `parseJava` reads, in any `sh`. The file `release` says it sooner than Java itself, but some packages lack the file.
- * On macOS, /usr/bin/java is only a starter, and `readlink -f` needs version 12.3.
+ * Prints what `parseJava` reads, in any `sh`. The file `release` says it sooner than Java itself,
+ * but some packages lack the file. On macOS, /usr/bin/java is only a starter, and `readlink -f` needs version 12.3.
  */
 const javaScript = `java=$(${javaLookup}) || java=$(${loginShellJavaLookup})
 [ "$java" != /usr/bin/java ] || [ ! -x /usr/libexec/java_home ] || java=$(/usr/libexec/java_home 2>/dev/null)/bin/java
@@ -47,7 +50,10 @@ export interface JavaFacts {
   readonly javaNeeded?: number;
   /** The one that storm-lab's own supervisors take. Default: `java`. */
   readonly usualJava?: JavaLookup;
-  /** True means that JAVA_HOME and PATH lead to no Java or to another one, so other tools do not take `java`. Default: false. */
+  /**
+   * True means that JAVA_HOME and PATH lead to no Java or to another one, so other tools do not take `java`.
+   * Default: false.
+   */
   readonly isHidden?: boolean;
 }
 
@@ -72,7 +78,9 @@ for home in "\${onPath%/bin/java}" ${javaFolders}; do
 done
 `;
 
-/** Prints what `parseJavaFacts` reads. A folder's name need not tell which Storm it holds, but the names of its jars do. */
+/**
+ * Prints what `parseJavaFacts` reads. A folder's name need not tell which Storm it holds, but the names of its jars do.
+ */
 export function buildJavaProbeScript(software: readonly ApacheSoftware[]): string {
   const locations = software.flatMap(({ program, source, home }) => (program === "apache-storm" ? [source, home] : []));
   if (locations.length === 0) return `${otherJavas}${javaScript}`;
@@ -82,7 +90,10 @@ export function buildJavaProbeScript(software: readonly ApacheSoftware[]): strin
   return `printf 'storm-name %s\\n' ${names.join(" ")}\n${otherJavas}${javaScript}`;
 }
 
-/** The Java of JAVA_HOME or PATH counts. If that is missing or too old, the oldest other one that fits does; a JDK comes before a JRE. */
+/**
+ * The Java of JAVA_HOME or PATH counts. If that is missing or too old, the oldest other one that fits does;
+ * a JDK comes before a JRE.
+ */
 export function parseJavaFacts(text: string): JavaFacts {
   const usual = parseJava(text);
   const others = ["other", "runtime"].flatMap((kind) =>

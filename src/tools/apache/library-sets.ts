@@ -1,4 +1,6 @@
-/** Knows which jars Maven would get for the poms of the labs. So a project with the same dependencies needs no Maven. */
+/**
+ * Knows which jars Maven would get for the poms of the labs. So a project with the same dependencies needs no Maven.
+ */
 import { curatorChecksums, kafkaAndRedisChecksums } from "./jar-checksums.ts";
 import type { Artifact } from "./maven.ts";
 import { apacheStormVersion, kafkaVersion } from "./software.ts";
@@ -41,7 +43,9 @@ export const librarySets = {
   },
 } as const satisfies Readonly<Record<string, LibrarySet>>;
 
-/** Returns the set with exactly these artifacts and versions, in any order. Null means that only Maven can resolve them. */
+/**
+ * Returns the set with exactly these artifacts and versions, in any order. Null means that only Maven can resolve them.
+ */
 export function findLibrarySet(artifacts: readonly Artifact[]): LibrarySet | null {
   const wanted = formatArtifacts(artifacts);
   return Object.values(librarySets).find(({ declared }) => formatArtifacts(declared) === wanted) ?? null;

@@ -1,10 +1,13 @@
 /**
- * Configures the logs of Apache's daemons: they write to their output, which goes to a file, in the usual lines of Storm and ZooKeeper.
- * This code is pure.
+ * Configures the logs of Apache's daemons: they write to their output, which goes to a file, in the usual lines of
+ * Storm and ZooKeeper. This code is pure.
  */
 import { hiddenText } from "../../platform/base/index.ts";
 
-/** Storm writes a whole configuration or a password after these words. Everybody who reaches the web page reads the logs. */
+/**
+ * Storm writes a whole configuration or a password after these words.
+ * Everybody who reaches the web page reads the logs.
+ */
 const beforeSecrets = [
   "(?:Launching worker for|Received topology submission|Starting (?:Nimbus|Supervisor)).*? conf",
   "Worker has topology config",
@@ -24,7 +27,9 @@ export const clusterLogging = `<?xml version="1.0" encoding="UTF-8"?>
 </configuration>
 `;
 
-/** Storm tells of a dropped tuple only by this message, at the level info. Source: WindowedBoltExecutor of Storm 2.8. */
+/**
+ * Storm tells of a dropped tuple only by this message, at the level info. Source: WindowedBoltExecutor of Storm 2.8.
+ */
 export const lateTupleMessage = "Received a late tuple ";
 /** A file in a worker's own folder. It has a line for each such message, with its number and its thread. */
 export const lateTuplesLog = "late-tuples.log";
@@ -66,8 +71,8 @@ export const workerLogging = `<?xml version="1.0" encoding="UTF-8"?>
 `;
 
 /**
- * A program that submits shows its own lines and Storm's warnings. Storm's other lines would show passwords. ZooKeeper's client and Curator
- * would print dozens of lines for each session.
+ * A program that submits shows its own lines and Storm's warnings. Storm's other lines would show passwords.
+ * ZooKeeper's client and Curator would print dozens of lines for each session.
  */
 export const submitterLogging = `<configuration>
   <appenders>

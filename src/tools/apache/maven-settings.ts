@@ -1,4 +1,7 @@
-/** Reads how this user's Maven reaches Maven Central. Source: Maven's Settings Reference, and its guide to mirror settings. */
+/**
+ * Reads how this user's Maven reaches Maven Central.
+ * Source: Maven's Settings Reference, and its guide to mirror settings.
+ */
 import { dirname } from "../../platform/base/paths.ts";
 import { findProgram, ignoreDenied, type Runtime } from "../../runtime/index.ts";
 import {
@@ -48,7 +51,9 @@ export async function findBrokenMavenSettings(runtime: Runtime): Promise<BrokenS
   return (await readSettingsFiles(runtime)).broken;
 }
 
-/** The library has no name for its default repository, so this takes the path off an artifact's URL. It sends nothing. */
+/**
+ * The library has no name for its default repository, so this takes the path off an artifact's URL. It sends nothing.
+ */
 async function findMavenCentral(): Promise<string> {
   const { default: library } = await import("mvn-artifact-url");
   const artifact = { groupId: "group", artifactId: "artifact", version: "1" };

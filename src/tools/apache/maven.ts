@@ -1,8 +1,8 @@
 /**
- * For a version without a list in jar-checksums.ts, builds Apache's programs
- * from their artifacts on Maven Central with the ordinary `mvn`, which knows this machine's mirrors and proxies
- * and checks what it gets. The folder looks like that of Apache's own archive, without the parts that Maven Central lacks: the command
- * `storm`, the UI and the DRPC server.
+ * For a version without a list in jar-checksums.ts, builds Apache's programs from their artifacts on Maven Central
+ * with the ordinary `mvn`, which knows this machine's mirrors and proxies and checks what it gets.
+ * The folder looks like that of Apache's own archive, without the parts that Maven Central lacks:
+ * the command `storm`, the UI and the DRPC server.
  */
 import { apacheMavenError, escapeMarkup, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -65,7 +65,10 @@ export function listArtifacts(program: ApacheProgram, version: string): Artifact
   ];
 }
 
-/** Gets the bytes that have been downloaded so far, and their total if it is known. What Maven has already is not downloaded. */
+/**
+ * Gets the bytes that have been downloaded so far, and their total if it is known.
+ * What Maven has already is not downloaded.
+ */
 export type OnDownload = (bytes: number, totalBytes?: number) => void;
 
 /** Builds in the existing, empty folder `into`. Throws SL-APACHE-MAVEN. */
@@ -91,7 +94,10 @@ export async function assemble(
 
 const unitBytes: Readonly<Record<string, number>> = { B: 1, kB: 1000, MB: 1_000_000 };
 
-/** Returns the description of a Maven project that needs these artifacts. An empty version comes from the poms of `managedBy`. */
+/**
+ * Returns the description of a Maven project that needs these artifacts.
+ * An empty version comes from the poms of `managedBy`.
+ */
 export function buildPom(
   artifacts: readonly Artifact[],
   repositories: readonly ArtifactRepository[] = [],
@@ -124,7 +130,8 @@ ${formatElement("dependencies", dependencies.join("\n"))}</project>
 }
 
 /**
- * Runs a goal of Maven's dependency plugin for this project. `folder`: for the project's file. Returns null when this machine has no mvn.
+ * Runs a goal of Maven's dependency plugin for this project. `folder`: for the project's file.
+ * Returns null when this machine has no mvn.
  */
 export async function runMaven(
   runtime: Runtime,

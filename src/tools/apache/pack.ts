@@ -1,4 +1,7 @@
-/** Packs one of Apache's programs into one file, for machines that get it from this one: hosts of a cluster, or readers of a bundle. */
+/**
+ * Packs one of Apache's programs into one file, for machines that get it from this one:
+ * hosts of a cluster, or readers of a bundle.
+ */
 import { hostFileError, type StormLabError } from "../../platform/base/index.ts";
 import { encodeTarEntry, tarEnd } from "../../platform/base/tar.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -55,7 +58,10 @@ async function unpackFiles({ fs }: Runtime, home: string): Promise<void> {
   await fs.remove(`${home}.tar`);
 }
 
-/** $1: the new folder, which appears whole or not at all. The archive lies beside it. A Storm from Windows lacks its link. */
+/**
+ * $1: the new folder, which appears whole or not at all. The archive lies beside it.
+ * A Storm from Windows lacks its link.
+ */
 export const unpackScript = `rm -rf "$1.new" "$1" && mkdir "$1.new" && tar -xof "$1.tar" -C "$1.new" &&
 { [ -e "$1.new/lib-worker" ] || ! ls "$1.new"/lib/storm-client-*.jar >/dev/null 2>&1 || ln -s lib "$1.new/lib-worker"; } &&
 mv "$1.new" "$1" && rm "$1.tar"`;

@@ -1,4 +1,7 @@
-/** Gets single jars by their checksums: old Storms for the compiler, the libraries that their programs take for granted, and the labs'. */
+/**
+ * Gets single jars by their checksums: old Storms for the compiler, the libraries that their programs take for
+ * granted, and the labs'.
+ */
 import { must } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -27,8 +30,8 @@ export const pinnedLibraries = {
 export type PinnedLibrary = keyof typeof pinnedLibraries;
 
 /**
- * Returns the paths of the jars, in their order. `onMissing` gets the coordinates of those that are downloaded first. `labHome`:
- * STORM_LAB_HOME. Throws SL-APACHE-MAVEN.
+ * Returns the paths of the jars, in their order. `onMissing` gets the coordinates of those that are downloaded first.
+ * `labHome`: STORM_LAB_HOME. Throws SL-APACHE-MAVEN.
  */
 export function getPinnedLibraries(
   runtime: Runtime,
@@ -45,8 +48,8 @@ export function getPinnedLibraries(
 }
 
 /**
- * Returns the file of each jar of the set, by its path in a Maven repository. `onMissing` gets the coordinates of the declared artifacts
- * before a download. Throws SL-APACHE-MAVEN.
+ * Returns the file of each jar of the set, by its path in a Maven repository.
+ * `onMissing` gets the coordinates of the declared artifacts before a download. Throws SL-APACHE-MAVEN.
  */
 export async function getLibrarySet(
   runtime: Runtime,

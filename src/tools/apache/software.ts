@@ -7,7 +7,10 @@ export const apacheStormVersion = "2.8.3";
 /** The version whose classes compile sources that were written for Storm 1. */
 export const storm1Version = "1.1.1";
 
-/** The last line of Kafka that keeps its nodes in ZooKeeper and serves clients from 0.8 on, which most programs for Storm need. */
+/**
+ * The last line of Kafka that keeps its nodes in ZooKeeper and serves clients from 0.8 on,
+ * which most programs for Storm need.
+ */
 export const kafkaVersion = "3.9.2";
 
 /** Nodes without Maven find a version in this blob, a tar archive. `submit` stores it for the cluster. */
@@ -44,7 +47,8 @@ export function getSoftwareKind(source: string): SoftwareKind {
 }
 
 /**
- * `base`: STORM_LAB_HOME on the machine. An unpacked folder is used where it is. `isCopied`: the machine gets a copy from this one instead.
+ * `base`: STORM_LAB_HOME on the machine. An unpacked folder is used where it is.
+ * `isCopied`: the machine gets a copy from this one instead.
  */
 export function resolveSoftware(
   base: string,
@@ -68,8 +72,8 @@ export function resolveKafka(base: string): ApacheSoftware {
 }
 
 /**
- * Reads Storm's major version from a version, or from the name of an archive, a folder or Storm's own jar. Returns null if it does not
- * tell.
+ * Reads Storm's major version from a version, or from the name of an archive, a folder or Storm's own jar.
+ * Returns null if it does not tell.
  */
 export function parseStormMajorFromName(name: string): number | null {
   const major = /(?:^|storm(?:-client)?-)(\d+)\.\d[^/]*$/.exec(name)?.[1];

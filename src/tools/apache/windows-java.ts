@@ -1,4 +1,6 @@
-/** Finds Java on Windows, which has no `sh` for the script of java.ts. The result has the lines that the script prints. */
+/**
+ * Finds Java on Windows, which has no `sh` for the script of java.ts. The result has the lines that the script prints.
+ */
 import { dirname, join } from "../../platform/base/paths.ts";
 import { findProgram, listFolderIfExists, type Runtime, readTextIfExists } from "../../runtime/index.ts";
 import { runTool } from "../tool.ts";

@@ -1,4 +1,7 @@
-/** Reads Maven's XML files: elements and their text. Attributes and document types are skipped. Only this file knows the parser. */
+/**
+ * Reads Maven's XML files: elements and their text. Attributes and document types are skipped.
+ * Only this file knows the parser.
+ */
 import type { XmlElement as ParsedElement } from "@rgrove/parse-xml";
 import { defineError, exitCodes, getErrorMessage, must } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -19,8 +22,9 @@ export interface XmlProblem {
 }
 
 /**
- * Returns the root, or what is wrong. Like Maven, it allows blanks before the declaration, and HTML's entities such as `&oslash;`; they
- * stay as they are written. Nothing that a document type names is fetched or expanded. The first call loads the parser.
+ * Returns the root, or what is wrong. Like Maven, it allows blanks before the declaration, and HTML's entities such
+ * as `&oslash;`; they stay as they are written. Nothing that a document type names is fetched or expanded.
+ * The first call loads the parser.
  */
 export async function parseXml(bytes: Uint8Array): Promise<XmlElement | XmlProblem> {
   const library = await import("@rgrove/parse-xml");
@@ -50,7 +54,10 @@ export function isXmlProblem(parsed: XmlElement | XmlProblem): parsed is XmlProb
   return "why" in parsed;
 }
 
-/** A byte order mark or the declaration names the encoding. Wrong bytes, such as a comment in GBK, are replaced, as Maven does. */
+/**
+ * A byte order mark or the declaration names the encoding.
+ * Wrong bytes, such as a comment in GBK, are replaced, as Maven does.
+ */
 function decode(bytes: Uint8Array): string {
   const start = Buffer.from(bytes.subarray(0, 200)).toString("latin1");
   if (start.startsWith("\xff\xfe")) return new TextDecoder("utf-16le").decode(bytes);

@@ -1,5 +1,6 @@
 /**
- * Shows a class's board, with a row for each student and a column for each step, and one student's way through the lab. This code is pure.
+ * Shows a class's board, with a row for each student and a column for each step, and one student's way through the lab.
+ * This code is pure.
  */
 import type { Board, BoardRow, StepState } from "../../teaching/classroom/index.ts";
 import { type Line, type Span, type Style, span } from "../cells.ts";

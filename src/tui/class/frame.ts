@@ -1,4 +1,7 @@
-/** Shows the board as a whole screen: a head, the rows or one student or a menu, a message, and the keys. This code is pure. */
+/**
+ * Shows the board as a whole screen: a head, the rows or one student or a menu, a message, and the keys.
+ * This code is pure.
+ */
 import { displayWidth } from "../../platform/i18n/index.ts";
 import { fit, fitLine, type Line, span, toPlainText } from "../cells.ts";
 import { renderView } from "../dashboard/table.ts";

@@ -1,4 +1,7 @@
-/** Handles the keys that act on the cluster. Each gives a command, which runs, needs a confirmation, or is refused. This code is pure. */
+/**
+ * Handles the keys that act on the cluster. Each gives a command, which runs, needs a confirmation, or is refused.
+ * This code is pure.
+ */
 
 import { type KeyResult, withoutEffects } from "./key-result.ts";
 import type { LabSnapshot } from "./lab-poller.ts";

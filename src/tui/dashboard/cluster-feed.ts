@@ -110,7 +110,9 @@ export class ClusterFeed {
     }
   }
 
-  /** A frozen worker makes this request slow, so it must not hold up the others. Without an answer, the pane is empty. */
+  /**
+   * A frozen worker makes this request slow, so it must not hold up the others. Without an answer, the pane is empty.
+   */
   async #pollResults({ view }: Focus): Promise<void> {
     const id = this.#model.topology?.id;
     if (id === undefined || !["overview", "topologies", "graph"].includes(view)) return;
@@ -195,7 +197,10 @@ export class ClusterFeed {
     return { topology: page, graph, rates, curves, cores: metrics };
   }
 
-  /** Loads only the topologies that the overview has room for, and only when the data is old, because each answer is long. */
+  /**
+   * Loads only the topologies that the overview has room for, and only when the data is old,
+   * because each answer is long.
+   */
   async #fetchLoads(): Promise<ClusterModel["loads"]> {
     const nowMs = this.#runtime.clock.monotonicMs();
     if (nowMs - this.#loadsMs < loadsMs) return this.#model.loads;

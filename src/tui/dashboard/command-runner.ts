@@ -11,8 +11,8 @@ const runningMax = 4;
 const commandMs = 900_000;
 
 /**
- * `changed` gets the commands, newest first. `left` is aborted when the person leaves the dashboard. A running command then ends in an
- * orderly way.
+ * `changed` gets the commands, newest first. `left` is aborted when the person leaves the dashboard.
+ * A running command then ends in an orderly way.
  */
 export function createCommandRunner(
   { processes, timers, clock }: Runtime,

@@ -1,4 +1,7 @@
-/** Prepares the current view as the person wants it: zoomed, filtered and sorted, with the chosen row. This code is pure. */
+/**
+ * Prepares the current view as the person wants it: zoomed, filtered and sorted, with the chosen row.
+ * This code is pure.
+ */
 import { compareText } from "../../platform/base/index.ts";
 import { type Span, span, toPlainText } from "../cells.ts";
 import { buildEventsView } from "./events-view.ts";
@@ -29,8 +32,8 @@ export function matchesFilter({ cells }: Row, filter: string): boolean {
 }
 
 /**
- * Returns the row that the person has chosen. Otherwise it is the row that the view proposes, or the last row if the newest is last, or the
- * first.
+ * Returns the row that the person has chosen. Otherwise it is the row that the view proposes, or the last row if the
+ * newest is last, or the first.
  */
 export function getSelectedRowIndex(view: View, state: UiState): number {
   const requested = state.rows[state.view] ?? view.proposed ?? (view.isTail === true ? view.rows.length - 1 : 0);

@@ -1,6 +1,6 @@
 /**
- * Builds the whole screen from lines of cells: the head, the names of the views, the panes of the current view, the last command,
- * and the keys. This code is pure.
+ * Builds the whole screen from lines of cells: the head, the names of the views, the panes of the current view,
+ * the last command, and the keys. This code is pure.
  */
 import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
 import { displayWidth } from "../../platform/i18n/index.ts";
@@ -95,7 +95,10 @@ function renderTabs({ lab }: ClusterModel, state: UiState, width: number, t: Das
   ]);
 }
 
-/** Shows a request that has failed, or the last command with its result. An error takes the lines that it needs for its cause. */
+/**
+ * Shows a request that has failed, or the last command with its result.
+ * An error takes the lines that it needs for its cause.
+ */
 function renderStatus(model: ClusterModel, state: UiState, width: number, t: DashboardTranslator): Line[] {
   const [last] = model.commands;
   if (state.message !== "") return wrapLine([span(state.message, "warn")], width);
@@ -135,7 +138,10 @@ function renderPrompt(prompt: NonNullable<UiState["prompt"]>, t: DashboardTransl
   return [span(t("confirm", { name, command: `storm-lab ${args.map(quoteTypedArg).join(" ")}` }), "warn"), span(text)];
 }
 
-/** Shows the keys of this view. If there is not enough room, the key for the command line is left out, and only the help tells it. */
+/**
+ * Shows the keys of this view. If there is not enough room, the key for the command line is left out,
+ * and only the help tells it.
+ */
 function renderKeyBar({ lab }: ClusterModel, { filter, view }: UiState, width: number, t: DashboardTranslator): Line {
   const isOfTopology = view === "topologies" || view === "graph" || view === "component";
   const keys: (readonly [string, string, Span["style"]?])[] = [

@@ -1,5 +1,6 @@
 /**
- * Reads the student's current lab and checks its step on the live cluster. The progress is read each time, because commands change it too.
+ * Reads the student's current lab and checks its step on the live cluster.
+ * The progress is read each time, because commands change it too.
  */
 
 import type { Language } from "../../platform/i18n/index.ts";

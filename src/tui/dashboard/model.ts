@@ -72,7 +72,9 @@ export interface ClusterModel {
   /** The load of some topologies, by id. */
   readonly loads: ReadonlyMap<string, TopologyLoad>;
   readonly members: readonly UiMember[];
-  /** ZooKeeper's sessions. Undefined means that it was not requested yet. Null means that the servers do not tell them. */
+  /**
+   * ZooKeeper's sessions. Undefined means that it was not requested yet. Null means that the servers do not tell them.
+   */
   readonly sessions: UiSessions["sessions"] | undefined;
   readonly topology: UiTopology | null;
   readonly graph: UiGraph | null;
@@ -80,9 +82,14 @@ export interface ClusterModel {
   readonly rates: ReadonlyMap<string, number>;
   /** The curves of the topology that is shown. */
   readonly curves: UiCurves | null;
-  /** The threads of the topology, and its bolts that one core holds back. Undefined means that it was not requested yet. */
+  /**
+   * The threads of the topology, and its bolts that one core holds back. Undefined means that it was not requested yet.
+   */
   readonly cores?: Pick<UiTopologyMetrics, "threads" | "heldBack">;
-  /** The results of the topology that is shown. Undefined means that it was not requested yet. Null means that there is no topology. */
+  /**
+   * The results of the topology that is shown. Undefined means that it was not requested yet.
+   * Null means that there is no topology.
+   */
   readonly results?: UiResults | null | undefined;
   readonly component: UiComponent | null;
   /** Undefined means that it was not requested yet. Null means that there is no such node. */

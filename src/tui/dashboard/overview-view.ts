@@ -1,4 +1,7 @@
-/** View 1 shows the nodes with their processes, the topologies that need attention, and the latest events. This code is pure. */
+/**
+ * View 1 shows the nodes with their processes, the topologies that need attention, and the latest events.
+ * This code is pure.
+ */
 import { escapeControls } from "../../platform/base/index.ts";
 import { type Line, type Span, span } from "../cells.ts";
 import { renderEvent } from "./events-view.ts";
@@ -112,8 +115,8 @@ export function getMemberMark(mode: string): string {
 }
 
 /**
- * Shows a mark for each slot: used, silent (used, but without heartbeats) or free. If there are many slots, they are counted, but silent
- * ones are still named.
+ * Shows a mark for each slot: used, silent (used, but without heartbeats) or free.
+ * If there are many slots, they are counted, but silent ones are still named.
  */
 function renderSlotsCell(model: ClusterModel, host: string): Span {
   const { used, free } = listSlots(model, host);

@@ -35,8 +35,8 @@ function submitCommand(state: UiState, args: readonly string[], around: KeyConte
 }
 
 /**
- * Splits the text like a shell, since people copy commands from labs and help. Quotes keep words together, and a `storm-lab` at the start
- * is dropped.
+ * Splits the text like a shell, since people copy commands from labs and help.
+ * Quotes keep words together, and a `storm-lab` at the start is dropped.
  */
 function splitArgs(text: string): string[] {
   const args = (text.match(/(?:"[^"]*"?|'[^']*'?|[^\s"'])+/g) ?? []).map((arg) => arg.replaceAll(/["']/g, ""));

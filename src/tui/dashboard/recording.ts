@@ -9,7 +9,10 @@ interface Size {
 /** This is enough for more than an hour of a busy screen. */
 const bytesMax = 64 * 1024 * 1024;
 
-/** `failed` is called when the recording cannot continue: the disk is full, or the recording has reached its maximum size. */
+/**
+ * `failed` is called when the recording cannot continue:
+ * the disk is full, or the recording has reached its maximum size.
+ */
 export async function beginRecording(
   { fs, clock }: Runtime,
   path: string,

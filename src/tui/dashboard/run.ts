@@ -265,7 +265,8 @@ class Dashboard implements Disposable {
   }
 
   /**
-   * During a lab, commands run in the lab's folder, since they name its files. The lab commands themselves run in the dashboard's folder.
+   * During a lab, commands run in the lab's folder, since they name its files.
+   * The lab commands themselves run in the dashboard's folder.
    */
   #getWorkingFolder(verb: string): string {
     const { folder } = this.#options;
@@ -282,7 +283,10 @@ class Dashboard implements Disposable {
     }
   }
 
-  /** Nothing is read before the person has opened the lab view. After that, the lab is also checked while another view is open. */
+  /**
+   * Nothing is read before the person has opened the lab view.
+   * After that, the lab is also checked while another view is open.
+   */
   async #pollLab(): Promise<void> {
     if (this.#state.view !== "lab" && this.#labPoller === null) return;
     try {

@@ -27,7 +27,9 @@ export const viewKeys: Readonly<Record<string, ViewName>> = {
   "9": "events",
 };
 
-/** The row of views has no room for the results at 80 columns. They belong to a topology, so its graph names this key. */
+/**
+ * The row of views has no room for the results at 80 columns. They belong to a topology, so its graph names this key.
+ */
 export const resultsKey = "o";
 
 export interface OpenLog {

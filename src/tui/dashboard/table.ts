@@ -114,8 +114,8 @@ function renderRow(
 }
 
 /**
- * Columns are as wide as their content. The wide column takes the remaining width, or becomes narrower. The gap between columns grows if
- * there is room.
+ * Columns are as wide as their content. The wide column takes the remaining width, or becomes narrower.
+ * The gap between columns grows if there is room.
  */
 function computeLayout(view: View, width: number, sortedBy: number | undefined): Layout {
   const own = computeColumnWidths(view, sortedBy);

@@ -76,7 +76,10 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
   };
 }
 
-/** Reverses the order in which a depth-first search from the spouts leaves the components. Only edges of a cycle then lead backwards. */
+/**
+ * Reverses the order in which a depth-first search from the spouts leaves the components.
+ * Only edges of a cycle then lead backwards.
+ */
 function sortComponents(graph: UiGraph): string[] {
   const ids = Object.keys(graph)
     .filter((id) => !isSystemId(id))

@@ -1,4 +1,7 @@
-/** The wizard's answers: a cluster, and what to do with it. They can be turned into a spec, and into flags of `init`. This code is pure. */
+/**
+ * The wizard's answers: a cluster, and what to do with it. They can be turned into a spec, and into flags of `init`.
+ * This code is pure.
+ */
 
 import {
   type ClusterSpec,
@@ -12,7 +15,10 @@ import { isService, type Service } from "../../platform/base/index.ts";
 import { parseHosts } from "./host-names.ts";
 import { nobody, withViewers } from "./viewers.ts";
 
-/** `up` saves the files and starts the cluster. `save` writes cluster.yaml and the scripts. `print` only shows cluster.yaml. */
+/**
+ * `up` saves the files and starts the cluster. `save` writes cluster.yaml and the scripts.
+ * `print` only shows cluster.yaml.
+ */
 export type FinalAction = "up" | "save" | "print";
 
 export interface Answers {
@@ -95,7 +101,10 @@ export function getZooKeeperEngine(engine: ClusterSpec["engine"]): ClusterSpec["
   return engine === "apache-storm" ? "apache" : "storm-lab";
 }
 
-/** Adds flags and new answers to earlier ones. The number of hosts decides the size of the cluster, unless the size is given too. */
+/**
+ * Adds flags and new answers to earlier ones. The number of hosts decides the size of the cluster,
+ * unless the size is given too.
+ */
 export function mergeAnswers(before: Answers, changes: Partial<Answers>): Answers {
   const merged = { ...before, ...changes };
   const answers = merged.target === "ssh" && merged.hosts === "" ? { ...merged, hosts: usualHosts } : merged;

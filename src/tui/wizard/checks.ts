@@ -48,8 +48,8 @@ async function describeFailure(work: Promise<unknown>, language: Language): Prom
 }
 
 /**
- * Returns why this answer cannot be accepted now. Returns null if it can. `hosts` are the cluster's hosts, if it has any and they were
- * reached.
+ * Returns why this answer cannot be accepted now. Returns null if it can.
+ * `hosts` are the cluster's hosts, if it has any and they were reached.
  */
 export async function checkAnswer(
   context: ProvisionContext,

@@ -1,6 +1,6 @@
 /**
- * Writes the wizard's answers into a new cluster.yaml, or into an existing one, which keeps everything that the wizard does not ask about.
- * This code is pure.
+ * Writes the wizard's answers into a new cluster.yaml, or into an existing one, which keeps everything that the wizard
+ * does not ask about. This code is pure.
  */
 import { isDeepStrictEqual } from "node:util";
 import {
@@ -63,7 +63,8 @@ export function createDraft(text: string, spec: ClusterSpec, file: string): Draf
           : edited;
       }, text);
       if (setsSupervisorCount || answers.supervisors !== start.supervisors) return written;
-      // If the number of supervisors followed from the hosts, it must now be written out when other hosts would change it.
+      // If the number of supervisors followed from the hosts, it must now be written out when other
+      // hosts would change it.
       const hosts = isRelevant("hosts", answers) ? resolveHosts(answers, spec).length : spec.hosts.length;
       const isSame = getDefaultSupervisorCount({ target: answers.target, hosts }) === answers.supervisors;
       return isSame ? written : editClusterFile(written, yamlPaths.supervisors, answers.supervisors);

@@ -1,6 +1,6 @@
 /**
- * Knows the current question, and where an answer leads: to the next question, back, or to the same question with an error. This code is
- * pure.
+ * Knows the current question, and where an answer leads: to the next question, back, or to the same question with
+ * an error. This code is pure.
  */
 import { type Answers, mergeAnswers } from "./answers.ts";
 import { getQuestion, isFault, type Question, type QuestionKey, questions } from "./questions.ts";

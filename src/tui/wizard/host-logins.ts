@@ -1,7 +1,7 @@
 /**
- * Logs in to the hosts that the person has typed, and asks what a login needs. It shows the keys of new machines. If a host accepts only a
- * password, it copies the public key there, as the tutorial recommends. It also writes missing host names to the hosts if the person
- * agrees.
+ * Logs in to the hosts that the person has typed, and asks what a login needs. It shows the keys of new machines.
+ * If a host accepts only a password, it copies the public key there, as the tutorial recommends.
+ * It also writes missing host names to the hosts if the person agrees.
  */
 import {
   canCreateFolder,
@@ -179,7 +179,9 @@ export class HostLogins implements AsyncDisposable {
     return openSshHost({ ...options, askSecret });
   }
 
-  /** Makes the hosts known to each other. It repeats this until all know all, or until the person goes on without it. */
+  /**
+   * Makes the hosts known to each other. It repeats this until all know all, or until the person goes on without it.
+   */
   async #shareHostNames(addresses: readonly string[]): Promise<ConnectResult> {
     const t = this.#t;
     // A host that is called by its address needs no name, but may get the usual one.

@@ -1,4 +1,7 @@
-/** Converts hosts between the form that people type, `student@node1:2222,node2`, and the form in cluster.yaml. This code is pure. */
+/**
+ * Converts hosts between the form that people type, `student@node1:2222,node2`, and the form in cluster.yaml.
+ * This code is pure.
+ */
 import type { ClusterSpec } from "../../../provision/index.ts";
 
 type HostSpec = ClusterSpec["hosts"][number];
@@ -8,8 +11,8 @@ const typed = /^(?:([\w.%+-]+)@)?([\w][\w.-]*)(?::(\d{1,5}))?$/;
 const portMax = 65_535;
 
 /**
- * Returns null if one of them is not a host. `known` are hosts with more details than people can type. A host with the same name keeps
- * these details.
+ * Returns null if one of them is not a host. `known` are hosts with more details than people can type.
+ * A host with the same name keeps these details.
  */
 export function parseHosts(text: string, known: readonly HostSpec[] = []): HostSpec[] | null {
   const hosts = text

@@ -1,6 +1,6 @@
 /**
- * Passes keys from the terminal to the prompts. Esc, `?` and Ctrl-C end a prompt before it sees them. Keys that are typed too early wait
- * for their question.
+ * Passes keys from the terminal to the prompts. Esc, `?` and Ctrl-C end a prompt before it sees them.
+ * Keys that are typed too early wait for their question.
  */
 import type { EventEmitter } from "node:events";
 import type { Timer, Timers } from "../../runtime/index.ts";
@@ -47,7 +47,10 @@ export class KeyRouter {
     input.resume();
   }
 
-  /** Passes keys to `prompt` as the data of a stream, until one of them ends it. Enter also ends it, after it was passed on. */
+  /**
+   * Passes keys to `prompt` as the data of a stream, until one of them ends it.
+   * Enter also ends it, after it was passed on.
+   */
   feed(prompt: EventEmitter, end: (how: PromptEnd) => void, kind: "plain" | "secret" = "plain"): void {
     this.#open = { prompt, end, kind };
     // A prompt listens only after it has been drawn.

@@ -1,6 +1,6 @@
 /**
- * The wizard's questions: the possible answers, what each answer changes, and the flags that do the same. This code is pure, and knows no
- * terminal.
+ * The wizard's questions: the possible answers, what each answer changes, and the flags that do the same.
+ * This code is pure, and knows no terminal.
  */
 
 import { countNodes, needsMoreMachines } from "../../../provision/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Runs the wizard until all questions are answered, or until it is interrupted. After an interruption, the answers are saved for the next
- * time.
+ * Runs the wizard until all questions are answered, or until it is interrupted.
+ * After an interruption, the answers are saved for the next time.
  */
 import { findFreePortBlock, type ProvisionContext } from "../../../provision/index.ts";
 import { type Language, wrapText } from "../../platform/i18n/index.ts";
@@ -162,7 +162,10 @@ class Wizard implements AsyncDisposable {
     this.#types = types;
   }
 
-  /** Returns why the answer does not work now. An empty text means that the person has gone back. Returns null if it works. */
+  /**
+   * Returns why the answer does not work now. An empty text means that the person has gone back.
+   * Returns null if it works.
+   */
   async #tryAnswer({ key }: Question, answers: Answers): Promise<string | null> {
     const { context, language } = this.#options;
     // A file that is only printed or saved may be for another machine.

@@ -6,8 +6,8 @@ import { readTextIfExists } from "../../runtime/index.ts";
 export type SavedAnswers = ReadonlyArray<readonly [question: string, text: string]>;
 
 /**
- * `file` is the file that is edited. Null means a new file. An empty result means that there are no answers, or none that this version
- * understands.
+ * `file` is the file that is edited. Null means a new file. An empty result means that there are no answers,
+ * or none that this version understands.
  */
 export async function readKept({ runtime, home }: ProvisionContext, file: string | null): Promise<SavedAnswers> {
   const text = await readTextIfExists(runtime.fs, getAnswersPath(home));

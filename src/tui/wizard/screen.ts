@@ -1,4 +1,7 @@
-/** Draws the wizard. If there is room, cluster.yaml is shown next to the questions. Otherwise the output is line by line. */
+/**
+ * Draws the wizard. If there is room, cluster.yaml is shown next to the questions.
+ * Otherwise the output is line by line.
+ */
 import { displayWidth, wrapText } from "../../platform/i18n/index.ts";
 import type { Answers } from "./answers.ts";
 import type { Draft } from "./draft.ts";

@@ -1,4 +1,7 @@
-/** Asks additional questions about what the wizard has found. They belong to no line of cluster.yaml, and their answers are not saved. */
+/**
+ * Asks additional questions about what the wizard has found.
+ * They belong to no line of cluster.yaml, and their answers are not saved.
+ */
 import type { Answers } from "./answers.ts";
 import type { KeyRouter } from "./key-router.ts";
 import { choose, type PromptResult, promptSecret } from "./prompts.ts";
@@ -41,7 +44,8 @@ export class SubPrompt {
   }
 
   /**
-   * Returns the text of the chosen answer. Returns null if the person has gone back or has interrupted it. Enter takes the first choice.
+   * Returns the text of the chosen answer. Returns null if the person has gone back or has interrupted it.
+   * Enter takes the first choice.
    */
   async choose({ message, choices, notes = [], help }: SubPromptQuestion): Promise<string | null> {
     let shownNotes = notes;

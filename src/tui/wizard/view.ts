@@ -37,7 +37,8 @@ export function renderPaneLines(
 }
 
 /**
- * Shows the part of cluster.yaml that an answer has changed, and the command so far. It is for terminals without room for the whole file.
+ * Shows the part of cluster.yaml that an answer has changed, and the command so far.
+ * It is for terminals without room for the whole file.
  */
 export function changeLines(
   draft: Draft,

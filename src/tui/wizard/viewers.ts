@@ -1,4 +1,7 @@
-/** The wizard asks who may look at a cluster. This turns the answer into entries of the allow list, and back. This code is pure. */
+/**
+ * The wizard asks who may look at a cluster. This turns the answer into entries of the allow list, and back.
+ * This code is pure.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { isAllowSource } from "../../../provision/index.ts";
 import type { AllowEntry } from "../../runtime/index.ts";
@@ -8,7 +11,9 @@ export const nobody = "nobody";
 /** None of them runs a program, or changes a topology without the UI's token. */
 const services = ["ui", "logs", "drpc"] as const;
 
-/** Returns a text such as `192.168.1.0/24,teacher`, or `nobody`. Returns null if a part is no name, address or range. */
+/**
+ * Returns a text such as `192.168.1.0/24,teacher`, or `nobody`. Returns null if a part is no name, address or range.
+ */
 export function parseViewers(text: string): string | null {
   const sources = [...new Set(text.split(/[\s,，]+/).filter((part) => part !== "" && part !== nobody))];
   return sources.every(isAllowSource) ? sources.join(",") || nobody : null;

@@ -1,4 +1,6 @@
-/** Renders what stands in the middle of the window: a page, a source file, a folder, or the results of a search. Pure. */
+/**
+ * Renders what stands in the middle of the window: a page, a source file, a folder, or the results of a search. Pure.
+ */
 
 import { basename, extname } from "../../platform/base/paths.ts";
 import { createTranslator, type Language } from "../../platform/i18n/index.ts";
@@ -61,7 +63,10 @@ function createArticle(title: string, html: string): Article {
   return { title, html: `<h1 class="plain">${escapeHtml(title)}</h1>${html}`, outline: [] };
 }
 
-/** Terms have only letters and digits, so they need no escaping in a pattern. A term such as "a" is marked only as a whole word. */
+/**
+ * Terms have only letters and digits, so they need no escaping in a pattern.
+ * A term such as "a" is marked only as a whole word.
+ */
 function renderExcerpt({ text, terms }: SearchHit): string {
   const longestFirst = terms.toSorted((one, other) => other.length - one.length);
   const choices = longestFirst.map((term) => (/^\w{1,2}$/.test(term) ? `\\b${term}\\b` : term));

@@ -85,7 +85,10 @@ function enableSuggestions(form) {
   });
 }
 
-/** Returns the first results of the search's own page, or its note that there are none. Returns null if the server has ended. */
+/**
+ * Returns the first results of the search's own page, or its note that there are none.
+ * Returns null if the server has ended.
+ */
 async function fetchSuggestions(searchUrl, query) {
   const html = await fetch(`${searchUrl}?${new URLSearchParams({ q: query })}`).then(
     (response) => response.text(),

@@ -1,4 +1,7 @@
-/** Holds the files of the web site, and knows which page a reader gets in each language. A page is parsed when it is first needed. */
+/**
+ * Holds the files of the web site, and knows which page a reader gets in each language.
+ * A page is parsed when it is first needed.
+ */
 import { must } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import type { Language } from "../../platform/i18n/index.ts";
@@ -43,7 +46,10 @@ export class Documents {
     return [...this.files.keys()].filter((path) => dirname(path) === folder);
   }
 
-  /** Returns the file or folder that is shown for `path`. A folder with a README shows that. Returns null if there is nothing. */
+  /**
+   * Returns the file or folder that is shown for `path`. A folder with a README shows that.
+   * Returns null if there is nothing.
+   */
   findPath(path: string): string | null {
     const file = [path, `${path}/README.md`].find((candidate) => this.files.has(candidate));
     return file ?? (this.listFolder(path).length > 0 ? path : null);

@@ -6,14 +6,20 @@ import { escapeHtml } from "./escape-html.ts";
 /** Chinese characters and their punctuation. A terminal gives each two cells. */
 const wideText = /[\p{sc=Han}\u3000-\u303f\uff01-\uff60]+/gu;
 
-/** Returns the HTML of each line. `syntax` is the name of a code fence or a file's extension; an unknown one gets no colours. */
+/**
+ * Returns the HTML of each line. `syntax` is the name of a code fence or a file's extension;
+ * an unknown one gets no colours.
+ */
 export function highlightLines(code: string, syntax: string): string[] {
   const known = lang(syntax);
   if (known === undefined || known === "plaintext") return code.split("\n").map(renderPlainLine);
   return highlight(code, { lang: known }).split("\n");
 }
 
-/** A browser's Chinese characters are narrower than two cells. The style sheet widens them, so that columns stay aligned. */
+/**
+ * A browser's Chinese characters are narrower than two cells.
+ * The style sheet widens them, so that columns stay aligned.
+ */
 function renderPlainLine(line: string): string {
   return escapeHtml(line).replaceAll(wideText, '<span class="wide">$&</span>');
 }

@@ -1,4 +1,7 @@
-/** Parses and renders Markdown, with the anchors that GitHub gives to headings. Only this file uses marked and github-slugger. */
+/**
+ * Parses and renders Markdown, with the anchors that GitHub gives to headings.
+ * Only this file uses marked and github-slugger.
+ */
 import Slugger from "github-slugger";
 import { Lexer, Marked, type MarkedToken, Renderer, type Token } from "marked";
 import { escapeHtml } from "./escape-html.ts";

@@ -1,6 +1,7 @@
 /**
- * Builds the navigation from docs/README.md: each of its sections is a group, and each link an entry. Below `NAME.md` or `NAME/README.md`
- * stand the pages in the folder `NAME`, in the order of their names. So a new chapter needs no entry anywhere.
+ * Builds the navigation from docs/README.md: each of its sections is a group, and each link an entry.
+ * Below `NAME.md` or `NAME/README.md` stand the pages in the folder `NAME`, in the order of their names.
+ * So a new chapter needs no entry anywhere.
  */
 import { basename } from "../../platform/base/paths.ts";
 import type { Language } from "../../platform/i18n/index.ts";

@@ -1,4 +1,7 @@
-/** The rules for the paths of documents. Each path starts at the root of the repository, such as `docs/book/03-acking.md`. Pure. */
+/**
+ * The rules for the paths of documents.
+ * Each path starts at the root of the repository, such as `docs/book/03-acking.md`. Pure.
+ */
 import { dirname, join } from "../../platform/base/paths.ts";
 import type { Language } from "../../platform/i18n/index.ts";
 
@@ -21,7 +24,10 @@ export function getPageLanguage(path: string): Language {
   return /[./]zh\.md$/.test(path) ? "zh" : "en";
 }
 
-/** Returns where the page would be in `language`. A document is `NAME.md` and `NAME.zh.md`; a lab is `en.md` and `zh.md`. */
+/**
+ * Returns where the page would be in `language`.
+ * A document is `NAME.md` and `NAME.zh.md`; a lab is `en.md` and `zh.md`.
+ */
 export function translatePath(path: string, language: Language): string {
   if (!isPage(path)) return path;
   if (/^labs\/.*[./](en|zh)\.md$/.test(path) && !path.includes("README"))

@@ -82,8 +82,9 @@ export class SearchIndex {
 }
 
 /**
- * A page of a lower rank comes first, whatever its score. A query that is only a concept leads to its chapter. The text of an error code is
- * so short that any word scores high in it, so the codes stand last, unless the reader has typed one.
+ * A page of a lower rank comes first, whatever its score. A query that is only a concept leads to its chapter.
+ * The text of an error code is so short that any word scores high in it, so the codes stand last,
+ * unless the reader has typed one.
  */
 function rankPage(path: string, parts: readonly QueryPart[], isCode: boolean): number {
   if (path === "docs/errors.md") return isCode ? -1 : 1;
@@ -114,12 +115,18 @@ export function selectSearchLanguage(query: string, language: Language): Languag
   return splitWords(query).some(isChinese) ? "zh" : language;
 }
 
-/** Chinese has no spaces, so each two neighbouring characters are a term. That needs no dictionary. Source: Lucene's CJKBigramFilter. */
+/**
+ * Chinese has no spaces, so each two neighbouring characters are a term. That needs no dictionary.
+ * Source: Lucene's CJKBigramFilter.
+ */
 function tokenizeQuery(query: string): string[] {
   return splitWords(query).flatMap((word) => (isChinese(word) && word.length > 1 ? listBigrams(word) : [word]));
 }
 
-/** A text has more terms than a query: the parts of `fieldsGrouping`, and the last Chinese character, with which no pair begins. */
+/**
+ * A text has more terms than a query: the parts of `fieldsGrouping`, and the last Chinese character,
+ * with which no pair begins.
+ */
 function tokenizeText(text: string): string[] {
   return splitWords(text).flatMap((word) => {
     if (isChinese(word)) return [...listBigrams(word), word.slice(-1)];

@@ -1,4 +1,7 @@
-/** Serves the documents to a browser on this machine. A URL is `/LANGUAGE/PATH`, with the path that the file has in the repository. */
+/**
+ * Serves the documents to a browser on this machine.
+ * A URL is `/LANGUAGE/PATH`, with the path that the file has in the repository.
+ */
 
 import {
   errorResponse,
@@ -36,7 +39,10 @@ export interface DocumentServerOptions {
 
 const connectionsMax = 100;
 const queryLengthMax = 200;
-/** The browser may run no script that stands in a page, and load nothing from elsewhere. Source: Content Security Policy Level 3. */
+/**
+ * The browser may run no script that stands in a page, and load nothing from elsewhere.
+ * Source: Content Security Policy Level 3.
+ */
 const policy =
   "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; " +
   "form-action 'self'; base-uri 'none'";
@@ -75,8 +81,9 @@ export function serveDocuments(
 }
 
 /**
- * Returns the path of the URL for what a user has typed, such as `book/03-acking`, `docs/install.md#on-windows` or `acking`. An empty name
- * means the front page. Words that name no page lead to the search. Throws SL-DOCS-PAGE for a path that does not exist.
+ * Returns the path of the URL for what a user has typed, such as `book/03-acking`, `docs/install.md#on-windows`
+ * or `acking`. An empty name means the front page. Words that name no page lead to the search.
+ * Throws SL-DOCS-PAGE for a path that does not exist.
  */
 export function findPageUrl(documents: Documents, name: string, language: Language): string {
   if (name === "") return `/${language}/`;

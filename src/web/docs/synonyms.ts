@@ -1,4 +1,7 @@
-/** The usual Chinese words for Storm's concepts. The Chinese pages keep many of these terms in English, so the search needs both. Pure. */
+/**
+ * The usual Chinese words for Storm's concepts. The Chinese pages keep many of these terms in English,
+ * so the search needs both. Pure.
+ */
 
 export interface Concept {
   /** The term as the pages write it. */

@@ -1,14 +1,21 @@
 /**
- * Reads the text of a log, plain or compressed after rotation (`worker.log.1.gz`). Only the requested part is in memory. Positions count
- * bytes of the text. Source: LogviewerLogPageHandler and LogviewerLogSearchHandler of Storm 2.8.
+ * Reads the text of a log, plain or compressed after rotation (`worker.log.1.gz`).
+ * Only the requested part is in memory. Positions count bytes of the text.
+ * Source: LogviewerLogPageHandler and LogviewerLogSearchHandler of Storm 2.8.
  */
 import { createGunzip, type Gunzip } from "node:zlib";
 import type { FileHandle } from "../../runtime/index.ts";
 
 export interface LogBytes extends AsyncDisposable {
-  /** For a compressed log, the size at its end, as in Storm: modulo 2³², and only of the last part when several were joined. */
+  /**
+   * For a compressed log, the size at its end, as in Storm:
+   * modulo 2³², and only of the last part when several were joined.
+   */
   readonly size: number;
-  /** Returns fewer bytes at the end. A compressed log is read again from its start when `position` is far before an earlier one. */
+  /**
+   * Returns fewer bytes at the end. A compressed log is read again from its start when `position` is far
+   * before an earlier one.
+   */
   read(position: number, length: number): Promise<Buffer>;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Finds logs by name: `<topology id>/<port>/worker.log` and similar files under a node's workers-artifacts, and daemons' logs in a node's
- * log folder. A name never leads outside of these folders, even through a link that a worker has made.
+ * Finds logs by name: `<topology id>/<port>/worker.log` and similar files under a node's workers-artifacts,
+ * and daemons' logs in a node's log folder. A name never leads outside of these folders, even through a link
+ * that a worker has made.
  */
 import { pushAll } from "../../platform/base/index.ts";
 import { listFolderIfExists, type Runtime } from "../../runtime/index.ts";
@@ -26,7 +27,10 @@ export interface LogLocation {
 const artifacts = "workers-artifacts";
 /** File systems know no longer names. They would report an error, not a missing file. */
 const nameBytesMax = 255;
-/** The files that workers and daemons write as logs. Other files in the folder (pids, results, the user's own) are not served. */
+/**
+ * The files that workers and daemons write as logs.
+ * Other files in the folder (pids, results, the user's own) are not served.
+ */
 const workerLog = /^(?:worker\.log|events\.log|gc\.log|tuple-steps\.jsonl)(?:\.[\w.]+)?$/;
 const daemonLog = /^[\w-]+\.(?:log|out)(?:\.[\w.]+)?$/;
 
@@ -39,7 +43,10 @@ export class LogLocator {
     this.#folders = folders;
   }
 
-  /** Finds the log on this host, or on the first that has it. Null means that there is none, or the name cannot belong to a log. */
+  /**
+   * Finds the log on this host, or on the first that has it.
+   * Null means that there is none, or the name cannot belong to a log.
+   */
   async find(name: string, isDaemon: boolean, host: string | null): Promise<LogLocation | null> {
     const inside = isDaemon ? toDaemonPath(name) : toWorkerPath(name);
     if (inside === null) return null;

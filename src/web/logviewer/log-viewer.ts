@@ -1,7 +1,7 @@
 /**
- * Serves the paths of Storm's logviewer daemon: list, page, search, deep search, download. Storm answers with HTML. This answers with plain
- * text, since a log may contain anything and text cannot run in a browser. Source of paths and fields: LogviewerResource and its handlers,
- * Storm 2.8.
+ * Serves the paths of Storm's logviewer daemon: list, page, search, deep search, download. Storm answers with HTML.
+ * This answers with plain text, since a log may contain anything and text cannot run in a browser.
+ * Source of paths and fields: LogviewerResource and its handlers, Storm 2.8.
  */
 
 import { errorResponse, type HttpBytes, type HttpResponse } from "../../network/http/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Searches a log for a text from a position on, piece by piece, whatever its size. Offsets are bytes of the log's text. Matches carry as
- * much surrounding text as Storm's. Source: LogviewerLogSearchHandler of Storm 2.8.
+ * Searches a log for a text from a position on, piece by piece, whatever its size. Offsets are bytes of the log's text.
+ * Matches carry as much surrounding text as Storm's. Source: LogviewerLogSearchHandler of Storm 2.8.
  */
 import type { LogBytes } from "./log-bytes.ts";
 

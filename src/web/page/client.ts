@@ -46,7 +46,10 @@ export function useQuery<T>(path: string | null, everyMs: number): QueryResult<T
   return result.path === path ? result : { value: null, failure: null };
 }
 
-/** Returns the nodes that have a name. It asks again only when the cluster's hosts change, and keeps the array while it is the same. */
+/**
+ * Returns the nodes that have a name. It asks again only when the cluster's hosts change, and keeps the array
+ * while it is the same.
+ */
 export function useNodes({ snapshot: { nimbuses, supervisors }, isConnected }: LiveState): readonly UiNode[] {
   const [nodes, setNodes] = useState<readonly UiNode[]>([]);
   const hosts = [...new Set([...nimbuses, ...supervisors].map(({ host }) => host))].sort().join(" ");

@@ -240,7 +240,9 @@ const chineseEncodings: Readonly<Record<string, string>> = {
 
 export type MessageKey = TextKey<typeof texts>;
 export type Translate = Translator<typeof texts> & {
-  /** Such as `node2` or `node2:6700`, as `storm-lab ps` prints it. If no node has this host, the host itself is shown. */
+  /**
+   * Such as `node2` or `node2:6700`, as `storm-lab ps` prints it. If no node has this host, the host itself is shown.
+   */
   readonly formatAddress: (host: string, port?: number | null) => string;
 };
 

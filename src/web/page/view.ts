@@ -19,8 +19,8 @@ export function mount<P extends object>(drawn: ViewComponent<P>, props: P, key?:
 }
 
 /**
- * Draws a part again only if its properties have changed. They are compared by identity. Those that `data` names are compared by content,
- * since each answer brings new objects that are mostly equal.
+ * Draws a part again only if its properties have changed. They are compared by identity.
+ * Those that `data` names are compared by content, since each answer brings new objects that are mostly equal.
  */
 export function memo<P extends object>(drawn: ViewComponent<P>, data: readonly (keyof P)[] = []): ViewComponent<P> {
   class Memo extends Component<P> {
@@ -41,7 +41,8 @@ function isSame(before: unknown, now: unknown, byContent: boolean): boolean {
 }
 
 /**
- * Returns how many of the rows to draw. The number grows with each frame until all are there, so that a long list does not block a frame.
+ * Returns how many of the rows to draw. The number grows with each frame until all are there, so that a long list
+ * does not block a frame.
  */
 export function useGrowing(total: number): number {
   const [drawn, setDrawn] = useState(firstRows);

@@ -1,6 +1,6 @@
 /**
- * Decides who may change something. Each HTTP port has its own guard against foreign requests. If the daemon can be reached from other
- * machines, changes also need a token.
+ * Decides who may change something. Each HTTP port has its own guard against foreign requests.
+ * If the daemon can be reached from other machines, changes also need a token.
  */
 
 import { forbiddenResponse, type HttpResponse } from "../../network/http/index.ts";

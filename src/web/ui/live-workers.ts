@@ -1,6 +1,7 @@
 /**
- * Finds the live workers of a node in its storm.local.dir. A worker is alive if its process runs, if its last heartbeat is recent, or if it
- * is being launched. Source: WorkerLogs.getAliveIds of Storm 2.8, which uses only heartbeats. A paused worker sends none.
+ * Finds the live workers of a node in its storm.local.dir.
+ * A worker is alive if its process runs, if its last heartbeat is recent, or if it is being launched.
+ * Source: WorkerLogs.getAliveIds of Storm 2.8, which uses only heartbeats. A paused worker sends none.
  */
 
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
@@ -9,7 +10,8 @@ import { LocalState, localStateKeys } from "../../storm/cluster-state/index.ts";
 import type { LiveWorkers } from "../logviewer/index.ts";
 
 /**
- * `silentMs` is the age at which a heartbeat no longer counts: supervisor.worker.timeout.secs. Rejects if the workers cannot be found out.
+ * `silentMs` is the age at which a heartbeat no longer counts: supervisor.worker.timeout.secs.
+ * Rejects if the workers cannot be found out.
  */
 export async function findLiveWorkers(runtime: Runtime, localDir: string, silentMs: number): Promise<LiveWorkers> {
   const ids = new Set<string>();

@@ -1,6 +1,6 @@
 /**
- * Finds the log folders that this daemon serves and cleans: those of its own node, or of all current nodes of a cluster on this machine.
- * The folders also tell the names of these nodes.
+ * Finds the log folders that this daemon serves and cleans: those of its own node, or of all current nodes of a cluster
+ * on this machine. The folders also tell the names of these nodes.
  */
 import { listFolderIfExists, type Runtime, readTextIfExists } from "../../runtime/index.ts";
 import type { UiNode } from "../../storm/client/index.ts";
@@ -24,8 +24,8 @@ export function logFolders(runtime: Runtime, { clusterFolder, ownLogs }: UiSetti
 }
 
 /**
- * Returns the folders to clean. If a node's state folder is unknown, its logs are not cleaned, because nobody can tell which of its workers
- * are alive.
+ * Returns the folders to clean. If a node's state folder is unknown, its logs are not cleaned, because nobody can tell
+ * which of its workers are alive.
  */
 export async function listNodesToClean(runtime: Runtime, settings: UiSettings): Promise<CleanedNode[]> {
   const { clusterFolder, ownLogs, localDir, workerSilentMs } = settings;
@@ -39,7 +39,10 @@ export async function listNodesToClean(runtime: Runtime, settings: UiSettings): 
   });
 }
 
-/** Names the nodes that have a loopback address of their own. A real host keeps its name, and a shared address names no node. */
+/**
+ * Names the nodes that have a loopback address of their own.
+ * A real host keeps its name, and a shared address names no node.
+ */
 export async function listNodeNames(
   runtime: Runtime,
   { clusterFolder }: Pick<UiSettings, "clusterFolder">,

@@ -7,7 +7,10 @@ type Sessions = NonNullable<UiSessions["sessions"]>;
 
 const responseTimeoutMs = 2000;
 
-/** Returns null if no server tells them. `4lw.commands.whitelist` in zoo.cfg must permit it. `servers` is ZooKeeper's connect string. */
+/**
+ * Returns null if no server tells them. `4lw.commands.whitelist` in zoo.cfg must permit it.
+ * `servers` is ZooKeeper's connect string.
+ */
 export async function fetchSessions(runtime: Runtime, servers: string): Promise<Sessions | null> {
   const query = (host: ReturnType<typeof parseConnectString>[number], word: string) =>
     sendFourLetterWord(runtime, host, word, responseTimeoutMs).catch(() => "");
@@ -23,7 +26,10 @@ export async function fetchSessions(runtime: Runtime, servers: string): Promise<
   return answered.flatMap(({ server, cons }) => parseSessions(server, cons, ephemerals));
 }
 
-/** Reads the answer of `cons`, with one connection in each line. A connection without a session only asks a four-letter word. */
+/**
+ * Reads the answer of `cons`, with one connection in each line.
+ * A connection without a session only asks a four-letter word.
+ */
 export function parseSessions(
   server: string,
   cons: string,

@@ -11,8 +11,8 @@ const files: Readonly<Record<string, readonly [file: string, contentType: string
 };
 
 /**
- * The page may load nothing from elsewhere, may have no inline scripts, and may not be put into a frame. Source: Content Security Policy
- * Level 3.
+ * The page may load nothing from elsewhere, may have no inline scripts, and may not be put into a frame.
+ * Source: Content Security Policy Level 3.
  */
 const policy = [
   "default-src 'none'",

@@ -1,4 +1,7 @@
-/** Puts the trees of followed tuples together from the steps that the workers have written. Apart from the reading, this code is pure. */
+/**
+ * Puts the trees of followed tuples together from the steps that the workers have written.
+ * Apart from the reading, this code is pure.
+ */
 import type { UiTupleTree } from "../../storm/client/index.ts";
 import { parseTupleStep, type TupleStep, tupleStepsFile } from "../../storm/cluster-state/index.ts";
 import type { LogViewer } from "../logviewer/index.ts";

@@ -1,4 +1,7 @@
-/** Looks once a second for followed tuples of debugged topologies. It reports the newest one of each topology as an event. */
+/**
+ * Looks once a second for followed tuples of debugged topologies.
+ * It reports the newest one of each topology as an event.
+ */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { UiTupleTree } from "../../storm/client/index.ts";

@@ -1,6 +1,6 @@
 /**
- * The ui daemon. It serves the page, Storm's REST API from nimbus' answers, the event stream from ZooKeeper's data, and logs from folders.
- * It writes no data, so any number of these daemons may run.
+ * The ui daemon. It serves the page, Storm's REST API from nimbus' answers, the event stream from ZooKeeper's data,
+ * and logs from folders. It writes no data, so any number of these daemons may run.
  */
 
 import { type HttpHandler, serveHttp } from "../../network/http/index.ts";

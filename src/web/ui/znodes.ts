@@ -26,7 +26,10 @@ export class Znodes implements AsyncDisposable {
     this.#options = options;
   }
 
-  /** Returns null if there is no such node. Throws SL-ZK-PATH and the errors of a client. `watch` is called once, at the next change. */
+  /**
+   * Returns null if there is no such node. Throws SL-ZK-PATH and the errors of a client.
+   * `watch` is called once, at the next change.
+   */
   async read(path: string, watch?: () => void): Promise<UiZnode | null> {
     checkPath(path);
     this.#client ??= openZooKeeper(this.#runtime, this.#options);
@@ -53,7 +56,10 @@ export class Znodes implements AsyncDisposable {
     };
   }
 
-  /** Sends the node now and after each change, as events named `znode`. Null data means that it does not exist. Throws SL-ZK-PATH. */
+  /**
+   * Sends the node now and after each change, as events named `znode`. Null data means that it does not exist.
+   * Throws SL-ZK-PATH.
+   */
   streamChanges(path: string): HttpStream {
     checkPath(path);
     return {

@@ -1,6 +1,7 @@
 /**
- * A client that sees one node of the ensemble as its root, as `host:port/app` asks for: its `/config` is `/app/config` at the
- * servers. Paths change on their way to and from the session; nothing above it knows. Source: ZooKeeper's client, ConnectStringParser.
+ * A client that sees one node of the ensemble as its root, as `host:port/app` asks for: its `/config` is `/app/config`
+ * at the servers. Paths change on their way to and from the session; nothing above it knows.
+ * Source: ZooKeeper's client, ConnectStringParser.
  */
 import type { ClientRequest } from "../../platform/wire/zookeeper/index.ts";
 import { checkPath } from "./paths.ts";

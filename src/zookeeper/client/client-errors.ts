@@ -1,4 +1,7 @@
-/** Turns every error of a ZooKeeper client into a StormLabError: the protocol's error numbers, and the client's own errors. */
+/**
+ * Turns every error of a ZooKeeper client into a StormLabError:
+ * the protocol's error numbers, and the client's own errors.
+ */
 
 import {
   defineError,

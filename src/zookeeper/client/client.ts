@@ -1,9 +1,9 @@
 /**
  * The interface of the ZooKeeper client for daemons, tools and tests, whichever library speaks the protocol.
  *
- * It promises three things beyond the protocol. A request of a dead session is never carried out by another session (use
- * `ZooKeeperSession`). Watches that are set through the client outlive the session: they are set again in the next one, which also reports
- * changes made meanwhile. No wait is endless: every request ends with a result or one error.
+ * It promises three things beyond the protocol. A request of a dead session is never carried out by another session
+ * (use `ZooKeeperSession`). Watches that are set through the client outlive the session: they are set again in the next
+ * one, which also reports changes made meanwhile. No wait is endless: every request ends with a result or one error.
  */
 
 import type { ErrorCode } from "../../platform/base/index.ts";
@@ -31,7 +31,9 @@ export interface CreateOptions extends CallOptions {
   readonly mode?: CreateMode;
   /** Default: the client's ACL. */
   readonly acl?: readonly Acl[];
-  /** Only for the two TTL modes: a node without children may be deleted this many milliseconds after its last change. */
+  /**
+   * Only for the two TTL modes: a node without children may be deleted this many milliseconds after its last change.
+   */
   readonly ttlMs?: number;
 }
 
@@ -41,13 +43,15 @@ export interface CallOptions {
 }
 
 export interface ReadOptions extends CallOptions {
-  /** Called once, at the next change. Setting the same function again for the same node and kind of read has no effect. */
+  /**
+   * Called once, at the next change. Setting the same function again for the same node and kind of read has no effect.
+   */
   readonly watch?: WatchHandler;
 }
 
 /**
- * The types are ZooKeeper's. `None` means that anything may have changed, so read again. Persistent watches get it after each reconnection,
- * and all watches get it when the servers have lost their data.
+ * The types are ZooKeeper's. `None` means that anything may have changed, so read again.
+ * Persistent watches get it after each reconnection, and all watches get it when the servers have lost their data.
  */
 export interface WatchEvent {
   readonly type: "NodeCreated" | "NodeDeleted" | "NodeDataChanged" | "NodeChildrenChanged" | "None";
@@ -90,7 +94,10 @@ export type MultiOutcome =
 
 /** Where a call may return `null` or `false`, a missing node is an answer, not an error. */
 export interface ZooKeeperOperations {
-  /** Returns the path, with its number if it is sequential. Throws SL-ZK-NODE-EXISTS, and SL-ZK-NO-NODE when the parent is missing. */
+  /**
+   * Returns the path, with its number if it is sequential.
+   * Throws SL-ZK-NODE-EXISTS, and SL-ZK-NO-NODE when the parent is missing.
+   */
   create(path: string, data?: Uint8Array | null, options?: CreateOptions): Promise<string>;
   /** Also returns the new node's stat (ZooKeeper ≥ 3.5). */
   createWithStat(
@@ -121,7 +128,10 @@ export interface ZooKeeperOperations {
     handler: WatchHandler,
     options?: CallOptions,
   ): Promise<() => Promise<void>>;
-  /** Removes this client's watches on the node, by default of any type. Returns the types that there were. Throws SL-ZK-NO-WATCHER. */
+  /**
+   * Removes this client's watches on the node, by default of any type. Returns the types that there were.
+   * Throws SL-ZK-NO-WATCHER.
+   */
   removeWatches(path: string, options?: CallOptions & { readonly type?: WatcherType }): Promise<readonly WatchType[]>;
   whoAmI(options?: CallOptions): Promise<readonly Id[]>;
   /** Returns the ephemeral nodes of the current session below `prefix`. */
@@ -137,23 +147,24 @@ export interface ZooKeeperSession extends ZooKeeperOperations {
   /** Aborted when the session has ended: the servers said so, or they cannot have heard from it for its timeout. */
   readonly ended: AbortSignal;
   /**
-   * How many more ms the servers must keep the session, according to their answers; 0: unknown. A follower that has lost its leader goes on
-   * answering for up to syncLimit ticks. So a write that must never be done twice also needs a `check` in its multi.
+   * How many more ms the servers must keep the session, according to their answers; 0: unknown.
+   * A follower that has lost its leader goes on answering for up to syncLimit ticks.
+   * So a write that must never be done twice also needs a `check` in its multi.
    */
   assuredMs(): number;
 }
 
 /**
- * The names are Curator's. `suspended`: disconnected, but the session may be alive. `lost`: the session has ended, and another one is being
- * opened. `failed`: the credentials were refused, and the client has ended.
+ * The names are Curator's. `suspended`: disconnected, but the session may be alive. `lost`: the session has ended,
+ * and another one is being opened. `failed`: the credentials were refused, and the client has ended.
  */
 export type ConnectionState = "connected" | "suspended" | "reconnected" | "lost" | "failed" | "closed";
 
 /** Requests use the current session. Those that were not sent yet wait for the next one. */
 export interface ZooKeeperClient extends ZooKeeperOperations, AsyncDisposable {
   /**
-   * Returns the session once it is connected. Throws SL-ZK-ABORTED, SL-ZK-CLOSED, SL-ZK-AUTH-FAILED, and SL-ZK-UNREACHABLE after
-   * `connectionTimeoutMs`.
+   * Returns the session once it is connected. Throws SL-ZK-ABORTED, SL-ZK-CLOSED, SL-ZK-AUTH-FAILED,
+   * and SL-ZK-UNREACHABLE after `connectionTimeoutMs`.
    */
   session(options?: CallOptions): Promise<ZooKeeperSession>;
   /** The returned function removes the listener. */
@@ -165,7 +176,10 @@ export interface ZooKeeperClient extends ZooKeeperOperations, AsyncDisposable {
 }
 
 export interface ZooKeeperClientOptions {
-  /** The servers as `host:port,host:port…`. With `/app` at the end, `/app` is the client's root, as with every ZooKeeper client. */
+  /**
+   * The servers as `host:port,host:port…`. With `/app` at the end, `/app` is the client's root,
+   * as with every ZooKeeper client.
+   */
   readonly servers: string;
   /** The servers limit it to 2 to 20 ticks. Default 20,000. */
   readonly sessionTimeoutMs?: number;
@@ -175,8 +189,8 @@ export interface ZooKeeperClientOptions {
   /** How long a request waits for a connection before it fails with SL-ZK-UNREACHABLE. Default: the session timeout. */
   readonly connectionTimeoutMs?: number;
   /**
-   * True means that the first servers get only 700 ms to answer, as many as may be dead. It suits a command with few seconds. Default:
-   * false.
+   * True means that the first servers get only 700 ms to answer, as many as may be dead.
+   * It suits a command with few seconds. Default: false.
    */
   readonly skipsSlowServers?: boolean;
   /** The most requests that wait to be sent; further ones fail with SL-ZK-QUEUE-FULL. Default 10,000. */

@@ -2,8 +2,8 @@
 
 const minMs = 50;
 /**
- * Apache's client has no such limit. But an Apache ZooKeeper server that is still loading its data may keep a connection open and never
- * answer, since its close() needs the database that is not there yet.
+ * Apache's client has no such limit. But an Apache ZooKeeper server that is still loading its data may keep a
+ * connection open and never answer, since its close() needs the database that is not there yet.
  */
 const maxMs = 10_000;
 

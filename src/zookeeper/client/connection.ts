@@ -1,6 +1,7 @@
 /**
- * One TCP connection to a ZooKeeper server, from the handshake to its end. It sends requests without waiting for earlier answers, receives
- * replies in order and watch events, sends pings, and notices a silent server. It never reconnects.
+ * One TCP connection to a ZooKeeper server, from the handshake to its end.
+ * It sends requests without waiting for earlier answers, receives replies in order and watch events, sends pings,
+ * and notices a silent server. It never reconnects.
  */
 import { FrameDecoder, getErrorMessage } from "../../platform/base/index.ts";
 import {
@@ -34,8 +35,8 @@ export interface ConnectionOptions {
 
 export interface ConnectionHandlers {
   /**
-   * The server has answered the handshake that was sent at `handshakeAtMs` (monotonic). `timeoutMs` ≤ 0: the session has expired, and the
-   * server closes the connection.
+   * The server has answered the handshake that was sent at `handshakeAtMs` (monotonic).
+   * `timeoutMs` ≤ 0: the session has expired, and the server closes the connection.
    */
   onOpen(response: ConnectResponse, handshakeAtMs: number): void;
   /** Called after each answered request, before its `done`. */
@@ -82,7 +83,10 @@ export class Connection {
     );
   }
 
-  /** Call it only after `onOpen`. `header` is null when the connection was lost before the answer; after that, it answers at once. */
+  /**
+   * Call it only after `onOpen`. `header` is null when the connection was lost before the answer;
+   * after that, it answers at once.
+   */
   send<R extends ClientRequest>(
     request: R,
     done: (outcome: Outcome<R>, header: ReplyHeader | null) => void = () => {},
@@ -186,8 +190,8 @@ export class Connection {
   }
 
   /**
-   * Sends a ping after a sixth of the timeout without a request, and gives up the server after two thirds of silence. With a quarter
-   * between two requests, the second would confirm the first too late (see SessionLifetime).
+   * Sends a ping after a sixth of the timeout without a request, and gives up the server after two thirds of silence.
+   * With a quarter between two requests, the second would confirm the first too late (see SessionLifetime).
    */
   #checkSilence(timeoutMs: number): void {
     const nowMs = this.#runtime.clock.monotonicMs();

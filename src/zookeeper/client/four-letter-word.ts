@@ -10,8 +10,8 @@ import { formatHost, type Host } from "./connect-string.ts";
 const responseBytesMax = 16 * 1024 * 1024;
 
 /**
- * Returns the whole answer. Throws SL-ZK-UNREACHABLE when nobody listens, or when the answer is incomplete after `deadlineMs`, and
- * SL-NOT-ALLOWED when the server's cluster refuses this machine.
+ * Returns the whole answer. Throws SL-ZK-UNREACHABLE when nobody listens, or when the answer is incomplete after
+ * `deadlineMs`, and SL-NOT-ALLOWED when the server's cluster refuses this machine.
  */
 export async function sendFourLetterWord(
   runtime: Runtime,
@@ -60,7 +60,10 @@ export async function sendFourLetterWord(
   });
 }
 
-/** Asks all servers at the same time. Null stands for a server that does not answer. If none answers, it throws the first error. */
+/**
+ * Asks all servers at the same time. Null stands for a server that does not answer.
+ * If none answers, it throws the first error.
+ */
 export async function askEachServer(
   runtime: Runtime,
   hosts: readonly Host[],

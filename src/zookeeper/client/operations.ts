@@ -26,8 +26,8 @@ import type { Outcome } from "./session-adapter.ts";
 import type { WatchKind, WatchTable } from "./watch-table.ts";
 
 /**
- * Sends one request. Resolves with the server's answer, even an error; rejects when there is none. `received` runs as soon as the answer is
- * read, before any later event, so a watch that it sets misses nothing.
+ * Sends one request. Resolves with the server's answer, even an error; rejects when there is none.
+ * `received` runs as soon as the answer is read, before any later event, so a watch that it sets misses nothing.
  */
 export type Call = <R extends ClientRequest>(
   request: R,
@@ -35,7 +35,10 @@ export type Call = <R extends ClientRequest>(
   received?: (outcome: Outcome<R>) => void,
 ) => Promise<Outcome<R>>;
 
-/** `owner`: the session that the watches end with. Null means that the watches outlive sessions. `acl`: that of nodes made without one. */
+/**
+ * `owner`: the session that the watches end with. Null means that the watches outlive sessions.
+ * `acl`: that of nodes made without one.
+ */
 export function createOperations(
   call: Call,
   table: WatchTable,
@@ -185,7 +188,8 @@ async function addWatch(
   requireReply(outcome, "watch", path);
   return async () => {
     if (!table.remove(mode, path, handler)) return;
-    // Servers up to 3.8 have no type for persistent watches. `any` also removes this client's other watches on the path.
+    // Servers up to 3.8 have no type for persistent watches.
+    // `any` also removes this client's other watches on the path.
     const others = table.has(path);
     const removed = await call({ op: "removeWatches", path, type: "any" }, {});
     if (removed.error !== errorCode.noWatcher) requireReply(removed, "stop watching", path);

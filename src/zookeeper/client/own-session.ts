@@ -1,7 +1,7 @@
 /**
- * Daemons use this session adapter. It speaks ZooKeeper's client protocol of 3.8 over the Runtime's sockets, so it also runs in the
- * simulated world. It keeps one session over many connections: it tries the servers in turn, resumes the session, authenticates, and sets
- * the watches again.
+ * Daemons use this session adapter. It speaks ZooKeeper's client protocol of 3.8 over the Runtime's sockets,
+ * so it also runs in the simulated world. It keeps one session over many connections:
+ * it tries the servers in turn, resumes the session, authenticates, and sets the watches again.
  */
 
 import {
@@ -109,7 +109,8 @@ class OwnSession implements ProtocolSession {
         connectTimeoutMs,
         handshake: {
           protocolVersion: 0,
-          // A session that was given up only has to be closed. It may use a server that knows less than the client has seen.
+          // A session that was given up only has to be closed.
+          // It may use a server that knows less than the client has seen.
           lastZxidSeen: this.#closing ? 0 : this.#lastZxid,
           timeoutMs: this.#options.timeoutMs,
           sessionId: this.#sessionId,

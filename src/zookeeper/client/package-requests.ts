@@ -1,6 +1,6 @@
 /**
- * Sends requests through the package node-zookeeper-client, and turns its results into replies of the protocol. For requests that the
- * package lacks, the answer is "unimplemented".
+ * Sends requests through the package node-zookeeper-client, and turns its results into replies of the protocol.
+ * For requests that the package lacks, the answer is "unimplemented".
  */
 
 import {
@@ -51,7 +51,8 @@ export function sendThroughPackage(
       multi(client, request.operations, (error, results) => done(error ? toFailure(error) : toSuccess({ results })));
       return;
     case "sync":
-      // The package has no sync. A transaction that changes nothing also passes through the leader, which is all that sync needs.
+      // The package has no sync. A transaction that changes nothing also passes through the leader,
+      // which is all that sync needs.
       multi(client, [{ op: "check", path: "/", version: -1 }], (error) =>
         done(error ? toFailure(error) : toSuccess({ path: request.path })),
       );

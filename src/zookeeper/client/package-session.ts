@@ -1,7 +1,7 @@
 /**
- * A session adapter that uses the package node-zookeeper-client: the client protocol of 3.4, only on real sockets. The package itself
- * reconnects and sends watches again, but it does not notice a silent server. So this adapter sends a question at regular intervals, and
- * closes the connection when no answer comes. docs/decisions say when to use it.
+ * A session adapter that uses the package node-zookeeper-client: the client protocol of 3.4, only on real sockets.
+ * The package itself reconnects and sends watches again, but it does not notice a silent server. So this adapter sends
+ * a question at regular intervals, and closes the connection when no answer comes. docs/decisions say when to use it.
  */
 
 import { type ClientRequest, errorCode, eventType } from "../../platform/wire/zookeeper/index.ts";
@@ -165,8 +165,8 @@ class PackageSession implements ProtocolSession {
     this.#probes = this.#runtime.timers.every(Math.max(1, timeoutMs / 3), () => this.#probe());
     if (!this.#began) this.#armWatches();
     this.#began = true;
-    // The package does not tell when the handshake was sent. It was not before the end of the last connection, and the next question soon
-    // gives a better value.
+    // The package does not tell when the handshake was sent. It was not before the end of the last connection,
+    // and the next question soon gives a better value.
     this.#lifetime.onConnect(this.#disconnectedAtMs, timeoutMs);
     this.#listener?.onConfirm(this.#lifetime, 0);
     this.#probe();

@@ -1,4 +1,6 @@
-/** Sets, reads and deletes quotas. The protocol has no request for that: a client writes nodes below `/zookeeper/quota`. */
+/**
+ * Sets, reads and deletes quotas. The protocol has no request for that: a client writes nodes below `/zookeeper/quota`.
+ */
 import { type StormLabError, suggest } from "../../platform/base/index.ts";
 import {
   getLimitsPath,

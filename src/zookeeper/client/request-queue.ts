@@ -1,5 +1,6 @@
 /**
- * Requests that wait for a connection. Their number and their time are limited. They leave in order, or when their caller gives them up.
+ * Requests that wait for a connection. Their number and their time are limited.
+ * They leave in order, or when their caller gives them up.
  */
 
 import type { ClientRequest } from "../../platform/wire/zookeeper/index.ts";

@@ -1,7 +1,7 @@
 /**
- * The interface between the client and a library that speaks ZooKeeper: one session that reconnects until it is closed or has expired.
- * There are two implementations: storm-lab's own (own-session.ts) and the package node-zookeeper-client (package-session.ts). Fencing, new
- * sessions, queues and promises are built on top of it.
+ * The interface between the client and a library that speaks ZooKeeper: one session that reconnects until it
+ * is closed or has expired. There are two implementations: storm-lab's own (own-session.ts) and the package
+ * node-zookeeper-client (package-session.ts). Fencing, new sessions, queues and promises are built on top of it.
  */
 
 import type {

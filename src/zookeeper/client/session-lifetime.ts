@@ -1,11 +1,11 @@
 /**
  * Works out from the servers' answers how long a session is surely alive.
  *
- * The leader decides when a session expires. A follower answers by itself, and reports the session to the leader up to half a tick later.
- * If the follower dies before that, the leader never hears of it. So an answer counts only when a later request, sent at least a quarter of
- * the timeout after it, is answered on the same connection (the timeout is at least two ticks). When most of the timeout has passed
- * since the last such moment, an answer proves nothing, since the leader may already be closing the session. Then only a new connection
- * helps, which the leader confirms.
+ * The leader decides when a session expires. A follower answers by itself, and reports the session to the leader up
+ * to half a tick later. If the follower dies before that, the leader never hears of it. So an answer counts only when
+ * a later request, sent at least a quarter of the timeout after it, is answered on the same connection (the timeout
+ * is at least two ticks). When most of the timeout has passed since the last such moment, an answer proves nothing,
+ * since the leader may already be closing the session. Then only a new connection helps, which the leader confirms.
  */
 import type { Clock } from "../../runtime/index.ts";
 

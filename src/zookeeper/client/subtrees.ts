@@ -8,8 +8,8 @@ import { serverError, zkBadArgumentsError, zkNoNodeError } from "./client-errors
 const treeNodesMax = 1_000_000;
 
 /**
- * Returns the node and everything below it in zkCli's order: a node's children, and then what is below each of them. `options` are for
- * each list of children. Throws SL-ZK-NO-NODE.
+ * Returns the node and everything below it in zkCli's order: a node's children, and then what is below each of them.
+ * `options` are for each list of children. Throws SL-ZK-NO-NODE.
  */
 export async function listSubtree(
   client: ZooKeeperOperations,

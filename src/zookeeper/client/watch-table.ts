@@ -1,4 +1,7 @@
-/** Knows which handler waits for which change. The table belongs to the client, not to a connection, so watches outlive a session. */
+/**
+ * Knows which handler waits for which change. The table belongs to the client, not to a connection,
+ * so watches outlive a session.
+ */
 import {
   type ClientRequest,
   eventType,
@@ -18,7 +21,10 @@ export class WatchTable {
     persistentRecursive: new Map(),
   };
 
-  /** The same handler counts once for a path. `owner`: the session that the watch ends with. Null means that it outlives sessions. */
+  /**
+   * The same handler counts once for a path. `owner`: the session that the watch ends with.
+   * Null means that it outlives sessions.
+   */
   add(kind: WatchKind, path: string, handler: WatchHandler, owner: object | null): void {
     const handlers = this.#kinds[kind].get(path);
     if (handlers === undefined) this.#kinds[kind].set(path, new Map([[handler, owner]]));

@@ -1,6 +1,6 @@
 /**
- * The session loop. It opens a session, keeps requests while the session is disconnected, ends it when the servers must have given it up,
- * opens the next one, and sets the watches in it. It works with any `SessionAdapter`.
+ * The session loop. It opens a session, keeps requests while the session is disconnected, ends it when the servers must
+ * have given it up, opens the next one, and sets the watches in it. It works with any `SessionAdapter`.
  */
 
 import { type ClientRequest, errorCode, type WatcherEvent } from "../../platform/wire/zookeeper/index.ts";
@@ -197,7 +197,8 @@ class SessionLoop {
   #onConfirm(session: LiveSession, lifetime: SessionLifetime, zxid: number): void {
     session.confirm(lifetime);
     if (zxid <= 0) return;
-    // The server of a new session knows everything that was ever committed. If that is less than before, somebody has removed the data.
+    // The server of a new session knows everything that was ever committed.
+    // If that is less than before, somebody has removed the data.
     if (!session.zxidSeen && zxid < this.#lastZxid) this.#onHistoryLost(zxid);
     session.zxidSeen = true;
     this.#lastZxid = Math.max(this.#lastZxid, zxid);
@@ -225,8 +226,8 @@ class SessionLoop {
       this.#open();
       return;
     }
-    // The old ephemeral nodes should not stay longer than necessary beside new ones. If no server can be asked to close the session, none
-    // can open another.
+    // The old ephemeral nodes should not stay longer than necessary beside new ones.
+    // If no server can be asked to close the session, none can open another.
     void session.protocol?.close(givenUpDeadlineMs).then(() => this.#open());
   }
 

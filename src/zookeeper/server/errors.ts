@@ -111,7 +111,10 @@ const zkNoSnapshotError = defineError({
   exitCode: exitCodes.refused,
 });
 
-/** ZooKeeper 3.4 writes no snapshot at its start, so its folders are often like this. Source: ZOOKEEPER-3056, and a run of 3.4.14. */
+/**
+ * ZooKeeper 3.4 writes no snapshot at its start, so its folders are often like this.
+ * Source: ZOOKEEPER-3056, and a run of 3.4.14.
+ */
 export function noSnapshotError(dataDir: string, start: LogStart): StormLabError {
   const origin = {
     en: "ZooKeeper 3.4 writes no snapshot at its start; with later versions, somebody has removed the snapshots",

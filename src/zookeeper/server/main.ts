@@ -1,6 +1,6 @@
 /**
- * Runs one server from its configuration to its end: database, client port, role, purge, admin port. The quorum's code is loaded only when
- * zoo.cfg describes an ensemble.
+ * Runs one server from its configuration to its end: database, client port, role, purge, admin port.
+ * The quorum's code is loaded only when zoo.cfg describes an ensemble.
  */
 
 import { servePages } from "../../network/http/index.ts";
@@ -108,9 +108,9 @@ async function unreadableConfigError(runtime: Runtime, path: string, error: unkn
 }
 
 /**
- * Resolves when a standalone server answers clients, or when a member of an ensemble looks for its leader. It opens ports before it touches
- * folders, so a second server that was started by mistake ends before it can change the first one's files. `signal` stops the server,
- * also while it starts.
+ * Resolves when a standalone server answers clients, or when a member of an ensemble looks for its leader.
+ * It opens ports before it touches folders, so a second server that was started by mistake ends before it can change
+ * the first one's files. `signal` stops the server, also while it starts.
  */
 export function startServer(runtime: Runtime, config: ZooConfig, signal?: AbortSignal): Promise<RunningServer> {
   const scope = new Scope(runtime, signal);
@@ -191,7 +191,8 @@ function describeEnsemble(config: ZooConfig, serverId: number, membership: strin
 }
 
 /**
- * Opens the ports for clients, metrics and administration, and returns the last one. It only tests the election port, which the peer opens.
+ * Opens the ports for clients, metrics and administration, and returns the last one.
+ * It only tests the election port, which the peer opens.
  */
 async function openPorts(
   runtime: Runtime,

@@ -1,14 +1,14 @@
 /**
  * Defines what differs between standalone, leader, follower and observer, and what a role may ask of its server.
  *
- * A `ZooKeeperServer` owns the client port, the connections, the watches and the `Database`. It answers reads itself. Requests of one
- * connection are answered in order: a read waits for an unfinished write before it, but other connections do not. Everything that needs
- * agreement goes to the current role:
+ * A `ZooKeeperServer` owns the client port, the connections, the watches and the `Database`. It answers reads itself.
+ * Requests of one connection are answered in order: a read waits for an unfinished write before it,
+ * but other connections do not. Everything that needs agreement goes to the current role:
  *   standalone  prepare → append → sync → commit                              (standalone.ts, 100 lines: read it first)
  *   leader      prepare → append + PROPOSAL → own sync + ACKs → COMMIT → commit (quorum/)
  *   learner     REQUEST to the leader; PROPOSAL → append → sync → ACK; COMMIT → commit (quorum/)
- * `Preparer` (preparer.ts) is the pure half of "prepare": it turns a request into a `Proposal`, and records open changes like
- * PrepRequestProcessor. Standalone servers and leaders have one each.
+ * `Preparer` (preparer.ts) is the pure half of "prepare": it turns a request into a `Proposal`,
+ * and records open changes like PrepRequestProcessor. Standalone servers and leaders have one each.
  *
  * Without a role (LOOKING), no client is served: connections are closed at once, and four-letter words say so.
  */
@@ -20,19 +20,24 @@ export type ServerMode = "standalone" | "leader" | "follower" | "observer" | "re
 export interface Role {
   readonly mode: ServerMode;
   /**
-   * Takes a write, sync, createSession or closeSession of this server's clients. The role answers exactly once, in the order of one
-   * session's requests. It calls `host.commit(proposal, request)`, also for refused requests, which are proposals of type error. Or it
-   * calls `host.answer(request, error)`, for a sync or a refusal without a transaction. A role that ends may never answer; `host` then
-   * closes the connections.
+   * Takes a write, sync, createSession or closeSession of this server's clients.
+   * The role answers exactly once, in the order of one session's requests. It calls `host.commit(proposal, request)`,
+   * also for refused requests, which are proposals of type error. Or it calls `host.answer(request, error)`, for a sync
+   * or a refusal without a transaction. A role that ends may never answer; `host` then closes the connections.
    */
   submit(request: ServerRequest): void;
   /** Call it when a session's client gives a sign of life. Returns false when this session is not open (any more). */
   touch(sessionId: SessionId, timeoutMs: number): boolean;
   /** Returns an id for a new session. The session becomes global when its createSession request is submitted. */
   createSessionId(): SessionId;
-  /** A client has come back with its session and the right password. Is the session still open, and owned by `owner` from now on? */
+  /**
+   * A client has come back with its session and the right password.
+   * Is the session still open, and owned by `owner` from now on?
+   */
   revalidate(sessionId: SessionId, timeoutMs: number, owner: object, done: (valid: boolean) => void): void;
-  /** The number of requests that wait for agreement, for `mntr`. Above globalOutstandingLimit the server stops reading. */
+  /**
+   * The number of requests that wait for agreement, for `mntr`. Above globalOutstandingLimit the server stops reading.
+   */
   readonly outstandingCount: number;
   /** The sessions that this role watches, with the time until each may expire (dump, mntr); none on learners. */
   listSessionDeadlines(): Iterable<{ readonly sessionId: SessionId; readonly inMs: number }>;
@@ -71,14 +76,17 @@ export interface RoleHost {
   /** Closes every client connection, so that the clients look for another server. The database stays open. */
   stopServing(reason: string): void;
   /**
-   * Applies a committed transaction to the database (in the order of zxids), sends watch events, and then answers `request` if its client
-   * is here. A closeSession also closes that session's connection, wherever the request came from.
+   * Applies a committed transaction to the database (in the order of zxids), sends watch events,
+   * and then answers `request` if its client is here. A closeSession also closes that session's connection,
+   * wherever the request came from.
    */
   commit(proposal: Proposal, request: ServerRequest | null): void;
   /** Answers a request that needs no transaction (sync), or refuses one with an `errorCode`. */
   respond(request: ServerRequest, error: number): void;
   /** A session has expired, and is being closed. */
   onSessionExpired(sessionId: SessionId, timeoutMs: number): void;
-  /** The disk has failed, or an invariant is broken: logs it, closes everything, and ends the process with this error. */
+  /**
+   * The disk has failed, or an invariant is broken: logs it, closes everything, and ends the process with this error.
+   */
   fail(error: unknown): void;
 }

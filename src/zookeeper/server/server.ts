@@ -1,4 +1,7 @@
-/** A ZooKeeper server as its clients see it. Requests that need agreement go to the current role (role.ts). Nothing waits for the disk. */
+/**
+ * A ZooKeeper server as its clients see it. Requests that need agreement go to the current role (role.ts).
+ * Nothing waits for the disk.
+ */
 import { getErrorMessage, isSameSecret } from "../../platform/base/index.ts";
 import {
   type ConnectRequest,

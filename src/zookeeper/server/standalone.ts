@@ -1,6 +1,6 @@
 /**
- * The role of a standalone server: prepare → append → one fsync for everything that has collected → commit. Source: ZooKeeperServer's chain
- * Prep → Sync → Final of 3.8.
+ * The role of a standalone server: prepare → append → one fsync for everything that has collected → commit.
+ * Source: ZooKeeperServer's chain Prep → Sync → Final of 3.8.
  */
 
 import { JuteReader, opCode, type Proposal, type SessionId } from "../../platform/wire/zookeeper/index.ts";

@@ -60,7 +60,10 @@ export function createRealHarness(options: { readonly name?: string; readonly li
   };
 }
 
-/** Makes the same side with gates in its network, through which a cluster on one machine gets its faults. None of them is closed. */
+/**
+ * Makes the same side with gates in its network, through which a cluster on one machine gets its faults.
+ * None of them is closed.
+ */
 export function withFaultGates(side: RuntimeHarness): RuntimeHarness {
   return {
     name: `${side.name}, gated`,

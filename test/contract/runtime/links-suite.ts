@@ -1,4 +1,7 @@
-/** The contract of message links. It runs here for the simulated ones, and for ZeroMQ's in the tests of the transport module. */
+/**
+ * The contract of message links. It runs here for the simulated ones, and for ZeroMQ's in the tests of
+ * the transport module.
+ */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

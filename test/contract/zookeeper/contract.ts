@@ -1,6 +1,7 @@
 /**
- * The contract of a ZooKeeper, as rules that run against any server and through any adapter of the client. Apache ZooKeeper passes every
- * rule (test/interop/zookeeper), so the rules are true. storm-lab's server must pass the same ones.
+ * The contract of a ZooKeeper, as rules that run against any server and through any adapter of the client.
+ * Apache ZooKeeper passes every rule (test/interop/zookeeper), so the rules are true.
+ * storm-lab's server must pass the same ones.
  */
 import { after, before, describe, test } from "node:test";
 import type { SessionAdapter } from "../../../src/zookeeper/client/session-adapter.ts";
@@ -24,7 +25,10 @@ export interface ContractEnsemble {
 
 export interface Rule {
   readonly name: string;
-  /** True: the rule needs operations or session handling that are newer than ZooKeeper 3.4. The adapter for the npm package skips it. */
+  /**
+   * True: the rule needs operations or session handling that are newer than ZooKeeper 3.4.
+   * The adapter for the npm package skips it.
+   */
   readonly needs38?: boolean;
   run(world: World): Promise<void>;
 }

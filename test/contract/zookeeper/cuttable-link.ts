@@ -1,4 +1,6 @@
-/** A TCP relay that can be cut and stalled. With it, a rule keeps one client away from servers that others still reach. */
+/**
+ * A TCP relay that can be cut and stalled. With it, a rule keeps one client away from servers that others still reach.
+ */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 

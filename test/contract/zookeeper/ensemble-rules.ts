@@ -1,4 +1,7 @@
-/** The rules for three servers: all show the same data, a majority goes on, sessions move, and nothing acknowledged is lost. */
+/**
+ * The rules for three servers: all show the same data, a majority goes on, sessions move,
+ * and nothing acknowledged is lost.
+ */
 import assert from "node:assert/strict";
 import { sendFourLetterWord, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { eventually, timeouts } from "../../kit/index.ts";

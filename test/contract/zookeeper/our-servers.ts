@@ -1,4 +1,7 @@
-/** Starts storm-lab's servers as real processes for the contract. scripts/interop/apache-zookeeper.ts does the same for Apache's. */
+/**
+ * Starts storm-lab's servers as real processes for the contract.
+ * scripts/interop/apache-zookeeper.ts does the same for Apache's.
+ */
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "../../../src/platform/base/paths.ts";

@@ -1,4 +1,6 @@
-/** The rules for the client protocol itself: error numbers, zxids, special xids, handshakes, and what a server refuses. */
+/**
+ * The rules for the client protocol itself: error numbers, zxids, special xids, handshakes, and what a server refuses.
+ */
 import assert from "node:assert/strict";
 import { connect } from "node:net";
 import type { Acl } from "../../../src/platform/wire/zookeeper/index.ts";
@@ -344,7 +346,10 @@ export const wireRules: readonly Rule[] = [
   },
 ];
 
-/** Sends raw bytes to the first server. Returns its answer when `expectedBytes` bytes have come, or when it has closed the connection. */
+/**
+ * Sends raw bytes to the first server. Returns its answer when `expectedBytes` bytes have come,
+ * or when it has closed the connection.
+ */
 function exchange(world: World, bytes: Buffer, expectedBytes: number): Promise<Buffer> {
   const { promise, resolve } = Promise.withResolvers<Buffer>();
   const socket = connect({ host: "127.0.0.1", port: world.ensemble.servers[0]?.clientPort ?? 0 });

@@ -1,4 +1,7 @@
-/** What a rule works with: clients, raw connections, a cuttable link, and paths of its own. All are closed when the rule ends. */
+/**
+ * What a rule works with: clients, raw connections, a cuttable link, and paths of its own.
+ * All are closed when the rule ends.
+ */
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import type { WatchEvent } from "../../../src/zookeeper/client/client.ts";
 import type { SessionAdapter } from "../../../src/zookeeper/client/session-adapter.ts";

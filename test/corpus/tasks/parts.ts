@@ -1,4 +1,7 @@
-/** The parts of the correct topologies in this folder. `../mutants.ts` plants its mistakes by the forms that they all use. */
+/**
+ * The parts of the correct topologies in this folder.
+ * `../mutants.ts` plants its mistakes by the forms that they all use.
+ */
 import {
   BaseRichBolt,
   BaseRichSpout,

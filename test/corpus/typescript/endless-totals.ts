@@ -1,4 +1,7 @@
-/** Adds a replayed order again. The spout never ends and is never killed, so only a kill between a checkpoint and its acks shows that. */
+/**
+ * Adds a replayed order again. The spout never ends and is never killed, so only a kill between a checkpoint and
+ * its acks shows that.
+ */
 // check: holds at-least-once
 import { defineTopology, OrderSpout, UniqueTotals, withCheckpoints } from "./parts.ts";
 

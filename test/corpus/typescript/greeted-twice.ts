@@ -1,4 +1,6 @@
-/** Greets each customer once, but is grouped by product. The bolt before it adds a UUID, and has no part in the mistake. */
+/**
+ * Greets each customer once, but is grouped by product. The bolt before it adds a UUID, and has no part in the mistake.
+ */
 // check: fails key-split in greet
 import { randomUUID } from "node:crypto";
 import { BaseStatefulBolt, type Conf, type KeyValueState, type OutputCollector, type Tuple } from "storm-lab";

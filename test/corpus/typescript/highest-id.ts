@@ -1,4 +1,6 @@
-/** Takes each id below the highest one for a duplicate. So its result depends on the order, and no replay has an effect. */
+/**
+ * Takes each id below the highest one for a duplicate. So its result depends on the order, and no replay has an effect.
+ */
 // check: fails replay-ignored in totals
 import type { Tuple } from "storm-lab";
 import { defineTopology, OrderSpout, orders, readOrder, UniqueTotals, withCheckpoints } from "./parts.ts";

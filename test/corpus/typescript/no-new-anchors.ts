@@ -1,4 +1,6 @@
-/** Anchors each sum only to the new tuples of a window by time. A window without new tuples gives a sum without anchors. */
+/**
+ * Anchors each sum only to the new tuples of a window by time. A window without new tuples gives a sum without anchors.
+ */
 // check: fails unanchored-emit in sum
 import {
   BaseWindowedBolt,

@@ -1,4 +1,7 @@
-/** Anchors the sum of a batch only to its last tuple. If the sum is lost, a total is too small although a tuple was replayed. */
+/**
+ * Anchors the sum of a batch only to its last tuple.
+ * If the sum is lost, a total is too small although a tuple was replayed.
+ */
 // check: fails unanchored-emit in batch
 import type { Tuple } from "storm-lab";
 import { createBolt, defineTopology, OrderSpout, orders, readOrder, UniqueTotals, withCheckpoints } from "./parts.ts";

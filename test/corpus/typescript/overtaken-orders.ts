@@ -1,4 +1,7 @@
-/** A rule for two orders in a row, behind tasks that shuffle the orders of a customer. It has its last amounts only in memory. */
+/**
+ * A rule for two orders in a row, behind tasks that shuffle the orders of a customer.
+ * It has its last amounts only in memory.
+ */
 // check: fails order-changed in lookup, state-in-memory in rise
 import { setTimeout as sleep } from "node:timers/promises";
 import { createBolt, defineTopology, OrderSpout, orders, print, readOrder } from "./parts.ts";

@@ -1,4 +1,7 @@
-/** The spout waits half a minute before a replay, and gives each emit a new UUID. So the bolt cannot know a replay by it. */
+/**
+ * The spout waits half a minute before a replay, and gives each emit a new UUID.
+ * So the bolt cannot know a replay by it.
+ */
 // check: holds at-least-once
 import { randomUUID } from "node:crypto";
 import { BaseRichSpout, type Conf, type OutputFieldsDeclarer, type SpoutOutputCollector } from "storm-lab";

@@ -1,4 +1,7 @@
-/** The last bolt prints what another bolt has put into a variable of the module. The tuples are right, and only its lines are wrong. */
+/**
+ * The last bolt prints what another bolt has put into a variable of the module.
+ * The tuples are right, and only its lines are wrong.
+ */
 // check: fails shared-variable in print
 import { createBolt, defineTopology, OrderSpout, readOrder } from "./parts.ts";
 

@@ -1,4 +1,7 @@
-/** Puts each customer's orders only when the customer is new, and publishes nothing. So a kill takes entries, and lowers no number. */
+/**
+ * Puts each customer's orders only when the customer is new, and publishes nothing.
+ * So a kill takes entries, and lowers no number.
+ */
 // check: fails state-not-put in index
 import { BaseStatefulBolt, type Conf, type KeyValueState, type OutputCollector, type Tuple } from "storm-lab";
 import { defineTopology, OrderSpout, orders, readOrder, withCheckpoints } from "./parts.ts";

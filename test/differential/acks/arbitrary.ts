@@ -4,7 +4,9 @@ import { awkwardValue, randomFloat } from "../arbitrary-values.ts";
 import type { AcksDescription, Action, Grouping, Input, Subject, Target } from "./description.ts";
 import { hasFixedOrder, type Subscriber } from "./races.ts";
 
-/** `reader` chooses among the tasks that read the direct stream. Null: a plain emit, which is a mistake on that stream. */
+/**
+ * `reader` chooses among the tasks that read the direct stream. Null: a plain emit, which is a mistake on that stream.
+ */
 interface LooseTarget {
   readonly stream: Target["stream"];
   readonly reader: number | null;

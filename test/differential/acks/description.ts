@@ -1,10 +1,12 @@
 /**
- * Describes a topology of plain spouts and bolts, whose acks, fails and anchors follow scripts. Each component declares the streams
- * `default`, `side` and `direct`; the last one is direct. Each stream has the fields `id`, `rows`, `turn` and `key`.
+ * Describes a topology of plain spouts and bolts, whose acks, fails and anchors follow scripts.
+ * Each component declares the streams `default`, `side` and `direct`; the last one is direct.
+ * Each stream has the fields `id`, `rows`, `turn` and `key`.
  *
  * - `id` is the tuple's path from its row, such as `s0.2/b1.0`.
  * - `rows` names the rows to whose trees the tuple belongs, with spaces between them.
- * - `turn` is the number of its row. It chooses a bolt's script, so a script does not depend on which task gets the tuple.
+ * - `turn` is the number of its row. It chooses a bolt's script, so a script does not depend on which
+ *   task gets the tuple.
  * - `key` is the row's value.
  */
 import type { EncodedValue } from "../values.ts";

@@ -1,4 +1,6 @@
-/** Says what Storm determines of a run: which tuples each bolt gets, at which task, and how each row ends at its spout. */
+/**
+ * Says what Storm determines of a run: which tuples each bolt gets, at which task, and how each row ends at its spout.
+ */
 import type { Json, Observations } from "../suite.ts";
 import { formatValue } from "../values.ts";
 import type { AcksDescription, AcksResult, Execution } from "./description.ts";

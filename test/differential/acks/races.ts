@@ -1,7 +1,7 @@
 /**
- * Finds the trees whose end a race decides. The acker expects one ack or fail for each tuple of a tree. It does not expect a second one,
- * nor one for a tuple that was anchored after its anchor's ack. Such a message keeps the tree from completing only if it overtakes an
- * expected one.
+ * Finds the trees whose end a race decides. The acker expects one ack or fail for each tuple of a tree.
+ * It does not expect a second one, nor one for a tuple that was anchored after its anchor's ack.
+ * Such a message keeps the tree from completing only if it overtakes an expected one.
  */
 import type { AcksDescription, BoltDescription, Execution, Input } from "./description.ts";
 

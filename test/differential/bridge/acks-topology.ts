@@ -1,10 +1,12 @@
 /**
- * Makes a description of the suite `acks` into a topology whose tasks share no memory, and find out by tuples when the run is over.
+ * Makes a description of the suite `acks` into a topology whose tasks share no memory, and find out by tuples
+ * when the run is over.
  *
- * - A spout emits `end` behind its rows. A bolt passes it on, anchored, when each task before it has sent one. Tuples and acks keep their
- *   order, so the ack of `end` is a spout's last callback.
- * - The spout then reports, and emits `reported`. A bolt that has this of all spouts reports, too. Trees do not time out here, so it fails
- *   the tracked tuples that its script has left open. Storm must let go of all others without its help.
+ * - A spout emits `end` behind its rows. A bolt passes it on, anchored, when each task before it has sent one.
+ *   Tuples and acks keep their order, so the ack of `end` is a spout's last callback.
+ * - The spout then reports, and emits `reported`. A bolt that has this of all spouts reports, too.
+ *   Trees do not time out here, so it fails the tracked tuples that its script has left open.
+ *   Storm must let go of all others without its help.
  */
 import { type OutputFieldsDeclarer, TopologyBuilder, type Tuple } from "storm-lab";
 import { createLog, type Environment, RowSpout, ScriptedBolt, subscribe } from "../acks/components.ts";

@@ -1,4 +1,7 @@
-/** Runs topologies in TypeScript on the oracle's Apache Storm, with two workers. Each task is the built `storm-lab component`. */
+/**
+ * Runs topologies in TypeScript on the oracle's Apache Storm, with two workers.
+ * Each task is the built `storm-lab component`.
+ */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { build } from "esbuild";
@@ -22,7 +25,9 @@ interface BridgeResult {
 /** A module of this folder exports it as `createTopology`. The argument is plain JSON. */
 type CreateTopology = (argument: unknown) => { readonly topology: StormTopology; readonly conf: Conf };
 
-/** How many topologies the oracle runs at once. Each starts about eight processes, and more would only wait for a core. */
+/**
+ * How many topologies the oracle runs at once. Each starts about eight processes, and more would only wait for a core.
+ */
 export const bridgeRuns = 4;
 
 const bridgeConf: Conf = {
@@ -59,7 +64,10 @@ export class Bridge implements AsyncDisposable {
     this.#create = create;
   }
 
-  /** Returns the tasks' reports. Rejects if a component fails, if the run does not end, or if Storm still holds a tuple then. */
+  /**
+   * Returns the tasks' reports. Rejects if a component fails, if the run does not end, or if Storm
+   * still holds a tuple then.
+   */
   async run(argument: unknown): Promise<unknown[]> {
     const { topology, conf } = this.#create(argument);
     const { description } = topology;

@@ -1,4 +1,7 @@
-/** A spout and a bolt, for what is too slow or too large to be generated: waits beyond Storm's timeouts, many tuples, and Python. */
+/**
+ * A spout and a bolt, for what is too slow or too large to be generated: waits beyond Storm's timeouts,
+ * many tuples, and Python.
+ */
 import {
   BaseRichBolt,
   BaseRichSpout,

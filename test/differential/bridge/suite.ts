@@ -41,7 +41,10 @@ function isLateFail(mismatch: AcksMismatch): boolean {
   );
 }
 
-/** On storm-lab, an anchor that was acked already keeps its tree open. Storm has not seen that anchor, and has acked the tree. */
+/**
+ * On storm-lab, an anchor that was acked already keeps its tree open.
+ * Storm has not seen that anchor, and has acked the tree.
+ */
 function isLateAnchor(mismatch: AcksMismatch): boolean {
   return String(mismatch.storm) === "ack" && mismatch.stormLab === undefined && hasHistory(mismatch, /ack.*emit/);
 }

@@ -1,4 +1,6 @@
-/** Generates descriptions. fast-check draws numbers, and these choose among the streams and fields that exist by then. */
+/**
+ * Generates descriptions. fast-check draws numbers, and these choose among the streams and fields that exist by then.
+ */
 import fc from "fast-check";
 import { StormLabError } from "../../../src/platform/base/index.ts";
 import { awkwardValue } from "../arbitrary-values.ts";

@@ -108,13 +108,15 @@ export type StateOperation = { readonly input: number } & (
 );
 
 /**
- * `count` and `sum` are Trident's own. `least` and `strict-least` find the smallest weight, and their zero is null. In Java only `least`
- * takes a null.
+ * `count` and `sum` are Trident's own. `least` and `strict-least` find the smallest weight, and their zero is null.
+ * In Java only `least` takes a null.
  */
 type CombinerKind = "count" | "sum" | "least" | "strict-least";
 /** `total` adds the weights. `checksum` depends on their order. */
 type ReducerKind = "total" | "checksum";
-/** `echo` emits each odd weight at once, and the number of tuples at the end. `sequence` emits the list of the weights. */
+/**
+ * `echo` emits each odd weight at once, and the number of tuples at the end. `sequence` emits the list of the weights.
+ */
 type AggregatorKind = "echo" | "sequence" | "silent";
 
 export interface Aggregation {
@@ -153,7 +155,10 @@ export function findOrigin(operations: readonly Operation[], index: number): num
   return operation.type === "repartition" ? findOrigin(operations, operation.input) : index;
 }
 
-/** True: the operation may make the bolt before it wait for the commit. A `persistentAggregate` always begins a bolt of its own. */
+/**
+ * True: the operation may make the bolt before it wait for the commit.
+ * A `persistentAggregate` always begins a bolt of its own.
+ */
 export function delaysItsInput({ type }: Operation): boolean {
   return type === "partitionPersist" || type === "stateQuery" || type === "window";
 }

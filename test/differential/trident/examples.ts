@@ -1,4 +1,6 @@
-/** The hand-written descriptions of Trident topologies. An operation names its input by that one's index in the list. */
+/**
+ * The hand-written descriptions of Trident topologies. An operation names its input by that one's index in the list.
+ */
 import { awkwardValues } from "../arbitrary-values.ts";
 import type { EncodedValue } from "../values.ts";
 import type { Aggregation, Operation, Row, Spout, TridentDescription } from "./description.ts";

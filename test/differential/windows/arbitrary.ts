@@ -1,4 +1,7 @@
-/** Generates descriptions of windows and joins. Times are small numbers, so that rows often meet each other and the edges of windows. */
+/**
+ * Generates descriptions of windows and joins.
+ * Times are small numbers, so that rows often meet each other and the edges of windows.
+ */
 import fc from "fast-check";
 import { awkwardValue } from "../arbitrary-values.ts";
 import type { EncodedValue } from "../values.ts";
@@ -6,7 +9,10 @@ import type { EventTime, Extent, InputName, Join, JoinClause, Row, WindowsDescri
 
 type Shape = Pick<WindowsDescription, "length" | "slide" | "eventTime">;
 
-/** Storm also looks for expired tuples after each 100 tuples and watermarks. The model does not, so a description stays below that. */
+/**
+ * Storm also looks for expired tuples after each 100 tuples and watermarks.
+ * The model does not, so a description stays below that.
+ */
 const rowsMax = 24;
 /** More than the longest lag and the longest slide together. */
 const lastStepMs = 60;

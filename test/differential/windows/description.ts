@@ -3,7 +3,10 @@ import type { EncodedValue } from "../values.ts";
 
 export type InputName = "a" | "b" | "c";
 
-/** A window's length or slide. Only windows by event time have milliseconds, since the time of arrival is not the same twice. */
+/**
+ * A window's length or slide. Only windows by event time have milliseconds, since the time of arrival
+ * is not the same twice.
+ */
 export type Extent = { readonly count: number } | { readonly ms: number };
 
 export interface Row {

@@ -1,6 +1,7 @@
 /**
- * Predicts the result of a description. Each allowed difference is one switch here: with none it predicts storm-lab, and with all of them
- * Apache Storm. The differences act on each other, so this is the only way to accept them and nothing else. It shares no code with src.
+ * Predicts the result of a description. Each allowed difference is one switch here:
+ * with none it predicts storm-lab, and with all of them Apache Storm. The differences act on each other,
+ * so this is the only way to accept them and nothing else. It shares no code with src.
  */
 import { getFailedName, getRowName, type WindowsDescription, type WindowsResult } from "./description.ts";
 import { predictJoin } from "./join-model.ts";

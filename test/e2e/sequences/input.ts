@@ -27,8 +27,9 @@ export class Input {
   }
 
   /**
-   * Appends a round, and returns the state once no line is pending. Trident commits in order, so the last round proves that. A bolt
-   * needs the spout's position as well. An ending worker may take the round with it, so further ones follow.
+   * Appends a round, and returns the state once no line is pending.
+   * Trident commits in order, so the last round proves that. A bolt needs the spout's position as well.
+   * An ending worker may take the round with it, so further ones follow.
    */
   async readState(needsPosition: boolean, timeoutMs: number): Promise<Counted> {
     this.appendRound();

@@ -17,7 +17,10 @@ export interface SequenceSite extends AsyncDisposable {
 
 type Settings = Readonly<Record<string, unknown>>;
 
-/** Many clusters share the machine. A timeout that ran out for that reason alone would replay lines, or end a state in memory. */
+/**
+ * Many clusters share the machine. A timeout that ran out for that reason alone would replay lines,
+ * or end a state in memory.
+ */
 const messageTimeoutSecs = Math.ceil(timeouts.reaction / 1000);
 
 /** A block stays with this process, so the next sequence takes it again. */

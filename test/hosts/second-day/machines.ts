@@ -8,7 +8,10 @@ export interface Machines<Name extends string> extends AsyncDisposable {
   readonly shared: string;
   /** Runs storm-lab, which must succeed, and returns its output. */
   run(...args: string[]): Promise<string>;
-  /** `index`: the machine from 0, if the outage concerns any one. Returns what the caller must check once tuples flow again. */
+  /**
+   * `index`: the machine from 0, if the outage concerns any one.
+   * Returns what the caller must check once tuples flow again.
+   */
   cause(name: Name, index: number): Promise<() => Promise<void>>;
 }
 

@@ -1,4 +1,7 @@
-/** Counts the words of a growing file into a SQLite state. Each checkpoint also writes a task's counts to `totals-INDEX` for the test. */
+/**
+ * Counts the words of a growing file into a SQLite state.
+ * Each checkpoint also writes a task's counts to `totals-INDEX` for the test.
+ */
 import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {

@@ -1,6 +1,6 @@
 /**
- * A stateful word count in TypeScript and a word count in Java run on three machines, through outages in a seeded order. Each round has
- * every kind of outage once. STORM_LAB_SEEDS sets the rounds.
+ * A stateful word count in TypeScript and a word count in Java run on three machines, through outages in a
+ * seeded order. Each round has every kind of outage once. STORM_LAB_SEEDS sets the rounds.
  */
 import assert from "node:assert/strict";
 import { chmod, mkdir } from "node:fs/promises";
@@ -48,7 +48,10 @@ export function describeSecondDay<Name extends string>(
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  /** Waits until no total is below the truth, Java acks again, and all workers run. `status` may not be green while nothing flows. */
+  /**
+   * Waits until no total is below the truth, Java acks again, and all workers run.
+   * `status` may not be green while nothing flows.
+   */
   async function waitUntilCounted(): Promise<void> {
     await acked.poll();
     const target = acked.sentences.size + 2 * javaPerSecond;

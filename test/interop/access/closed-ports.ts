@@ -33,7 +33,10 @@ export async function startTopologies({ run }: ClosedCluster): Promise<void> {
   await run("submit", join(repositoryRoot, "labs/06-drpc/solution/exclamation.ts"), "exclamation");
 }
 
-/** Returns every socket of the three nodes that another machine can reach, from their kernels, as soon as all workers listen. */
+/**
+ * Returns every socket of the three nodes that another machine can reach, from their kernels,
+ * as soon as all workers listen.
+ */
 export function listOpenSockets({ run }: ClosedCluster): Promise<OpenSocket[]> {
   const list = async (): Promise<OpenSocket[] | undefined> => {
     const workers = (JSON.parse(await run("ps", "-o", "json")) as Row[]).filter(({ role }) => role === "worker");
@@ -56,7 +59,9 @@ export function listOpenSockets({ run }: ClosedCluster): Promise<OpenSocket[]> {
   return eventually(list, timeouts.largeCluster, "all workers to listen");
 }
 
-/** The ports whose protocols can carry a reason, and the services that the reasons name. Null: the port has no service. */
+/**
+ * The ports whose protocols can carry a reason, and the services that the reasons name. Null: the port has no service.
+ */
 const explained = new Map<number, string | null>([
   [2181, "zookeeper"],
   [6627, "nimbus"],
@@ -69,7 +74,10 @@ const explained = new Map<number, string | null>([
   ...[7001, 7002, 7003, 7010, 7020].map((port) => [port, "metrics"] as const),
 ]);
 
-/** Each socket closes the connection, after nothing but a reason, and the doctor lists each. `getAddress` gives a node's address. */
+/**
+ * Each socket closes the connection, after nothing but a reason, and the doctor lists each.
+ * `getAddress` gives a node's address.
+ */
 export async function assertRefused(
   cluster: ClosedCluster,
   sockets: readonly OpenSocket[],

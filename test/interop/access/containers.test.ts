@@ -1,4 +1,7 @@
-/** A cluster in containers refuses another address of its network on every port. Apache's clients reach it through the published ports. */
+/**
+ * A cluster in containers refuses another address of its network on every port.
+ * Apache's clients reach it through the published ports.
+ */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { hostname } from "node:os";

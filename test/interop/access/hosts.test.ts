@@ -1,4 +1,7 @@
-/** A cluster on three hosts refuses this machine on every port, over IPv4 and IPv6. Once it is allowed, Apache's own clients work. */
+/**
+ * A cluster on three hosts refuses this machine on every port, over IPv4 and IPv6.
+ * Once it is allowed, Apache's own clients work.
+ */
 import assert from "node:assert/strict";
 import { delimiter, join } from "node:path";
 import { after, before, describe, it } from "node:test";

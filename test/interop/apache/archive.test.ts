@@ -1,4 +1,7 @@
-/** Tests Apache's archives in all their forms: with and without checksum files, complete or damaged, from a folder or a server. */
+/**
+ * Tests Apache's archives in all their forms: with and without checksum files, complete or damaged,
+ * from a folder or a server.
+ */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { appendFile, cp, mkdir, readdir, readFile, rm, truncate, writeFile } from "node:fs/promises";
@@ -16,7 +19,9 @@ const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: 
 
 describe("an Apache release archive", { skip: interopSkipped }, () => {
   let directory: TemporaryDirectory;
-  /** The folder has the structure of Apache's own server: the project's keys are in the parent folder of its releases. */
+  /**
+   * The folder has the structure of Apache's own server: the project's keys are in the parent folder of its releases.
+   */
   let release: string;
   before(async () => {
     directory = await createTemporaryDirectory();

@@ -60,7 +60,8 @@ describe("the Java programs of the book", { skip: interopSkipped }, () => {
         ),
       );
     const expected = readOutputs("chapters").flatMap(({ output }) => output.split("\n"));
-    // Only a run in TypeScript knows that its input has ended, and evaluates the window that is still open. Chapter 4 says so.
+    // Only a run in TypeScript knows that its input has ended, and evaluates the window that is still open.
+    // Chapter 4 says so.
     assert.deepEqual(printed.sort(), expected.filter((line) => line !== "[27]").sort());
   });
 

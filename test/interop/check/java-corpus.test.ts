@@ -1,6 +1,6 @@
 /**
- * Checks topologies of test/corpus/java on real workers. `npm run soak -- check-java` sets STORM_LAB_WHOLE_CORPUS, and checks all, both in
- * warm and in new processes. STORM_LAB_CORPUS is a pattern that selects some of them.
+ * Checks topologies of test/corpus/java on real workers. `npm run soak -- check-java` sets STORM_LAB_WHOLE_CORPUS,
+ * and checks all, both in warm and in new processes. STORM_LAB_CORPUS is a pattern that selects some of them.
  */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";

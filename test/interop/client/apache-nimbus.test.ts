@@ -1,4 +1,7 @@
-/** Tests storm-lab's client and topologies with Apache Storm's nimbus, which decodes them with its own classes and returns them. */
+/**
+ * Tests storm-lab's client and topologies with Apache Storm's nimbus, which decodes them with its own
+ * classes and returns them.
+ */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";

@@ -1,4 +1,7 @@
-/** `storm-lab blobstore` and Storm 2.8.3's `storm blobstore` read what the other has written, on one nimbus of either engine. */
+/**
+ * `storm-lab blobstore` and Storm 2.8.3's `storm blobstore` read what the other has written,
+ * on one nimbus of either engine.
+ */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { startProcess, startStormLab, type TemporaryDirectory, timeouts } from "../../kit/index.ts";

@@ -1,4 +1,6 @@
-/** Runs Storm's own `storm blobstore` and ours against our nimbus. `apache-nimbus.test.ts` does the same with Apache's. */
+/**
+ * Runs Storm's own `storm blobstore` and ours against our nimbus. `apache-nimbus.test.ts` does the same with Apache's.
+ */
 import { test } from "node:test";
 import { prepareApacheStorm } from "../../../scripts/interop/apache-storm.ts";
 import { NimbusProcess } from "../../e2e/nimbus-process.ts";

@@ -1,4 +1,7 @@
-/** Runs Java programs that fail, or that print their result only at the end. The user's own first error must be the one that is shown. */
+/**
+ * Runs Java programs that fail, or that print their result only at the end.
+ * The user's own first error must be the one that is shown.
+ */
 import assert from "node:assert/strict";
 import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** Tests what a newcomer with Java types first: `storm-lab new java`, Maven, and `storm-lab local` in Apache Storm's own local mode. */
+/**
+ * Tests what a newcomer with Java types first: `storm-lab new java`, Maven, and `storm-lab local` in Apache
+ * Storm's own local mode.
+ */
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";

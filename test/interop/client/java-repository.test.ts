@@ -1,4 +1,7 @@
-/** Runs programs from a repository in the shapes that the web has: chapters, Storm 0.x, libraries that are gone or not named. */
+/**
+ * Runs programs from a repository in the shapes that the web has:
+ * chapters, Storm 0.x, libraries that are gone or not named.
+ */
 import assert from "node:assert/strict";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";

@@ -1,4 +1,6 @@
-/** Compiles source files as they are pasted from a blog about Storm 1, with the real javac, and runs one in local mode. */
+/**
+ * Compiles source files as they are pasted from a blog about Storm 1, with the real javac, and runs one in local mode.
+ */
 import assert from "node:assert/strict";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";

@@ -5,7 +5,10 @@ import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
-/** Java 17 removes the files of `deleteOnExit` in reverse order. So the launcher's file is gone long before Java has ended. */
+/**
+ * Java 17 removes the files of `deleteOnExit` in reverse order.
+ * So the launcher's file is gone long before Java has ended.
+ */
 const program = `public class SlowExit {
     public static void main(String[] args) throws Exception {
         if (args.length > 0) return;

@@ -1,4 +1,7 @@
-/** Runs the same TypeScript on storm-lab and, through the bridge, on Apache Storm. test/differential/README.md explains it. */
+/**
+ * Runs the same TypeScript on storm-lab and, through the bridge, on Apache Storm.
+ * test/differential/README.md explains it.
+ */
 import assert from "node:assert/strict";
 import { after, before, describe, it, type TestContext } from "node:test";
 import type { AcksDescription, AcksResult } from "../../differential/acks/description.ts";
@@ -15,7 +18,10 @@ import { interopSkipped } from "../interop.ts";
 /** A topology costs seconds of processor time here, so the soak has fewer seeds than for Java. */
 const seedsMax = 500;
 
-/** Each batch of seeds has a Storm of its own. So one that ends its process does not take the outcomes of the others with it. */
+/**
+ * Each batch of seeds has a Storm of its own.
+ * So one that ends its process does not take the outcomes of the others with it.
+ */
 const batchSize = 50;
 const [firstBatch = [], ...furtherBatches] = Map.groupBy(generateBridgeSeeds(), (_, index) =>
   Math.floor(index / batchSize),

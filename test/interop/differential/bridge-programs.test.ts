@@ -1,4 +1,7 @@
-/** Programs that are correct on storm-lab and in Java run through the bridge, too. After each, Storm's workers must hold no tuple. */
+/**
+ * Programs that are correct on storm-lab and in Java run through the bridge, too.
+ * After each, Storm's workers must hold no tuple.
+ */
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import fc from "fast-check";

@@ -1,6 +1,6 @@
 /**
- * Answers the functions `exclamation` and `unique-words` of a DRPC server on this machine. The first argument is the server's invocations
- * port.
+ * Answers the functions `exclamation` and `unique-words` of a DRPC server on this machine.
+ * The first argument is the server's invocations port.
  */
 import {
   BaseBasicBolt,

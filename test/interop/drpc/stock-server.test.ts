@@ -1,6 +1,6 @@
 /**
- * Runs storm-lab's DRPC topology with Apache Storm's own server. That server cannot push calls, so the topology fetches them, like Storm's
- * spout.
+ * Runs storm-lab's DRPC topology with Apache Storm's own server.
+ * That server cannot push calls, so the topology fetches them, like Storm's spout.
  */
 import assert from "node:assert/strict";
 import { join } from "node:path";

@@ -1,5 +1,6 @@
 /**
- * Runs Apache's own programs on hosts that have only Java. This machine downloads the programs, and gives each host what its daemons need.
+ * Runs Apache's own programs on hosts that have only Java.
+ * This machine downloads the programs, and gives each host what its daemons need.
  */
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";

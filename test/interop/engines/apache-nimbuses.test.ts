@@ -1,6 +1,6 @@
 /**
- * Runs two nimbuses of Apache Storm, each on its own host. The leader is killed with kill -9, and the other one must have all that it
- * needs.
+ * Runs two nimbuses of Apache Storm, each on its own host.
+ * The leader is killed with kill -9, and the other one must have all that it needs.
  */
 import assert from "node:assert/strict";
 import { join } from "node:path";

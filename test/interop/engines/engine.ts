@@ -7,19 +7,25 @@ import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes
 import { eventually, type RunningProcess, timeouts } from "../../kit/index.ts";
 import { shareStorm } from "../shared-storm.ts";
 
-/** Lines of a cluster.yaml. Many Java processes run on a small machine, so they start quickly instead of running fast. */
+/**
+ * Lines of a cluster.yaml. Many Java processes run on a small machine, so they start quickly instead of running fast.
+ */
 export const quickJava = Object.entries({
   ...smallWorkers,
   "nimbus.childopts": smallWorkers["worker.childopts"],
   "supervisor.childopts": smallWorkers["worker.childopts"],
-  // These periods are those of a classroom, also where the timeouts are Storm's. Workers would write their results only once a minute.
+  // These periods are those of a classroom, also where the timeouts are Storm's.
+  // Workers would write their results only once a minute.
   "nimbus.monitor.freq.secs": 1,
   "supervisor.monitor.frequency.secs": 1,
   "executor.metrics.frequency.secs": 2,
   "task.refresh.poll.secs": 2,
 }).reduce((lines, [key, value]) => `${lines}  ${key}: ${value}\n`, "storm:\n");
 
-/** Apache's programs are large, so these hosts do not renew their SSH keys after each megabyte. The tests of test/hosts cover that. */
+/**
+ * Apache's programs are large, so these hosts do not renew their SSH keys after each megabyte.
+ * The tests of test/hosts cover that.
+ */
 export const quickHosts = { setUp: "sed -i /^RekeyLimit/d /run/sshd_config" };
 
 export interface Listed {
@@ -43,7 +49,10 @@ export class Engine {
     this.isApacheStorm = isApacheStorm;
   }
 
-  /** `plan` is the text of the cluster.yaml. `getsStorm`: storm-lab downloads Apache Storm, and makes its own archive of the classes. */
+  /**
+   * `plan` is the text of the cluster.yaml. `getsStorm`: storm-lab downloads Apache Storm, and makes its own
+   * archive of the classes.
+   */
   static async start(plan: string, { getsStorm = false } = {}): Promise<Engine> {
     const lab = await createClusterHome();
     lab.useStartScript();

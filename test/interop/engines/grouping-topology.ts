@@ -1,4 +1,7 @@
-/** Sends fruits, as in lab 3, through the groupings that the lab does not use. `--with FEATURE` adds one that not every engine has. */
+/**
+ * Sends fruits, as in lab 3, through the groupings that the lab does not use.
+ * `--with FEATURE` adds one that not every engine has.
+ */
 import { parseArgs } from "node:util";
 import {
   BaseBasicBolt,

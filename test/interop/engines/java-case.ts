@@ -1,4 +1,7 @@
-/** Runs a Java word count on storm-lab's own cluster: it counts each word once, lets no stranger count along, and survives kill -9. */
+/**
+ * Runs a Java word count on storm-lab's own cluster: it counts each word once, lets no stranger count along,
+ * and survives kill -9.
+ */
 import assert from "node:assert/strict";
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";

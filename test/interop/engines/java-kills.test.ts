@@ -1,4 +1,7 @@
-/** Kills workers, supervisors and nimbus under a tracked word count in Java. STORM_LAB_CLUSTER_KILL_SECONDS sets the length. */
+/**
+ * Kills workers, supervisors and nimbus under a tracked word count in Java.
+ * STORM_LAB_CLUSTER_KILL_SECONDS sets the length.
+ */
 
 import { test } from "node:test";
 import { assertAcksUnderKills } from "../../e2e/cluster-kills.ts";

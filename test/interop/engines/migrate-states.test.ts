@@ -1,4 +1,7 @@
-/** Moves word counts with their states to Apache Storm and back, and with a savepoint into a real Redis. Each total must stay exact. */
+/**
+ * Moves word counts with their states to Apache Storm and back, and with a savepoint into a real Redis.
+ * Each total must stay exact.
+ */
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { test } from "node:test";

@@ -1,4 +1,7 @@
-/** Runs mixed.java on storm-lab's own cluster: it gets all that Storm gives a Java topology, and every command works on it. */
+/**
+ * Runs mixed.java on storm-lab's own cluster: it gets all that Storm gives a Java topology,
+ * and every command works on it.
+ */
 import assert from "node:assert/strict";
 import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";

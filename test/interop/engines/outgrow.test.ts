@@ -1,6 +1,6 @@
 /**
- * Three word counts on three hosts move to Apache Storm with a real Redis, lose workers and a host there, and come back. With
- * STORM_LAB_EVERY_STEP=1, both migrations are interrupted at each step, and each topology loses a worker.
+ * Three word counts on three hosts move to Apache Storm with a real Redis, lose workers and a host there, and come
+ * back. With STORM_LAB_EVERY_STEP=1, both migrations are interrupted at each step, and each topology loses a worker.
  */
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";

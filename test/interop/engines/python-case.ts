@@ -32,7 +32,10 @@ interface Life {
   readonly counts: Map<string, number>;
 }
 
-/** Waits until this number of processes has split sentences, and the last one has split enough for a report of each word. */
+/**
+ * Waits until this number of processes has split sentences, and the last one has split enough for a
+ * report of each word.
+ */
 async function waitForCounts(logs: RunningProcess, processes: number): Promise<Life[]> {
   let lives: Life[] = [];
   const isReported = () => {

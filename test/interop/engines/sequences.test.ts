@@ -1,6 +1,6 @@
 /**
- * The total stays right through drawn sequences of commands, with a real Redis: on processes, in containers, and through Apache Storm.
- * STORM_LAB_SEQUENCES selects seeds, or repeats a sequence that has failed (docs/hacking.md).
+ * The total stays right through drawn sequences of commands, with a real Redis: on processes, in containers,
+ * and through Apache Storm. STORM_LAB_SEQUENCES selects seeds, or repeats a sequence that has failed (docs/hacking.md).
  */
 import { test } from "node:test";
 import { testSequences } from "../../e2e/sequences/test-sequences.ts";

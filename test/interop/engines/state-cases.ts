@@ -1,4 +1,7 @@
-/** Checks what a state depends on: keys reach their tasks unchanged, sources go on where they were, and Trident counts exactly once. */
+/**
+ * Checks what a state depends on: keys reach their tasks unchanged, sources go on where they were,
+ * and Trident counts exactly once.
+ */
 import assert from "node:assert/strict";
 import { appendFile, mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -74,7 +77,10 @@ export async function checkEventTime(engine: Engine): Promise<void> {
   await engine.killTopologies("event-time");
 }
 
-/** Returns the counts of "a" and of all words, when they have reached those of so many `rounds`. A call fails while a worker is away. */
+/**
+ * Returns the counts of "a" and of all words, when they have reached those of so many `rounds`.
+ * A call fails while a worker is away.
+ */
 function waitForCounts({ lab }: Engine, rounds: number): Promise<readonly number[]> {
   const call = async () => {
     await using child = lab.start(["drpc", "call", "counts", "a", "--timeout", "10"]);

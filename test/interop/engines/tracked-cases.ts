@@ -1,6 +1,6 @@
 /**
- * Runs a tracked word count through kill -9 and a rebalance, and kills it with a wait time. All sentences must be acked, and all words
- * counted.
+ * Runs a tracked word count through kill -9 and a rebalance, and kills it with a wait time.
+ * All sentences must be acked, and all words counted.
  */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -62,7 +62,10 @@ export async function checkEndsAfterWait(engine: Engine): Promise<void> {
   assert.ok(account.sentences > 3 * afterwards);
 }
 
-/** Returns the id of the process that runs the first spout's task: its worker, or a process of its own. Undefined: none runs it now. */
+/**
+ * Returns the id of the process that runs the first spout's task: its worker, or a process of its own.
+ * Undefined: none runs it now.
+ */
 function findSpoutPid(folder: string): number | undefined {
   const lives = readFileSync(join(folder, "emits-0"), "utf8").match(/^open \d+ \d+$/gm) ?? [];
   const pid = Number(lives.at(-1)?.split(" ")[2]);

@@ -1,4 +1,7 @@
-/** Counts the words of `FOLDER/words.txt` in each kind of state and in windows. The DRPC function "counts" returns the four numbers. */
+/**
+ * Counts the words of `FOLDER/words.txt` in each kind of state and in windows.
+ * The DRPC function "counts" returns the four numbers.
+ */
 import { Config, type TopologyDefinition } from "storm-lab";
 import {
   ChangelogMapStateFactory,

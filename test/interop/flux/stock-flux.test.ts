@@ -1,4 +1,7 @@
-/** Lets Apache Storm's Flux and storm-lab read the same files. Both must make the same topology, or both must refuse the file. */
+/**
+ * Lets Apache Storm's Flux and storm-lab read the same files.
+ * Both must make the same topology, or both must refuse the file.
+ */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -58,7 +61,9 @@ function toPrinted({ inputs, streams, parallelism_hint, json_conf }: ComponentCo
   };
 }
 
-/** In Storm a custom grouping is a Java object. Storm also lists resources twice, the second time in a map of their own. */
+/**
+ * In Storm a custom grouping is a Java object. Storm also lists resources twice, the second time in a map of their own.
+ */
 function toComparable(topology: Printed): unknown {
   const text = JSON.stringify(topology).replaceAll("CUSTOM_SERIALIZED", "CUSTOM_OBJECT");
   return JSON.parse(text, (key, value: unknown) => (key === "topology.component.resources.map" ? undefined : value));

@@ -1,4 +1,7 @@
-/** Runs a real broker of Kafka, alone or with others on a ZooKeeper, with its data in a folder. Tests kill it and start it again. */
+/**
+ * Runs a real broker of Kafka, alone or with others on a ZooKeeper, with its data in a folder.
+ * Tests kill it and start it again.
+ */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fetchKafka } from "../../../scripts/interop/apache-kafka-jars.ts";
@@ -36,7 +39,10 @@ offsets.topic.replication.factor=1`);
     return broker.#startOrKill();
   }
 
-  /** Starts one of two brokers that keep their metadata in ZooKeeper. Kafka 4 cannot, so it is the version of `--with kafka`. */
+  /**
+   * Starts one of two brokers that keep their metadata in ZooKeeper.
+   * Kafka 4 cannot, so it is the version of `--with kafka`.
+   */
   static async startOnZooKeeper(folder: string, id: number, connectString: string): Promise<KafkaBroker> {
     const broker = new KafkaBroker(folder, join(await fetchKafka(), "lib", "*"), await findFreePort());
     await broker.#writeConfig(`

@@ -1,4 +1,7 @@
-/** What the tests of Kafka do beside the spout: they create topics, send records, and collect what a spout emits and reports. */
+/**
+ * What the tests of Kafka do beside the spout: they create topics, send records, and collect what a
+ * spout emits and reports.
+ */
 import { Admin, Producer, stringSerializers } from "@platformatic/kafka";
 import {
   type KafkaTridentSpoutConfig,

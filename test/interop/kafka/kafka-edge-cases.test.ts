@@ -1,4 +1,7 @@
-/** Connectors beside transactions, other consumers, missing topics and deleted records: Kafka 4.4.0, @platformatic/kafka 2.15.0. */
+/**
+ * Connectors beside transactions, other consumers, missing topics and deleted records:
+ * Kafka 4.4.0, @platformatic/kafka 2.15.0.
+ */
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { Consumer } from "@platformatic/kafka";
@@ -23,7 +26,9 @@ import {
 const resources = new AsyncDisposableStack();
 let servers = "";
 
-/** Creates a topic with these values in its partitions. Returns the config of a spout whose group has the topic's name. */
+/**
+ * Creates a topic with these values in its partitions. Returns the config of a spout whose group has the topic's name.
+ */
 async function createTopic(topic: string, ...partitions: (readonly string[])[]): Promise<KafkaSpoutConfig> {
   await withAdmin(servers, (admin) =>
     admin.createTopics({ topics: [topic], partitions: partitions.length, replicas: 1 }),
@@ -187,7 +192,8 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
   const topology = builder.createTopology();`);
   });
 
-  // The spout emits no time. Whoever adds one must take maxTimestamp for such a batch: the package adds a delta to firstTimestamp.
+  // The spout emits no time. Whoever adds one must take maxTimestamp for such a batch:
+  // the package adds a delta to firstTimestamp.
   it("finds the broker's time of a topic with LogAppendTime only in a batch's maxTimestamp", async () => {
     const configs = [{ name: "message.timestamp.type", value: "LogAppendTime" }];
     await withAdmin(servers, (admin) => admin.createTopics({ topics: ["timed"], partitions: 1, replicas: 1, configs }));

@@ -30,7 +30,8 @@ class WordsTopic {
 
   /** Sends numbered values from `from` on, in each of Kafka's compression formats. */
   async send(topic: string, from: number, count: number): Promise<void> {
-    // A new partition refuses records for a moment. A plain producer then sends all records again, also those that were taken.
+    // A new partition refuses records for a moment.
+    // A plain producer then sends all records again, also those that were taken.
     const producer = new Producer({ ...this.#client, serializers: stringSerializers, idempotent: true });
     const values = Array.from({ length: count }, (_, index) => String(from + index));
     for (const [index, compression] of compressions.entries()) {

@@ -1,4 +1,7 @@
-/** Takes a bundle to a student whose Maven reaches no repository. The student does a lab in Java there, and builds a project. */
+/**
+ * Takes a bundle to a student whose Maven reaches no repository.
+ * The student does a lab in Java there, and builds a project.
+ */
 import assert from "node:assert/strict";
 import { cp, mkdir, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";

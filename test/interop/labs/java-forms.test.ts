@@ -1,4 +1,7 @@
-/** Compiles each lab in Java: with Storm's jars and the pinned libraries, as storm-lab does, and from its pom.xml, as an editor does. */
+/**
+ * Compiles each lab in Java: with Storm's jars and the pinned libraries, as storm-lab does,
+ * and from its pom.xml, as an editor does.
+ */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";

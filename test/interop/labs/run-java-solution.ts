@@ -44,7 +44,9 @@ export async function assertEventuallyEqual(read: () => unknown, expected: unkno
   }
 }
 
-/** The files are read directly, since a command for each look would keep a core busy. A worker may move to another port. */
+/**
+ * The files are read directly, since a command for each look would keep a core busy. A worker may move to another port.
+ */
 function readLogs(home: string, topology: string): string {
   const files = globSync(`clusters/*/*/logs/workers-artifacts/${topology}-*/*/worker.log`, { cwd: home });
   const lines = files.flatMap((file) => readFileSync(join(home, file), "utf8").split(/\r?\n/));

@@ -1,4 +1,7 @@
-/** Says how the results of the labs' solutions are compared. A program without an entry must publish the same as with `storm-lab local`. */
+/**
+ * Says how the results of the labs' solutions are compared.
+ * A program without an entry must publish the same as with `storm-lab local`.
+ */
 
 export type Values = Readonly<Record<string, unknown>>;
 

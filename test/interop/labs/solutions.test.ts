@@ -20,7 +20,10 @@ interface Program {
   readonly files: ReadonlyMap<string, Uint8Array>;
 }
 
-/** A result may pass the right value on its way to a wrong one. So it must stay for longer than a worker takes to report. */
+/**
+ * A result may pass the right value on its way to a wrong one.
+ * So it must stay for longer than a worker takes to report.
+ */
 const steadyMs = 3000;
 /** Some results name tasks. Their ids follow those of the ackers, and `local` has only one. */
 const oneAcker = ["-c", "topology.acker.executors=1"];

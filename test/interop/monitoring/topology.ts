@@ -1,4 +1,7 @@
-/** A word count that never ends, and a function. The bolt fails each word `bad`, and never acks `lost`, which slows the spout down. */
+/**
+ * A word count that never ends, and a function. The bolt fails each word `bad`, and never acks `lost`,
+ * which slows the spout down.
+ */
 import {
   BaseBasicBolt,
   BaseRichBolt,

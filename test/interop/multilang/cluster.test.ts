@@ -1,4 +1,6 @@
-/** Runs other people's components on a cluster. Their processes are killed, and streamparse submits its own topology. */
+/**
+ * Runs other people's components on a cluster. Their processes are killed, and streamparse submits its own topology.
+ */
 import assert from "node:assert/strict";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";

@@ -1,4 +1,6 @@
-/** Runs other people's spouts and bolts in storm-lab's workers: one word count for each adapter, all in its language. */
+/**
+ * Runs other people's spouts and bolts in storm-lab's workers: one word count for each adapter, all in its language.
+ */
 import assert from "node:assert/strict";
 import { cp } from "node:fs/promises";
 import { join } from "node:path";

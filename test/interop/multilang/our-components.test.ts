@@ -1,6 +1,7 @@
 /**
- * Runs storm-lab's topologies on an Apache Storm where no storm-lab is installed. storm-lab's command line submits them, and Storm's
- * supervisor and worker run them. Their ShellSpouts and ShellBolts start the storm-lab program that was sent along for each task.
+ * Runs storm-lab's topologies on an Apache Storm where no storm-lab is installed.
+ * storm-lab's command line submits them, and Storm's supervisor and worker run them.
+ * Their ShellSpouts and ShellBolts start the storm-lab program that was sent along for each task.
  */
 import assert from "node:assert/strict";
 import { existsSync, globSync, readFileSync } from "node:fs";
@@ -30,7 +31,9 @@ const functions = join(repositoryRoot, "labs", "06-drpc", "solution");
 const reach = { "http://baidu.com": "8340", "http://storm.apache.org": "19870", "no address": "0" };
 const allFeatures = join(repositoryRoot, "test", "interop", "apache-features", "topology.ts");
 
-/** What the topology of all features notes when they work. For the other features, the worker's log and nimbus show it. */
+/**
+ * What the topology of all features notes when they work. For the other features, the worker's log and nimbus show it.
+ */
 const noted = [
   ...["shuffle", "fields", "all", "global", "none", "localOrShuffle"].map((grouping) => `groupings ${grouping}`),
   ...["partialKey first", "direct numbers", "direct doer", "tracking ack", "tracking fail", "ticks tick", "hooks emit"],

@@ -1,4 +1,7 @@
-/** The recorded word count of test/kit, whose sentences are split by other people's programs in turn, one for each adapter. */
+/**
+ * The recorded word count of test/kit, whose sentences are split by other people's programs in turn,
+ * one for each adapter.
+ */
 import { mkdirSync } from "node:fs";
 import { parseArgs } from "node:util";
 import {

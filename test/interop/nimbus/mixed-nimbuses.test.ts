@@ -1,6 +1,6 @@
 /**
- * Runs storm-lab's nimbus and Apache Storm's in one cluster. They wait in one queue for the leadership, copy each other's code, and take
- * over from each other.
+ * Runs storm-lab's nimbus and Apache Storm's in one cluster.
+ * They wait in one queue for the leadership, copy each other's code, and take over from each other.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,4 +1,6 @@
-/** Runs Storm's own command classes with storm-lab's nimbus, and reads the data that it stores with Storm's own classes. */
+/**
+ * Runs Storm's own command classes with storm-lab's nimbus, and reads the data that it stores with Storm's own classes.
+ */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -27,7 +27,8 @@ it("a cluster's services are shown, killed, started with their data, and removed
   await writeFile(lab.directory.join("reader.mjs"), reader);
   assert.match(await lab.run(["submit", "reader.mjs", "--sql", "shop.sql"], exitCodes.usage), /up --with mysql/);
 
-  // A run's broker is a guest in the cluster's ZooKeeper. The topic of a killed run must not reach the cluster's own broker.
+  // A run's broker is a guest in the cluster's ZooKeeper.
+  // The topic of a killed run must not reach the cluster's own broker.
   await using dev = lab.start(["dev", "topology.mjs", "--with", "kafka"]);
   await dev.waitForLine(/it has run/, timeouts.cluster);
   await lab.run(["kafka", "send", "guest", "lines.txt"]);

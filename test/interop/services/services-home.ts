@@ -16,7 +16,10 @@ import {
   waitForOutput,
 } from "../../kit/index.ts";
 
-/** `start`, `run` and the methods that call them work in the namespace. It has only loopback, so nothing can be downloaded there. */
+/**
+ * `start`, `run` and the methods that call them work in the namespace.
+ * It has only loopback, so nothing can be downloaded there.
+ */
 export class ServicesHome extends ClusterHome {
   readonly #network: NetworkNamespace;
 

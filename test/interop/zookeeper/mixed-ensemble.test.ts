@@ -1,6 +1,6 @@
 /**
- * Runs one server of storm-lab and two of Apache's in one ensemble, with storm-lab's in each position. They elect a leader, replicate, lose
- * each member in turn during writes, take it back, and end with the same nodes.
+ * Runs one server of storm-lab and two of Apache's in one ensemble, with storm-lab's in each position.
+ * They elect a leader, replicate, lose each member in turn during writes, take it back, and end with the same nodes.
  */
 import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -190,8 +190,8 @@ async function fetchAdminResponses(leader: Member["kind"]): Promise<unknown[]> {
 }
 
 /**
- * Replaces each value by its type. A list counts by its fullest entry, since a connection without a session has fewer fields. Our session
- * ids are texts on purpose.
+ * Replaces each value by its type. A list counts by its fullest entry, since a connection without a session has
+ * fewer fields. Our session ids are texts on purpose.
  */
 function toShape(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value === null ? null : typeof value;
@@ -267,7 +267,8 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
     });
   }
 
-  // Server 3 leads at first. So an Apache leader first makes storm-lab's server truncate its log, then the other way round.
+  // Server 3 leads at first. So an Apache leader first makes storm-lab's server truncate its log,
+  // then the other way round.
   for (const ourId of [3, 2]) {
     it(`converges after losing a leader that had uncommitted transactions, with ours as server ${ourId}`, {
       timeout: timeouts.job,

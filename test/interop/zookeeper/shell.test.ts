@@ -1,4 +1,6 @@
-/** Runs scripts in Apache ZooKeeper's shell and in ours, against both servers, and compares the outputs word by word. */
+/**
+ * Runs scripts in Apache ZooKeeper's shell and in ours, against both servers, and compares the outputs word by word.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startApacheZooKeeper } from "../../../scripts/interop/apache-zookeeper.ts";
@@ -84,8 +86,8 @@ const rest = [
 ];
 
 /**
- * Removes what always differs: prompts and the echo of commands (another thread prints them), times, session ids, and the order of hash
- * sets.
+ * Removes what always differs: prompts and the echo of commands (another thread prints them), times, session ids,
+ * and the order of hash sets.
  */
 function normalise(output: string, commands: readonly string[]): string {
   return output

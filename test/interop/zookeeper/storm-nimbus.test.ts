@@ -1,6 +1,6 @@
 /**
- * Runs Apache Storm's nimbus with three of storm-lab's servers as its ZooKeeper. It becomes the leader, stays the leader, and another one
- * takes over.
+ * Runs Apache Storm's nimbus with three of storm-lab's servers as its ZooKeeper.
+ * It becomes the leader, stays the leader, and another one takes over.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -23,7 +23,10 @@ import { interopSkipped } from "../interop.ts";
 
 /** The session must outlast an election, and the pauses of up to two seconds between the tries of Apache's client. */
 const sessionTimeoutMs = 8000;
-/** Storm's configuration has several hosts but only one port. So each server listens on that port of a loopback address of its own. */
+/**
+ * Storm's configuration has several hosts but only one port.
+ * So each server listens on that port of a loopback address of its own.
+ */
 const hosts = ["127.0.0.1", "127.0.0.2", "127.0.0.3"] as const;
 
 async function listChildren(client: ZooKeeperClient, path: string): Promise<string[]> {
@@ -94,7 +97,8 @@ test("Apache Storm's nimbus stays leader when our ensemble loses its leader, and
       "two nimbuses",
     );
     assert.equal((await listChildren(client, "/storm/leader-lock")).length, 2);
-    // A nimbus deletes its node and makes it again whenever it has reconnected. Source: StormClusterStateImpl.addNimbusHost.
+    // A nimbus deletes its node and makes it again whenever it has reconnected.
+    // Source: StormClusterStateImpl.addNimbusHost.
     const readSession = (name: string) =>
       eventually(async () => (await client.exists(`/storm/nimbuses/${name}`))?.ephemeralOwner, timeouts.command, name);
     const sessions = await Promise.all(both.map(readSession));

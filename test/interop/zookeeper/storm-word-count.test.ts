@@ -1,7 +1,7 @@
 /**
- * Runs a word count of Apache Storm with three of storm-lab's servers as its ZooKeeper: nimbus, a supervisor, a worker, and a Java topology
- * that acks. The ensemble loses its leader meanwhile. Nothing may be lost or counted twice, no worker may be replaced, and the numbers that
- * Storm has written to the servers must be the same.
+ * Runs a word count of Apache Storm with three of storm-lab's servers as its ZooKeeper: nimbus, a supervisor, a worker,
+ * and a Java topology that acks. The ensemble loses its leader meanwhile. Nothing may be lost or counted twice,
+ * no worker may be replaced, and the numbers that Storm has written to the servers must be the same.
  */
 import assert from "node:assert/strict";
 import { mkdir, readdir, readFile } from "node:fs/promises";

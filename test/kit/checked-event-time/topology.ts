@@ -1,4 +1,7 @@
-/** A small query in event time for `storm-lab check`. The arguments are its kind, and `memory` for a state that a worker loses. */
+/**
+ * A small query in event time for `storm-lab check`.
+ * The arguments are its kind, and `memory` for a state that a worker loses.
+ */
 import type { TopologyDefinition } from "storm-lab";
 import {
   ChangelogMapStateFactory,

@@ -18,7 +18,10 @@ export function drawQuery(random: Random, kind: Query["kind"]): Query {
   return { ...watermark, kind, lengthMs, slideMs: random.below(3) === 0 ? lengthMs : draw(1, lengthMs / unitMs) };
 }
 
-/** The partitions have different speeds and pause at times. Some events are far out of order, and some batches are empty. */
+/**
+ * The partitions have different speeds and pause at times.
+ * Some events are far out of order, and some batches are empty.
+ */
 export function drawBatches(random: Random, query: Query, count: number): Event[][] {
   const firstKey = random.below(keys.length);
   const keyCount = 1 + random.below(random.below(2) === 0 ? 2 : keys.length);

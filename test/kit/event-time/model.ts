@@ -1,4 +1,7 @@
-/** Says by brute force what windows, sessions and joins in event time must emit with each batch. It shares no code with them. */
+/**
+ * Says by brute force what windows, sessions and joins in event time must emit with each batch.
+ * It shares no code with them.
+ */
 
 /** `side` is 0 unless there is a join. `id` is unique. */
 export type Event = readonly [key: unknown, time: number, partition: number, side: number, id: number];

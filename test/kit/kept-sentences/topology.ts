@@ -1,4 +1,7 @@
-/** Collects the sentences of a recorded text in windows, and counts in a state how often each has come. The state outlives every worker. */
+/**
+ * Collects the sentences of a recorded text in windows, and counts in a state how often each has come.
+ * The state outlives every worker.
+ */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";

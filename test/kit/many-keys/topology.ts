@@ -1,6 +1,7 @@
 /**
- * Counts many distinct words into a changelog. The arguments are a folder, the database, the number of words, and the number of the state's
- * tasks. The text is `word0`, `word1` and so on, again and again. The folder's file `limit` says how many words of it may be emitted.
+ * Counts many distinct words into a changelog. The arguments are a folder, the database, the number of words,
+ * and the number of the state's tasks. The text is `word0`, `word1` and so on, again and again.
+ * The folder's file `limit` says how many words of it may be emitted.
  */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";

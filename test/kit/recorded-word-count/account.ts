@@ -1,6 +1,6 @@
 /**
- * Checks the records of a recorded word count. Nothing may be missing, and every word that was counted too often must be explained by a
- * replay.
+ * Checks the records of a recorded word count. Nothing may be missing, and every word that was counted too often must
+ * be explained by a replay.
  */
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";

@@ -1,6 +1,6 @@
 /**
- * A tracked word count that survives everything but the loss of its disk. It records what was emitted, acked, failed and counted. Each line
- * is written before the step itself is acknowledged.
+ * A tracked word count that survives everything but the loss of its disk.
+ * It records what was emitted, acked, failed and counted. Each line is written before the step itself is acknowledged.
  */
 import { appendFileSync, existsSync, mkdirSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";

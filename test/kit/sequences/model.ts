@@ -1,4 +1,7 @@
-/** What a user knows about the cluster and the topology, and how each command that succeeds changes it. This code is pure. */
+/**
+ * What a user knows about the cluster and the topology, and how each command that succeeds changes it.
+ * This code is pure.
+ */
 import { type Expectation, expectExact } from "./oracle.ts";
 import { type Part, type Program, type Sequence, stores } from "./sequence.ts";
 

@@ -1,4 +1,7 @@
-/** Says whether a state is right for its guarantee. The input grows in rounds, from 1, and each round has one line for each key. */
+/**
+ * Says whether a state is right for its guarantee.
+ * The input grows in rounds, from 1, and each round has one line for each key.
+ */
 
 /** With these, each of up to three tasks has a key. */
 export const keys = ["a", "b", "c", "d", "e", "f"] as const;
@@ -7,7 +10,9 @@ export const keys = ["a", "b", "c", "d", "e", "f"] as const;
 export type Counted = Readonly<Record<string, readonly number[]>>;
 
 export interface Expectation {
-  /** The state at the last check. No replay may add to its rounds, since the source's position was stored behind them. */
+  /**
+   * The state at the last check. No replay may add to its rounds, since the source's position was stored behind them.
+   */
   readonly checked: Counted;
   readonly checkedRounds: number;
   /** True: a stateful bolt's worker has ended since, so the later rounds count at least once. */

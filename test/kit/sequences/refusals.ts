@@ -1,6 +1,6 @@
 /**
- * Says which refusals a command may meet, and what the user does next. This code is pure. It seldom demands a refusal: a command that
- * should have been refused shows in the total.
+ * Says which refusals a command may meet, and what the user does next. This code is pure.
+ * It seldom demands a refusal: a command that should have been refused shows in the total.
  */
 import type { ErrorCode } from "../../../src/platform/base/index.ts";
 import {

@@ -15,7 +15,10 @@ export interface Program {
   readonly workers: number;
 }
 
-/** The cluster is up, and the program is submitted, before the first step. A step is a command's name and its variants, with colons. */
+/**
+ * The cluster is up, and the program is submitted, before the first step.
+ * A step is a command's name and its variants, with colons.
+ */
 export interface Sequence {
   readonly part: Part;
   readonly program: Program;
@@ -26,7 +29,9 @@ type Weights = Readonly<Record<string, number>>;
 
 const stepCount = 10;
 const submitForms: Weights = { "": 2, ":replace": 3, ":from": 1, ":replace:from": 2, ":fresh": 1, ":replace:fresh": 1 };
-/** `first` is the first program again. `database` and `dead` name a Redis in the conf. The others change the program. */
+/**
+ * `first` is the first program again. `database` and `dead` name a Redis in the conf. The others change the program.
+ */
 const submitChanges: Weights = { "": 5, ":first": 1, ":store": 2, ":form": 1, ":tasks": 2, ":database": 2 };
 const ownSteps: Weights = {
   ...Object.fromEntries(

@@ -1,6 +1,7 @@
 /**
- * Reads lines `KEY ROUND`, and keeps the list of each key's rounds as its state. So a wrong total shows which lines are wrong.
- * The tasks append what they have to a file. That works on each engine and for each kind of state, also while nimbus is stopped.
+ * Reads lines `KEY ROUND`, and keeps the list of each key's rounds as its state.
+ * So a wrong total shows which lines are wrong. The tasks append what they have to a file.
+ * That works on each engine and for each kind of state, also while nimbus is stopped.
  */
 import { appendFileSync } from "node:fs";
 import {
@@ -88,7 +89,10 @@ function report(folder: string, content: Omit<Report, "loadedMs">): void {
   appendFileSync(`${folder}/reports.ndjson`, `${JSON.stringify({ loadedMs, ...content })}\n`);
 }
 
-/** No line before the stored position may ever be replayed. No command shows that position, so this reads the spout's private members. */
+/**
+ * No line before the stored position may ever be replayed.
+ * No command shows that position, so this reads the spout's private members.
+ */
 class ReportingSpout extends FileSpout {
   private readonly folder: string;
   private ackedBytes: number | null = null;

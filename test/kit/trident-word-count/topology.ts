@@ -1,6 +1,7 @@
 /**
- * Counts the words of two files with Trident. A spout that repeats a batch exactly reads `replayed.txt`, and one that does not reads
- * `other.txt`. That one is also counted into a changelog. The arguments are the folder and the database for the counts.
+ * Counts the words of two files with Trident. A spout that repeats a batch exactly reads `replayed.txt`,
+ * and one that does not reads `other.txt`. That one is also counted into a changelog.
+ * The arguments are the folder and the database for the counts.
  */
 import { open } from "node:fs/promises";
 import { join } from "node:path";

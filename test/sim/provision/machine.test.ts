@@ -1,4 +1,7 @@
-/** Tests what storm-lab does on a machine without a cluster: an ensemble, the doctor for named files, and the command on the PATH. */
+/**
+ * Tests what storm-lab does on a machine without a cluster: an ensemble, the doctor for named files,
+ * and the command on the PATH.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { applyFix, checkFiles, type Machine } from "../../../provision/doctor/index.ts";

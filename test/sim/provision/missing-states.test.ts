@@ -1,4 +1,6 @@
-/** A simulated cluster with a real nimbus and ZooKeeper has a topology whose SQLite file lies on a host that is away. */
+/**
+ * A simulated cluster with a real nimbus and ZooKeeper has a topology whose SQLite file lies on a host that is away.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClusterLayout, defaultSpec, resolveClusterLayout } from "../../../provision/index.ts";

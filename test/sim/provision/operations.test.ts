@@ -1,4 +1,6 @@
-/** Tests what the commands do with a cluster of processes that is up: its daemons, its file, its status and its logs. */
+/**
+ * Tests what the commands do with a cluster of processes that is up: its daemons, its file, its status and its logs.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { applyFix, examineAll } from "../../../provision/doctor/index.ts";

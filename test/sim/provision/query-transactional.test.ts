@@ -1,4 +1,7 @@
-/** `status`, `doctor` and the plans give ZooKeeper few seconds. They must get their answer while one of its hosts is silent. */
+/**
+ * `status`, `doctor` and the plans give ZooKeeper few seconds.
+ * They must get their answer while one of its hosts is silent.
+ */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { queryTransactional } from "../../../provision/operations/stored-state.ts";

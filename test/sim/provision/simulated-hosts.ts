@@ -1,4 +1,7 @@
-/** Hosts beside a simulated machine. They run the real `storm-lab node`. They have no shell, so they know each script by a word. */
+/**
+ * Hosts beside a simulated machine. They run the real `storm-lab node`.
+ * They have no shell, so they know each script by a word.
+ */
 import { createHash } from "node:crypto";
 import { hostLostError } from "../../../provision/hosts/ssh/errors.ts";
 import {

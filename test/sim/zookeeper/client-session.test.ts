@@ -1,6 +1,6 @@
 /**
- * Tests the client in the simulated world, with servers that die and connections that break. The client never promises more about its
- * session than the servers hold, no watch is lost, and no request waits for ever.
+ * Tests the client in the simulated world, with servers that die and connections that break. The client never promises
+ * more about its session than the servers hold, no watch is lost, and no request waits for ever.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

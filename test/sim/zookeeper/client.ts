@@ -1,6 +1,6 @@
 /**
- * A client of the simulated ensemble. It keeps a session, sends random requests, and checks every answer against all that this session and
- * the other clients were told before.
+ * A client of the simulated ensemble. It keeps a session, sends random requests, and checks every answer against all
+ * that this session and the other clients were told before.
  */
 
 import { type ClientRequest, createMode, errorCode, type Stat } from "../../../src/platform/wire/zookeeper/index.ts";

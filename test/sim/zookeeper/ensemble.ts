@@ -1,4 +1,7 @@
-/** An ensemble in the simulated world. The servers are on the hosts zk1, zk2, …, and can be killed, lose power and come back. */
+/**
+ * An ensemble in the simulated world. The servers are on the hosts zk1, zk2, …, and can be killed,
+ * lose power and come back.
+ */
 import type { LogLine, Runtime } from "../../../src/runtime/index.ts";
 import type { SimulatedProcess, SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import type { Host } from "../../../src/zookeeper/client/connect-string.ts";

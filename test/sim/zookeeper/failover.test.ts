@@ -1,4 +1,7 @@
-/** Tests what a user notices of an ensemble: how fast it starts, how fast a leader is replaced, and that it otherwise stays calm. */
+/**
+ * Tests what a user notices of an ensemble: how fast it starts, how fast a leader is replaced,
+ * and that it otherwise stays calm.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Records what the clients of one simulated ensemble were told, and finds contradictions. Clients and servers of the simulation share this
- * one object. It is outside of the world and sees all of it.
+ * Records what the clients of one simulated ensemble were told, and finds contradictions.
+ * Clients and servers of the simulation share this one object. It is outside of the world and sees all of it.
  */
 
 export class History {

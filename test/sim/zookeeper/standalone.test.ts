@@ -1,4 +1,7 @@
-/** Tests one server on a disk that loses everything that was not synced. After any crash, all acknowledged writes must be there. */
+/**
+ * Tests one server on a disk that loses everything that was not synced.
+ * After any crash, all acknowledged writes must be there.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { getErrorMessage } from "../../../src/platform/base/index.ts";

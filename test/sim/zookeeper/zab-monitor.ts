@@ -1,6 +1,6 @@
 /**
- * Watches every server's database from outside, and checks what Zab promises: one transaction for a zxid, one leader for an epoch, and a
- * leader that begins with everything that was ever committed.
+ * Watches every server's database from outside, and checks what Zab promises: one transaction for a zxid,
+ * one leader for an epoch, and a leader that begins with everything that was ever committed.
  */
 import { decodeProposal, type Proposal } from "../../../src/platform/wire/zookeeper/index.ts";
 import type { Database } from "../../../src/zookeeper/server/disk/database.ts";

@@ -1,4 +1,7 @@
-/** Rules that keep `src/cli` thin: nothing depends on it, and commands share typed functions instead of calling each other. */
+/**
+ * Rules that keep `src/cli` thin: nothing depends on it, and commands share typed functions instead
+ * of calling each other.
+ */
 import ts from "typescript";
 import { findModule } from "../modules.ts";
 import type { SourceFile } from "../repository.ts";

@@ -3,7 +3,10 @@ import ts from "typescript";
 import type { SourceFile } from "../repository.ts";
 import { getLineNumber, type Rule, walk } from "../rule.ts";
 
-/** A topology file is loaded by its path, so it has a default export. Node and other tools load some files in this form too. */
+/**
+ * A topology file is loaded by its path, so it has a default export.
+ * Node and other tools load some files in this form too.
+ */
 const mayExportDefault = [
   /^(labs|bench)\/.*topology[^/]*\.ts$/,
   /^labs\/14-exactly-once\/(starter|solution)\/(most|least|once)\.ts$/,

@@ -64,7 +64,10 @@ const closed: readonly [banned: string, instead: string][] = [
   ["fetch", "runtime.net"],
 ];
 
-/** What tests may not use either, because they would wait for the clock or depend on chance. They may use processes and the environment. */
+/**
+ * What tests may not use either, because they would wait for the clock or depend on chance.
+ * They may use processes and the environment.
+ */
 const closedInTests = ["console.*", "Date.now", "performance.now", "setTimeout", "setInterval", "Math.random"];
 
 /** Labs are written like user code. They have no Runtime, print, and measure time. */

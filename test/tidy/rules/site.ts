@@ -34,7 +34,10 @@ export const siteRules: readonly Rule[] = [
   },
 ];
 
-/** Returns what a literal is compared with: by an operator, as a case of a switch, or as a member of a list that is searched. */
+/**
+ * Returns what a literal is compared with: by an operator, as a case of a switch, or as a member of a
+ * list that is searched.
+ */
 function findComparedValue(literal: ts.Node): ts.Node | undefined {
   const { parent } = literal;
   if (ts.isCaseClause(parent)) return parent.parent.parent.expression;

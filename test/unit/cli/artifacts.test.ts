@@ -1,4 +1,6 @@
-/** Tests artifacts in the form of `storm jar`: from the option to Maven's project, and from Maven's list to the files. */
+/**
+ * Tests artifacts in the form of `storm jar`: from the option to Maven's project, and from Maven's list to the files.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { parseArtifactsOptions } from "../../../src/cli/commands/jar-options.ts";

@@ -1,4 +1,7 @@
-/** Checks that one Ctrl-C stops in an orderly way, that a second one ends at once, and that echoes of one press count once. */
+/**
+ * Checks that one Ctrl-C stops in an orderly way, that a second one ends at once, and that echoes of
+ * one press count once.
+ */
 import assert from "node:assert/strict";
 import { EventEmitter } from "node:events";
 import { describe, it } from "node:test";

@@ -1,4 +1,7 @@
-/** Runs spouts and bolts without an executor. It provides what a component sees of its task, and records what the component does. */
+/**
+ * Runs spouts and bolts without an executor.
+ * It provides what a component sees of its task, and records what the component does.
+ */
 import type {
   BoltComponent,
   IRichBolt,

@@ -1,4 +1,6 @@
-/** Tests the labs in Java as far as that needs no Java: their texts, and what the checks make of a Java worker's log. */
+/**
+ * Tests the labs in Java as far as that needs no Java: their texts, and what the checks make of a Java worker's log.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { labFolders, labTable } from "../../../labs/lab-table.ts";

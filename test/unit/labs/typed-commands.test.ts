@@ -1,4 +1,6 @@
-/** Tests that the commands in the labs' texts can be typed as printed: on Windows in cmd and in Windows PowerShell 5.1. */
+/**
+ * Tests that the commands in the labs' texts can be typed as printed: on Windows in cmd and in Windows PowerShell 5.1.
+ */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";
@@ -19,7 +21,9 @@ const texts = labTable
   .flatMap((folder) => readdirSync(folder).flatMap((name) => (name.endsWith(".md") ? [`${folder}/${name}`] : [])))
   .map((path) => readFileSync(path, "utf8"));
 
-/** cmd lacks these, or they differ in PowerShell: `curl` and `fc` are its own commands, and its `echo >` writes UTF-16. */
+/**
+ * cmd lacks these, or they differ in PowerShell: `curl` and `fc` are its own commands, and its `echo >` writes UTF-16.
+ */
 const posixPrograms =
   /(^|[|;] |\$\()(bash|cat|chmod|cmp|cp|curl|diff|echo|fc|grep|head|kill|ls|mkdir|mv|nano|pgrep|python3|rm|sh|sudo|tail|touch|wc)( |$)/;
 /** Words in the texts that look like commands, but that nobody types. */

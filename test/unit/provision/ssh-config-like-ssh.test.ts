@@ -1,4 +1,7 @@
-/** Compares our reading of ssh's configuration with `ssh -G`. Seen with OpenSSH 9.2. docs/decisions/070 lists the known differences. */
+/**
+ * Compares our reading of ssh's configuration with `ssh -G`. Seen with OpenSSH 9.2.
+ * docs/decisions/070 lists the known differences.
+ */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";

@@ -1,4 +1,7 @@
-/** Keeps many batches alive, then makes batches that die at once. Prints by how many bytes those have grown the old generation. */
+/**
+ * Keeps many batches alive, then makes batches that die at once.
+ * Prints by how many bytes those have grown the old generation.
+ */
 import { getHeapSpaceStatistics } from "node:v8";
 import { realThreads } from "../../../src/runtime/real/threads.ts";
 

@@ -31,7 +31,10 @@ function withHome(home: string) {
   return { ...runtime, processes };
 }
 
-/** The server answers each jar with its name, or with `answer`. Maven's folder has a good `kept.jar` and a damaged `damaged.jar`. */
+/**
+ * The server answers each jar with its name, or with `answer`.
+ * Maven's folder has a good `kept.jar` and a damaged `damaged.jar`.
+ */
 async function download(formatSettings: (port: number) => string, answer?: string) {
   await using directory = await createTemporaryDirectory();
   const requests: string[] = [];

@@ -1,4 +1,6 @@
-/** Tests the dashboard's panes: frames that fill the screen, the drawn graph, the curves, and errors with their causes. */
+/**
+ * Tests the dashboard's panes: frames that fill the screen, the drawn graph, the curves, and errors with their causes.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createTranslator, displayWidth } from "../../../src/platform/i18n/index.ts";

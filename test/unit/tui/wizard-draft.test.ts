@@ -1,6 +1,6 @@
 /**
- * Checks that an existing cluster.yaml keeps everything that the wizard does not ask about. A file for which this is impossible is refused
- * at the start.
+ * Checks that an existing cluster.yaml keeps everything that the wizard does not ask about.
+ * A file for which this is impossible is refused at the start.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -1,4 +1,7 @@
-/** Checks that any answers give a valid cluster.yaml, however often the person goes back, and that flags give the same one. */
+/**
+ * Checks that any answers give a valid cluster.yaml, however often the person goes back,
+ * and that flags give the same one.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";

@@ -1,4 +1,7 @@
-/** Sends one word from one worker to another. It notes its ack, `close()` and `cleanup()` in the file that its argument names. */
+/**
+ * Sends one word from one worker to another.
+ * It notes its ack, `close()` and `cleanup()` in the file that its argument names.
+ */
 import { appendFileSync } from "node:fs";
 import {
   BaseBasicBolt,

@@ -28,7 +28,10 @@ export interface ReportOptions {
 
 const marks = { holds: ["✓", "+", "green"], fails: ["✗", "x", "red"], unknown: ["?", "?", "yellow"] } as const;
 
-/** It begins with what was compared, or with a guarantee that holds. Any other verdict comes last, since a terminal shows the end. */
+/**
+ * It begins with what was compared, or with a guarantee that holds.
+ * Any other verdict comes last, since a terminal shows the end.
+ */
 export function renderReport(context: CommandContext, report: CheckReport, options: ReportOptions): string[] {
   const { stdout } = context;
   const { t, seconds } = options;

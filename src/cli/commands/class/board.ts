@@ -1,4 +1,7 @@
-/** `storm-lab class board` shows how far each student is in a lab. It fills a terminal, and prints the board once where there is none. */
+/**
+ * `storm-lab class board` shows how far each student is in a lab.
+ * It fills a terminal, and prints the board once where there is none.
+ */
 
 import type { Board, BoardRow } from "../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../command.ts";

@@ -1,4 +1,6 @@
-/** `storm-lab class fetch` gets the lab that the teacher hands out, if the student agrees. `class join` asks the same. */
+/**
+ * `storm-lab class fetch` gets the lab that the teacher hands out, if the student agrees. `class join` asks the same.
+ */
 
 import { exitCodes, type StormLabError, suggestCommand } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";

@@ -1,4 +1,7 @@
-/** Reads the class for the dashboard. The teacher's machine sees everybody, and a student's machine only the student's own row. */
+/**
+ * Reads the class for the dashboard. The teacher's machine sees everybody, and a student's machine only
+ * the student's own row.
+ */
 
 import type { Language } from "../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime } from "../../../runtime/index.ts";

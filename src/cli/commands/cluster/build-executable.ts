@@ -11,7 +11,9 @@ const announcement = {
 };
 const linesShown = 3;
 
-/** Returns the path. Does nothing if the file is newer than the last build of the sources. Throws SL-HOST-EXECUTABLE. */
+/**
+ * Returns the path. Does nothing if the file is newer than the last build of the sources. Throws SL-HOST-EXECUTABLE.
+ */
 export async function buildExecutable(context: CommandContext, { fs, processes }: Runtime): Promise<string> {
   const root = getPackageFolder();
   const path = join(root, "dist", "storm-lab");

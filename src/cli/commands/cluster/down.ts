@@ -110,7 +110,10 @@ async function takeDown(
   printResult(context, { v: 1, type: "down", name, keepData, stateFiles }, `${text}\n${kept}`);
 }
 
-/** If the cluster could not be asked, only the default files of a cluster on this machine are known. The host of such a file is null. */
+/**
+ * If the cluster could not be asked, only the default files of a cluster on this machine are known.
+ * The host of such a file is null.
+ */
 async function listKeptFiles(
   { runtime, home }: ProvisionContext,
   { losses = [], actions }: Plan,

@@ -55,7 +55,10 @@ export async function runInit(context: CommandContext, input: CommandInput<typeo
   return (input.options.edit ? edit : create)(context, input, provisionContext, given);
 }
 
-/** Tells a missing Java at once, not after all questions. The file may be for another machine, so only `up` insists on Java. */
+/**
+ * Tells a missing Java at once, not after all questions.
+ * The file may be for another machine, so only `up` insists on Java.
+ */
 async function warnIfJavaMissing(context: CommandContext, provisionContext: ProvisionContext): Promise<void> {
   await requireJava(provisionContext).catch((error: unknown) => {
     if (!isStormLabError(error)) throw error;
@@ -134,7 +137,9 @@ async function edit(
   return answers === null ? exitCodes.interrupted : finish(context, provisionContext, target, answers);
 }
 
-/** Returns the answers when nobody is asked. If the file gets its first hosts and names no home, their users decide it. */
+/**
+ * Returns the answers when nobody is asked. If the file gets its first hosts and names no home, their users decide it.
+ */
 async function withDefaultHome(
   context: CommandContext,
   provisionContext: ProvisionContext,

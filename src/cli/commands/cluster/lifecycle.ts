@@ -1,4 +1,7 @@
-/** `storm-lab start|stop|resume|restart [what]` acts on a whole cluster, a node, a role or one process. All files are kept. */
+/**
+ * `storm-lab start|stop|resume|restart [what]` acts on a whole cluster, a node, a role or one process.
+ * All files are kept.
+ */
 
 import type { ProcessRow, Site } from "../../../../provision/index.ts";
 import type { CommandSpec } from "../../command.ts";

@@ -1,6 +1,6 @@
 /**
- * Opens the connections to a cluster's hosts, and asks the questions that a login may need. Without a terminal nobody is asked, and no
- * unknown host key is accepted.
+ * Opens the connections to a cluster's hosts, and asks the questions that a login may need.
+ * Without a terminal nobody is asked, and no unknown host key is accepted.
  */
 import { userInfo } from "node:os";
 import { HostPool, type SshHostOptions } from "../../../../provision/index.ts";
@@ -18,8 +18,8 @@ const offAfterMs = 3000;
 const answers = new Map<string, { readonly isPassword: boolean; readonly secret: string | null }>();
 
 /**
- * `isReadOnly` is for commands that change nothing. A host that does not answer soon then counts as off, and Ctrl-C ends the wait, since
- * there is no work to finish.
+ * `isReadOnly` is for commands that change nothing. A host that does not answer soon then counts as off,
+ * and Ctrl-C ends the wait, since there is no work to finish.
  */
 export function openHostsFor(context: CommandContext, runtime: Runtime, isReadOnly: boolean): HostPool {
   const t = getCommandTranslator(context);

@@ -67,8 +67,8 @@ export const portsOption = {
 } as const satisfies OptionSpec;
 
 /**
- * Returns the program as one file: this one, the result of `npm run build:binary`, or the one that a variable names. Returns null if there
- * is none.
+ * Returns the program as one file: this one, the result of `npm run build:binary`, or the one that a variable names.
+ * Returns null if there is none.
  */
 export function findOwnExecutable(): string | null {
   const { STORM_LAB_EXECUTABLE: named = "" } = process.env;
@@ -154,8 +154,9 @@ export function openProvisionContext(
 }
 
 /**
- * Decides which cluster a command is for: the one that is named, else that of `--file`, else the only one there is. A cluster that this
- * machine does not know is looked for on the hosts of its cluster.yaml. Throws SL-CLUSTER-NONE, SL-CLUSTER-WHICH and the errors of hosts.
+ * Decides which cluster a command is for: the one that is named, else that of `--file`, else the only one there is.
+ * A cluster that this machine does not know is looked for on the hosts of its cluster.yaml.
+ * Throws SL-CLUSTER-NONE, SL-CLUSTER-WHICH and the errors of hosts.
  */
 export function resolveTargetCluster(place: ProvisionContext, input: ClusterInput, file?: string): Promise<string> {
   return resolveCluster(place, getClusterOption(input), file ?? null);

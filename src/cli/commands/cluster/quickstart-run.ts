@@ -1,6 +1,6 @@
 /**
- * Does the work of `storm-lab quickstart`: it starts a cluster, submits a topology and watches it until it is done. It removes the cluster
- * again unless a person may want to look around.
+ * Does the work of `storm-lab quickstart`: it starts a cluster, submits a topology and watches it until it is done.
+ * It removes the cluster again unless a person may want to look around.
  */
 
 import {
@@ -54,7 +54,9 @@ import { canRunWizard, promptForCluster } from "./wizard.ts";
 
 const usualName = "quickstart";
 const usualTopology = "word-count";
-/** A key in the conf of the topologies that this command submits. It tells a later run which topologies it may replace. */
+/**
+ * A key in the conf of the topologies that this command submits. It tells a later run which topologies it may replace.
+ */
 const runKey = "storm-lab.quickstart";
 const plainLineMs = 2000;
 /** The bundled text takes seconds. A machine that needs this long is stuck. */
@@ -90,7 +92,10 @@ export async function runQuickstart(
   return exitCodes.done;
 }
 
-/** Returns what to start. If the command was interrupted, or the person does not want a cluster, it returns the exit code. */
+/**
+ * Returns what to start. If the command was interrupted, or the person does not want a cluster,
+ * it returns the exit code.
+ */
 async function runWizardFirst(context: CommandContext, provisionContext: ProvisionContext): Promise<Answers | number> {
   const ports = await findFreePortBlock(provisionContext.runtime);
   const name = findFreeName(await listClusterNames(provisionContext), usualName);
@@ -112,7 +117,10 @@ async function canCount(provisionContext: ProvisionContext): Promise<boolean> {
   return createSite(provisionContext, layout).localLayout !== null && layout.spec.engine === "storm-lab";
 }
 
-/** Returns true if this run has made the cluster. An existing cluster stays as it is, and only its stopped daemons are started. */
+/**
+ * Returns true if this run has made the cluster.
+ * An existing cluster stays as it is, and only its stopped daemons are started.
+ */
 async function ensureClusterUp(
   context: CommandContext,
   provisionContext: ProvisionContext,

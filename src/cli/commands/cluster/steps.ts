@@ -64,8 +64,8 @@ const eraseBelow = "\u001b[J";
 const moveCursorUp = (lines: number) => `\u001b[${lines}A`;
 
 /**
- * Steps that only write files, or delete them again, share one line. Below the finished steps a terminal shows the current ones. After
- * Ctrl-C these no longer change.
+ * Steps that only write files, or delete them again, share one line.
+ * Below the finished steps a terminal shows the current ones. After Ctrl-C these no longer change.
  */
 export class StepPrinter {
   readonly #context: CommandContext;

@@ -1,4 +1,7 @@
-/** Connects the typed functions that bring a cluster up to the terminal: it asks their questions, and prints their progress and results. */
+/**
+ * Connects the typed functions that bring a cluster up to the terminal:
+ * it asks their questions, and prints their progress and results.
+ */
 
 import { createPreflight } from "../../../../provision/doctor/preflight.ts";
 import {
@@ -157,7 +160,10 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
     printText(context, `${t(getTraits(spec).sharesMachine ? "anyPassword" : "anyPasswordOnNodes")}\n`);
 }
 
-/** Tells people which ports other machines can reach, when that is news. Ports that are open to everybody are named each time. */
+/**
+ * Tells people which ports other machines can reach, when that is news.
+ * Ports that are open to everybody are named each time.
+ */
 function printOpenPorts(context: CommandContext, layout: ClusterLayout, plan: Plan): void {
   const lines = opensPorts(plan, layout) ? openPortLines(layout) : [describeUncheckedPorts(layout)];
   for (const line of lines) if (line !== null) printText(context, `\n${line[context.globals.language]}\n`);

@@ -100,8 +100,8 @@ function isProcess(component: AnyComponent): component is ShellBolt | ShellSpout
 }
 
 /**
- * The component is a program of its own. It inherits this process's input and output, so the worker talks with it directly. Nothing of the
- * worker's input has been read yet.
+ * The component is a program of its own. It inherits this process's input and output, so the worker talks with
+ * it directly. Nothing of the worker's input has been read yet.
  */
 async function runAsSubprocess(context: CommandContext, runtime: Runtime, loaded: LoadedComponent): Promise<number> {
   const { args: commandLine, env, inResources } = (loaded.component as ShellBolt | ShellSpout).command;

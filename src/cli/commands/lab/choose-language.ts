@@ -8,7 +8,9 @@ import { createSession, type LabContext } from "./lab-context.ts";
 export interface LanguageChoice {
   /** The lab in that language. */
   readonly lab: Lab;
-  /** `chosen`: the student has said so just now. `default`: nobody could be asked. `known`: there was nothing to ask. */
+  /**
+   * `chosen`: the student has said so just now. `default`: nobody could be asked. `known`: there was nothing to ask.
+   */
   readonly how: "chosen" | "default" | "known";
 }
 

@@ -1,6 +1,7 @@
 /**
- * Connects a lab with a class. With each lab command, and all the time while `lab start` runs, the class gets the student's progress, and
- * the student gets the teacher's messages. A student without a class notices nothing, and nobody waits long for a teacher who is away.
+ * Connects a lab with a class. With each lab command, and all the time while `lab start` runs,
+ * the class gets the student's progress, and the student gets the teacher's messages.
+ * A student without a class notices nothing, and nobody waits long for a teacher who is away.
  */
 
 import { findErrorJson, isStormLabError, pushAll } from "../../../platform/base/index.ts";
@@ -23,7 +24,10 @@ const syncEveryMs = 1000;
 const faultAgeMs = 60_000;
 const minuteMs = 60_000;
 
-/** Runs after a command has done its work. The teacher's messages go to standard error, so they do not mix with the command's output. */
+/**
+ * Runs after a command has done its work. The teacher's messages go to standard error, so they do not mix with
+ * the command's output.
+ */
 export async function syncWithClass(labContext: LabContext): Promise<void> {
   await using member = await ClassMember.open(createMemberContext(labContext.runtime));
   if (member === null) return;

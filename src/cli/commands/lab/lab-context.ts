@@ -70,7 +70,10 @@ export async function openLabContext(context: CommandContext, cluster?: string):
   };
 }
 
-/** Returns the session of the lab that the student means in the working directory. Throws SL-LAB-NONE and SL-LAB-DEFINITION. */
+/**
+ * Returns the session of the lab that the student means in the working directory.
+ * Throws SL-LAB-NONE and SL-LAB-DEFINITION.
+ */
 export function getCurrentSession(labContext: LabContext): LabSession {
   const current = findLabAt(labContext.file.progress, resolve());
   if (current !== null) return createSession(labContext, labContext.catalog.require(current));
@@ -94,7 +97,10 @@ export function createSession(labContext: LabContext, lab: Lab): LabSession {
   return new LabSession(labContext.runtime, chosen, labContext.file, () => openCluster(labContext, lab));
 }
 
-/** Opens the cluster that the command names, or else the lab's own, or else the only one. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH. */
+/**
+ * Opens the cluster that the command names, or else the lab's own, or else the only one.
+ * Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
+ */
 export async function openCluster(labContext: LabContext, lab: Lab): Promise<LabCluster> {
   const { context, provisionContext } = labContext;
   const layout = await loadLabLayout(labContext, lab);
@@ -130,7 +136,9 @@ export async function loadPage(labContext: LabContext, lab: Lab): Promise<Page> 
   return { context, t, text: (await loadLabTexts(labContext, lab))[context.globals.language] };
 }
 
-/** Returns the commands that prepare a shell, so that the student can copy the commands of the lab's steps unchanged. */
+/**
+ * Returns the commands that prepare a shell, so that the student can copy the commands of the lab's steps unchanged.
+ */
 export async function buildShellSetup(
   { provisionContext }: LabContext,
   { lab, progress }: LabSession,

@@ -75,7 +75,10 @@ export async function runList(labContext: LabContext): Promise<void> {
   printLabResult(labContext, text, { type: "lab-list", current: file.progress.current, labs });
 }
 
-/** Resets a `step` or the whole `lab`: it restores the files and repairs the faults. A whole lab loses its topologies and scheduler. */
+/**
+ * Resets a `step` or the whole `lab`: it restores the files and repairs the faults.
+ * A whole lab loses its topologies and scheduler.
+ */
 export async function runReset(
   labContext: LabContext,
   input: { readonly args: { readonly what: string | undefined } },

@@ -1,4 +1,7 @@
-/** `storm-lab lab start` writes the files, starts or borrows a cluster, and shows the first step. On a terminal it stays and watches. */
+/**
+ * `storm-lab lab start` writes the files, starts or borrows a cluster, and shows the first step.
+ * On a terminal it stays and watches.
+ */
 
 import { defaultSpec, ensureUp, listClusterNames, loadCluster } from "../../../../provision/index.ts";
 import { exitCodes } from "../../../platform/base/index.ts";

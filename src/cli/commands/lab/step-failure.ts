@@ -1,4 +1,7 @@
-/** `storm-lab simulate --step failure` goes through the failing run of the student's lab, and shows what the processes hold. */
+/**
+ * `storm-lab simulate --step failure` goes through the failing run of the student's lab,
+ * and shows what the processes hold.
+ */
 
 import { type StormLabError, stepRecordError, suggestCommand } from "../../../platform/base/index.ts";
 import { localize, type Text, wrapText } from "../../../platform/i18n/index.ts";

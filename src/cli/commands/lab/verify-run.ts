@@ -1,6 +1,6 @@
 /**
- * `storm-lab lab verify` solves every lab for real. Labs that need a Storm cluster share one. The command makes that cluster and removes it
- * again, unless the user names one.
+ * `storm-lab lab verify` solves every lab for real. Labs that need a Storm cluster share one.
+ * The command makes that cluster and removes it again, unless the user names one.
  */
 
 import {

@@ -1,4 +1,7 @@
-/** Runs a lab on a terminal. It checks every two seconds and whenever a file is saved, and goes on when a key is pressed. */
+/**
+ * Runs a lab on a terminal. It checks every two seconds and whenever a file is saved, and goes on
+ * when a key is pressed.
+ */
 
 import { pause } from "../../../runtime/index.ts";
 import { diagramColumns } from "../../../teaching/checker/index.ts";

@@ -7,7 +7,9 @@ import { createHangDetector, type Hang, hangError } from "../../../storm/worker/
 import type { CommandContext } from "../../command.ts";
 import type { Screen } from "./screen.ts";
 
-/** Ctrl-C does not wait for a call that the watchdog has seen for this long. A run of shorter calls ends in good order. */
+/**
+ * Ctrl-C does not wait for a call that the watchdog has seen for this long. A run of shorter calls ends in good order.
+ */
 const interruptibleSecs = 0.25;
 
 /** Watches the first thread of a run in this process. `conf` returns the topology's conf, once it is known. */
@@ -48,7 +50,10 @@ export function showHang({ globals }: CommandContext, screen: Screen, { text }: 
   for (const line of `! ${text[globals.language]}`.split("\n")) screen.printed("stderr", line);
 }
 
-/** Listeners of signals need the event loop. Without them a signal ends the process. They come back when the loop runs again. */
+/**
+ * Listeners of signals need the event loop. Without them a signal ends the process.
+ * They come back when the loop runs again.
+ */
 function suspendSignalListeners(timers: Timers): void {
   for (const signal of ["SIGINT", "SIGTERM", ...(process.stdout.isTTY ? (["SIGHUP"] as const) : [])] as const) {
     for (const listener of process.listeners(signal)) {

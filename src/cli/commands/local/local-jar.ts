@@ -22,7 +22,10 @@ import { ProgramServices } from "./program-services.ts";
 import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
 import { printStayEvent } from "./waiting.ts";
 
-/** Starts Java for a `runLocalJar` that follows. Returns null if that has to start Java itself, and reports what is wrong. */
+/**
+ * Starts Java for a `runLocalJar` that follows.
+ * Returns null if that has to start Java itself, and reports what is wrong.
+ */
 export async function startStandby(
   context: CommandContext,
   { file: path, args: argv, overrides = [], request, until }: Omit<LocalArgs, "workers">,
@@ -40,8 +43,8 @@ export async function startStandby(
 }
 
 /**
- * `file`: a jar, a source file or a folder. `args`: the class with `main`, which sources may leave out, and its arguments. Without `given`,
- * Java starts while sources are compiled.
+ * `file`: a jar, a source file or a folder. `args`: the class with `main`, which sources may leave out,
+ * and its arguments. Without `given`, Java starts while sources are compiled.
  */
 export async function runLocalJar(
   context: CommandContext,

@@ -1,4 +1,7 @@
-/** Puts a topology's report into words. This code does not know what the topology computes, and formats results by their type. */
+/**
+ * Puts a topology's report into words. This code does not know what the topology computes,
+ * and formats results by their type.
+ */
 import { escapeControls } from "../../../platform/base/index.ts";
 import { displayWidth, formatLeftTable, formatTable, type Row } from "../../../platform/i18n/index.ts";
 import type { TopologyReport } from "../../../storm/local/index.ts";

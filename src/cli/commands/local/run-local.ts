@@ -1,4 +1,7 @@
-/** Runs a topology and shows it: as a live table on a terminal, else as plain lines. With JSON output it prints one object at the end. */
+/**
+ * Runs a topology and shows it: as a live table on a terminal, else as plain lines.
+ * With JSON output it prints one object at the end.
+ */
 import { escapeControls, isStormLabError, joinCommands, quoteTypedArg } from "../../../platform/base/index.ts";
 import { type Runtime, type Timer, waitForAbort } from "../../../runtime/index.ts";
 import { parseOverrides } from "../../../storm/conf/index.ts";
@@ -75,7 +78,8 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
   const slow = warnWhenSlow(runtime, screen, slowAfterMs, () => screen.t("toBeLoaded", { file: localArgs.file }));
   // A program that steers its own LocalCluster has been loaded, although it goes on.
   void waitForLocalRun().then(() => slow.cancel());
-  // The module's top-level code may wait for something that never comes. Without this timer, Node would then end the process.
+  // The module's top-level code may wait for something that never comes.
+  // Without this timer, Node would then end the process.
   const alive = runtime.timers.every(slowMs, () => {});
   try {
     const run = await Promise.race([

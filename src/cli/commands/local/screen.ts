@@ -1,4 +1,7 @@
-/** Prints the lines of a run: above the live table, to standard output, or to standard error if standard output is for JSON. */
+/**
+ * Prints the lines of a run: above the live table, to standard output, or to standard error if
+ * standard output is for JSON.
+ */
 import { escapeControls, type StormLabError, sanitizeOutputLine } from "../../../platform/base/index.ts";
 import type { Timers } from "../../../runtime/index.ts";
 import type { LocalRun, TopologyReport } from "../../../storm/local/index.ts";
@@ -67,12 +70,18 @@ export class Screen {
   }
 }
 
-/** A progress bar, such as that of StormSubmitter, redraws its line after each carriage return. Only its last state is shown. */
+/**
+ * A progress bar, such as that of StormSubmitter, redraws its line after each carriage return.
+ * Only its last state is shown.
+ */
 function renderPrintedLine(line: string): string {
   return sanitizeOutputLine(line.split("\r").findLast((part) => part !== "") ?? "");
 }
 
-/** Prints the outcome of a run: for a person the last table, the results, the metrics and `lastLines`; for a program one object. */
+/**
+ * Prints the outcome of a run: for a person the last table, the results, the metrics and `lastLines`;
+ * for a program one object.
+ */
 export function endRun(
   context: CommandContext,
   { live, flow }: { readonly live: LiveTable | null; readonly flow: readonly string[] },

@@ -1,6 +1,6 @@
 /**
- * User code runs in this process. This class catches its uncaught errors, its attempts to end the process, and what it prints. So
- * these are shown as the user's, and do not damage the screen or the result.
+ * User code runs in this process. This class catches its uncaught errors, its attempts to end the process,
+ * and what it prints. So these are shown as the user's, and do not damage the screen or the result.
  */
 import { exitCodes, type StormLabError } from "../../../platform/base/index.ts";
 import { userCodeExitError } from "../../../storm/user-code/index.ts";
@@ -13,7 +13,10 @@ export class UserCodeGuard<Run extends { fail(error: StormLabError): void }> {
   readonly failed: Promise<never>;
   /** Once it is set, it gets the errors. */
   run: Run | null = null;
-  /** True means that the run has failed and is being closed. An error of storm-lab's own must not replace the first one then. */
+  /**
+   * True means that the run has failed and is being closed.
+   * An error of storm-lab's own must not replace the first one then.
+   */
   hasFailed = false;
   /** Ends the catching of what is printed. */
   releasePrints: () => void = () => {};

@@ -13,8 +13,9 @@ import type { CommandSpec } from "../../command.ts";
 import { connectionOptions } from "./zk-options.ts";
 
 /**
- * Splits a line as zkCli does: quotes count only at the start of a word, so `{"a":1}` keeps its own, and a backslash means nothing. A line
- * that was copied from a lab may begin with `storm-lab zk`. Throws SL-USAGE if a quote is not closed.
+ * Splits a line as zkCli does: quotes count only at the start of a word, so `{"a":1}` keeps its own,
+ * and a backslash means nothing. A line that was copied from a lab may begin with `storm-lab zk`.
+ * Throws SL-USAGE if a quote is not closed.
  */
 export function splitLine(line: string): string[] {
   const words = line.replace(/^\s*storm-lab\s+zk(?=\s|$)/, "").match(/"[^"]*"|'[^']*'|\S+/g) ?? [];

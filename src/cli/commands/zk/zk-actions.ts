@@ -23,7 +23,10 @@ import type { ShellOnlyName, ZkInputs, ZkName } from "./zk-subcommands.ts";
 /** What differs between the shell and a single command. */
 export interface ZkCall {
   readonly zk: ZooKeeperOperations;
-  /** The shell prints `zkCliText`. A single command prints `text`, which is easier to use in a script. A program gets `data`. */
+  /**
+   * The shell prints `zkCliText`. A single command prints `text`, which is easier to use in a script.
+   * A program gets `data`.
+   */
   print(data: object, text: string, zkCliText?: string): void;
   /** Returns the handler for a watch. A single command ends after `count` events. */
   expectEvents(count: number): WatchHandler;

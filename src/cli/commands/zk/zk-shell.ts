@@ -1,4 +1,6 @@
-/** The state of the `zk` shell, and what each line does: one session at a time, the history, and the events of watches. */
+/**
+ * The state of the `zk` shell, and what each line does: one session at a time, the history, and the events of watches.
+ */
 
 import { wrongUsageError } from "../../../platform/base/index.ts";
 import {
@@ -75,7 +77,10 @@ export class ZkShell implements AsyncDisposable {
     return this.#hasQuit;
   }
 
-  /** Like zkCli, the shell has only the identities that the user gives it. With the cluster's password, no ACL would ever refuse it. */
+  /**
+   * Like zkCli, the shell has only the identities that the user gives it.
+   * With the cluster's password, no ACL would ever refuse it.
+   */
   async connect(auth: readonly AuthInfo[]): Promise<void> {
     await this.close();
     const { runtime, servers } = this.#servers;
@@ -248,7 +253,10 @@ export class ZkShell implements AsyncDisposable {
     });
   }
 
-  /** All watches share this handler, so a change is printed once. `None` only follows a reconnection, which is printed already. */
+  /**
+   * All watches share this handler, so a change is printed once.
+   * `None` only follows a reconnection, which is printed already.
+   */
   readonly #onEvent: WatchHandler = ({ type, path }) => {
     if (type !== "None") this.#printEvent("SyncConnected", type, path);
   };

@@ -1,4 +1,7 @@
-/** The language of `storm-lab zk`: zkCli's commands from ZooKeeper 3.4 on, and a few of our own. The shell uses this table, too. */
+/**
+ * The language of `storm-lab zk`: zkCli's commands from ZooKeeper 3.4 on, and a few of our own.
+ * The shell uses this table, too.
+ */
 
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { ArgumentSpec, ExampleSpec, OptionSpec } from "../../command.ts";

@@ -58,7 +58,9 @@ export class FileTailer {
     );
   }
 
-  /** Returns lines of one of the files. `read`: all files are read to the end. `later`: a last line may be incomplete. */
+  /**
+   * Returns lines of one of the files. `read`: all files are read to the end. `later`: a last line may be incomplete.
+   */
   async next(): Promise<ReadLines | "read" | "later"> {
     let isAllRead = true;
     for (const [inode, file] of [...this.files]) {

@@ -9,7 +9,10 @@ export interface FoundFile {
   readonly modifiedMs: number;
 }
 
-/** A last line without an end counts as a line when the file has not changed for this long. Before that, its end may still come. */
+/**
+ * A last line without an end counts as a line when the file has not changed for this long.
+ * Before that, its end may still come.
+ */
 export const quietMs = 5000;
 /** A program that writes to a renamed file may take this long to notice. */
 export const leftMs = 60_000;
@@ -18,8 +21,8 @@ export const leftMs = 60_000;
 const compressed = /\.(gz|bz2|xz|zst|zip)$/;
 
 /**
- * Returns each file once, the oldest first. For a folder, returns the files directly in it. Hidden files are found only by a pattern with
- * the dot, and compressed files only by their own names.
+ * Returns each file once, the oldest first. For a folder, returns the files directly in it.
+ * Hidden files are found only by a pattern with the dot, and compressed files only by their own names.
  */
 export async function findFiles(fs: FileSystem, pattern: string): Promise<FoundFile[]> {
   const isFolder = (await fs.stat(pattern))?.kind === "directory";

@@ -28,7 +28,10 @@ export interface ReadOptions {
   readonly takesRest: boolean;
 }
 
-/** Returns the end of the last complete line that can be read from `from` on, where a line begins. Returns `from` when there is none. */
+/**
+ * Returns the end of the last complete line that can be read from `from` on, where a line begins.
+ * Returns `from` when there is none.
+ */
 export async function endOfLines(file: FileHandle, from: number, options: ReadOptions): Promise<number> {
   const { bytes: bytesMax = lineBytesMax, takesRest } = options;
   const left = Math.max(0, (await file.size()) - from);

@@ -15,7 +15,10 @@ export class MissingFiles {
     this.pattern = pattern;
   }
 
-  /** Takes the number of files after each search. The first file ends the reports, since a rotation may leave none for a moment. */
+  /**
+   * Takes the number of files after each search.
+   * The first file ends the reports, since a rotation may leave none for a moment.
+   */
   check(fileCount: number): void {
     const nowMs = this.context.runtime.clock.monotonicMs();
     if (fileCount > 0) this.dueMs = Number.POSITIVE_INFINITY;

@@ -5,8 +5,8 @@ import { findRenamed, openFound } from "./find-files.ts";
 import { markAt } from "./lines.ts";
 
 /**
- * Finds the file by its inode, also after a rename within its folder. Returns null if it is gone, or if the bytes before `position` no
- * longer match `mark`. The caller closes the handle.
+ * Finds the file by its inode, also after a rename within its folder.
+ * Returns null if it is gone, or if the bytes before `position` no longer match `mark`. The caller closes the handle.
  */
 export async function reopenFile(
   fs: FileSystem,

@@ -1,4 +1,7 @@
-/** Saves in a savepoint how far files were read, and finds these files again by their content, also as copies (docs/decisions/096). */
+/**
+ * Saves in a savepoint how far files were read, and finds these files again by their content,
+ * also as copies (docs/decisions/096).
+ */
 import { basename } from "../../../platform/base/paths.ts";
 import { type FileHandle, type FileSystem, isLoopback } from "../../../runtime/index.ts";
 import {
@@ -46,8 +49,8 @@ export async function* saveFiles(fs: FileSystem, pattern: string, offsets: Itera
 }
 
 /**
- * Returns the offsets of the files that are here, by their inodes. The first task reports SL-FILES-UNMATCHED for the others. Throws
- * SL-DATA-ELSEWHERE if another host has read the files, and none of them is here.
+ * Returns the offsets of the files that are here, by their inodes. The first task reports SL-FILES-UNMATCHED for
+ * the others. Throws SL-DATA-ELSEWHERE if another host has read the files, and none of them is here.
  */
 export async function restoreFiles(
   context: SystemContext,

@@ -1,4 +1,7 @@
-/** Turns one partition of Kafka's fetch response into records. Source: the documentation of Kafka's record batches, and KIP-98. */
+/**
+ * Turns one partition of Kafka's fetch response into records.
+ * Source: the documentation of Kafka's record batches, and KIP-98.
+ */
 import type { FetchResult, IsolationLevel, KafkaRecord, RecordEncoding } from "./kafka-reader.ts";
 
 interface RecordsBatch {
@@ -44,8 +47,9 @@ export function parsePartition(
 }
 
 /**
- * Leaves out markers and aborted batches. Kafka names aborted transactions only for `read_committed`. @platformatic/kafka 2.15.0 removes
- * their records too, but not when another partition of the response has an error.
+ * Leaves out markers and aborted batches.
+ * Kafka names aborted transactions only for `read_committed`. @platformatic/kafka 2.15.0 removes their records too,
+ * but not when another partition of the response has an error.
  */
 function selectBatches({ records, abortedTransactions }: FetchResponsePartition): RecordsBatch[] {
   const aborted = Map.groupBy(abortedTransactions ?? [], ({ producerId }) => producerId);

@@ -22,7 +22,9 @@ export interface PartitionInfo extends Partition {
   readonly leader: number | null;
 }
 
-/** Kafka's `isolation.level`. `read_committed` leaves out the records of aborted transactions, and waits for open ones. */
+/**
+ * Kafka's `isolation.level`. `read_committed` leaves out the records of aborted transactions, and waits for open ones.
+ */
 export type IsolationLevel = "read_uncommitted" | "read_committed";
 
 export interface RecordsResult {
@@ -36,7 +38,10 @@ export interface RecordsResult {
   readonly isBlocked: boolean;
 }
 
-/** `out of range`: the offset does not exist, or no longer. `refused`: for example, the broker no longer leads the partition. */
+/**
+ * `out of range`: the offset does not exist, or no longer.
+ * `refused`: for example, the broker no longer leads the partition.
+ */
 export type FetchResult =
   | RecordsResult
   | { readonly kind: "out of range" }

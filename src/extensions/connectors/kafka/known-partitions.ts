@@ -38,7 +38,10 @@ export class KnownPartitions {
     }
   }
 
-  /** Returns the partitions in order. Those of a topic that has just become unknown have no leader. Throws the client's errors. */
+  /**
+   * Returns the partitions in order. Those of a topic that has just become unknown have no leader.
+   * Throws the client's errors.
+   */
   async fetch(reader: KafkaReader): Promise<readonly PartitionInfo[]> {
     return this.#update(await reader.listPartitions());
   }

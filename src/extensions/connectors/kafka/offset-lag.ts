@@ -1,4 +1,7 @@
-/** Tells how far a Kafka spout is behind its topics. Source of the keys and the form: storm-kafka-monitor and TopologySpoutLag, 2.8. */
+/**
+ * Tells how far a Kafka spout is behind its topics. Source of the keys and the form:
+ * storm-kafka-monitor and TopologySpoutLag, 2.8.
+ */
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
 import { missingTopicsError } from "./errors.ts";

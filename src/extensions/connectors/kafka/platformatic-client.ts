@@ -1,6 +1,6 @@
 /**
- * Reads and writes Kafka by the package @platformatic/kafka. The reader commits offsets to the consumer group but does not join it, so
- * Kafka never takes a partition from a task whose tuples are under way.
+ * Reads and writes Kafka by the package @platformatic/kafka. The reader commits offsets to the consumer group but does
+ * not join it, so Kafka never takes a partition from a task whose tuples are under way.
  */
 /// <reference path="./platformatic-kafka.d.ts" />
 import {
@@ -86,7 +86,10 @@ export function openKafka(options: KafkaReaderOptions): KafkaReader {
   return new PlatformaticReader(options);
 }
 
-/** After a refused commit, @platformatic/kafka 2.15.0 joins the group, and so takes partitions from its members. This client does not. */
+/**
+ * After a refused commit, @platformatic/kafka 2.15.0 joins the group, and so takes partitions from its members.
+ * This client does not.
+ */
 class NonMemberConsumer extends Consumer {
   override joinGroup(_options: object, callback: (error: Error) => void): void {
     Object.assign(this, noMember);
@@ -97,7 +100,10 @@ class NonMemberConsumer extends Consumer {
 class PlatformaticReader implements KafkaReader {
   readonly #options: KafkaReaderOptions;
   readonly #consumer: Consumer;
-  /** It has connections of its own, so no commit waits behind a fetch. It repeats nothing, so no partition waits for another's error. */
+  /**
+   * It has connections of its own, so no commit waits behind a fetch.
+   * It repeats nothing, so no partition waits for another's error.
+   */
   readonly #fetcher: Consumer;
   readonly #topicIds = new Map<string, string>();
 

@@ -1,6 +1,6 @@
 /**
- * The types of @platformatic/kafka 2.15.0 that the connectors and their tests use. The installed storm-lab has the package inside dist/,
- * without its types.
+ * The types of @platformatic/kafka 2.15.0 that the connectors and their tests use.
+ * The installed storm-lab has the package inside dist/, without its types.
  */
 declare module "@platformatic/kafka" {
   export interface TopicMetadata {

@@ -13,7 +13,9 @@ export interface OffsetRange extends Partition {
   readonly to: number;
 }
 
-/** It has a range for each partition that was ever seen, also an empty one. Null means that the stream has not begun. */
+/**
+ * It has a range for each partition that was ever seen, also an empty one. Null means that the stream has not begun.
+ */
 export type BatchRanges = readonly OffsetRange[] | null;
 
 /** While no records come, Kafka is asked this often. */
@@ -75,7 +77,9 @@ export class RangePlanner {
     return this.#reader.close();
   }
 
-  /** `positions`: empty ranges where the batch before has ended. Each keeps its place in the list, and with it its task. */
+  /**
+   * `positions`: empty ranges where the batch before has ended. Each keeps its place in the list, and with it its task.
+   */
   async #plan(positions: BatchRanges): Promise<OffsetRange[]> {
     const partitions = await this.#partitions.fetch(this.#reader);
     const ranges = new Map(positions?.map((range) => [formatPartition(range), range]));

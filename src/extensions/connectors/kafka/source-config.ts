@@ -11,7 +11,10 @@ export interface KafkaSourceConfig {
   readonly topics: readonly string[];
   /** Where to begin when nothing was committed. Default `UNCOMMITTED_EARLIEST`. */
   readonly firstPollOffsetStrategy?: FirstPollOffsetStrategy;
-  /** `read_committed` skips aborted transactions, and waits for open ones. Default `read_uncommitted`, as in Storm and Kafka. */
+  /**
+   * `read_committed` skips aborted transactions, and waits for open ones.
+   * Default `read_uncommitted`, as in Storm and Kafka.
+   */
   readonly isolationLevel?: IsolationLevel;
 }
 

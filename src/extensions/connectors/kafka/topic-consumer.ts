@@ -1,5 +1,6 @@
 /**
- * Reads the partitions of one task: fetches records ahead, takes acks in any order, and commits up to the first record that is not acked.
+ * Reads the partitions of one task: fetches records ahead, takes acks in any order, and commits up to the first
+ * record that is not acked.
  */
 import { isStormLabError } from "../../../platform/base/index.ts";
 import { pause, type Runtime, type Timer } from "../../../runtime/index.ts";
@@ -52,7 +53,10 @@ interface TopicConsumerOptions {
   readonly topics: readonly string[];
   readonly strategy: FirstPollOffsetStrategy;
   readonly commitMs: number;
-  /** The offsets of a savepoint, by `formatPartition`. At the start they take the place of the committed ones. Default: none. */
+  /**
+   * The offsets of a savepoint, by `formatPartition`. At the start they take the place of the committed ones.
+   * Default: none.
+   */
   readonly restored?: ReadonlyMap<string, number>;
   /** Decides by a partition's place among all partitions whether it belongs to this task. */
   readonly isMine: (index: number) => boolean;
@@ -212,7 +216,10 @@ export class TopicConsumer {
     await this.startPartitions(added, new Map([...(await reader.fetchCommitted(added)), ...restored]));
   }
 
-  /** `committed`: where the group goes on. Partitions without a commit begin as the strategy says, if they are there at the start. */
+  /**
+   * `committed`: where the group goes on. Partitions without a commit begin as the strategy says,
+   * if they are there at the start.
+   */
   private async startPartitions(
     partitions: readonly PartitionInfo[],
     committed: ReadonlyMap<string, number>,

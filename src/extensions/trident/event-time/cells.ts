@@ -1,13 +1,13 @@
 /**
- * A cell is the partial result of one key in one slice of time, or one tuple of a join. Cells travel and are stored by columns, and are
- * divided into key groups. This code is pure.
+ * A cell is the partial result of one key in one slice of time, or one tuple of a join.
+ * Cells travel and are stored by columns, and are divided into key groups. This code is pure.
  */
 import { javaHashCode, type MapKey, type Values } from "../../../storm/topology/index.ts";
 import { fromTableKey } from "../state/state-key.ts";
 
 /**
- * A key always has the same group, and a task has whole groups. So the state survives another number of tasks. 1, 2, 3, 4, 6, 8 and 12
- * tasks get equal shares. Stored states depend on this number. Source of the idea: Flink's key groups.
+ * A key always has the same group, and a task has whole groups. So the state survives another number of tasks. 1, 2, 3,
+ * 4, 6, 8 and 12 tasks get equal shares. Stored states depend on this number. Source of the idea: Flink's key groups.
  */
 export const keyGroups = 24;
 
@@ -36,7 +36,10 @@ export interface SentCells extends Cells {
   readonly tuples: (readonly Values[])[];
 }
 
-/** Keeps the open windows, sessions or tuples of one key group. Its state follows from the cells and the last `closedMs` that it got. */
+/**
+ * Keeps the open windows, sessions or tuples of one key group.
+ * Its state follows from the cells and the last `closedMs` that it got.
+ */
 export interface Operator {
   /** The number of cells that `snapshot` would have. */
   readonly size: number;
@@ -89,7 +92,10 @@ export function pushCell(cells: Cells, key: MapKey, atMs: number): void {
   cells.times.push(atMs - cells.baseMs);
 }
 
-/** Returns the cells from this time on, with only the columns that are stored. Cells that are all older leave nothing in the list. */
+/**
+ * Returns the cells from this time on, with only the columns that are stored.
+ * Cells that are all older leave nothing in the list.
+ */
 export function keepCellsFrom(all: readonly Cells[], fromMs: number): Cells[] {
   return all
     .filter(({ latestMs }) => latestMs >= fromMs)

@@ -1,7 +1,7 @@
 /**
- * The second half of an operation in event time. At the commit it sets late tuples aside, moves the watermark, writes the other cells into
- * the journals of its key groups, and emits what is complete. A new worker and a replayed commit take the same path: they build the
- * operators again from the journals.
+ * The second half of an operation in event time. At the commit it sets late tuples aside, moves the watermark,
+ * writes the other cells into the journals of its key groups, and emits what is complete.
+ * A new worker and a replayed commit take the same path: they build the operators again from the journals.
  */
 import { pushAll } from "../../../platform/base/index.ts";
 import { LateTuples, toSystemContext, type Values } from "../../../storm/topology/index.ts";

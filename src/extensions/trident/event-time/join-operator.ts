@@ -1,6 +1,7 @@
 /**
- * A symmetric hash join: each tuple looks for its partners on the other side, and is then kept for later ones. Tuples are kept in buckets
- * of time, by columns, so there is no object for a tuple. A bucket is dropped as a whole. This code is pure.
+ * A symmetric hash join: each tuple looks for its partners on the other side, and is then kept for later ones.
+ * Tuples are kept in buckets of time, by columns, so there is no object for a tuple. A bucket is dropped as a whole.
+ * This code is pure.
  */
 import type { MapKey } from "../../../storm/topology/index.ts";
 import { fromTableKey } from "../state/state-key.ts";

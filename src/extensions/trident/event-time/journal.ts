@@ -131,7 +131,10 @@ export class Journal {
   }
 }
 
-/** The hash of each key of a journal is its group. So every state, and a savepoint, gives it to the task `group % tasks`. */
+/**
+ * The hash of each key of a journal is its group.
+ * So every state, and a savepoint, gives it to the task `group % tasks`.
+ */
 export function toHeadKey(group: number): Values {
   return toTaskKey(group, `$journal/head/${group}`);
 }

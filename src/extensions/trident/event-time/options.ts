@@ -4,34 +4,45 @@ import type { FieldList } from "../../../storm/topology/index.ts";
 import { badOptionError, mixedOptionsError } from "./errors.ts";
 
 /**
- * Says where a tuple has its own time, and how the watermark follows it. After each batch, the watermark is the latest time of the slowest
- * partition, minus `allowedLateness`. It never goes back, and no clock takes part. Source of the idea: Spark's Structured Streaming.
+ * Says where a tuple has its own time, and how the watermark follows it.
+ * After each batch, the watermark is the latest time of the slowest partition, minus `allowedLateness`.
+ * It never goes back, and no clock takes part. Source of the idea: Spark's Structured Streaming.
  */
 export interface EventTime {
-  /** The field with the tuple's own time: a number of milliseconds, as `Date.now()` returns it. A fraction is rounded down. */
+  /**
+   * The field with the tuple's own time: a number of milliseconds, as `Date.now()` returns it.
+   * A fraction is rounded down.
+   */
   readonly timeField: string;
   /**
-   * How far the watermark stays behind the latest time. A window waits that long, and is then emitted once; no update follows. Storm's
-   * windowed bolts call it the lag. Default: 0.
+   * How far the watermark stays behind the latest time. A window waits that long, and is then emitted once;
+   * no update follows. Storm's windowed bolts call it the lag. Default: 0.
    */
   readonly allowedLateness?: Duration;
   /**
-   * The fields that name a tuple's partition in its source. Each partition has its own time, from its first tuple on. `[]` gives the
-   * whole stream one time. Default: `topic` and `partition` behind a `KafkaTridentSpoutOpaque`, and `[]` behind a spout without partitions.
+   * The fields that name a tuple's partition in its source. Each partition has its own time, from its first tuple on.
+   * `[]` gives the whole stream one time. Default: `topic` and `partition` behind a `KafkaTridentSpoutOpaque`,
+   * and `[]` behind a spout without partitions.
    */
   readonly partitionFields?: FieldList;
   /**
-   * How long a partition without tuples holds the watermark back; then it is an idle source. This is event time, too: the latest time of
-   * the whole input must have advanced by more than this. Default: 1 minute.
+   * How long a partition without tuples holds the watermark back; then it is an idle source. This is event time, too:
+   * the latest time of the whole input must have advanced by more than this. Default: 1 minute.
    */
   readonly idleTimeout?: Duration;
 }
 
-/** Tumbling or sliding windows. They begin at multiples of the slide since 1970. A window includes its start, and not its end. */
+/**
+ * Tumbling or sliding windows. They begin at multiples of the slide since 1970.
+ * A window includes its start, and not its end.
+ */
 export interface TimeWindows extends EventTime {
   /** The length of a window. */
   readonly length: Duration;
-  /** The time from the start of one window to that of the next, at most `length`. Default: `length`, so the windows tumble. */
+  /**
+   * The time from the start of one window to that of the next, at most `length`.
+   * Default: `length`, so the windows tumble.
+   */
   readonly slide?: Duration;
 }
 
@@ -77,7 +88,10 @@ export interface WatermarkRule {
 }
 
 const idleMsDefault = 60_000;
-/** A session is emitted up to one slice later than the watermark would allow. Shorter slices make more cells. See `getSliceMs`. */
+/**
+ * A session is emitted up to one slice later than the watermark would allow. Shorter slices make more cells.
+ * See `getSliceMs`.
+ */
 const slicesPerGap = 4;
 const sessionSliceMsMax = 5000;
 const sharedOptions = ["timeField", "allowedLateness", "partitionFields", "idleTimeout"];
@@ -109,15 +123,17 @@ export function readWatermarkRule(options: EventTime | null): WatermarkRule {
 }
 
 /**
- * Returns the length of a slice of time. The tuples of a key in one slice share their windows or their session, and are all late or all
- * in time. So a task can combine them before it knows the watermark.
+ * Returns the length of a slice of time. The tuples of a key in one slice share their windows or their session,
+ * and are all late or all in time. So a task can combine them before it knows the watermark.
  */
 export function getSliceMs(rule: TimeRule): number {
   if (rule.kind === "sessions") return Math.min(Math.ceil(rule.gapMs / slicesPerGap), sessionSliceMsMax);
   return rule.kind === "windows" ? findCommonDivisor(rule.lengthMs, rule.slideMs) : 1;
 }
 
-/** Returns the time before which a tuple is late at this watermark. For windows, that is the end of the last closed one. */
+/**
+ * Returns the time before which a tuple is late at this watermark. For windows, that is the end of the last closed one.
+ */
 export function findClosedMs(rule: TimeRule, watermarkMs: number | null): number {
   if (watermarkMs === null || rule.kind === "unbounded") return Number.NEGATIVE_INFINITY;
   if (rule.kind === "windows") return findFirstEndMs(rule, watermarkMs) - rule.slideMs;
@@ -145,7 +161,10 @@ export function floorTo(atMs: number, stepMs: number): number {
   return Math.floor(atMs / stepMs) * stepMs;
 }
 
-/** A misspelt option would be ignored, and the windows would be others than the user has meant. The first name of a form is required. */
+/**
+ * A misspelt option would be ignored, and the windows would be others than the user has meant.
+ * The first name of a form is required.
+ */
 function requireOneForm(
   operation: string,
   options: EventTime,

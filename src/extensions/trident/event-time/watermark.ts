@@ -1,6 +1,6 @@
 /**
- * Moves the watermark from batch to batch. It depends only on the latest time of each partition in each batch. So a replay, a faster
- * machine and another number of tasks all close the same windows. This code is pure.
+ * Moves the watermark from batch to batch. It depends only on the latest time of each partition in each batch.
+ * So a replay, a faster machine and another number of tasks all close the same windows. This code is pure.
  */
 import { findMax, findMin } from "../../../platform/base/index.ts";
 import type { WatermarkRule } from "./options.ts";
@@ -9,8 +9,8 @@ import type { WatermarkRule } from "./options.ts";
 export type PartitionTime = readonly [input: number, partition: string, latestMs: number];
 
 /**
- * `latestMs` is null for an input that has had no tuple yet. `lastActiveMs` is the latest time of the whole input after the last batch
- * with a tuple of the partition.
+ * `latestMs` is null for an input that has had no tuple yet.
+ * `lastActiveMs` is the latest time of the whole input after the last batch with a tuple of the partition.
  */
 type ActivePartition = readonly [input: number, partition: string, latestMs: number | null, lastActiveMs: number];
 
@@ -25,7 +25,10 @@ export interface Watermark {
 
 export const noWatermark: Watermark = { atMs: null, latestMs: null, partitions: [] };
 
-/** `times` may name a partition several times. `inputs`: the number of streams. Returns `before` itself for an empty batch. */
+/**
+ * `times` may name a partition several times. `inputs`: the number of streams.
+ * Returns `before` itself for an empty batch.
+ */
 export function advanceWatermark(
   before: Watermark,
   times: readonly PartitionTime[],

@@ -1,8 +1,9 @@
 /**
- * Keeps tumbling and sliding windows. A window is made of slices, so a tuple is added once, however many windows have it. A slice whose
- * first window has closed never changes again. It then enters a queue for each of its keys, which gives the result of a window with a few
- * calls of `combine`, however long the window is. Sources: Li et al., "No pane, no gain" (2005); the Two-Stacks algorithm, as in
- * Tangwongsan et al., "Low-latency sliding-window aggregation in worst-case constant time" (2017). This code is pure.
+ * Keeps tumbling and sliding windows. A window is made of slices, so a tuple is added once, however many windows
+ * have it. A slice whose first window has closed never changes again. It then enters a queue for each of its keys,
+ * which gives the result of a window with a few calls of `combine`, however long the window is.
+ * Sources: Li et al., "No pane, no gain" (2005); the Two-Stacks algorithm, as in Tangwongsan et al.,
+ * "Low-latency sliding-window aggregation in worst-case constant time" (2017). This code is pure.
  */
 import type { MapKey } from "../../../storm/topology/index.ts";
 import { copyValue } from "../copy-value.ts";

@@ -1,6 +1,7 @@
 /**
- * Groups the operations behind the spouts as Storm groups them into bolts, and orders each group as Storm finishes a batch in it. That
- * order decides whether a query sees what the same batch writes. This code is pure. Source: GraphGrouper and SubtopologyBolt of Storm 2.8.
+ * Groups the operations behind the spouts as Storm groups them into bolts, and orders each group as Storm finishes
+ * a batch in it. That order decides whether a query sees what the same batch writes. This code is pure.
+ * Source: GraphGrouper and SubtopologyBolt of Storm 2.8.
  */
 import type { Node } from "./node.ts";
 
@@ -21,7 +22,9 @@ export function groupOperations(nodes: readonly Node[]): readonly Group[] {
   return groups.map(sortByFinishing);
 }
 
-/** Finds the first group that has only one successor, or only one predecessor, with no repartitioning between the two. */
+/**
+ * Finds the first group that has only one successor, or only one predecessor, with no repartitioning between the two.
+ */
 function findMergeable(groups: readonly Group[]): readonly [Group, Group] | null {
   const groupByNode = new Map(groups.flatMap((group) => group.map((node) => [node, group] as const)));
   // Null stands for a spout or a repartitioning.

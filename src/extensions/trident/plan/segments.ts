@@ -1,6 +1,6 @@
 /**
- * Cuts the operations of a Trident topology into components. These are Storm's bolts, except that a bolt that only reads one spout, without
- * a repartitioning, runs in the spout's own tasks. This code is pure.
+ * Cuts the operations of a Trident topology into components. These are Storm's bolts, except that a bolt that only
+ * reads one spout, without a repartitioning, runs in the spout's own tasks. This code is pure.
  */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { findCycles } from "../../../storm/topology/index.ts";
@@ -28,7 +28,10 @@ export function buildSegments(nodes: readonly Node[]): Segment[] {
   return segments;
 }
 
-/** Returns true if all tuples of the group come straight from this source of batches. A spout of calls runs no operations. */
+/**
+ * Returns true if all tuples of the group come straight from this source of batches.
+ * A spout of calls runs no operations.
+ */
 function readsOnly(group: readonly Node[], spout: Node): boolean {
   const edges = group.flatMap(({ inputs }) => inputs);
   const isInside = edges.every(

@@ -17,7 +17,10 @@ export function writesDatabase({ isPersisting, state }: Node): boolean {
   return isPersisting === true && !(state?.factory instanceof MemoryMapStateFactory);
 }
 
-/** An ordinary spout, such as a `FileSpout`, keeps its position by itself. Savepoints and `submit` must know that of its component. */
+/**
+ * An ordinary spout, such as a `FileSpout`, keeps its position by itself.
+ * Savepoints and `submit` must know that of its component.
+ */
 export function createSourceConf({ nodes }: Segment, hasDatabase: boolean): Conf {
   const confs = nodes.map(({ source }) => source?.spout.getComponentConfiguration?.() ?? {});
   const [kind] = confs.flatMap((conf) => conf[stateKeys.kind] ?? []);
@@ -40,7 +43,10 @@ export function createStatesConf(written: readonly Node[], states: ReadonlyMap<N
   };
 }
 
-/** Describes the state of each node that writes one of storm-lab's own classes. `getGroup` returns a node's group of batches. */
+/**
+ * Describes the state of each node that writes one of storm-lab's own classes.
+ * `getGroup` returns a node's group of batches.
+ */
 export function describeStates(nodes: readonly Node[], getGroup: (node: Node) => string): Map<Node, TridentStateSpec> {
   const states = new Map<Node, TridentStateSpec>();
   for (const node of nodes) {

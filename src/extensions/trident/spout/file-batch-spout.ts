@@ -16,9 +16,9 @@ import { FileBatches, type FileRange } from "./file-batches.ts";
 import type { BatchCoordinator, Emitter, ITridentSpout } from "./spout.ts";
 
 /**
- * Emits `line` and `file`, its path, for each line of the files that a pattern names, like FileSpout. The tasks share the files, so each
- * task must see all of them. `storm-lab local` ends when every file is read. A batch is read again when it fails or its worker dies. So its
- * files must exist until it is committed; they may be renamed.
+ * Emits `line` and `file`, its path, for each line of the files that a pattern names, like FileSpout.
+ * The tasks share the files, so each task must see all of them. `storm-lab local` ends when every file is read. A batch
+ * is read again when it fails or its worker dies. So its files must exist until it is committed; they may be renamed.
  *
  * @example
  * new TridentTopology().newStream("lines", new FileBatchSpout("/var/log/nginx/access.log*"));

@@ -32,8 +32,8 @@ export interface FileRange {
 }
 
 /**
- * A batch has at most this many ranges. Batches begin twice a second, and a laptop reads this much in that time, even from many small
- * files.
+ * A batch has at most this many ranges. Batches begin twice a second, and a laptop reads this much in that time,
+ * even from many small files.
  */
 const rangesMax = 256;
 const batchBytes = 16 * 1024 * 1024;
@@ -89,7 +89,10 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     yield* saveFiles(this.#runtime.fs, this.#pattern, await this.#restorePositions(previous ?? []));
   }
 
-  /** Takes the positions of a savepoint. The caller must forget its previous batch, whose files may have other inodes here. */
+  /**
+   * Takes the positions of a savepoint.
+   * The caller must forget its previous batch, whose files may have other inodes here.
+   */
   async restore(restored: RestoredContent): Promise<void> {
     await this.#offsets.replace(await restoreFiles(this.#context, this.#pattern, restored));
   }

@@ -1,4 +1,7 @@
-/** Emits records of Kafka in batches, so that each counts once. Source: KafkaTridentSpoutOpaque of storm-kafka-client 2.8. */
+/**
+ * Emits records of Kafka in batches, so that each counts once.
+ * Source: KafkaTridentSpoutOpaque of storm-kafka-client 2.8.
+ */
 import {
   type Conf,
   createKafkaSourceConf,
@@ -18,7 +21,10 @@ import {
 } from "../../connectors/index.ts";
 import type { BatchCoordinator, Emitter, ITridentSpout } from "./spout.ts";
 
-/** Where a KafkaTridentSpoutOpaque reads. It needs no consumer group, because ZooKeeper keeps the offsets with the stream. */
+/**
+ * Where a KafkaTridentSpoutOpaque reads.
+ * It needs no consumer group, because ZooKeeper keeps the offsets with the stream.
+ */
 export interface KafkaTridentSpoutConfig extends KafkaSourceConfig {
   /** The most records of one partition in a batch. Default 5,000; Storm's `max.poll.records` is 500. */
   readonly maxPollRecords?: number;
@@ -27,10 +33,11 @@ export interface KafkaTridentSpoutConfig extends KafkaSourceConfig {
 const recordsMaxDefault = 5000;
 
 /**
- * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, like KafkaSpout. With an opaque state, which is the default,
- * each record counts exactly once. The tasks share the partitions. A replayed batch has the same offsets, but Kafka may have deleted or
- * compacted some of its records; so the spout is opaque. While a partition has no leader, the stream waits. `storm-lab local` stays until
- * Ctrl-C. The topology fails with SL-KAFKA-AWAY or SL-KAFKA-TOPIC if nothing can be read at its start.
+ * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, like KafkaSpout.
+ * With an opaque state, which is the default, each record counts exactly once. The tasks share the partitions.
+ * A replayed batch has the same offsets, but Kafka may have deleted or compacted some of its records;
+ * so the spout is opaque. While a partition has no leader, the stream waits. `storm-lab local` stays until Ctrl-C.
+ * The topology fails with SL-KAFKA-AWAY or SL-KAFKA-TOPIC if nothing can be read at its start.
  *
  * @example
  * const spout = new KafkaTridentSpoutOpaque({ bootstrapServers: "localhost:9092", topics: ["words"] });

@@ -1,5 +1,6 @@
 /**
- * Reads sources that have several partitions, such as a Kafka topic. ZooKeeper keeps for each partition what its latest batches had.
+ * Reads sources that have several partitions, such as a Kafka topic.
+ * ZooKeeper keeps for each partition what its latest batches had.
  * Source: PartitionedTridentSpoutExecutor and OpaquePartitionedTridentSpoutExecutor of Storm 2.8.
  */
 import { findMax, type MaybeAsync } from "../../../platform/base/index.ts";
@@ -50,8 +51,8 @@ export interface IOpaquePartitionedTridentSpout<M> extends Partitioned {
   /** Marks the spout as opaque and partitioned, for `newStream`. */
   readonly componentKind: "opaque-partitioned-trident-spout";
   /**
-   * Emits a partition's next tuples, and returns metadata that says where they end. `previous` is the metadata of the batch before, or
-   * null if there is none.
+   * Emits a partition's next tuples, and returns metadata that says where they end.
+   * `previous` is the metadata of the batch before, or null if there is none.
    */
   emitPartitionBatch(
     transaction: TransactionAttempt,
@@ -64,8 +65,8 @@ export interface IOpaquePartitionedTridentSpout<M> extends Partitioned {
 export type AnyPartitionedSpout<M> = IPartitionedTridentSpout<M> | IOpaquePartitionedTridentSpout<M>;
 
 /**
- * Each partition keeps its place in the list, and with it the task that reads it. Null means that the partition is gone, and the next new
- * one gets the place.
+ * Each partition keeps its place in the list, and with it the task that reads it.
+ * Null means that the partition is gone, and the next new one gets the place.
  */
 type PartitionSlots = readonly (string | null)[];
 
@@ -168,7 +169,8 @@ class PartitionEmitter<M> implements Emitter<PartitionSlots> {
       if (before !== null) await spout.emitPartitionBatch(transaction, collector, partition, before);
       return;
     }
-    // The task died before it had saved this batch, and the next batch already has the tuples that this one would have had.
+    // The task died before it had saved this batch, and the next batch already has the tuples that
+    // this one would have had.
     const isPassed = [...known.keys()].some((each) => each > txid);
     const previous = findLatestBefore(known, txid);
     known.set(txid, isPassed ? null : await spout.emitPartitionBatchNew(transaction, collector, partition, previous));

@@ -1,6 +1,6 @@
 /**
- * Makes batches of what an ordinary spout emits. After a failure the spout may emit a tuple into another batch, or into two, so each tuple
- * counts at least once. Source: RichSpoutBatchExecutor of Storm 2.8.
+ * Makes batches of what an ordinary spout emits. After a failure the spout may emit a tuple into another batch,
+ * or into two, so each tuple counts at least once. Source: RichSpoutBatchExecutor of Storm 2.8.
  */
 import {
   type Conf,

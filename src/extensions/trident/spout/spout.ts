@@ -1,6 +1,7 @@
 /**
- * The interface of sources of batches. A coordinator decides what a batch has; emitters emit it, the same with each attempt. ZooKeeper
- * keeps the coordinator's decision until the batch has succeeded. Source: ITridentSpout and related classes of Storm 2.8.
+ * The interface of sources of batches. A coordinator decides what a batch has; emitters emit it,
+ * the same with each attempt. ZooKeeper keeps the coordinator's decision until the batch has succeeded.
+ * Source: ITridentSpout and related classes of Storm 2.8.
  */
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import type { Conf, FieldList, TopologyContext } from "../../../storm/topology/index.ts";
@@ -23,9 +24,14 @@ export interface ITridentSpout<M> {
   readonly guarantee: Guarantee;
   /** Returns the field names of the spout's tuples. */
   getOutputFields(): FieldList;
-  /** Only `topology.max.task.parallelism` is read: it limits the tasks of the spout and of the operations behind it. Default: no limit. */
+  /**
+   * Only `topology.max.task.parallelism` is read: it limits the tasks of the spout and of the operations behind it.
+   * Default: no limit.
+   */
   getComponentConfiguration?(): Conf | null;
-  /** Makes the coordinator, which decides what each batch contains. `streamId` is the id that was given to `newStream`. */
+  /**
+   * Makes the coordinator, which decides what each batch contains. `streamId` is the id that was given to `newStream`.
+   */
   getCoordinator(streamId: string, conf: Conf, context: TopologyContext): MaybeAsync<BatchCoordinator<M>>;
   /** Makes the emitter of one task, which emits that task's part of each batch. */
   getEmitter(streamId: string, conf: Conf, context: TopologyContext): MaybeAsync<Emitter<M>>;
@@ -34,8 +40,8 @@ export interface ITridentSpout<M> {
 /** There is one coordinator for a stream. */
 export interface BatchCoordinator<M> {
   /**
-   * Called before each batch: may it begin? Where streams meet, a batch of all of them begins if one is ready. `previous`: see
-   * `initializeTransaction`. Default: always.
+   * Called before each batch: may it begin? Where streams meet, a batch of all of them begins if one is ready.
+   * `previous`: see `initializeTransaction`. Default: always.
    */
   isReady?(txid: number, previous: M | null): MaybeAsync<boolean>;
   /** Returns true if nothing more will come, and `isReady` will always return false. A local run may end then. */
@@ -51,8 +57,8 @@ export interface BatchCoordinator<M> {
 /** There is one emitter in each task. */
 export interface Emitter<M> {
   /**
-   * Emits this task's part of a batch. `metadata` is what the coordinator's `initializeTransaction` has returned. A replay calls it again
-   * with the same `txid`.
+   * Emits this task's part of a batch. `metadata` is what the coordinator's `initializeTransaction` has returned.
+   * A replay calls it again with the same `txid`.
    */
   emitBatch(transaction: TransactionAttempt, metadata: M, collector: TridentCollector): MaybeAsync;
   /** Called when the batch is being committed, before any later one. */

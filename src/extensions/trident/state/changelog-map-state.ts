@@ -9,12 +9,13 @@ import { getStateUse } from "./state-use.ts";
 import { TableMapState } from "./table-map-state.ts";
 
 /**
- * Keeps a state in the worker's memory, and its changes in a database, so that it outlives the worker and the topology. With many keys it
- * is several times faster than `DatabaseMapStateFactory`. But other programs cannot read it, and it must fit into the workers' memory.
+ * Keeps a state in the worker's memory, and its changes in a database, so that it outlives the worker and the topology.
+ * With many keys it is several times faster than `DatabaseMapStateFactory`.
+ * But other programs cannot read it, and it must fit into the workers' memory.
  * The topology's results show it under its name. It survives another number of tasks.
  *
- * Each task has the keys that the grouping sends to it, so group a `stateQuery` by the same fields. A value may be anything that a tuple
- * can carry. After a restart, an instance of a class is a plain object.
+ * Each task has the keys that the grouping sends to it, so group a `stateQuery` by the same fields.
+ * A value may be anything that a tuple can carry. After a restart, an instance of a class is a plain object.
  *
  * @example
  * new ChangelogMapStateFactory<number>("sqlite:/data/counts.db", "counts");
@@ -27,15 +28,18 @@ export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
   /** The address of its database. */
   readonly database: string;
 
-  /** `database`: `sqlite:/folder/file.db` or `redis://host:port/0`. `name`: the state's name, which must be unique in the database. */
+  /**
+   * `database`: `sqlite:/folder/file.db` or `redis://host:port/0`.
+   * `name`: the state's name, which must be unique in the database.
+   */
   constructor(database: string, name: string) {
     this.database = database;
     this.name = name;
   }
 
   /**
-   * Loads the state of one task. Throws SL-TRIDENT-STATIC, SL-TRIDENT-PARTITIONS, SL-STATEFUL-CHANGELOG, SL-STATEFUL-FENCED and the errors
-   * of `openStateDatabase`.
+   * Loads the state of one task. Throws SL-TRIDENT-STATIC, SL-TRIDENT-PARTITIONS, SL-STATEFUL-CHANGELOG,
+   * SL-STATEFUL-FENCED and the errors of `openStateDatabase`.
    */
   async makeState(_conf: Conf, context: TopologyContext): Promise<MapState<T>> {
     const { name } = this;

@@ -1,13 +1,14 @@
 /**
- * The changelogs of a Trident state: one for each task. Another number of tasks begins a new layout, and each new task imports its keys
- * from the logs of the layout before. The keys of a state `NAME` are:
- * - `NAME/changelog/layout`: the number of the current layout. Every write depends on it, so an earlier layout never changes.
+ * The changelogs of a Trident state: one for each task. Another number of tasks begins a new layout,
+ * and each new task imports its keys from the logs of the layout before. The keys of a state `NAME` are:
+ * - `NAME/changelog/layout`: the number of the current layout.
+ *   Every write depends on it, so an earlier layout never changes.
  * - `NAME/changelog/L/partitions`: the number of tasks of layout L, until that layout is removed.
  * - `NAME/changelog/L/I/…`: the epoch, the head and the records of task I.
  * - `NAME/changelog/L/I/divided`: the earlier number of tasks, if an import has divided the keys by their hashes.
  *
- * An import is complete when its log has an open transaction. No batch is committed before all tasks have opened, so a layout with an
- * incomplete import has nothing of its own, and the next one imports from the layout before it.
+ * An import is complete when its log has an open transaction. No batch is committed before all tasks have opened,
+ * so a layout with an incomplete import has nothing of its own, and the next one imports from the layout before it.
  */
 import { findMax, type StormLabError } from "../../../platform/base/index.ts";
 import type { Timers } from "../../../runtime/index.ts";
@@ -53,8 +54,8 @@ export interface Partition<T> {
   /** The changes of the last batch, which the table does not have yet. */
   readonly open: Changes<T>;
   /**
-   * Throws SL-TRIDENT-PARTITIONS for a key whose value an import has given to another task. If it is absent, no import has divided the
-   * keys.
+   * Throws SL-TRIDENT-PARTITIONS for a key whose value an import has given to another task.
+   * If it is absent, no import has divided the keys.
    */
   readonly checkKey?: (key: Values) => void;
 }
@@ -97,7 +98,8 @@ export async function openPartition<T>(options: PartitionOptions): Promise<Parti
 }
 
 /**
- * Returns the number of tasks whose keys this import, or an earlier one, divides anew. Undefined means that each key stays with its task.
+ * Returns the number of tasks whose keys this import, or an earlier one, divides anew.
+ * Undefined means that each key stays with its task.
  */
 async function findDivided({ store, partition, partitions }: PartitionOptions, { prefix, heads }: Layout) {
   if (partitions === 1 || heads.every((head) => (head?.end ?? 0) === 0)) return undefined;
@@ -147,8 +149,8 @@ function isComplete({ heads }: Layout): boolean {
 }
 
 /**
- * Some of the earlier tasks may have committed the last batch, and others not. So that batch stays open here, too, and its replay begins
- * from the values before it. An import that was interrupted has written the same values as this one.
+ * Some of the earlier tasks may have committed the last batch, and others not. So that batch stays open here, too, and
+ * its replay begins from the values before it. An import that was interrupted has written the same values as this one.
  */
 async function importKeys<T>(options: PartitionOptions, source: Layout, own: Partition<T>): Promise<void> {
   const { table, log, open } = own;
@@ -205,7 +207,10 @@ async function readOwnKeys<T>(options: PartitionOptions, source: Layout, txid: n
   return openValues;
 }
 
-/** Removes a head after its records, and the number of tasks last. So the next task that opens can finish an interrupted removal. */
+/**
+ * Removes a head after its records, and the number of tasks last.
+ * So the next task that opens can finish an interrupted removal.
+ */
 async function removeLayout(store: StateStore, { prefix, heads }: Layout): Promise<void> {
   const remove = (keys: readonly string[]) => store.write(new Map(keys.map((key) => [key, undefined])));
   for (const [partition, head] of heads.entries()) {

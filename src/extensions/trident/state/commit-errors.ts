@@ -3,15 +3,18 @@ import { defineError, exitCodes, getErrorMessage, isStormLabError, pluralize } f
 import { ReportedFailedException } from "../../../storm/topology/index.ts";
 
 /**
- * A write that failed fails its batch, whose replay replaces it. A fenced task can never write again, and a value that cannot be saved
- * would come again, so then the worker must end.
+ * A write that failed fails its batch, whose replay replaces it.
+ * A fenced task can never write again, and a value that cannot be saved would come again, so then the worker must end.
  */
 export function toWriteFailure(name: string, error: unknown): Error {
   if (isStormLabError(error, "SL-STATEFUL-FENCED") || isStormLabError(error, "SL-STATEFUL-VALUE")) return error;
   return new ReportedFailedException(`the state "${name}" was not written: ${getErrorMessage(error)}`);
 }
 
-/** The state is ahead of this transaction. Either a replaced coordinator sent it, or ZooKeeper has forgotten how far the stream was. */
+/**
+ * The state is ahead of this transaction. Either a replaced coordinator sent it, or ZooKeeper has forgotten
+ * how far the stream was.
+ */
 export function stateAheadError(name: string, newest: number, txid: number): ReportedFailedException {
   return new ReportedFailedException(
     `the state "${name}" has transaction ${newest}, and refuses the older transaction ${txid}. If the stream started from the beginning, ` +

@@ -56,7 +56,8 @@ export class SavableRows implements SavableState {
 
   async restore(txid: number, values: RestoredValues): Promise<void> {
     const { store, name, partition, partitions, hasNotes, timers } = this.#options;
-    // The note of a large batch has megabytes, and SQLite reads a whole row to compare its key. Beside it, each delete took 7 ms.
+    // The note of a large batch has megabytes, and SQLite reads a whole row to compare its key.
+    // Beside it, each delete took 7 ms.
     if (hasNotes) await this.#replaceNotes(txid);
     const prefix = toRowsPrefix(name);
     const isOwn = (key: Values) => choosePartition(key, partitions) === partition;

@@ -4,8 +4,8 @@ import { hidePassword, listTridentStates, type SystemContext } from "../../../st
 import { getStateUse } from "./state-use.ts";
 
 /**
- * Does nothing for a state that the task only reads, or that a factory of the user's own makes. `database`: null for a state in memory.
- * Throws like `claimState`.
+ * Does nothing for a state that the task only reads, or that a factory of the user's own makes.
+ * `database`: null for a state in memory. Throws like `claimState`.
  */
 export async function claimTridentState(
   context: SystemContext,

@@ -1,4 +1,6 @@
-/** The key of a Trident state is a list of values. These functions say what a table keeps for it, and which task has it. */
+/**
+ * The key of a Trident state is a list of values. These functions say what a table keeps for it, and which task has it.
+ */
 import {
   chooseFieldsTask,
   fromMapKey,
@@ -8,7 +10,10 @@ import {
   type Values,
 } from "../../../storm/topology/index.ts";
 
-/** The results for two keys are the same exactly if the keys are equal. One string or number stands for itself. Throws SL-KEY-VALUE. */
+/**
+ * The results for two keys are the same exactly if the keys are equal. One string or number stands for itself.
+ * Throws SL-KEY-VALUE.
+ */
 export function toTableKey(key: Values): MapKey {
   const [only] = key;
   const isScalar = typeof only === "string" || typeof only === "number" || typeof only === "bigint";
@@ -30,8 +35,9 @@ export function choosePartition(key: Values, partitions: number): number {
 }
 
 /**
- * Tasks may share a database, so each has its own keys. A state expects that a fields grouping would send them to the task. So a second
- * value makes the key's hash the task's index. It has no sign, since a negative number has another hash than its 32 bits.
+ * Tasks may share a database, so each has its own keys. A state expects that a fields grouping would send
+ * them to the task. So a second value makes the key's hash the task's index.
+ * It has no sign, since a negative number has another hash than its 32 bits.
  */
 export function toTaskKey(taskIndex: number, name: string | number): Values {
   return [name, (taskIndex - javaHashCode([name, 0])) >>> 0];

@@ -1,6 +1,6 @@
 /**
- * Tells storm-lab's own factories what a topology does with the state that they are making. It goes by the context, so it also reaches a
- * factory that user code has wrapped.
+ * Tells storm-lab's own factories what a topology does with the state that they are making.
+ * It goes by the context, so it also reaches a factory that user code has wrapped.
  */
 
 import { type Conf, type TopologyContext, toSystemContext } from "../../../storm/topology/index.ts";

@@ -1,6 +1,6 @@
 /**
- * States keep values over many batches. A committed batch may be replayed when the answer was lost or a worker died. It then has the same
- * transaction id, and never comes after a newer batch. Source: Storm, "Trident state".
+ * States keep values over many batches. A committed batch may be replayed when the answer was lost or a worker died.
+ * It then has the same transaction id, and never comes after a newer batch. Source: Storm, "Trident state".
  */
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import type { Conf, TopologyContext, Values } from "../../../storm/topology/index.ts";
@@ -14,8 +14,8 @@ export interface State {
   /** Ends the transaction that `beginCommit` has begun. A replay may commit the same `txid` again. */
   commit(txid: number): MaybeAsync;
   /**
-   * Called instead of `beginCommit`, the updater and `commit` when the task has no tuples of the batch. Storm calls nothing then. An opaque
-   * state can undo an earlier attempt at `txid` here. Default: nothing is done.
+   * Called instead of `beginCommit`, the updater and `commit` when the task has no tuples of the batch.
+   * Storm calls nothing then. An opaque state can undo an earlier attempt at `txid` here. Default: nothing is done.
    */
   commitEmpty?(txid: number): MaybeAsync;
   /** Releases the state's resources. A killed worker never calls it. */
@@ -23,7 +23,8 @@ export interface State {
 }
 
 /**
- * The spouts that the state needs so that each tuple counts once. `transactional`: the spout replays a batch with the same tuples.
+ * The spouts that the state needs so that each tuple counts once.
+ * `transactional`: the spout replays a batch with the same tuples.
  * `opaque`: each tuple succeeds in exactly one batch. `none`: a replayed tuple counts again.
  */
 export type Guarantee = "transactional" | "opaque" | "none";
@@ -45,8 +46,8 @@ export interface ReadOnlyMapState<T> {
 /** A state with values by key, which `persistentAggregate` writes. */
 export interface MapState<T> extends State, ReadOnlyMapState<T> {
   /**
-   * `additions`: what the batch brings for each key. Returns the new values. For a batch that was already committed, returns the values
-   * that it had left.
+   * `additions`: what the batch brings for each key. Returns the new values.
+   * For a batch that was already committed, returns the values that it had left.
    */
   multiUpdate<A>(
     keys: readonly Values[],
@@ -57,7 +58,10 @@ export interface MapState<T> extends State, ReadOnlyMapState<T> {
 
 /** For `partitionPersist`: applies a batch to the state. What it emits becomes the state's stream of new values. */
 export interface StateUpdater<S> extends Operation {
-  /** Applies this task's tuples of a batch to the state, between `beginCommit` and `commit`. There is at least one tuple. */
+  /**
+   * Applies this task's tuples of a batch to the state, between `beginCommit` and `commit`.
+   * There is at least one tuple.
+   */
   updateState(state: S, tuples: readonly TridentTuple[], collector: TridentCollector): MaybeAsync;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Keeps the windows of one task in a map state: a numbered part for each batch with tuples, and a small head. A batch writes its own part
- * and the head. Parts that expire with a batch are removed by the next one, since a replay must complete the same windows again.
+ * Keeps the windows of one task in a map state: a numbered part for each batch with tuples, and a small head.
+ * A batch writes its own part and the head. Parts that expire with a batch are removed by the next one,
+ * since a replay must complete the same windows again.
  */
 import { ReportedFailedException, type Values } from "../../../storm/topology/index.ts";
 import { markImmutable } from "../copy-value.ts";
@@ -45,12 +46,16 @@ export class WindowStore {
     this.headKey = taskIndex === 0 ? [] : toTaskKey(taskIndex, "head");
   }
 
-  /** Adds a batch, and returns the windows that it completes. Call it once between the state's `beginCommit` and `commit`. */
+  /**
+   * Adds a batch, and returns the windows that it completes.
+   * Call it once between the state's `beginCommit` and `commit`.
+   */
   async addBatch(rows: readonly Values[], nowMs: number, isLast: boolean): Promise<readonly (readonly Values[])[]> {
     const { state, window, headKey } = this;
     const atMs = typeof window.length === "number" ? 0 : nowMs;
     const added: WindowPart[] = rows.length > 0 ? [{ rows, atMs }] : [];
-    // A transactional state calls no update in a replay, and returns what the first attempt has left. So all else follows from the head.
+    // A transactional state calls no update in a replay, and returns what the first attempt has left.
+    // So all else follows from the head.
     const [updated] = await state.multiUpdate([headKey], [rows], (stored) => {
       const last = stored as WindowHead | undefined;
       return advanceHead(window, last, { size: rows.length, atMs, isLast }, added.length);
@@ -67,8 +72,8 @@ export class WindowStore {
   }
 
   /**
-   * Returns the indexes of tasks that no longer exist, but have left tuples in open windows. `tasks`: how many there are now. Each task
-   * finds those whose keys it has.
+   * Returns the indexes of tasks that no longer exist, but have left tuples in open windows.
+   * `tasks`: how many there are now. Each task finds those whose keys it has.
    */
   async findRemovedTasks(tasks: number): Promise<readonly number[]> {
     const removed: number[] = [];

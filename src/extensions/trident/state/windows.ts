@@ -1,6 +1,6 @@
 /**
- * Windows over a stream of batches. Their tuples are kept in a state, so they survive a worker and count once. A window ends with the batch
- * that completes it. Source: WindowTridentProcessor of Storm 2.8.
+ * Windows over a stream of batches. Their tuples are kept in a state, so they survive a worker and count once.
+ * A window ends with the batch that completes it. Source: WindowTridentProcessor of Storm 2.8.
  */
 import { windowError } from "../../../platform/base/index.ts";
 import type { Duration } from "../../../storm/stateful/index.ts";
@@ -25,7 +25,10 @@ export interface WindowBatch {
   readonly size: number;
   /** When it came; 0 in windows by count. */
   readonly atMs: number;
-  /** True means that it also completes the windows by time that are still open. Windows by count that are not full stay as they are. */
+  /**
+   * True means that it also completes the windows by time that are still open.
+   * Windows by count that are not full stay as they are.
+   */
   readonly isLast: boolean;
   /** Before this batch: the number of tuples since the last window, or the time when the next window ends. */
   readonly next: number;
@@ -60,7 +63,10 @@ export function checkWindow({ length, slide }: TridentWindow): void {
   });
 }
 
-/** Returns `next` for the batch that follows `last`. Null means that there was none, and the first batch comes at `nowMs`. */
+/**
+ * Returns `next` for the batch that follows `last`.
+ * Null means that there was none, and the first batch comes at `nowMs`.
+ */
 export function computeNext({ slide }: TridentWindow, last: WindowBatch | null, nowMs: number): number {
   if (typeof slide === "number") return last === null ? 0 : (last.next + last.size) % slide;
   return last === null ? endAfter(nowMs, slide.value) : Math.max(last.next, endAfter(last.atMs, slide.value));
@@ -71,7 +77,9 @@ export function isWindowDue({ slide }: TridentWindow, { size, atMs, isLast, next
   return typeof slide === "number" ? next + size >= slide : isLast || next <= atMs;
 }
 
-/** Returns the windows that are full or whose time is over. `parts`: all that have not expired, with the batch's own. */
+/**
+ * Returns the windows that are full or whose time is over. `parts`: all that have not expired, with the batch's own.
+ */
 export function completeWindows(
   { length, slide }: TridentWindow,
   parts: readonly WindowPart[],

@@ -11,8 +11,8 @@ export interface AggregateStepOptions {
   /** The fields of the groups, whose values come before the results. Null means that all tuples are one group. */
   readonly groupedBy: Selection | null;
   /**
-   * Decides who answers for a batch without tuples. True means only the task that the transaction would be grouped to. False means every
-   * task.
+   * Decides who answers for a batch without tuples. True means only the task that the transaction would be grouped to.
+   * False means every task.
    */
   readonly isSingle: boolean;
 }

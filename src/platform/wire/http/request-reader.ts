@@ -1,6 +1,6 @@
 /**
- * Cuts a byte stream into requests (RFC 9112). It is strict wherever two lenient readers could see two different requests: lines end in
- * CRLF, and a length is given once and in one way.
+ * Cuts a byte stream into requests (RFC 9112). It is strict wherever two lenient readers could see two
+ * different requests: lines end in CRLF, and a length is given once and in one way.
  */
 import { GrowableBuffer } from "./growable-buffer.ts";
 
@@ -63,7 +63,8 @@ export class HttpRequestReader {
   }
 
   /**
-   * Returns the next request. `continue`: the client waits for an answer before it sends the body. Null means that more bytes have to come.
+   * Returns the next request. `continue`: the client waits for an answer before it sends the body.
+   * Null means that more bytes have to come.
    */
   read(): HttpRequest | HttpParseFailure | "continue" | null {
     if (this.#fault !== null) return this.#fault;

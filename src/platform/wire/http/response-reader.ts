@@ -1,6 +1,6 @@
 /**
- * Cuts the answer to one request out of a byte stream (RFC 9112). It passes on the body piece by piece, so an endless answer can be read,
- * too. The body ends by its length, by its chunks, or with the connection.
+ * Cuts the answer to one request out of a byte stream (RFC 9112). It passes on the body piece by piece,
+ * so an endless answer can be read, too. The body ends by its length, by its chunks, or with the connection.
  */
 import { GrowableBuffer } from "./growable-buffer.ts";
 
@@ -22,7 +22,9 @@ export interface ResponseHandlers {
 const headBytesMax = 64 * 1024;
 const chunkLineBytesMax = 1024;
 
-/** What the next byte belongs to. `length`: a body of known length; `until end`: a body that ends with the connection. */
+/**
+ * What the next byte belongs to. `length`: a body of known length; `until end`: a body that ends with the connection.
+ */
 type ParserState = "head" | "length" | "until end" | "chunk line" | "chunk" | "chunk end" | "trailer" | "over";
 
 export class HttpResponseReader {

@@ -1,4 +1,6 @@
-/** Storm's multilang protocol, by which a spout or bolt can be a process in any language: its messages and their bytes. */
+/**
+ * Storm's multilang protocol, by which a spout or bolt can be a process in any language: its messages and their bytes.
+ */
 import type { Codec } from "./codec.ts";
 
 export { type Codec, MalformedMessageError, type MessageReader, type MessageWriter } from "./codec.ts";

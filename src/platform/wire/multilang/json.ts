@@ -68,7 +68,10 @@ class JsonReader implements MessageReader {
   }
 }
 
-/** Parsing many small texts at once is twice as fast. Returns nothing when the result would differ; then each text is parsed alone. */
+/**
+ * Parsing many small texts at once is twice as fast.
+ * Returns nothing when the result would differ; then each text is parsed alone.
+ */
 function parseBatch(texts: readonly string[]): readonly unknown[] {
   if (texts.length === 1) return [];
   try {

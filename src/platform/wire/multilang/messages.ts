@@ -1,5 +1,6 @@
 /**
- * The messages between a component's process and its worker. Source: Storm, "Multi-Language Protocol"; the names are those of its messages.
+ * The messages between a component's process and its worker.
+ * Source: Storm, "Multi-Language Protocol"; the names are those of its messages.
  */
 
 /** The first message to the child. The child answers `{pid}`, and creates an empty file of that name in `pidDir`. */
@@ -31,7 +32,10 @@ export interface HandshakeGrouping {
   readonly fields?: readonly string[];
 }
 
-/** A command to a spout. `ack` and `fail` carry the `id` exactly as it was emitted. The spout answers each command with `sync`. */
+/**
+ * A command to a spout. `ack` and `fail` carry the `id` exactly as it was emitted.
+ * The spout answers each command with `sync`.
+ */
 export interface SpoutCommand {
   readonly command: "next" | "activate" | "deactivate" | "ack" | "fail";
   readonly id: unknown;

@@ -1,6 +1,6 @@
 /**
- * The exceptions that Storm's services declare. Each is a struct on the wire and an error in the program. The error has its own code, so a
- * refused call is never confused with a broken connection:
+ * The exceptions that Storm's services declare. Each is a struct on the wire and an error in the program.
+ * The error has its own code, so a refused call is never confused with a broken connection:
  *
  *   throw NotAliveException.error({ msg: "wc is not alive" });
  *   if (NotAliveException.is(error)) …error.value.msg
@@ -42,7 +42,8 @@ export class ExceptionType<V extends Message> extends StructType<V> {
   }
 
   /**
-   * Makes the error to throw. `overrides` replaces the usual texts. Only this process sees them: the wire carries only the value.
+   * Makes the error to throw. `overrides` replaces the usual texts. Only this process sees them:
+   * the wire carries only the value.
    */
   error(value: V, overrides: Partial<Pick<ErrorParts, "what" | "why" | "hint" | "cause">> = {}): ThriftException<V> {
     return Object.assign(this.#createError({ what: verbatim(value.msg), ...overrides }), { value });
@@ -52,7 +53,9 @@ export class ExceptionType<V extends Message> extends StructType<V> {
     return isStormLabError(error, this.code) && "value" in error;
   }
 
-  /** Returns the value to send for an error with this exception's code, even if another process sent the error as data. */
+  /**
+   * Returns the value to send for an error with this exception's code, even if another process sent the error as data.
+   */
   toValue(error: StormLabError): V {
     return this.is(error) ? error.value : ({ msg: error.message } as V);
   }

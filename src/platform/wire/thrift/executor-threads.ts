@@ -1,4 +1,7 @@
-/** Reads from the executors' statistics which threads a topology has, and which of its bolts one core holds back. This code is pure. */
+/**
+ * Reads from the executors' statistics which threads a topology has, and which of its bolts one core holds back.
+ * This code is pure.
+ */
 import { quoteTypedArg } from "../../base/index.ts";
 import type { ExecutorSummary, TopologyInfo } from "./storm/topology-info.ts";
 

@@ -5,7 +5,10 @@ import type { TopologyInfo } from "./storm/topology-info.ts";
 /** A replay after one lost worker is acked within this time. */
 const failingSecsMin = 4;
 
-/** Returns the spouts with an executor whose tuples fail while none is acked. Java workers show that only for the last ten minutes. */
+/**
+ * Returns the spouts with an executor whose tuples fail while none is acked.
+ * Java workers show that only for the last ten minutes.
+ */
 export function findFailingSpouts({ executors }: Pick<TopologyInfo, "executors">): string[] {
   const failing = executors.filter(({ stats }) => stats !== undefined && isFailing(stats));
   return [...new Set(failing.map(({ component_id }) => component_id))].sort();

@@ -1,6 +1,7 @@
 /**
- * Storm keeps structs in znodes and blobs as compressed Thrift: Storm 2 with gzip, Storm 3 with zstd. Both are read, and gzip is written,
- * which both Storms read. The unpacked size is bounded, since a few compressed bytes can become gigabytes.
+ * Storm keeps structs in znodes and blobs as compressed Thrift: Storm 2 with gzip, Storm 3 with zstd.
+ * Both are read, and gzip is written, which both Storms read.
+ * The unpacked size is bounded, since a few compressed bytes can become gigabytes.
  */
 import { gunzipSync, gzipSync, zstdDecompressSync } from "node:zlib";
 import { getErrorMessage } from "../../base/index.ts";

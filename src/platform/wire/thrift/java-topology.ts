@@ -2,8 +2,8 @@
 import type { StormTopology } from "./storm/topology.ts";
 
 /**
- * True when a component is a Java object. Then Apache Storm's own worker runs the whole topology, with its components in other languages.
- * Nimbus, supervisors and commands all ask this function.
+ * True when a component is a Java object. Then Apache Storm's own worker runs the whole topology,
+ * with its components in other languages. Nimbus, supervisors and commands all ask this function.
  */
 export function isJavaTopology({ spouts, bolts }: StormTopology): boolean {
   const objects = [

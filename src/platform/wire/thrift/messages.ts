@@ -1,4 +1,7 @@
-/** A message begins with its type, its method, and a number that the reply repeats. It is written in the strict form, and read in both. */
+/**
+ * A message begins with its type, its method, and a number that the reply repeats.
+ * It is written in the strict form, and read in both.
+ */
 import type { ThriftReader } from "./reader.ts";
 import type { ThriftWriter } from "./writer.ts";
 

@@ -1,13 +1,16 @@
 /**
- * Reads Thrift's binary protocol from one complete struct or message. A length or count that exceeds the bytes is refused before anything
- * is allocated for it.
+ * Reads Thrift's binary protocol from one complete struct or message.
+ * A length or count that exceeds the bytes is refused before anything is allocated for it.
  */
 import type { StormLabError } from "../../base/index.ts";
 import { thriftBytesError } from "./errors.ts";
 import { getFixedBytes, getMinBytes, wireType } from "./wire-types.ts";
 
 const twoTo32 = 0x1_0000_0000;
-/** The deepest nesting of structs and containers: Thrift's own recursion limit (TConfiguration). Storm's structs are far flatter. */
+/**
+ * The deepest nesting of structs and containers: Thrift's own recursion limit (TConfiguration).
+ * Storm's structs are far flatter.
+ */
 const depthMax = 64;
 const emptyBuffer = Buffer.alloc(0);
 

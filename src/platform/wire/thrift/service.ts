@@ -1,6 +1,6 @@
 /**
- * Describes services as tables: each method's arguments, result and exceptions. Both the bytes of its messages and the types of its callers
- * and handlers follow from the table.
+ * Describes services as tables: each method's arguments, result and exceptions.
+ * Both the bytes of its messages and the types of its callers and handlers follow from the table.
  */
 import { isStormLabError } from "../../base/index.ts";
 import { applicationError } from "./application-exception.ts";

@@ -1,7 +1,7 @@
 /**
- * Describes a struct once: `struct("KillOptions", { wait_secs: optional(1, i32) })` reads and writes it, and gives its TypeScript type. It
- * reads like Java: unknown fields and fields of another type are skipped, and a required field must be present. It writes like Java: in the
- * order of the ids, without absent fields.
+ * Describes a struct once: `struct("KillOptions", { wait_secs: optional(1, i32) })` reads and writes it,
+ * and gives its TypeScript type. It reads like Java: unknown fields and fields of another type are skipped,
+ * and a required field must be present. It writes like Java: in the order of the ids, without absent fields.
  */
 import { ThriftReader } from "./reader.ts";
 import type { Type } from "./types.ts";

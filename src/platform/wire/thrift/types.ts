@@ -1,6 +1,6 @@
 /**
- * Thrift's types as values. Each can read and write itself, and carries its TypeScript type, so a struct is described once. The TypeScript
- * types are:
+ * Thrift's types as values. Each can read and write itself, and carries its TypeScript type,
+ * so a struct is described once. The TypeScript types are:
  *
  *   bool, i32, double, string   boolean, number, number, string
  *   i64                         number; outside ±2⁵³ it is refused, in both directions

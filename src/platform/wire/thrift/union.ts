@@ -1,6 +1,6 @@
 /**
- * A union is an object with only the property that is set, such as `{ shell: { … } }`. TypeScript knows that the others are absent, so both
- * `object.shell !== undefined` and `"shell" in object` find the member.
+ * A union is an object with only the property that is set, such as `{ shell: { … } }`. TypeScript knows that the others
+ * are absent, so both `object.shell !== undefined` and `"shell" in object` find the member.
  */
 import type { ThriftReader } from "./reader.ts";
 import { type Field, type NamedField, StructType } from "./struct.ts";

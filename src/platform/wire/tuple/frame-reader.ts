@@ -15,7 +15,10 @@ const knownFlags = rowFlags.tracked | rowFlags.more | rowFlags.route;
 export class FrameReader {
   readonly #in = new ValueReader();
 
-  /** Throws `SL-TUPLE-FRAME` when the bytes are no frame of tuples. The tuples before the fault have been delivered by then. */
+  /**
+   * Throws `SL-TUPLE-FRAME` when the bytes are no frame of tuples.
+   * The tuples before the fault have been delivered by then.
+   */
   read(frame: Uint8Array, sink: TupleSink): void {
     const header = readHeader(frame);
     if (header.kind !== "tuples") throw tupleFrameError(`it is a ${header.kind} frame where tuples were awaited`);

@@ -1,6 +1,6 @@
 /**
- * Collects tuples for one receiver into a frame. A tuple's row has a byte of flags, the target task, whatever differs from the row before
- * (source task, stream, number of values), the ids of a tracked tuple, and the values.
+ * Collects tuples for one receiver into a frame. A tuple's row has a byte of flags, the target task, whatever differs
+ * from the row before (source task, stream, number of values), the ids of a tracked tuple, and the values.
  */
 import { assert } from "../../base/index.ts";
 import { type FrameIdentity, headerBytes, maxTupleBytes, writeHeader } from "./frame.ts";

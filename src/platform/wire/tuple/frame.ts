@@ -4,8 +4,8 @@
  *     0 u16 magic   2 u8 version   3 u8 kind   4 u32 topology   8 u32 session
  *     12 u32 sender   16 u32 connection   20 u32 sequence   24 u32 count
  *
- * `topology` protects against a worker that still sends to a port which another topology now has. `session` and `connection` show that a
- * sender was restarted or has connected again. `sequence` shows which frames were lost.
+ * `topology` protects against a worker that still sends to a port which another topology now has. `session` and
+ * `connection` show that a sender was restarted or has connected again. `sequence` shows which frames were lost.
  */
 import { tupleFrameError } from "./errors.ts";
 

@@ -1,4 +1,7 @@
-/** Serializes tuples between workers, as Kryo does in Storm. Workers exchange frames of tuples, and status frames between them. */
+/**
+ * Serializes tuples between workers, as Kryo does in Storm.
+ * Workers exchange frames of tuples, and status frames between them.
+ */
 export { type FrameHeader, type FrameIdentity, type FrameKind, readHeader, stampFrame } from "./frame.ts";
 export { FrameReader, type TupleSink } from "./frame-reader.ts";
 export { FrameWriter } from "./frame-writer.ts";

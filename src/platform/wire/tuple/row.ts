@@ -1,12 +1,17 @@
 /**
- * The layout of one tuple in a frame, shared by the writer and the reader. The codec does not know what tuples mean. Acks have four
- * integers as values; they travel without values, with these integers as ids (src/storm/worker/peers.ts).
+ * The layout of one tuple in a frame, shared by the writer and the reader.
+ * The codec does not know what tuples mean. Acks have four integers as values; they travel without values,
+ * with these integers as ids (src/storm/worker/peers.ts).
  */
 
-/** The further anchors of a tuple that belongs to several trees: root high, root low, edge high, edge low, and so on. */
+/**
+ * The further anchors of a tuple that belongs to several trees: root high, root low, edge high, edge low, and so on.
+ */
 export type MoreAnchors = readonly number[];
 
-/** A tuple with its way. Ids are pairs of 32-bit integers, and are read back signed. Four zeros mean an untracked tuple. */
+/**
+ * A tuple with its way. Ids are pairs of 32-bit integers, and are read back signed. Four zeros mean an untracked tuple.
+ */
 export interface AddressedTuple {
   readonly targetTask: number;
   readonly sourceTask: number;

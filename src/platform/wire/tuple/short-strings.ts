@@ -1,6 +1,6 @@
 /**
- * Words repeat. A direct-mapped table returns the string that was made for the same bytes before. That needs no allocation, and maps
- * already know the string's hash. Measured: a third faster than a new string.
+ * Words repeat. A direct-mapped table returns the string that was made for the same bytes before.
+ * That needs no allocation, and maps already know the string's hash. Measured: a third faster than a new string.
  */
 
 /** Longer strings rarely repeat. */
@@ -12,7 +12,9 @@ const slots = 4096;
 export class ShortStrings {
   readonly #table: string[] = new Array<string>(slots).fill("");
 
-  /** Returns the Latin-1 string at `position`. `length` must be ≤ `shortStringTableLimit`, and the bytes must be there. */
+  /**
+   * Returns the Latin-1 string at `position`. `length` must be ≤ `shortStringTableLimit`, and the bytes must be there.
+   */
   read(bytes: Buffer, position: number, length: number): string {
     let hash = length;
     for (let i = 0; i < length; i++) hash = (Math.imul(hash, 31) + bytes[position + i]!) | 0;

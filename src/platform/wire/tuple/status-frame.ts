@@ -23,7 +23,10 @@ export function readPressure(frame: Uint8Array): number[] {
   return tasks;
 }
 
-/** The first frame of every connection, and sent whenever the sender wants to know: the receiver answers with its pressure status. */
+/**
+ * The first frame of every connection, and sent whenever the sender wants to know:
+ * the receiver answers with its pressure status.
+ */
 export function encodeHelloFrame(identity: FrameIdentity): Uint8Array {
   const frame = new Uint8Array(headerBytes);
   writeHeader(new DataView(frame.buffer), "hello", identity, 0);

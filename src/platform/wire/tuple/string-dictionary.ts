@@ -1,7 +1,8 @@
 /**
- * A frame carries a long string only once, however often it repeats. The first time, the string comes with a number. After that the number
- * alone comes, and the receiver hands out the same string object. The numbers hold for one frame. So a lost frame takes no strings from
- * other frames, and a sender may be restarted at any time. Short strings are cheaper to send again: see short-strings.ts.
+ * A frame carries a long string only once, however often it repeats. The first time, the string comes with a number.
+ * After that the number alone comes, and the receiver hands out the same string object. The numbers hold for one frame.
+ * So a lost frame takes no strings from other frames, and a sender may be restarted at any time.
+ * Short strings are cheaper to send again: see short-strings.ts.
  */
 
 /** A number is one byte. */
@@ -28,7 +29,10 @@ export class StringDictionary {
   }
 }
 
-/** Returns the number for a string. It looks at the length and at three characters, so its cost does not grow with the string. */
+/**
+ * Returns the number for a string. It looks at the length and at three characters, so its cost does not
+ * grow with the string.
+ */
 export function hashToSlot(text: string): number {
   const { length } = text;
   const letters = text.charCodeAt(0) ^ (text.charCodeAt(length >> 1) << 8) ^ (text.charCodeAt(length - 1) << 16);

@@ -1,6 +1,6 @@
 /**
- * Reads what `ValueWriter` wrote. The bytes may come from anyone, so every length is compared with the bytes that are left before anything
- * is allocated. A frame therefore costs memory in proportion to its own size.
+ * Reads what `ValueWriter` wrote. The bytes may come from anyone, so every length is compared with the bytes that are
+ * left before anything is allocated. A frame therefore costs memory in proportion to its own size.
  */
 import { tupleFrameError } from "./errors.ts";
 import { ShortStrings, shortStringTableLimit } from "./short-strings.ts";

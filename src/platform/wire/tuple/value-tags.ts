@@ -1,6 +1,7 @@
 /**
- * The first byte of every value is its tag. Below 0x80 it is the integer itself; 0x80 + n is a string of n < 64 Latin-1 characters. Strings
- * travel as V8 keeps them, in Latin-1 or UTF-16, so every JavaScript string arrives unchanged, even with a lone surrogate.
+ * The first byte of every value is its tag. Below 0x80 it is the integer itself; 0x80 + n is a string of n < 64
+ * Latin-1 characters. Strings travel as V8 keeps them, in Latin-1 or UTF-16, so every JavaScript string arrives
+ * unchanged, even with a lone surrogate.
  */
 export const tags = {
   shortString: 0x80,

@@ -1,6 +1,7 @@
 /**
- * Lets a tuple's values pass through Apache Storm's worker unchanged. That worker reads and writes JSON, and Kryo refuses the lists and
- * objects of its parser. So each value that it would change travels as a string: a prefix, and the tuple codec's bytes in base64.
+ * Lets a tuple's values pass through Apache Storm's worker unchanged.
+ * That worker reads and writes JSON, and Kryo refuses the lists and objects of its parser.
+ * So each value that it would change travels as a string: a prefix, and the tuple codec's bytes in base64.
  */
 import { maxTupleBytes } from "./frame.ts";
 import { explainRefusal, UnsupportedValue } from "./unsupported-value.ts";

@@ -1,4 +1,7 @@
-/** Writes values one after another into a buffer that grows. This is the fast half of the tuple codec: it allocates nothing for a value. */
+/**
+ * Writes values one after another into a buffer that grows. This is the fast half of the tuple codec:
+ * it allocates nothing for a value.
+ */
 import { maxTupleBytes } from "./frame.ts";
 import { hashToSlot, StringDictionary } from "./string-dictionary.ts";
 import { isPlainObject, UnsupportedValue } from "./unsupported-value.ts";
@@ -8,7 +11,10 @@ import { maxBigintBytes, maxDepth, shortStringLimit, tags } from "./value-tags.t
 const loopLimit = 24;
 /** For shorter strings, three bytes for each character are reserved, and writing shows whether the string is ASCII. */
 const probeLimit = 4096;
-/** A new long string takes one from this credit, and a known one gives one. At zero, the rest of the frame goes without numbers. */
+/**
+ * A new long string takes one from this credit, and a known one gives one.
+ * At zero, the rest of the frame goes without numbers.
+ */
 const firstCredit = 32;
 const beyondLatin1 = /[\u0100-\uffff]/;
 

@@ -1,6 +1,7 @@
 /**
- * Jute is ZooKeeper's record format: big-endian integers, strings and buffers with their length in front, vectors with their count in
- * front, no tags. All of storm-lab's ZooKeeper sockets and files use it. A reader works on one complete packet or record.
+ * Jute is ZooKeeper's record format: big-endian integers, strings and buffers with their length in front,
+ * vectors with their count in front, no tags. All of storm-lab's ZooKeeper sockets and files use it.
+ * A reader works on one complete packet or record.
  */
 
 /** The bytes break the format (ZooKeeper's MARSHALLINGERROR). */
@@ -106,7 +107,10 @@ export class JuteReader {
     return value;
   }
 
-  /** Reads the number of a vector's elements; −1 means null. An element takes at least `elementBytesMin`, which bounds the number. */
+  /**
+   * Reads the number of a vector's elements; −1 means null.
+   * An element takes at least `elementBytesMin`, which bounds the number.
+   */
   count(elementBytesMin: number): number {
     const count = this.int();
     if (count < -1) throw new JuteError(`Unreasonable count = ${count}`);

@@ -1,6 +1,6 @@
 /**
- * Transactions as ZooKeeper logs and proposes them: TxnHeader, a record for each type, and an optional digest. Source: zookeeper.jute,
- * module org.apache.zookeeper.txn.
+ * Transactions as ZooKeeper logs and proposes them: TxnHeader, a record for each type, and an optional digest.
+ * Source: zookeeper.jute, module org.apache.zookeeper.txn.
  */
 import { opCode } from "./codes.ts";
 import { JuteError, JuteReader, JuteWriter } from "./jute.ts";

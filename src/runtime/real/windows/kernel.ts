@@ -1,9 +1,15 @@
-/** Calls Windows about processes, through koffi. Source: Microsoft's reference of processthreadsapi.h, psapi.h and winternl.h. */
+/**
+ * Calls Windows about processes, through koffi. Source: Microsoft's reference of processthreadsapi.h,
+ * psapi.h and winternl.h.
+ */
 import { createRequire } from "node:module";
 import { defineError, exitCodes, getErrorMessage } from "../../../platform/base/index.ts";
 
 export interface WindowsProcess {
-  /** The time of its creation, in units of 100 ns since 1601. No later process with the same id has it, even after a restart. */
+  /**
+   * The time of its creation, in units of 100 ns since 1601.
+   * No later process with the same id has it, even after a restart.
+   */
   readonly createdAt: bigint;
   readonly cpuMs: number;
   readonly residentBytes: number;
@@ -46,7 +52,10 @@ export function terminateProcess(pid: number, exitCode: number): boolean {
   return withProcess(pid, access.terminate, (handle, kernel) => kernel.terminate(handle, exitCode) !== 0) ?? false;
 }
 
-/** Suspends each thread once, however often it is called. A running thread may start another one meanwhile, so it looks again. */
+/**
+ * Suspends each thread once, however often it is called.
+ * A running thread may start another one meanwhile, so it looks again.
+ */
 export function suspendProcess(pid: number): void {
   const suspend = (thread: Handle, kernel: Kernel) =>
     !isThreadSuspended(thread, kernel) && kernel.suspendThread(thread) === 0;

@@ -1,7 +1,8 @@
 /**
- * Gives Windows the signals that storm-lab uses. There, Node's own `kill` ends a process at once, whatever the signal is. So a process of
- * storm-lab takes SIGTERM and SIGINT on a named pipe. Java cannot serve such a pipe: a Java worker makes a file, and ends when that is
- * removed. Any other program is ended at once, as POSIX does with one that has no handler.
+ * Gives Windows the signals that storm-lab uses. There, Node's own `kill` ends a process at once,
+ * whatever the signal is. So a process of storm-lab takes SIGTERM and SIGINT on a named pipe.
+ * Java cannot serve such a pipe: a Java worker makes a file, and ends when that is removed.
+ * Any other program is ended at once, as POSIX does with one that has no handler.
  */
 import { closeSync, openSync, unlinkSync, writeSync } from "node:fs";
 import net from "node:net";
@@ -13,7 +14,10 @@ import { readProcess, resumeProcess, suspendProcess, terminateProcess } from "./
 /** Tells a Java worker the start of its file's path, to which it adds its process id. StopFile.java reads it. */
 export const stopFileEnvironment = { STORM_LAB_STOP_FILE: join(tmpdir(), "storm-lab-java-") };
 
-/** A process that a signal ends gets this plus the signal's number as its exit code. Programs that end by themselves stay below it. */
+/**
+ * A process that a signal ends gets this plus the signal's number as its exit code.
+ * Programs that end by themselves stay below it.
+ */
 const signalExitBase = 256;
 const catchable = ["SIGTERM", "SIGINT"] as const;
 
@@ -34,7 +38,9 @@ export function listenForSignals(): void {
   server.listen(getPipePath(process.pid)).unref();
 }
 
-/** Passes the pipe's signals on to a child. The console gives its Ctrl-C to both processes, so this one ignores that. */
+/**
+ * Passes the pipe's signals on to a child. The console gives its Ctrl-C to both processes, so this one ignores that.
+ */
 export function forwardSignals(pid: number): void {
   handleSignal = (signal) => void signalOnWindows(pid, signal);
   process.removeAllListeners("SIGINT").on("SIGINT", () => {});
@@ -68,7 +74,10 @@ function toExitCode(signal: NodeJS.Signals): number {
   return signalExitBase + constants.signals[signal];
 }
 
-/** The write is synchronous, because the sender may end right after it. The pipe's buffer takes it even from a suspended process. */
+/**
+ * The write is synchronous, because the sender may end right after it.
+ * The pipe's buffer takes it even from a suspended process.
+ */
 function writeToPipe(pid: number, signal: Signal): boolean {
   let descriptor: number;
   try {

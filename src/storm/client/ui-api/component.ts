@@ -1,4 +1,7 @@
-/** The shapes of the ui daemon's answers about a component and about loggers. Source of every field: UIHelpers of Storm 2.8. */
+/**
+ * The shapes of the ui daemon's answers about a component and about loggers.
+ * Source of every field: UIHelpers of Storm 2.8.
+ */
 import * as z from "zod";
 import { integer } from "./validation.ts";
 
@@ -107,8 +110,8 @@ export const logConfigShape = z.strictObject({ namedLoggerLevels: z.record(z.str
 const levelName = z.enum(["ALL", "TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"]);
 
 /**
- * If `target_level` is null, the logger returns to its former level. `timeout` is in seconds. 0 or no timeout means for ever. A client may
- * also send back the other fields of an answer.
+ * If `target_level` is null, the logger returns to its former level. `timeout` is in seconds.
+ * 0 or no timeout means for ever. A client may also send back the other fields of an answer.
  */
 export const logConfigWantedShape = z.strictObject({
   namedLoggerLevels: z.record(

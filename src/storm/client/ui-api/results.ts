@@ -11,7 +11,10 @@ export const resultsShape = z.strictObject({
       text: z.string().nullable(),
       /** The sum of a map of numbers. Null means that it is another value. */
       total: z.string().nullable(),
-      /** The number of entries, also those that have no row. If the value is cut, a key may count once for each task that has it. */
+      /**
+       * The number of entries, also those that have no row.
+       * If the value is cut, a key may count once for each task that has it.
+       */
       size: z.number(),
       /** True means that a worker has sent only a part of the value. */
       isCut: z.boolean(),
@@ -21,7 +24,10 @@ export const resultsShape = z.strictObject({
       rows: z.array(z.strictObject({ cells: z.array(z.string()), share: z.number().nullable() })),
     }),
   ),
-  /** The last lines of each task, oldest first. `task` is such as `count[3]`. Null means that they were printed outside of all tasks. */
+  /**
+   * The last lines of each task, oldest first. `task` is such as `count[3]`.
+   * Null means that they were printed outside of all tasks.
+   */
   printed: z.array(z.strictObject({ task: z.string().nullable(), lines: z.array(z.string()) })),
   /** They say what is missing, why, and what to do. `commands`: the command lines in the text, if it has any. */
   notes: z.array(z.strictObject({ en: z.string(), zh: z.string(), commands: z.array(z.string()).exactOptional() })),

@@ -1,6 +1,6 @@
 /**
- * Uses the zod schemas of the REST API. One schema gives the type for the code, the check of requests, and the JSON Schema in the OpenAPI
- * document. Only the ui daemon loads this folder; clients and the page import its types alone.
+ * Uses the zod schemas of the REST API. One schema gives the type for the code, the check of requests, and the JSON
+ * Schema in the OpenAPI document. Only the ui daemon loads this folder; clients and the page import its types alone.
  */
 import * as z from "zod";
 
@@ -32,7 +32,9 @@ export function patternString(pattern: RegExp, format: string): z.ZodString {
   return z.string({ error: format }).regex(pattern).describe(format);
 }
 
-/** Returns one sentence about what is wrong with `value`, or null if it is valid. The sentence calls the value `name`. */
+/**
+ * Returns one sentence about what is wrong with `value`, or null if it is valid. The sentence calls the value `name`.
+ */
 export function findSchemaError(schema: z.ZodType, value: unknown, name: string): string | null {
   const issues = schema.safeParse(value, { reportInput: true, error: describeExpected }).error?.issues ?? [];
   // A misspelt key also causes a missing one, and is the better hint.

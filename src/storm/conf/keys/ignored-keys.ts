@@ -1,6 +1,6 @@
 /**
- * Keys that a storm.yaml of Apache Storm may hold but that have no effect in storm-lab. Ignoring them does no harm. They are grouped by the
- * reason. Source: Storm's defaults.yaml, Config and DaemonConfig, 2.8.
+ * Keys that a storm.yaml of Apache Storm may hold but that have no effect in storm-lab. Ignoring them does no harm.
+ * They are grouped by the reason. Source: Storm's defaults.yaml, Config and DaemonConfig, 2.8.
  */
 import { verbatim } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";

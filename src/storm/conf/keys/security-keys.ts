@@ -1,4 +1,7 @@
-/** The keys for permissions and encryption. A classroom's cluster has neither. Source: Storm's Config and DaemonConfig, 2.8. */
+/**
+ * The keys for permissions and encryption. A classroom's cluster has neither.
+ * Source: Storm's Config and DaemonConfig, 2.8.
+ */
 import type { Text } from "../../../platform/i18n/index.ts";
 import { anything, ignored, type KeySpec, type Keys, secret, unsupported } from "../key.ts";
 

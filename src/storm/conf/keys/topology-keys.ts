@@ -1,6 +1,6 @@
 /**
- * The keys `topology.*` that `src/storm/topology` does not declare itself. In storm.yaml they are the defaults of all topologies. Source:
- * Storm's defaults.yaml and Config, 2.8.
+ * The keys `topology.*` that `src/storm/topology` does not declare itself.
+ * In storm.yaml they are the defaults of all topologies. Source: Storm's defaults.yaml and Config, 2.8.
  */
 
 import { must } from "../../../platform/base/index.ts";

@@ -1,6 +1,7 @@
 /**
- * Emits the calls of a DRPC function: `args`, and `return-info`, which says where the result goes. A call fails with FAILED_REQUEST when
- * its tuple tree fails or takes longer than the message timeout. Source: DRPCSpout of Storm 2.8; here calls are pushed to the spout.
+ * Emits the calls of a DRPC function: `args`, and `return-info`, which says where the result goes.
+ * A call fails with FAILED_REQUEST when its tuple tree fails or takes longer than the message timeout.
+ * Source: DRPCSpout of Storm 2.8; here calls are pushed to the spout.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { DRPCRequest } from "../../../platform/wire/thrift/index.ts";
@@ -132,7 +133,10 @@ export class DRPCSpout extends BaseRichSpout {
     for (const { sender } of this.sources) await sender.release();
   }
 
-  /** With fewer spouts than servers, each spout takes calls from all servers; otherwise from one. Source: DRPCSpout.open. */
+  /**
+   * With fewer spouts than servers, each spout takes calls from all servers; otherwise from one.
+   * Source: DRPCSpout.open.
+   */
   private createRemoteSources(conf: Conf): Source[] {
     const { servers, invocationsPort, maxFrameBytes } = readSettings(conf);
     if (servers.length === 0) throw noServersError(this.functionName);

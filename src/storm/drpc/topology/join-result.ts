@@ -1,5 +1,6 @@
 /**
- * Joins the result of a request with its return info. Source: JoinResult of Storm 2.8; here unmatched tuples are forgotten after a while.
+ * Joins the result of a request with its return info.
+ * Source: JoinResult of Storm 2.8; here unmatched tuples are forgotten after a while.
  */
 import { TimeCacheMap } from "../../coordination/index.ts";
 import {

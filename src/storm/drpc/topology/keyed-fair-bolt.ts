@@ -1,6 +1,7 @@
 /**
- * Lets requests take turns. Tuples wait in queues by their first value, and one tuple of each queue is executed in turn. So a request with
- * many tuples does not delay others. Source: KeyedFairBolt of Storm 2.8; a turn of the event loop replaces its thread.
+ * Lets requests take turns. Tuples wait in queues by their first value, and one tuple of each queue is
+ * executed in turn. So a request with many tuples does not delay others.
+ * Source: KeyedFairBolt of Storm 2.8; a turn of the event loop replaces its thread.
  */
 import {
   BasicBoltExecutor,
@@ -27,7 +28,8 @@ const queuedMax = 1000;
 const turnTuplesMax = 100;
 
 /**
- * Lets requests take turns, so that a request with many tuples does not delay others. Tuples of one request have the same first value.
+ * Lets requests take turns, so that a request with many tuples does not delay others.
+ * Tuples of one request have the same first value.
  *
  * @example
  * const split = new ShellBolt("python3", "split.py");

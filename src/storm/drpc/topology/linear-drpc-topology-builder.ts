@@ -1,7 +1,8 @@
 /**
- * Builds a DRPC function as a line of bolts. The first gets `(request id, arguments)`, each further one gets what the one before it emits,
- * and the last emits `(request id, result)`. The request id is the first value of every tuple. A batch bolt learns when it has all tuples
- * of a request. Source: LinearDRPCTopologyBuilder of Storm 2.8, with the same component ids.
+ * Builds a DRPC function as a line of bolts. The first gets `(request id, arguments)`,
+ * each further one gets what the one before it emits, and the last emits `(request id, result)`.
+ * The request id is the first value of every tuple. A batch bolt learns when it has all tuples of a request.
+ * Source: LinearDRPCTopologyBuilder of Storm 2.8, with the same component ids.
  */
 import {
   BasicBoltExecutor,
@@ -61,7 +62,8 @@ const spoutId = "spout";
 const prepareId = "prepare-request";
 
 /**
- * Builds a DRPC function as a line of bolts. The first gets `(request id, arguments)`, and the last emits `(request id, result)`.
+ * Builds a DRPC function as a line of bolts.
+ * The first gets `(request id, arguments)`, and the last emits `(request id, result)`.
  *
  * @example
  * class Exclaim extends BaseBasicBolt {
@@ -85,7 +87,10 @@ export class LinearDRPCTopologyBuilder {
     this.functionName = functionName;
   }
 
-  /** `bolt`: an object, or a function that makes one for each task (for a batch bolt, for each request). Throws SL-DRPC-TOPOLOGY-BOLT. */
+  /**
+   * `bolt`: an object, or a function that makes one for each task (for a batch bolt, for each request).
+   * Throws SL-DRPC-TOPOLOGY-BOLT.
+   */
   addBolt(bolt: LinearBolt | (() => LinearBolt), parallelism = 1): LinearDRPCInputDeclarer {
     const draft: Draft = {
       ...toRichBoltDraft(this.functionName, bolt),
@@ -143,7 +148,8 @@ export class LinearDRPCTopologyBuilder {
     const before = index === 0 ? prepareId : formatBoltId(index - 1);
     const isDetecting = index === this.drafts.length - 1 && hasFinishedCallback(example);
     const spec: CoordinationSpec = {
-      // A request reaches one task of the first bolt. From later bolts every task reports, even without a tuple of the request.
+      // A request reaches one task of the first bolt.
+      // From later bolts every task reports, even without a tuple of the request.
       sources: index === 0 ? {} : { [before]: index === 1 ? "single" : "all" },
       idStream: isDetecting ? { componentId: prepareId, streamId: prepareStreams.id } : null,
     };
@@ -158,7 +164,10 @@ export class LinearDRPCTopologyBuilder {
   }
 }
 
-/** Sets how a bolt gets the tuples of the one before it. Default: `noneGrouping`; Storm has this default only for the first bolt. */
+/**
+ * Sets how a bolt gets the tuples of the one before it.
+ * Default: `noneGrouping`; Storm has this default only for the first bolt.
+ */
 export class LinearDRPCInputDeclarer {
   private readonly draft: Draft;
 
@@ -167,7 +176,10 @@ export class LinearDRPCInputDeclarer {
     this.draft = draft;
   }
 
-  /** Sends tuples with equal values in `fields` to the same task. Group by the request's id to get a whole request in one task. */
+  /**
+   * Sends tuples with equal values in `fields` to the same task.
+   * Group by the request's id to get a whole request in one task.
+   */
   fieldsGrouping(fields: FieldList): this;
   /** Sends the tuples of a named stream with equal values in `fields` to the same task. */
   fieldsGrouping(streamId: string, fields: FieldList): this;
@@ -196,7 +208,9 @@ export class LinearDRPCInputDeclarer {
     return this.group((declarer, source) => declarer.shuffleGrouping(source, streamId));
   }
 
-  /** Shuffles the tuples among the tasks in the sender's worker, or among all if it has none. Default stream: `default`. */
+  /**
+   * Shuffles the tuples among the tasks in the sender's worker, or among all if it has none. Default stream: `default`.
+   */
   localOrShuffleGrouping(streamId?: string): this {
     return this.group((declarer, source) => declarer.localOrShuffleGrouping(source, streamId));
   }
@@ -216,7 +230,9 @@ export class LinearDRPCInputDeclarer {
     return this.group((declarer, source) => declarer.allGrouping(source, streamId));
   }
 
-  /** Lets the sender choose the task with `emitDirect`. The stream must be declared direct. Default stream: `default`. */
+  /**
+   * Lets the sender choose the task with `emitDirect`. The stream must be declared direct. Default stream: `default`.
+   */
   directGrouping(streamId?: string): this {
     return this.group((declarer, source) => declarer.directGrouping(source, streamId));
   }

@@ -1,4 +1,7 @@
-/** DRPC without a server: this process calls functions, and a topology in its LocalCluster answers. Source: LocalDRPC of Storm 2.8. */
+/**
+ * DRPC without a server: this process calls functions, and a topology in its LocalCluster answers.
+ * Source: LocalDRPC of Storm 2.8.
+ */
 import { createRealRuntime, type Runtime } from "../../../runtime/index.ts";
 import { DRPC } from "../drpc.ts";
 import { shutdownError } from "../failures.ts";

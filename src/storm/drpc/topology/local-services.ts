@@ -1,4 +1,7 @@
-/** Registers LocalDRPC objects by name, so that a copied component still finds its own. Source: ServiceRegistry of Storm 2.8. */
+/**
+ * Registers LocalDRPC objects by name, so that a copied component still finds its own.
+ * Source: ServiceRegistry of Storm 2.8.
+ */
 import type { DRPC } from "../drpc.ts";
 
 const services = new Map<string, DRPC>();

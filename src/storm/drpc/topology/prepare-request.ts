@@ -1,6 +1,6 @@
 /**
- * Gives each call a request id, and emits its arguments, its return info and its id on separate streams. Source: PrepareRequest of Storm
- * 2.8.
+ * Gives each call a request id, and emits its arguments, its return info and its id on separate streams.
+ * Source: PrepareRequest of Storm 2.8.
  */
 import {
   BaseBasicBolt,

@@ -1,6 +1,6 @@
 /**
- * Fetches the calls of one function from one DRPC server. It waits for them with `fetchRequests`. Storm's own server does not know that
- * method, so it is polled with `fetchRequest`. When the server is away, the feed connects again.
+ * Fetches the calls of one function from one DRPC server. It waits for them with `fetchRequests`. Storm's own server
+ * does not know that method, so it is polled with `fetchRequest`. When the server is away, the feed connects again.
  */
 
 import { connectThrift, type ThriftClient } from "../../../network/rpc/index.ts";
@@ -31,7 +31,9 @@ const connectTimeoutMs = 5000;
 /** The time between two attempts to reach a server. Storm tries again after 120 s. */
 const firstRetryMs = 100;
 const retryMsMax = 2000;
-/** The time between two polls of Storm's server. It begins with what Storm's spout waits, and grows while nothing comes. */
+/**
+ * The time between two polls of Storm's server. It begins with what Storm's spout waits, and grows while nothing comes.
+ */
 const firstPollMs = 1;
 const pollMsMax = 10;
 

@@ -40,8 +40,8 @@ const batchMax = 1024;
 const batchShare = 0.85;
 
 /**
- * One connection to one server, shared by everything that sends to it in this process. While a message is under way, the next one collects
- * results. Storm's own server does not know `results`, so it gets them one by one.
+ * One connection to one server, shared by everything that sends to it in this process. While a message is under way,
+ * the next one collects results. Storm's own server does not know `results`, so it gets them one by one.
  */
 export class RemoteSender implements ResultSender {
   readonly #runtime: Runtime;

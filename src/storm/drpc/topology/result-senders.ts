@@ -16,7 +16,10 @@ export class ResultSenders {
     this.maxFrameBytes = readSettings(conf).maxFrameBytes;
   }
 
-  /** `returnInfo`: as the DRPCSpout has emitted it. Resolves when the server has the result. Rejects with a text when it has not. */
+  /**
+   * `returnInfo`: as the DRPCSpout has emitted it. Resolves when the server has the result.
+   * Rejects with a text when it has not.
+   */
   async send(returnInfo: unknown, result: string): Promise<void> {
     const info = decodeReturnInfo(returnInfo);
     if (info === null) throw new Error(`A result without return information: ${JSON.stringify(returnInfo)}`);

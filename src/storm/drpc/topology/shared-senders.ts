@@ -1,4 +1,7 @@
-/** The components of a process share their connections to DRPC servers: one for each server, as long as somebody uses it. */
+/**
+ * The components of a process share their connections to DRPC servers:
+ * one for each server, as long as somebody uses it.
+ */
 import type { Runtime } from "../../../runtime/index.ts";
 import { createLocalSender, RemoteSender, type ResultSender } from "./result-sender.ts";
 

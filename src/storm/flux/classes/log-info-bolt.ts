@@ -20,7 +20,10 @@ export class LogInfoBolt extends BaseBasicBolt {
   }
 }
 
-/** Formats a tuple like Storm's TupleImpl.toString, but without the ids: a component that runs on Apache Storm does not get them. */
+/**
+ * Formats a tuple like Storm's TupleImpl.toString, but without the ids:
+ * a component that runs on Apache Storm does not get them.
+ */
 function formatTuple(tuple: Tuple): string {
   const values = tuple.getValues().map((value) => (typeof value === "string" ? value : JSON.stringify(value)));
   const source = `${tuple.getSourceComponent()}:${tuple.getSourceTask()}`;

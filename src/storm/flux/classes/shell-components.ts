@@ -1,6 +1,6 @@
 /**
- * `FluxShellSpout` and `FluxShellBolt` of `org.apache.storm.flux.wrappers`. They are components that run as processes. The YAML file
- * declares their output fields, so no subclass is needed.
+ * `FluxShellSpout` and `FluxShellBolt` of `org.apache.storm.flux.wrappers`. They are components that run as processes.
+ * The YAML file declares their output fields, so no subclass is needed.
  */
 import { ShellBolt, ShellSpout } from "../../multilang/index.ts";
 import { defaultStreamId, type OutputFieldsDeclarer } from "../../topology/index.ts";
@@ -21,7 +21,10 @@ export class FluxShellBolt extends ShellBolt {
   }
 }
 
-/** Returns the methods by which the YAML file declares a component's streams and configuration, and those that Storm then calls. */
+/**
+ * Returns the methods by which the YAML file declares a component's streams and configuration,
+ * and those that Storm then calls.
+ */
 function createYamlMethods(outputFields?: Names) {
   const streams = new Map(outputFields === undefined ? [] : [[defaultStreamId, outputFields]]);
   const conf: Record<string, unknown> = {};

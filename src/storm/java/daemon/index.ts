@@ -1,4 +1,7 @@
-/** Gives daemons what they need of Java: a supervisor gets Java and Storm for its node, and Apache's own daemons get their commands. */
+/**
+ * Gives daemons what they need of Java: a supervisor gets Java and Storm for its node, and Apache's own
+ * daemons get their commands.
+ */
 export { parseJavaOptions, requireJava } from "../jvm.ts";
 export { installIfMissing } from "../storm-home.ts";
 export { buildApacheDaemonCommand } from "./apache-daemon.ts";

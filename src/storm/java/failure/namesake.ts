@@ -3,7 +3,10 @@ import { relative } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
 import { SourceTree } from "../sources/source-tree.ts";
 
-/** Returns the file below `folder` whose path ends most like `wanted`, as a path from `folder`. `wanted` may be a path of Windows. */
+/**
+ * Returns the file below `folder` whose path ends most like `wanted`, as a path from `folder`.
+ * `wanted` may be a path of Windows.
+ */
 export async function findNamesake(fs: FileSystem, folder: string, wanted: string): Promise<string | undefined> {
   const paths = (await new SourceTree(fs).listBelow(folder)).map((path) => relative(folder, path));
   const parts = wanted.split(/[/\\]+/);

@@ -1,6 +1,6 @@
 /**
- * Finds in Java's output the first server or file that a program could not reach. Programs often print that exception and go on, and then
- * fail for a reason that says nothing. This code is pure.
+ * Finds in Java's output the first server or file that a program could not reach.
+ * Programs often print that exception and go on, and then fail for a reason that says nothing. This code is pure.
  */
 import { type Service, servicePorts, splitLines } from "../../../platform/base/index.ts";
 
@@ -43,7 +43,10 @@ const servers = {
 /** Java writes `name/address:port`, and leaves out a name that it does not have. */
 const socketAddress = String.raw`(?<name>[\w.-]*)/(?<address>[\d.]+|\[[\w:%]+\]):(?<port>\d+)`;
 const hostAndPort = String.raw`(?<name>[\w.-]+):(?<port>\d+)`;
-/** The system words a refusal in its own language, so these patterns rely on the exception's class. The first that matches counts. */
+/**
+ * The system words a refusal in its own language, so these patterns rely on the exception's class.
+ * The first that matches counts.
+ */
 const serverLines = (
   [
     [

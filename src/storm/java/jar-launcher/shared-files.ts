@@ -1,4 +1,7 @@
-/** Writes the files that all Java processes of a machine share: how Log4j logs, a program's launcher, and the Netty extension. */
+/**
+ * Writes the files that all Java processes of a machine share: how Log4j logs, a program's launcher,
+ * and the Netty extension.
+ */
 
 import { createHash } from "node:crypto";
 import { dirname } from "../../../platform/base/paths.ts";

@@ -1,4 +1,7 @@
-/** Works out what the copies of a program's jars need, to run on today's Storm: new names, the bridge, and no Storm of their own. */
+/**
+ * Works out what the copies of a program's jars need, to run on today's Storm:
+ * new names, the bridge, and no Storm of their own.
+ */
 import { type CallRedirects, hasCall, type RewriteJob } from "../rewriter/rewrite-classes.ts";
 import { listAdapters, listBridgeRedirects, listOldStormRedirects, misreadMethods } from "./bridge.ts";
 import { type ClassFile, parseClass } from "./class-file.ts";
@@ -20,7 +23,10 @@ export interface ProgramJar {
   readonly classes: readonly ClassFile[];
 }
 
-/** Storm refuses a second defaults.yaml. The rest belongs to the logging and the serializer, of which an old Storm brings old versions. */
+/**
+ * Storm refuses a second defaults.yaml. The rest belongs to the logging and the serializer, of which an old Storm
+ * brings old versions.
+ */
 const bundledWithStorm = [
   /^(defaults\.yaml|log4j2\.xml|storm-\w+-version-info\.properties|META-INF\/log4j-provider\.properties)$/,
   /^(META-INF\/(versions\/\d+\/)?)?(org\/apache\/logging|org\/slf4j|com\/esotericsoftware\/(kryo|minlog|reflectasm))\//,
@@ -52,8 +58,8 @@ export function readProgramJar(jar: JarFile, storm: readonly JarFile[]): Program
 }
 
 /**
- * True if the program was built for Storm 0.x or 1.x: its jar says so, or it has names or calls that only those had. `builtFor`: the
- * version that the jar names, or null.
+ * True if the program was built for Storm 0.x or 1.x: its jar says so, or it has names or calls that only those had.
+ * `builtFor`: the version that the jar names, or null.
  */
 export function isForOldStorm(
   { classes }: ProgramJar,
@@ -66,7 +72,9 @@ export function isForOldStorm(
   return classes.some((file) => needsRewrite(file, redirects));
 }
 
-/** `isOld`: the code gets the behaviour of Storm 1. `rewrite` is called at most once, and only if a class must change. */
+/**
+ * `isOld`: the code gets the behaviour of Storm 1. `rewrite` is called at most once, and only if a class must change.
+ */
 export async function adaptJars(
   programs: readonly ProgramJar[],
   storm: readonly JarFile[],
@@ -129,7 +137,10 @@ function collectChanges(
   return { jar, changes, classes: [...unchanged, ...added] };
 }
 
-/** Storm's own class comes first on each class path, so a copy of it never runs. A program may have packages below `storm.trident`. */
+/**
+ * Storm's own class comes first on each class path, so a copy of it never runs.
+ * A program may have packages below `storm.trident`.
+ */
 function belongsToStorm(path: string, jar: JarFile, storm: ClassPath): boolean {
   const name = path.replace(/\.class$/, "");
   const newName = findNewName(name);

@@ -1,4 +1,7 @@
-/** Says which calls of Storm 0.x and 1.x go to the package `stormlab.bridge`, and which classes get an adapter. This code is pure. */
+/**
+ * Says which calls of Storm 0.x and 1.x go to the package `stormlab.bridge`, and which classes get an adapter.
+ * This code is pure.
+ */
 import { type CallRedirects, formatCall } from "../rewriter/rewrite-classes.ts";
 import { accessFlags, type ClassFile, type Member, type Reference } from "./class-file.ts";
 import type { ClassPath } from "./class-path.ts";
@@ -18,8 +21,8 @@ const constructors: ReadonlyArray<[string, Reference]> = [
 ];
 
 /**
- * In storm-kafka 1.1 and 1.2, this method takes the coordinator's data. Storm 2 would call it with the partitions, which are a list, too.
- * Storm's default method deals them in the same way.
+ * In storm-kafka 1.1 and 1.2, this method takes the coordinator's data.
+ * Storm 2 would call it with the partitions, which are a list, too. Storm's default method deals them in the same way.
  */
 export const misreadMethods = [
   "org/apache/storm/kafka/trident/TridentKafkaEmitter$1.getPartitionsForTask:(IILjava/util/List;)Ljava/util/List;",
@@ -45,7 +48,10 @@ export function listOldStormRedirects(classPath: ClassPath, bridge: readonly Cla
   return new Map([...calls, ...casts].map(([call, target]) => [formatCall(call), target]));
 }
 
-/** Returns the interface of Adapters.java that a class needs, by the name of that class. `classPath` has the program's jars. */
+/**
+ * Returns the interface of Adapters.java that a class needs, by the name of that class.
+ * `classPath` has the program's jars.
+ */
 export function listAdapters(
   classPath: ClassPath,
   bridge: readonly ClassFile[],

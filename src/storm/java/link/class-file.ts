@@ -1,4 +1,7 @@
-/** Reads a class file: its members, and what their code refers to. This code is pure. Source: JVM specification, chapters 4 and 6. */
+/**
+ * Reads a class file: its members, and what their code refers to. This code is pure.
+ * Source: JVM specification, chapters 4 and 6.
+ */
 
 /** The tags of the constant pool (4.4). */
 const tags = {
@@ -48,7 +51,10 @@ const instructionBytes = [
   ...["11111111111111111111", "11111111111111111111", "11111111111131111111", "11111111111113333333"],
   ...["33333333320011111133", "33333553231133110433", "55"],
 ].join("");
-/** Besides the instructions for fields and calls, these name a class: new, anewarray, checkcast, instanceof and multianewarray. */
+/**
+ * Besides the instructions for fields and calls, these name a class:
+ * new, anewarray, checkcast, instanceof and multianewarray.
+ */
 const classOpcodes = new Set([187, 189, 192, 193, 197]);
 
 export class ClassFile {
@@ -147,7 +153,10 @@ export class ClassFile {
     return this.getTag(index) === tags.string ? this.#getText(this.#read(index, 1)) : null;
   }
 
-  /** Returns a string, or the constant parts of a concatenation. Since Java 9, those are one string with U+0001 for each other part. */
+  /**
+   * Returns a string, or the constant parts of a concatenation.
+   * Since Java 9, those are one string with U+0001 for each other part.
+   */
   listStrings(index: number): string[] {
     const isDynamic = this.getTag(index) === tags.invokeDynamic;
     return (isDynamic ? (this.#bootstrapArgs[this.#read(index, 1)] ?? []) : [index]).flatMap(

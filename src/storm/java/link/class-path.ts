@@ -1,4 +1,7 @@
-/** Finds classes and their members as Java will: first in Storm's jars, then in the program's. Source: JVM specification, 5.4.3. */
+/**
+ * Finds classes and their members as Java will: first in Storm's jars, then in the program's.
+ * Source: JVM specification, 5.4.3.
+ */
 import { accessFlags, type ClassFile, getSignature, type Member, parseClass, type Reference } from "./class-file.ts";
 import type { JarFile } from "./jar-file.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Gets today's Flux for a program that starts with Flux. Old ones call a SnakeYAML that Storm's own hides, and a project's folder has none.
- * Its files and options are the same.
+ * Gets today's Flux for a program that starts with Flux. Old ones call a SnakeYAML that Storm's own hides,
+ * and a project's folder has none. Its files and options are the same.
  */
 import { getPinnedLibraries } from "../../../tools/index.ts";
 import type { JavaContext, LinkEvent } from "../context.ts";

@@ -49,7 +49,10 @@ export class JarFile {
     }
   }
 
-  /** Returns a new archive. `changes`: the new content of files by name; null leaves one out. Other files are not packed anew. */
+  /**
+   * Returns a new archive. `changes`: the new content of files by name; null leaves one out.
+   * Other files are not packed anew.
+   */
   copy(changes: ReadonlyMap<string, Buffer | null>): Buffer {
     const files = new Map<string, PackedFile>();
     for (const name of new Set([...this.names, ...changes.keys()])) {

@@ -1,6 +1,7 @@
 /**
- * Makes a program's jars fit the Storm that will run them, or says why they cannot. A jar that needs a change gets a temporary copy, which
- * the program runs and uploads. So workers need nothing further, on either engine. See docs/decisions/075-old-jars-are-bridged.md.
+ * Makes a program's jars fit the Storm that will run them, or says why they cannot.
+ * A jar that needs a change gets a temporary copy, which the program runs and uploads.
+ * So workers need nothing further, on either engine. See docs/decisions/075-old-jars-are-bridged.md.
  */
 
 import { must } from "../../../platform/base/index.ts";
@@ -44,11 +45,17 @@ export interface LinkedJars extends AsyncDisposable {
   readonly front: readonly string[];
 }
 
-/** Storm's jar of shaded libraries has 40 MB, and few programs need it. It has Thrift, too, whose classes the generated ones extend. */
+/**
+ * Storm's jar of shaded libraries has 40 MB, and few programs need it.
+ * It has Thrift, too, whose classes the generated ones extend.
+ */
 const shadedUse =
   /storm\/(shade|thrift|guava|commons|curator|generated\/(?!StormTopology|\w+Exception))|thrift7|shade\/storm/;
 
-/** Warns about libraries that may fail, and about a Storm in the jar. Throws SL-JAR-LINK if the program's own code does not link. */
+/**
+ * Warns about libraries that may fail, and about a Storm in the jar.
+ * Throws SL-JAR-LINK if the program's own code does not link.
+ */
 export async function linkJars(context: LinkContext, options: LinkOptions): Promise<LinkedJars> {
   const { runtime, onEvent } = context;
   const { fs, processes } = runtime;
@@ -113,7 +120,10 @@ async function requireRewriter(context: LinkContext, { java, stormHome }: LinkOp
   return must(await findRewriter({ ...context, java, stormHome: home }), "ASM among the jars of the default Storm");
 }
 
-/** Libraries have many branches that a program never takes, and Storm calls many methods of its interfaces only in special cases. */
+/**
+ * Libraries have many branches that a program never takes, and Storm calls many methods of its interfaces
+ * only in special cases.
+ */
 function isCertain(problem: LinkProblem, mainClass: string): boolean {
   const { className, kind } = problem;
   return !isLibrary(className, mainClass) && (kind !== "unimplemented" || findChange(problem) !== undefined);

@@ -5,8 +5,8 @@ import { findReachable } from "./reachability.ts";
 
 export interface LinkProblem {
   /**
-   * `missing`: the class uses something that Storm lacks. `unimplemented`: Storm has a method that the class lacks. `neverCalled`: the
-   * class has a method that Storm no longer calls.
+   * `missing`: the class uses something that Storm lacks. `unimplemented`: Storm has a method that the class lacks.
+   * `neverCalled`: the class has a method that Storm no longer calls.
    */
   readonly kind: "missing" | "unimplemented" | "neverCalled";
   /** The program's class. */
@@ -16,7 +16,10 @@ export interface LinkProblem {
   readonly target: Reference;
 }
 
-/** Packages of older Storms. Other unknown packages below org.apache.storm belong to libraries, which may be on the nodes. */
+/**
+ * Packages of older Storms. Other unknown packages below org.apache.storm belong to libraries,
+ * which may be on the nodes.
+ */
 const removedPackage = /^org\/apache\/storm\/(shade|transactional)\//;
 const workerHook = "org/apache/storm/hooks/IWorkerHook";
 const hookStart = (context: string) => ({

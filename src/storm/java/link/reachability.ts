@@ -1,4 +1,7 @@
-/** Finds the code that a program may run, from its `main` on (rapid type analysis). It does not follow reflection. This code is pure. */
+/**
+ * Finds the code that a program may run, from its `main` on (rapid type analysis). It does not follow reflection.
+ * This code is pure.
+ */
 import { type ClassFile, getSignature, type Member, opcodes, type Reference } from "./class-file.ts";
 import type { ClassPath } from "./class-path.ts";
 

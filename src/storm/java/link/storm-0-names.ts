@@ -36,7 +36,8 @@ export function listStorm0Replacements(kept: readonly string[]): Replacement[] {
   const names = kept.map((name) => name.replaceAll("$", String.raw`\$`).replaceAll("/", "[./]"));
   const unlessKept = names.length === 0 ? "" : String.raw`(?!(?:${names.join("|")})(?![\w$]))`;
   return packages.flatMap(([before, now]) => {
-    // A string with dots is renamed only if it names a class, as the value of a setting may. Other strings are the program's data.
+    // A string with dots is renamed only if it names a class, as the value of a setting may.
+    // Other strings are the program's data.
     const className = String.raw`^${unlessKept}${before.replaceAll("/", "[.]")}((?:[a-z]\w*[.])*[A-Z][\w$]*)$`;
     return [
       { pattern: new RegExp(nameStart + unlessKept + before), to: `$1${now}` },

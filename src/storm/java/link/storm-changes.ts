@@ -1,4 +1,7 @@
-/** What newer Storms have removed, and what to write. docs/java-programs.md has the same list. Source: the jars on Maven Central. */
+/**
+ * What newer Storms have removed, and what to write. docs/java-programs.md has the same list.
+ * Source: the jars on Maven Central.
+ */
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { LinkProblem } from "./link-problems.ts";
 

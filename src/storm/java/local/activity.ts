@@ -1,4 +1,7 @@
-/** Counts what happens to the data of a Java topology. Ticks, checkpoints and Trident's coordination are no data. This code is pure. */
+/**
+ * Counts what happens to the data of a Java topology. Ticks, checkpoints and Trident's coordination are no data.
+ * This code is pure.
+ */
 import type { GlobalStreamId } from "../../../platform/wire/thrift/index.ts";
 import { allTime, type TopologyStatus } from "./run-status.ts";
 
@@ -18,7 +21,9 @@ export interface Activity {
   readonly startingTasks: number;
   /** For each executor of a spout, the calls of `nextTuple` since its last emit. */
   readonly emptyCalls: readonly number[];
-  /** For each of Trident's coordinators, its batches that have started without failing, and those that are committed. */
+  /**
+   * For each of Trident's coordinators, its batches that have started without failing, and those that are committed.
+   */
   readonly batches: readonly { readonly started: number; readonly committed: number }[];
 }
 

@@ -1,4 +1,7 @@
-/** Decides when a Java topology has done its work. A spout of Storm cannot say that its input has ended. This code is pure. */
+/**
+ * Decides when a Java topology has done its work. A spout of Storm cannot say that its input has ended.
+ * This code is pure.
+ */
 import { pluralize } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Activity } from "./activity.ts";
@@ -20,7 +23,10 @@ export const idleMs = 5000;
 export const emptyCallsMin = 5000;
 /** A source may need some seconds to connect, or to answer. */
 export const sourceMs = 15_000;
-/** Tuples that are still pending may fail, and come again. Storm's timeout for them is 30 s. Executors get as long to start. */
+/**
+ * Tuples that are still pending may fail, and come again. Storm's timeout for them is 30 s.
+ * Executors get as long to start.
+ */
 const unfinishedMs = 40_000;
 /** What moves so soon after the last ticks is their effect. */
 const afterTicksMs = 2000;

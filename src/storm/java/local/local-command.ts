@@ -31,7 +31,10 @@ export interface LocalCommand {
   finish(): Promise<void>;
 }
 
-/** Storm counts only some of the tuples by default. The end of a run is found from the counts, so nothing overrides this. */
+/**
+ * Storm counts only some of the tuples by default.
+ * The end of a run is found from the counts, so nothing overrides this.
+ */
 const exactCounts = { "topology.stats.sample.rate": 1 };
 /** A program that asks nimbus for its counts would get them once a minute. */
 const promptCounts = "executor.metrics.frequency.secs=1";

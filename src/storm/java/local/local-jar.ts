@@ -45,8 +45,8 @@ export interface LocalJar {
 }
 
 /**
- * Checks the jar and this machine's Java, and installs Apache Storm if it is missing. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK,
- * SL-JAR-JAVA, SL-APACHE-JAVA and SL-APACHE-HOME.
+ * Checks the jar and this machine's Java, and installs Apache Storm if it is missing.
+ * Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK, SL-JAR-JAVA, SL-APACHE-JAVA and SL-APACHE-HOME.
  */
 export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: LocalJarOptions): Promise<LocalJar> {
   const { runtime } = context;
@@ -66,7 +66,8 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
     throw error;
   });
   const resources = await unpackResources(runtime, linked.paths[0] ?? options.jar, code);
-  // `getResource("/")` returns the first place that Java searches, and a Java that has started cannot get an earlier one.
+  // `getResource("/")` returns the first place that Java searches, and a Java that has started
+  // cannot get an earlier one.
   const resourceFlags = resources === null ? [] : [`-Xbootclasspath/a:${resources.path}`];
   const ownFlags = [...resourceFlags, ...flags];
   const standby = ownFlags.length === 0 ? options.standby : null;

@@ -12,9 +12,14 @@ const warningsMax = 20;
 /** Stands for a line break, so that an event is one line. */
 const lineBreak = "\u2424";
 const linePattern = "%d{HH:mm:ss} %c{1} [%p] %msg%n";
-/** Storm ends its threads by interrupting them. One that is at work just then logs an error, although nothing is wrong. */
+/**
+ * Storm ends its threads by interrupting them. One that is at work just then logs an error, although nothing is wrong.
+ */
 const interruptedEvent = "(?s)^.*(InterruptedException|ClosedByInterruptException|InterruptedIOException).*";
-/** What a task emits and receives, except on the streams of ackers, ticks, metrics, checkpoints and Trident's coordinators. */
+/**
+ * What a task emits and receives, except on the streams of ackers, ticks, metrics, checkpoints
+ * and Trident's coordinators.
+ */
 const debugEvent = "(?s)(Emitting|Processing received) (?!.*([= ]__(ack|system|metrics)|stream[=:] ?[$]|; [$])).*";
 /** Kafka's clients up to 0.10 tell only at the level debug that they cannot connect. */
 const connectEvent = "(?s).*(Connection with .* disconnected|Error connecting to node).*";
@@ -93,7 +98,10 @@ const clusterParts = [
 ];
 const eventLine = new RegExp(`^${mark}event (\\w+) (\\S+) (.*)$`, "s");
 const problemLine = /^\d\d:\d\d:\d\d (\S+ \[(?:WARN|ERROR)\] .*)/;
-/** Storm logs this before it ends Java. The shutdown hooks then remove the topology, seconds before there is an exit code. */
+/**
+ * Storm logs this before it ends Java.
+ * The shutdown hooks then remove the topology, seconds before there is an exit code.
+ */
 const haltLine = /^\d\d:\d\d:\d\d Utils \[ERROR\] Halting process: /;
 const lateLine = new RegExp(String.raw`^\S+ WindowedBoltExecutor \[INFO\] ${lateTupleMessage}`);
 

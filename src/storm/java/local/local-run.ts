@@ -1,4 +1,7 @@
-/** Runs a Java program in Apache Storm's own workers, in one Java process, and follows its counts until it has done its work. */
+/**
+ * Runs a Java program in Apache Storm's own workers, in one Java process, and follows its counts until
+ * it has done its work.
+ */
 import { must, type Service, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { StormTopology } from "../../../platform/wire/thrift/index.ts";
@@ -49,14 +52,19 @@ export interface JavaRunOptions {
   readonly services?: readonly Service[];
   /** Decides whether the run stays. Default: it ends when it is idle. */
   readonly staying?: Staying;
-  /** Called for each topology that storm-lab ends, in contrast to the program or the user; and if there is no topology. */
+  /**
+   * Called for each topology that storm-lab ends, in contrast to the program or the user; and if there is no topology.
+   */
   readonly onEnding: (ending: Ending) => void;
   /** Makes the arguments of `java`. `flags`: options that the local mode needs. */
   readonly argsWith: (flags: readonly string[]) => readonly string[];
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
   /** Called when the program first misses a server or a file, and when the first stack trace is left out. */
   readonly onWarning: (text: Text) => void;
-  /** Called when the program opens a ZooKeeper server of Apache's that listens on every address, as that of an unknown Storm does. */
+  /**
+   * Called when the program opens a ZooKeeper server of Apache's that listens on every address,
+   * as that of an unknown Storm does.
+   */
   readonly onOpenPort: (port: number) => void;
   /** True if this logger, below `org.apache`, belongs to the program. */
   readonly isOwnLogger: (name: string) => boolean;
@@ -103,7 +111,10 @@ export class JavaProgram {
     this.#scope.signal.addEventListener("abort", () => this.#changed.resolve());
   }
 
-  /** Resolves when a topology has a worker. Returns null after `stop`, or if the program submits none. Throws SL-JAR-FAILED. */
+  /**
+   * Resolves when a topology has a worker. Returns null after `stop`, or if the program submits none.
+   * Throws SL-JAR-FAILED.
+   */
   async run(): Promise<LocalRun | null> {
     if (this.#java === null) {
       await this.start();
@@ -142,7 +153,10 @@ export class JavaProgram {
     return this.#log.lateTuples;
   }
 
-  /** Names the first server or file that the program has missed, or else its first exception. Null means that its output shows none. */
+  /**
+   * Names the first server or file that the program has missed, or else its first exception.
+   * Null means that its output shows none.
+   */
   async describeFirstProblem(): Promise<Text | null> {
     const need = await this.#findUnmetNeed();
     if (need !== null) return formatNeedWarning(need, "local");
@@ -204,7 +218,10 @@ export class JavaProgram {
     });
   }
 
-  /** Lets the components close, and ends Java. Returns SL-CLOSE-LATE or SL-JAR-FAILED if they have not closed. May be called repeatedly. */
+  /**
+   * Lets the components close, and ends Java. Returns SL-CLOSE-LATE or SL-JAR-FAILED if they have not closed.
+   * May be called repeatedly.
+   */
   async stop(): Promise<StormLabError | null> {
     await this.#scope.close();
     return this.#closeError;
@@ -222,7 +239,10 @@ export class JavaProgram {
     });
   }
 
-  /** Rejects with SL-JAR-FAILED if the program or a worker has failed, and with SL-JAR-NO-TUPLES if no spout has emitted. */
+  /**
+   * Rejects with SL-JAR-FAILED if the program or a worker has failed, and with SL-JAR-NO-TUPLES if
+   * no spout has emitted.
+   */
   async #waitForCompletion(): Promise<void> {
     let endings = null as Ending[] | null;
     await this.#watch((status) => {
@@ -255,7 +275,9 @@ export class JavaProgram {
     return endings.filter(({ isComplete }, index) => !isComplete || running[index]?.isKilled === false);
   }
 
-  /** Gives each new status to `isDone`, until that says so, Java ends, or the user stops the run. Throws SL-JAR-FAILED. */
+  /**
+   * Gives each new status to `isDone`, until that says so, Java ends, or the user stops the run. Throws SL-JAR-FAILED.
+   */
   async #watch(isDone: (status: RunStatus) => boolean): Promise<void> {
     const { runtime, failed } = this.#options;
     const { signal } = this.#scope;

@@ -1,6 +1,7 @@
 /**
- * A LocalCluster that a program makes by itself opens a ZooKeeper server on every address, and on request a nimbus and Netty, too. No key
- * changes that. This makes a jar with copies of Storm's classes in which one name is another, so that they listen on loopback.
+ * A LocalCluster that a program makes by itself opens a ZooKeeper server on every address,
+ * and on request a nimbus and Netty, too. No key changes that.
+ * This makes a jar with copies of Storm's classes in which one name is another, so that they listen on loopback.
  * The copy of LocalCluster also calls DaemonCalls.java in place of its nimbus and its supervisors.
  */
 import { createHash } from "node:crypto";
@@ -26,11 +27,15 @@ const zooKeeperClass = "zookeeper/Zookeeper";
 const changes: Readonly<Record<string, { readonly from: string; readonly to: string }>> = {
   [zooKeeperClass]: socketAddress,
   "thrift/transport/TServerTransport$AbstractServerTransportArgs": socketAddress,
-  // Where this name also means ::1, ZooKeeper's clients would try that address, and wait up to a second before the next.
+  // Where this name also means ::1, ZooKeeper's clients would try that address, and wait up to a
+  // second before the next.
   LocalCluster: { from: "localhost", to: localAddress },
 };
 
-/** Returns the jar, which must come before Storm's on the class path. Null: this Storm opens its ZooKeeper server in an unknown way. */
+/**
+ * Returns the jar, which must come before Storm's on the class path.
+ * Null: this Storm opens its ZooKeeper server in an unknown way.
+ */
 export async function writeLoopbackJar(
   runtime: Runtime,
   labHome: string,
@@ -83,7 +88,10 @@ function toPath(name: string): string {
   return `org/apache/storm/${name}.class`;
 }
 
-/** The user may name any Storm. LoopbackAddress can stand in only where a class uses nothing but the constructor with a port. */
+/**
+ * The user may name any Storm. LoopbackAddress can stand in only where a class uses nothing but the
+ * constructor with a port.
+ */
 function fitsLoopback(file: ClassFile): boolean {
   const uses = [...file.members.values()]
     .flatMap((member) => file.listInstructions(member))

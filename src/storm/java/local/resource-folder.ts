@@ -1,4 +1,7 @@
-/** In an IDE, resources lie in a folder. So many programs open `getResource(name).getFile()`, which fails for a file in a jar. */
+/**
+ * In an IDE, resources lie in a folder. So many programs open `getResource(name).getFile()`,
+ * which fails for a file in a jar.
+ */
 import { dirname } from "../../../platform/base/paths.ts";
 import { createTemporaryFolder, type Runtime, type TemporaryFolder } from "../../../runtime/index.ts";
 import { JarFile } from "../link/jar-file.ts";
@@ -10,7 +13,10 @@ const stays = /\.class$|\/$|^META-INF\/|^(storm|defaults)\.yaml$/;
 /** A name that leads out of the folder, or that Windows refuses. */
 const badName = /^\/|(^|\/)\.\.(\/|$)|[\\:*?"<>|]/;
 
-/** Returns a folder with the jar's resources, for the class path. Returns null if the program asks for no resource's URL. */
+/**
+ * Returns a folder with the jar's resources, for the class path.
+ * Returns null if the program asks for no resource's URL.
+ */
 export async function unpackResources(
   runtime: Runtime,
   path: string,

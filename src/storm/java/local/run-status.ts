@@ -38,7 +38,9 @@ export interface RunStatus<Stats = ExecutorStats> {
   readonly isExiting: boolean;
   /** True means that the program wants to end a topology, and waits because the run stays. */
   readonly isHeld: boolean;
-  /** The topics that the program reads, with commas between them. Empty: their names are unknown. Null: it reads none. */
+  /**
+   * The topics that the program reads, with commas between them. Empty: their names are unknown. Null: it reads none.
+   */
   readonly kafkaTopics: string | null;
   /** How often the launcher has finished sending last ticks. */
   readonly tickRounds: number;

@@ -1,6 +1,7 @@
 /**
- * Storm's local mode spends seconds of its start asleep: its loops look for work once a second, and each closed ZooKeeper client waits
- * 100 ms. This makes a jar with copies of those four classes, in which only these times are shorter. Decision 076 says why.
+ * Storm's local mode spends seconds of its start asleep:
+ * its loops look for work once a second, and each closed ZooKeeper client waits 100 ms.
+ * This makes a jar with copies of those four classes, in which only these times are shorter. Decision 076 says why.
  */
 import { createHash } from "node:crypto";
 import { dirname } from "../../../platform/base/paths.ts";
@@ -35,7 +36,10 @@ const sleeps: readonly Sleep[] = [
   },
 ];
 
-/** Returns the jar, which must come before Storm's on the class path. Null: this Storm is not the one whose classes are known. */
+/**
+ * Returns the jar, which must come before Storm's on the class path.
+ * Null: this Storm is not the one whose classes are known.
+ */
 export async function writeShortSleeps(
   runtime: Runtime,
   labHome: string,

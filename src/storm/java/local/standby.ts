@@ -11,8 +11,8 @@ import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
 /** Disposing ends Java. */
 export interface LocalStandby extends AsyncDisposable {
   /**
-   * Gives Java its program. Returns null if this Java has ended or does not fit, so the caller starts another. Call it at most
-   * once.
+   * Gives Java its program. Returns null if this Java has ended or does not fit, so the caller starts another.
+   * Call it at most once.
    */
   take(program: LocalProgram, options: JavaRunOptions): Promise<JavaProgram | null>;
 }
@@ -22,7 +22,9 @@ type StandbyOptions = Pick<JarOptions, "stormHome" | "jvmOptions" | "workingFold
 /** The launcher adds the program's jars to the class path, which Java allows only with this option. */
 const openClassLoader = "--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED";
 
-/** Returns null if Java or Storm is missing: it downloads nothing. `options` must be those of the program that follows. */
+/**
+ * Returns null if Java or Storm is missing: it downloads nothing. `options` must be those of the program that follows.
+ */
 export async function startLocalStandby(
   context: Pick<JavaContext, "runtime" | "labHome">,
   { stormHome, jvmOptions = [], workingFolder = null, conf }: StandbyOptions,

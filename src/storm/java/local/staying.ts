@@ -1,4 +1,6 @@
-/** Decides whether a Java run stays until Ctrl-C, and when a record that the user sends will be read. This code is pure. */
+/**
+ * Decides whether a Java run stays until Ctrl-C, and when a record that the user sends will be read. This code is pure.
+ */
 import type { Until } from "../../local/index.ts";
 import { countActivity } from "./activity.ts";
 import { sourceMs } from "./end-detector.ts";

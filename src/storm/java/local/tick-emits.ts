@@ -1,6 +1,6 @@
 /**
- * A bolt that emits at every tick keeps the counts of a Java topology moving for ever. This file finds such bolts, so that a local run can
- * end. The launcher empties the queues behind them when it sends the last ticks.
+ * A bolt that emits at every tick keeps the counts of a Java topology moving for ever. This file finds such bolts,
+ * so that a local run can end. The launcher empties the queues behind them when it sends the last ticks.
  */
 import type { ComponentCounts } from "./activity.ts";
 

@@ -1,4 +1,7 @@
-/** Says how a program's addresses lead to the services of this machine. ServicesAgent.java reads the properties. This code is pure. */
+/**
+ * Says how a program's addresses lead to the services of this machine. ServicesAgent.java reads the properties.
+ * This code is pure.
+ */
 import { type Service, serviceHost, servicePorts } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { isLoopback } from "../../../runtime/index.ts";
@@ -11,7 +14,10 @@ export interface Mapping {
   readonly zooKeeperPorts?: readonly number[];
 }
 
-/** Returns options of `java`. A server's usual port leads to it on every host, so an address that the program computes is covered, too. */
+/**
+ * Returns options of `java`. A server's usual port leads to it on every host, so an address that the program
+ * computes is covered, too.
+ */
 export function listMappingOptions(needs: Needs, mapping: Mapping): string[] {
   const servers = [...listPorts(mapping)];
   const routes = listRoutes(needs, mapping);

@@ -1,4 +1,7 @@
-/** Lists the constants of a program with the names that they stand beside: in its classes, and in its settings. This code is pure. */
+/**
+ * Lists the constants of a program with the names that they stand beside: in its classes, and in its settings.
+ * This code is pure.
+ */
 import type { ClassFile, Member } from "../link/class-file.ts";
 
 /** Constants that go to one call, one field, or one key of a file. */

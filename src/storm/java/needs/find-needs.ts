@@ -1,4 +1,7 @@
-/** Finds what a program needs besides Storm, from its calls and its constants. It may miss or add something. This code is pure. */
+/**
+ * Finds what a program needs besides Storm, from its calls and its constants. It may miss or add something.
+ * This code is pure.
+ */
 import { type Service, servicePorts } from "../../../platform/base/index.ts";
 import type { Constants } from "./constants.ts";
 

@@ -24,8 +24,8 @@ export interface PreparedProgram {
 }
 
 /**
- * Checks the jar and this machine's Java, and installs Apache Storm if it is missing. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK,
- * SL-JAR-JAVA, SL-APACHE-JAVA and SL-APACHE-HOME.
+ * Checks the jar and this machine's Java, and installs Apache Storm if it is missing.
+ * Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK, SL-JAR-JAVA, SL-APACHE-JAVA and SL-APACHE-HOME.
  */
 export async function prepareProgram(
   context: JavaContext<LinkEvent>,

@@ -1,4 +1,7 @@
-/** The code that a program's `main` can reach: which calls it makes, and a copy of its jar in which some of them go elsewhere. */
+/**
+ * The code that a program's `main` can reach: which calls it makes, and a copy of its jar in which some
+ * of them go elsewhere.
+ */
 import { dirname } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
 import { signature } from "../link/adapt-jars.ts";
@@ -100,7 +103,9 @@ export class ProgramCode {
     });
   }
 
-  /** Returns a copy of the program's first jar. Null: its own classes make none of these calls, or its Storm has no ASM. */
+  /**
+   * Returns a copy of the program's first jar. Null: its own classes make none of these calls, or its Storm has no ASM.
+   */
   async redirect({ toolchain }: PreparedProgram, redirects: CallRedirects): Promise<Buffer | null> {
     const classes = this.#ownClasses.filter((file) => hasCall(file, redirects));
     const rewriter = await findRewriter(toolchain);
@@ -112,8 +117,9 @@ export class ProgramCode {
   }
 
   /**
-   * Returns the changed classes of a library by their file names, for a jar that stands before all others. `prefix` is the start of
-   * their names. The map is empty if no such class makes one of these calls, or if the program's Storm has no ASM.
+   * Returns the changed classes of a library by their file names, for a jar that stands before all others.
+   * `prefix` is the start of their names. The map is empty if no such class makes one of these calls,
+   * or if the program's Storm has no ASM.
    */
   async redirectLibrary(
     { toolchain }: PreparedProgram,

@@ -1,6 +1,6 @@
 /**
- * The one way in which storm-lab changes bytecode. Rewriter.java does the work with ASM, which is among Apache Storm's own
- * libraries. Decision 075 says why.
+ * The one way in which storm-lab changes bytecode.
+ * Rewriter.java does the work with ASM, which is among Apache Storm's own libraries. Decision 075 says why.
  */
 
 import { exitCodes, type StormLabError, verbatim } from "../../../platform/base/index.ts";
@@ -13,12 +13,15 @@ import { findStormJars } from "../storm-home.ts";
 import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
 
 /**
- * The static method that takes the place of each call, by a key of `formatCall`. It takes the object of an instance method first. A
- * constructor can only get another descriptor. The key of a class itself stands for each cast to it.
+ * The static method that takes the place of each call, by a key of `formatCall`. It takes the object of an instance
+ * method first. A constructor can only get another descriptor. The key of a class itself stands for each cast to it.
  */
 export type CallRedirects = ReadonlyMap<string, Reference>;
 
-/** Applies to each name, descriptor, signature and string of a class. `pattern` must mean the same in Java. `to` may contain `$1`. */
+/**
+ * Applies to each name, descriptor, signature and string of a class. `pattern` must mean the same in Java.
+ * `to` may contain `$1`.
+ */
 export interface Replacement {
   readonly pattern: RegExp;
   readonly to: string;
@@ -50,7 +53,10 @@ export async function findRewriter(toolchain: Toolchain): Promise<Rewriter | nul
   return asm === undefined ? null : { ...toolchain, asm };
 }
 
-/** Returns the changed classes of each job, in their order. It starts Java once. Throws SL-JAR if ASM cannot read a class. */
+/**
+ * Returns the changed classes of each job, in their order. It starts Java once.
+ * Throws SL-JAR if ASM cannot read a class.
+ */
 export async function rewriteClasses(rewriter: Rewriter, jobs: readonly RewriteJob[]): Promise<ClassFile[][]> {
   const { runtime, java, asm } = rewriter;
   const { fs } = runtime;

@@ -56,7 +56,10 @@ const stormItself: readonly ArtifactName[] = [
   })),
 ];
 
-/** Storm's own jars hold the logging, and come first on each class path. storm-lab has its own Lombok, which knows today's javac. */
+/**
+ * Storm's own jars hold the logging, and come first on each class path.
+ * storm-lab has its own Lombok, which knows today's javac.
+ */
 const notNeeded =
   /^(org\.slf4j:.*|org\.apache\.logging\.log4j:log4j-(api|core|slf4j.*)|ch\.qos\.logback:.*|org\.projectlombok:lombok)$/;
 

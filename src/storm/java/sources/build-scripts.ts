@@ -1,6 +1,6 @@
 /**
- * Reads libraries from the build scripts of Gradle and Leiningen. Both are programs, so only their plain forms are understood: a library
- * whose name and version stand in one place. This code is pure.
+ * Reads libraries from the build scripts of Gradle and Leiningen. Both are programs, so only their plain forms
+ * are understood: a library whose name and version stand in one place. This code is pure.
  */
 import type { Artifact } from "../../../tools/index.ts";
 import { type BuildFile, createRepositories, emptyBuildFile, splitDependencies } from "./build-file.ts";
@@ -41,7 +41,10 @@ function parseGradleArtifacts(text: string): Artifact[] {
   return strings.map(([, group = "", artifact = "", version = ""]) => ({ group, artifact, version }));
 }
 
-/** `script`: project.clj. Storm itself is usually in the profile `dev` or `provided`, so the libraries of all profiles count. */
+/**
+ * `script`: project.clj. Storm itself is usually in the profile `dev` or `provided`, so the libraries
+ * of all profiles count.
+ */
 export function parseLeiningenScript(script: string): BuildFile {
   const text = script.replace(/^\s*;.*/gm, "");
   const declared = listValues(text, /:(?:dev-)?dependencies\s+/g).flatMap((list) =>

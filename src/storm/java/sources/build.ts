@@ -50,8 +50,9 @@ const errorsShown = 5;
 const buildsKept = 30;
 
 /**
- * Compiles only what the main class needs. Only Maven writes into the user's folder, and only for a pom that generates code. Throws
- * SL-FILE-MISSING, SL-JAR-CLASS, SL-JAVA-COMPILE, SL-JAR-ARTIFACTS, SL-APACHE-JAVA, SL-APACHE-MAVEN and SL-APACHE-HOME.
+ * Compiles only what the main class needs. Only Maven writes into the user's folder, and only for a pom that
+ * generates code. Throws SL-FILE-MISSING, SL-JAR-CLASS, SL-JAVA-COMPILE, SL-JAR-ARTIFACTS, SL-APACHE-JAVA,
+ * SL-APACHE-MAVEN and SL-APACHE-HOME.
  */
 export async function buildJavaSources(context: JavaContext<BuildEvent>, options: BuildOptions): Promise<JavaBuild> {
   const { runtime, labHome } = context;
@@ -119,7 +120,10 @@ async function buildJar(
   return jar;
 }
 
-/** The program runs in its project's folder, but the user may have named a file of the shell's. A plain word may be a topology's name. */
+/**
+ * The program runs in its project's folder, but the user may have named a file of the shell's.
+ * A plain word may be a topology's name.
+ */
 async function keepMeaning(fs: FileSystem, arg: string, workingFolder: string | null): Promise<string> {
   if (workingFolder === null || workingFolder === resolve(".")) return arg;
   // Best effort: the argument may be any text.

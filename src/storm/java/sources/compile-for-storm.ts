@@ -1,4 +1,7 @@
-/** Compiles sources against the Storm that they were written for. Their jar then runs on today's Storm, as any old jar does. */
+/**
+ * Compiles sources against the Storm that they were written for.
+ * Their jar then runs on today's Storm, as any old jar does.
+ */
 import { type Java, javaMin, type PinnedLibrary, pinnedLibraries } from "../../../tools/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { installStorm1 } from "../storm-home.ts";
@@ -37,7 +40,9 @@ const notOfStorm = [
   /^package (?!org\.apache\.(storm|thrift)|backtype|storm\.trident|shade)/,
 ];
 
-/** Tries the likeliest Storm first. If all fail, the one with the fewest errors is taken to be the one that was meant. */
+/**
+ * Tries the likeliest Storm first. If all fail, the one with the fewest errors is taken to be the one that was meant.
+ */
 export async function compileForAnyStorm(
   context: JavaContext<BuildEvent>,
   sources: readonly SourceFile[],
@@ -64,7 +69,10 @@ export async function compileForAnyStorm(
   return best;
 }
 
-/** Downloads all that a build may need besides the libraries of a build file, for a build that has no network. Throws SL-APACHE-MAVEN. */
+/**
+ * Downloads all that a build may need besides the libraries of a build file, for a build that has no network.
+ * Throws SL-APACHE-MAVEN.
+ */
 export async function installCompilerLibraries(context: JavaContext<BuildEvent>): Promise<void> {
   await installStorm1(context);
   await installLibraries(context, Object.keys(pinnedLibraries) as PinnedLibrary[]);

@@ -1,4 +1,7 @@
-/** Finds the Flux files of a project in Java. Such a project has no `main`: Storm's Flux builds the topology from the file. */
+/**
+ * Finds the Flux files of a project in Java.
+ * Such a project has no `main`: Storm's Flux builds the topology from the file.
+ */
 import { join, relative, resolve } from "../../../platform/base/paths.ts";
 import { readTextIfExists } from "../../../runtime/index.ts";
 import { formatCommand } from "../jar-errors.ts";
@@ -14,8 +17,8 @@ const yamlName = /\.ya?ml$/;
 const topologyKeys = [/^name\s*:/m, /^(spouts|topologySource|includes)\s*:/m];
 
 /**
- * Returns Flux as the program if the first argument names a Flux file of the folder, or if the folder has one and no other program with a
- * topology. Returns null otherwise. Throws SL-JAR-CLASS if it has several.
+ * Returns Flux as the program if the first argument names a Flux file of the folder, or if the folder has one and no
+ * other program with a topology. Returns null otherwise. Throws SL-JAR-CLASS if it has several.
  */
 export async function findFluxProgram(
   tree: SourceTree,

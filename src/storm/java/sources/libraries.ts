@@ -1,4 +1,6 @@
-/** Gets the libraries that a program needs: those of its build files, and those that old Storms or Java 8 brought along. */
+/**
+ * Gets the libraries that a program needs: those of its build files, and those that old Storms or Java 8 brought along.
+ */
 import { createHash } from "node:crypto";
 import type { StormLabError } from "../../../platform/base/index.ts";
 import { basename, dirname } from "../../../platform/base/paths.ts";
@@ -42,14 +44,20 @@ const connectorFile = /storm|trident|spout|bolt/i;
 /** In a jar with all its libraries, the connectors of Storm 0.x have these packages. */
 const connectorClass = /^(storm|backtype\/storm\/contrib)\/.*\.class$/;
 
-/** Java, Storm and its logging have these packages. Connectors such as `org.apache.storm.kafka` are told by their libraries. */
+/**
+ * Java, Storm and its logging have these packages.
+ * Connectors such as `org.apache.storm.kafka` are told by their libraries.
+ */
 const presentPackage =
   /^(java|backtype\.storm(?!\.contrib)|storm\.trident|org\.apache\.(storm|thrift7|log4j|logging)|org\.slf4j|lombok)(\.|$)/;
 
 /** The group is the first word below one of Storm's packages. */
 const belowStorm = /^(?:org\.apache\.storm|backtype\.storm|storm\.trident)\.(\w+)/;
 
-/** Maven runs only if the code names a package that is not there without it. So a library that no needed file uses cannot stop it. */
+/**
+ * Maven runs only if the code names a package that is not there without it.
+ * So a library that no needed file uses cannot stop it.
+ */
 export async function findLibraries(context: JavaContext<BuildEvent>, files: ProgramFiles): Promise<Libraries> {
   const { sources } = files;
   const request = createRequest(files);
@@ -77,8 +85,8 @@ export async function findLibraries(context: JavaContext<BuildEvent>, files: Pro
 }
 
 /**
- * Returns the libraries that the connectors in a program's finished jars take for granted, and that these jars lack. Such a jar is built
- * without Storm, and so without what its Storm brought along. Throws SL-APACHE-MAVEN.
+ * Returns the libraries that the connectors in a program's finished jars take for granted, and that these jars lack.
+ * Such a jar is built without Storm, and so without what its Storm brought along. Throws SL-APACHE-MAVEN.
  */
 export async function findImpliedLibraries(
   context: JavaContext<BuildEvent>,
@@ -126,9 +134,10 @@ export function installLibraries(context: JavaContext<BuildEvent>, names: readon
 }
 
 /**
- * Gets the artifacts and all that they need, as far as Maven can. `packages`: those that the code takes from libraries. A list that lacks
- * an artifact is kept only for code with the same ones, since other code may need what is missing. It is not kept if Maven or
- * the network was missing, since the program may need a driver when it runs. The artifacts of a `LibrarySet` need no Maven.
+ * Gets the artifacts and all that they need, as far as Maven can. `packages`: those that the code takes from libraries.
+ * A list that lacks an artifact is kept only for code with the same ones, since other code may need what is missing.
+ * It is not kept if Maven or the network was missing, since the program may need a driver when it runs.
+ * The artifacts of a `LibrarySet` need no Maven.
  */
 export async function resolveArtifacts(
   { runtime, labHome, onEvent }: JavaContext<BuildEvent>,
@@ -189,7 +198,9 @@ function createRequest({ projects, sources }: ProgramFiles): ArtifactRequest {
   };
 }
 
-/** Returns the packages that the code takes from libraries. `libraries`: the names of the project's artifacts and jars. */
+/**
+ * Returns the packages that the code takes from libraries. `libraries`: the names of the project's artifacts and jars.
+ */
 export function listLibraryPackages(sources: readonly SourceFile[], libraries: readonly string[]): string[] {
   const own = new Set(sources.map(({ packageName }) => packageName));
   const connectors = libraries.flatMap((name) => /^(?:storm-|trident-)?([a-z]+)/.exec(name)?.[1] ?? []);

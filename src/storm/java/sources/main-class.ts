@@ -31,13 +31,16 @@ export interface ProgramChoice extends ProgramName {
   readonly title: string;
 }
 
-/** Projects also have a `main` to try a helper, or to make data. One that has a topology names one, or a class that submits. */
+/**
+ * Projects also have a `main` to try a helper, or to make data.
+ * One that has a topology names one, or a class that submits.
+ */
 const topologyWord = /Topolog|StormSubmitter|LocalCluster/;
 
 /**
- * The first argument may name the class, as after a jar, also without its package. Otherwise it is the one of the file, or the only one
- * of the folder that has a topology or that the build file names. Throws SL-JAR-CLASS. `onLongList` gets the commands before, if
- * they are too many for the error's one line.
+ * The first argument may name the class, as after a jar, also without its package.
+ * Otherwise it is the one of the file, or the only one of the folder that has a topology or that the build file names.
+ * Throws SL-JAR-CLASS. `onLongList` gets the commands before, if they are too many for the error's one line.
  */
 export function chooseMainClass(
   name: ProgramName,

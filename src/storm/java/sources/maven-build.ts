@@ -10,7 +10,9 @@ import { listJavaSources } from "./program.ts";
 import type { Project } from "./project.ts";
 import { findNewer } from "./stale-jar.ts";
 
-/** Runs `mvn package` without tests, unless the jar is newer than the sources. Returns the jar. Throws SL-JAVA-COMPILE. */
+/**
+ * Runs `mvn package` without tests, unless the jar is newer than the sources. Returns the jar. Throws SL-JAVA-COMPILE.
+ */
 export async function buildWithMaven(
   { runtime, onEvent }: JavaContext<BuildEvent>,
   project: Project,

@@ -1,4 +1,7 @@
-/** Finds the sources that a program needs, by the names in its code. So a neighbour may be broken, or have a class of the same name. */
+/**
+ * Finds the sources that a program needs, by the names in its code.
+ * So a neighbour may be broken, or have a class of the same name.
+ */
 import { dirname, join, relative } from "../../../platform/base/paths.ts";
 import {
   listClassNames,

@@ -39,7 +39,10 @@ const otherLanguages = { "build.sbt": "Scala", "project.clj": "Clojure" } as con
 /** Frameworks read the names of classes from such resources. */
 const settingsFile = /\.(properties|ya?ml|xml)$|^META-INF\/services\//;
 
-/** Returns true for a file `.java`, and for a folder with Java sources, or with the build file of a program for Java's platform. */
+/**
+ * Returns true for a file `.java`, and for a folder with Java sources, or with the build file of a program
+ * for Java's platform.
+ */
 export async function isJavaSource(fs: FileSystem, path: string): Promise<boolean> {
   if (path.endsWith(".java")) return true;
   if ((await fs.stat(path))?.kind !== "directory") return false;
@@ -48,7 +51,10 @@ export async function isJavaSource(fs: FileSystem, path: string): Promise<boolea
   return (await new SourceTree(fs).listBelow(resolve(path))).some(isSourcePath);
 }
 
-/** Returns the absolute paths of all files that a build may read: sources, resources and build files. An edit may change the list. */
+/**
+ * Returns the absolute paths of all files that a build may read: sources, resources and build files.
+ * An edit may change the list.
+ */
 export async function listJavaSources(fs: FileSystem, path: string): Promise<string[]> {
   const tree = new SourceTree(fs);
   const { sources, given } = await readNamed(tree, path);
@@ -70,7 +76,10 @@ export async function listProgramChoices(fs: FileSystem, name: ProgramName): Pro
   return listChoices(name, await readPrograms(new SourceTree(fs), name.path));
 }
 
-/** Returns the folder in which the program runs. Returns null if that is the user's own, or the build will say what is wrong. */
+/**
+ * Returns the folder in which the program runs.
+ * Returns null if that is the user's own, or the build will say what is wrong.
+ */
 export async function findWorkingFolder(fs: FileSystem, name: ProgramName): Promise<string | null> {
   const tree = new SourceTree(fs);
   const found = await findProgram(tree, name).catch(() => null);

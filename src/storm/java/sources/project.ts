@@ -17,7 +17,10 @@ import type { SourceTree } from "./source-tree.ts";
 /** All paths are absolute. */
 export interface Project {
   readonly folder: string;
-  /** True means that the user has named a file that belongs to no project. `folder` is then the file's own, and may hold anything. */
+  /**
+   * True means that the user has named a file that belongs to no project.
+   * `folder` is then the file's own, and may hold anything.
+   */
   readonly isLoose: boolean;
   /** The folder with the projects that it may use: that of its outermost parent, or its own. */
   readonly root: string;
@@ -85,7 +88,10 @@ export async function listOwnJars(tree: SourceTree, { folder, isLoose, build }: 
   return [...paths].filter((path) => path.endsWith(".jar") && !ofStorm.test(basename(path)));
 }
 
-/** In a folder of resources any name counts, also `.env` or `node_modules`. The project's own folder also holds what tools have made. */
+/**
+ * In a folder of resources any name counts, also `.env` or `node_modules`.
+ * The project's own folder also holds what tools have made.
+ */
 async function listBelow(tree: SourceTree, project: Project, folder: string): Promise<string[]> {
   if (`${project.folder}/`.startsWith(`${folder}/`)) return tree.listBelow(folder);
   return (await listFiles(tree.fs, folder, ".git")).map((name) => join(folder, name)).sort();

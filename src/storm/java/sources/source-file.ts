@@ -49,7 +49,10 @@ export function parseSourceFile(path: string, bytes: Uint8Array): SourceFile {
   return { path, text, code, literals, packageName, types, name: publicType ?? basename(path, ".java"), mainClasses };
 }
 
-/** An editor leaves such imports behind, often of classes that only its own Java or an old Storm had. Blanks take their place. */
+/**
+ * An editor leaves such imports behind, often of classes that only its own Java or an old Storm had.
+ * Blanks take their place.
+ */
 function removeUnusedImports(text: string, code: string): Pick<SourceFile, "text" | "code"> {
   const used = new Set(code.replace(typeImport, "").match(anyIdentifier));
   const unused = [...code.matchAll(typeImport)].filter(([, type = ""]) => !used.has(type));
@@ -93,14 +96,20 @@ export function listIdentifiers({ code }: SourceFile): Set<string> {
   return new Set(code.match(anyIdentifier));
 }
 
-/** Returns the packages that the code names, in imports or in full names. Only a type's name usually begins with a capital. */
+/**
+ * Returns the packages that the code names, in imports or in full names.
+ * Only a type's name usually begins with a capital.
+ */
 export function listPackages({ code }: SourceFile): Set<string> {
   const names = [...code.matchAll(/(?<![\w.])((?:[a-z_]\w*\.)+)(?:[A-Z]|\*)|\bimport\s+((?:\w+\.)+)[\w*]+\s*;/g)];
   // The import of a nested class has the outer class behind the package.
   return new Set(names.map(([, named, imported]) => (named ?? imported ?? "").slice(0, -1).replace(outerClasses, "")));
 }
 
-/** Returns the words that follow each qualifier: `a.b.C` gives `b` for `a`, and `C` for `a.b`. Any may be a type of that package. */
+/**
+ * Returns the words that follow each qualifier: `a.b.C` gives `b` for `a`, and `C` for `a.b`.
+ * Any may be a type of that package.
+ */
 export function listQualifiedNames({ code }: SourceFile): Map<string, Set<string>> {
   const names = new Map<string, Set<string>>();
   for (const name of new Set(code.match(qualifiedName))) {

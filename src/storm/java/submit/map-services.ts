@@ -10,7 +10,9 @@ import { agentOptionsKey } from "../worker/launch-command.ts";
 /** Is called before Java starts. */
 export type Provide = (needs: Needs) => Promise<Mapping>;
 
-/** `argv`: the main class and its arguments. Returns options for the `java` that submits, and keys for its topologies. */
+/**
+ * `argv`: the main class and its arguments. Returns options for the `java` that submits, and keys for its topologies.
+ */
 export async function mapServices(
   toolchain: Toolchain & { readonly mainClass: string },
   linked: LinkedJars,

@@ -1,7 +1,7 @@
 /**
- * Lets a Java program on this machine reach nimbus. Nimbus tells clients the name of its host, which only the nodes may know; and only
- * storm-lab's own sockets reach a cluster through SSH. Then a server on this machine passes on what the program says. That
- * server also replaces topologies, since only the program knows their names.
+ * Lets a Java program on this machine reach nimbus. Nimbus tells clients the name of its host, which only the nodes may
+ * know; and only storm-lab's own sockets reach a cluster through SSH. Then a server on this machine passes on what the
+ * program says. That server also replaces topologies, since only the program knows their names.
  */
 
 import { type Handlers, serveThrift } from "../../../network/rpc/index.ts";
@@ -76,7 +76,10 @@ export async function openNimbusProxy(
   };
 }
 
-/** StormSubmitter asks whether the name is free, uploads the jar, and submits. The old topology is killed just before the last step. */
+/**
+ * StormSubmitter asks whether the name is free, uploads the jar, and submits.
+ * The old topology is killed just before the last step.
+ */
 function createReplaceHandlers(context: ProxyContext, filter?: ReplaceFilter): Handlers<typeof Nimbus.methods> {
   const { client } = context;
   const { calls } = client;

@@ -1,4 +1,7 @@
-/** Runs a Java program that is no topology, such as a client of DRPC or a producer for Kafka, with Storm's jars on its class path. */
+/**
+ * Runs a Java program that is no topology, such as a client of DRPC or a producer for Kafka,
+ * with Storm's jars on its class path.
+ */
 import type { JarOptions } from "../context.ts";
 import { formatNeedWarning } from "../failure/need-advice.ts";
 import { prepareProgram } from "../program/prepare-program.ts";
@@ -13,7 +16,9 @@ export interface ClientOptions extends JarOptions {
 /** Submitter.java then refuses a LocalCluster, since nobody has asked to submit. */
 const clientOnly = "-Dstorm-lab.client.only=true";
 
-/** Returns the program's own exit code, or null after an interruption. Throws like `prepareProgram`, and SL-JAR-FAILED. */
+/**
+ * Returns the program's own exit code, or null after an interruption. Throws like `prepareProgram`, and SL-JAR-FAILED.
+ */
 export async function runJavaClient(context: ProgramContext, options: ClientOptions): Promise<number | null> {
   const prepared = await prepareProgram(context, "run", options);
   await using linked = prepared.linked;

@@ -1,4 +1,7 @@
-/** Runs the program in a jar on this machine, like `storm jar`. The program's StormSubmitter uploads and submits the topology. */
+/**
+ * Runs the program in a jar on this machine, like `storm jar`.
+ * The program's StormSubmitter uploads and submits the topology.
+ */
 
 import {
   type ApacheSoftware,
@@ -24,7 +27,10 @@ import { mapServices, type Provide } from "./map-services.ts";
 import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-proxy.ts";
 import { runProgram } from "./run-program.ts";
 
-/** What a submission must know about the place where the cluster lives. A `Site` of provision is one, and explains the fields. */
+/**
+ * What a submission must know about the place where the cluster lives.
+ * A `Site` of provision is one, and explains the fields.
+ */
 interface JarSite {
   readonly software: readonly ApacheSoftware[];
   readonly javaSource: "local" | "image" | "host";
@@ -61,8 +67,9 @@ const runKey = "storm-lab.submit.run";
 const brokenSubmission = /TTransportException: (?!.*Timeout)[\s\S]*Nimbus\$Client\.\w+_submitTopology/;
 
 /**
- * Runs the program to its end, and returns the topologies that it has submitted. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK, SL-JAR-JAVA,
- * SL-JAR-ARTIFACTS, SL-APACHE-JAVA and SL-APACHE-HOME before Java starts, and SL-JAR-FAILED if the program fails.
+ * Runs the program to its end, and returns the topologies that it has submitted.
+ * Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK, SL-JAR-JAVA, SL-JAR-ARTIFACTS, SL-APACHE-JAVA and SL-APACHE-HOME before
+ * Java starts, and SL-JAR-FAILED if the program fails.
  */
 export async function submitJar(context: SubmitJarContext, options: SubmitJarOptions): Promise<SubmitJarResult> {
   const { runtime, client, site, labHome, onEvent } = context;
@@ -75,7 +82,8 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   if (whyNoJava !== null) throw noJavaOnNodesError(whyNoJava, site?.javaSource === "image");
   const version =
     engine === "storm-lab" ? (stormVersion ?? apacheStormVersion) : (await client.calls.getLeader()).version;
-  // Apache's nimbus wants a client of its own version. The cluster's own programs have one, even if Maven Central does not.
+  // Apache's nimbus wants a client of its own version.
+  // The cluster's own programs have one, even if Maven Central does not.
   const ofCluster = site?.software.find(({ program }) => program === "apache-storm");
   const software = resolveStorm(labHome, options.stormHome || (ofCluster?.source ?? version));
   const java = await findCompatibleJava(runtime, found, mainClass, oldestJava, software);
@@ -138,7 +146,10 @@ async function downloadArtifacts(
   return getArtifacts(runtime, artifacts, repositories);
 }
 
-/** Returns the confs of the topologies that this run has submitted, by their names. `before` holds the ids that already existed. */
+/**
+ * Returns the confs of the topologies that this run has submitted, by their names.
+ * `before` holds the ids that already existed.
+ */
 async function fetchSubmittedConfs(
   run: string,
   before: ReadonlySet<string>,

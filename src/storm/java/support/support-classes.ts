@@ -1,4 +1,7 @@
-/** Gets the classes of storm-lab's own Java sources: from the release, from the cache, or from the compiler. Decision 119 says why. */
+/**
+ * Gets the classes of storm-lab's own Java sources: from the release, from the cache, or from the compiler.
+ * Decision 119 says why.
+ */
 import { createHash } from "node:crypto";
 import { getErrorMessage, isStormLabError, must } from "../../../platform/base/index.ts";
 import { basename, dirname } from "../../../platform/base/paths.ts";
@@ -20,7 +23,10 @@ export interface Toolchain extends Pick<JavaContext, "runtime" | "labHome"> {
   readonly onEvent?: (event: StormInstallEvent) => void;
 }
 
-/** Returns each class by its path in a jar. Throws SL-APACHE-JAVA and SL-JAVA-SUPPORT if they must be compiled, and cannot be. */
+/**
+ * Returns each class by its path in a jar.
+ * Throws SL-APACHE-JAVA and SL-JAVA-SUPPORT if they must be compiled, and cannot be.
+ */
 export async function loadSupportClasses(toolchain: Toolchain, jar: SupportJar): Promise<Map<string, Buffer>> {
   const { fs } = toolchain.runtime;
   const { paths, id, releasedJar } = await findSupportSources(fs, jar);
@@ -51,7 +57,10 @@ function unpack(path: string, bytes: Buffer | null): Map<string, Buffer> | null 
   return classes;
 }
 
-/** Another Storm may lack something that the sources name but do not need there. The default Storm then serves the compiler. */
+/**
+ * Another Storm may lack something that the sources name but do not need there.
+ * The default Storm then serves the compiler.
+ */
 async function compile(
   toolchain: Toolchain,
   sources: readonly string[],
@@ -68,7 +77,10 @@ async function compile(
   }
 }
 
-/** Two commands may write the same jar, so each renames a whole file of its own. Windows can refuse the second one, and a sandbox both. */
+/**
+ * Two commands may write the same jar, so each renames a whole file of its own.
+ * Windows can refuse the second one, and a sandbox both.
+ */
 async function writeCache({ fs, random, log }: Runtime, path: string, bytes: Buffer): Promise<void> {
   const suffix = `.${random.uint32()}`;
   try {
@@ -80,7 +92,10 @@ async function writeCache({ fs, random, log }: Runtime, path: string, bytes: Buf
   }
 }
 
-/** Fills the cache for checks that will run in a sandbox, so that compiling takes none of their time. It does nothing without Java. */
+/**
+ * Fills the cache for checks that will run in a sandbox, so that compiling takes none of their time.
+ * It does nothing without Java.
+ */
 export async function cacheClassesForChecks(
   context: JavaContext<StormInstallEvent>,
   storm: ApacheSoftware,

@@ -1,4 +1,7 @@
-/** Tells a supervisor how to start Apache Storm's own worker. This entry point loads neither provision nor the code that submits. */
+/**
+ * Tells a supervisor how to start Apache Storm's own worker.
+ * This entry point loads neither provision nor the code that submits.
+ */
 export { listListenOptions } from "../listening/listen-options.ts";
 export {
   buildJavaCommand,

@@ -1,4 +1,7 @@
-/** Makes the command that starts Apache Storm's own worker, for Java topologies. Source: BasicContainer.mkLaunchCommand of Storm 2.8. */
+/**
+ * Makes the command that starts Apache Storm's own worker, for Java topologies.
+ * Source: BasicContainer.mkLaunchCommand of Storm 2.8.
+ */
 
 import { delimiter } from "../../../platform/base/paths.ts";
 import {
@@ -17,7 +20,10 @@ type Conf = Readonly<Record<string, unknown>>;
 /** The folder for the jars that a Java topology needs besides its own. */
 export const dependenciesFolder = "dependencies";
 
-/** In a topology's conf: the options of Java that lead its addresses to the cluster's services. Only a cluster on one machine has any. */
+/**
+ * In a topology's conf: the options of Java that lead its addresses to the cluster's services.
+ * Only a cluster on one machine has any.
+ */
 export const agentOptionsKey = "storm-lab.worker.agent.childopts";
 
 /** Java on this node. */
@@ -26,7 +32,10 @@ export interface NodeJava {
   readVersion(): Promise<number | null>;
   /** Gets Apache Storm if it is missing. `download` writes a blob of the cluster into a file. */
   fetchPrograms(download: (key: string, path: string) => Promise<void>): Promise<JavaPrograms>;
-  /** Returns a PATH on which a ShellBolt finds `storm-lab`, in the new `folder`. Without `path`, the node's own PATH follows. */
+  /**
+   * Returns a PATH on which a ShellBolt finds `storm-lab`, in the new `folder`.
+   * Without `path`, the node's own PATH follows.
+   */
   preparePath(folder: string, path?: string): Promise<string>;
 }
 
@@ -78,8 +87,9 @@ export function findLogin(conf: StormConf, topologyId: string): string | null {
 }
 
 /**
- * Returns the worker's storm.yaml: what this node's has, as Storm's workers need it. Other users of the hosts reach their ports, so they
- * take tuples only from those who know their topology's login. The cluster's own login is left out.
+ * Returns the worker's storm.yaml: what this node's has, as Storm's workers need it.
+ * Other users of the hosts reach their ports, so they take tuples only from those who know their topology's login.
+ * The cluster's own login is left out.
  */
 export function buildJavaWorkerConf({ conf, localDir, assignment }: JavaWorker): Conf {
   const own = Object.entries(conf.values).filter(

@@ -20,7 +20,9 @@ import { hasAckers } from "./handshake-plan.ts";
 import type { HeldTuples } from "./held-tuples.ts";
 import { removeUntrackedMark } from "./untracked-mark.ts";
 
-/** When more tuples wait here, the worker is told to wait. It keeps some itself (`topology.shellbolt.max.pending`, 100). */
+/**
+ * When more tuples wait here, the worker is told to wait. It keeps some itself (`topology.shellbolt.max.pending`, 100).
+ */
 const queueTuplesMax = 256;
 
 /** The worker knows the tuple trees; this process only needs to know that there is one. */
@@ -120,7 +122,10 @@ class ChildBoltTask extends BoltTask {
     super.execute(tuple);
   }
 
-  /** An untracked tuple waits for the end of its execution, so that Storm counts the bolt's own fail, and measures its latency. */
+  /**
+   * An untracked tuple waits for the end of its execution, so that Storm counts the bolt's own fail,
+   * and measures its latency.
+   */
   releaseTuples(): void {
     this.#held.flushAcks();
     if (this.inFlight === 0) this.#held.ackUntracked();

@@ -1,6 +1,6 @@
 /**
- * The `TopologyContext` of a component in its own process. It knows what Storm tells such a process, and throws a clear error for
- * everything else.
+ * The `TopologyContext` of a component in its own process.
+ * It knows what Storm tells such a process, and throws a clear error for everything else.
  */
 
 import { defineError, exitCodes, type StormLabError, suggest } from "../../../platform/base/index.ts";
@@ -14,14 +14,19 @@ type Groupings = ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>>;
 /** Folders that the component may use. */
 export type TaskDirectories = Pick<WorkerIdentity, "codeDirectory" | "resourcesDirectory" | "pidDirectory">;
 
-/** What is known about the worker beyond the handshake. Without `transactional`, progress lives as long as the process. */
+/**
+ * What is known about the worker beyond the handshake. Without `transactional`, progress lives as long as the process.
+ */
 export type KnownWorker = Partial<Pick<WorkerIdentity, "host" | "port" | "tasks" | "transactional">>;
 
 export class ChildContext extends TaskContext {
   override readonly defersTaskIds = true;
   readonly #handshakeContext: HandshakeContext;
 
-  /** Questions about an unknown port or unknown tasks of the worker, or about components that are no neighbours, throw SL-CHILD-UNTOLD. */
+  /**
+   * Questions about an unknown port or unknown tasks of the worker, or about components that are no
+   * neighbours, throw SL-CHILD-UNTOLD.
+   */
   constructor(
     plan: TopologyPlan,
     handshakeContext: HandshakeContext,

@@ -202,8 +202,8 @@ function chooseTasks({ sole, routes }: OutStream, values: readonly unknown[]): r
 }
 
 /**
- * For a direct emit, Apache Storm 2.8 needs a task id that Java reads as a Long; an Integer ends its worker. Every Storm then uses only the
- * lower half of the Long.
+ * For a direct emit, Apache Storm 2.8 needs a task id that Java reads as a Long; an Integer ends its worker.
+ * Every Storm then uses only the lower half of the Long.
  */
 const aboveInt = 2 ** 32;
 
@@ -211,7 +211,10 @@ type Tracked = Pick<ChildMessage, "anchors" | "id">;
 
 const noAnchors: readonly string[] = [];
 
-/** `emit` returns this list. Reading it throws, since the task ids are unknown; an empty list would mean that no task got the tuple. */
+/**
+ * `emit` returns this list. Reading it throws, since the task ids are unknown; an empty list would mean that
+ * no task got the tuple.
+ */
 function createUnknownTaskList(componentId: string): readonly number[] {
   return new Proxy<readonly number[]>([], {
     get: (_list, key) => {

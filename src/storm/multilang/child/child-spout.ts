@@ -1,6 +1,7 @@
 /**
- * Runs a spout on the worker's commands. Each command is answered with `sync`, after everything that the spout said because of it. Only a
- * `nextTuple` that waits is answered earlier, since Storm's executor reads no acks until then (docs/decisions/112).
+ * Runs a spout on the worker's commands. Each command is answered with `sync`, after everything that the spout
+ * said because of it. Only a `nextTuple` that waits is answered earlier, since Storm's executor reads no acks
+ * until then (docs/decisions/112).
  */
 import type { AsyncResource } from "node:async_hooks";
 import { BoundedQueue, type StormLabError } from "../../../platform/base/index.ts";
@@ -44,7 +45,8 @@ export class ChildSpout implements ChildTask {
     const { thisComponentId: componentId, thisTaskId } = context;
     this.#parts = parts;
     this.outputs = createOutputs(parts);
-    // Without ackers the task acks by itself, and Storm gets no ids. ShellSpout would send each ack in the middle of another command.
+    // Without ackers the task acks by itself, and Storm gets no ids.
+    // ShellSpout would send each ack in the middle of another command.
     this.#hasAckers = hasAckers(parts.plan);
     const numbers = new RootNumbers(runtime.random);
     this.#task = new SpoutTask(component, context, this.outputs, this.#hasAckers, numbers, environment);
@@ -97,7 +99,10 @@ export class ChildSpout implements ChildTask {
     return command;
   }
 
-  /** A `next` joins the call that is under way. A `deactivate` waits for its end, since Storm would not read a later emit. */
+  /**
+   * A `next` joins the call that is under way.
+   * A `deactivate` waits for its end, since Storm would not read a later emit.
+   */
   #answerMeanwhile(): boolean {
     const name = this.#commands.peek()?.command;
     if (this.#owesSync || (name !== "next" && name !== "ack" && name !== "fail")) return false;
@@ -137,7 +142,10 @@ export class ChildSpout implements ChildTask {
     }
   }
 
-  /** Storm reads what a spout says only after a command, and an inactive spout gets only acks. So each ack is answered with a new tuple. */
+  /**
+   * Storm reads what a spout says only after a command, and an inactive spout gets only acks.
+   * So each ack is answered with a new tuple.
+   */
   #keepAlive(): void {
     const stream = this.#parts.plan.conf[subprocessKeys.inactiveStream];
     if (typeof stream !== "string" || !this.#hasAckers || !this.#isInactive || this.#hasKeepAlive) return;

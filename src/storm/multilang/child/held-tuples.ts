@@ -1,11 +1,15 @@
 /**
- * Storm's worker holds each tuple of a bolt's process until it gets one ack or fail, and accepts no second one. A bolt may give none, or
- * several. This class turns what the bolt does into exactly one message for each tuple (docs/decisions/112).
+ * Storm's worker holds each tuple of a bolt's process until it gets one ack or fail, and accepts no second one.
+ * A bolt may give none, or several. This class turns what the bolt does into exactly one message for
+ * each tuple (docs/decisions/112).
  */
 import type { ChildMessage } from "../../../platform/wire/multilang/index.ts";
 import type { ChildTuple } from "./child-outputs.ts";
 
-/** Storm's acker forgets a tree after at most three message timeouts. With four buckets, a tuple stays at least that long. */
+/**
+ * Storm's acker forgets a tree after at most three message timeouts.
+ * With four buckets, a tuple stays at least that long.
+ */
 const bucketCount = 4;
 
 export class HeldTuples {

@@ -21,7 +21,10 @@ export interface ParentHandlers {
 }
 
 export class Parent {
-  /** Resolves when the worker has closed standard input: it has ended, or wants this process to end. Rejects with SL-CHILD-TALK. */
+  /**
+   * Resolves when the worker has closed standard input: it has ended, or wants this process to end.
+   * Rejects with SL-CHILD-TALK.
+   */
   readonly ended: Promise<void>;
   /** True means that the worker has not read what was sent, so nothing more should be made. */
   isFull = false;
@@ -72,7 +75,8 @@ export class Parent {
   async sendPid({ pidDir }: Handshake): Promise<void> {
     const { fs, processes, log } = this.#runtime;
     const { pid } = processes;
-    // A supervisor uses these files to kill processes that outlive their worker. This process ends with its standard input anyway.
+    // A supervisor uses these files to kill processes that outlive their worker.
+    // This process ends with its standard input anyway.
     await fs
       .writeFile(`${pidDir}/${pid}`, new Uint8Array())
       .catch((error: unknown) => log.warn(`${pidDir} has no file for this process: ${String(error)}`));

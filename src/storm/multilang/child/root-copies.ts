@@ -1,6 +1,6 @@
 /**
- * A spout that chooses the tasks itself emits a tuple once for each of them, and Storm tracks each emit alone. The spout hears of its tuple
- * once: when all copies are acked, or when the first one fails.
+ * A spout that chooses the tasks itself emits a tuple once for each of them, and Storm tracks each emit alone.
+ * The spout hears of its tuple once: when all copies are acked, or when the first one fails.
  */
 export class RootCopies {
   readonly #pending = new Map<number, { left: number; hasFailed: boolean }>();

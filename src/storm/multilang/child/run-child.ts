@@ -1,4 +1,7 @@
-/** Runs one task of one component, from the handshake to the worker's end. Everything that it says in a turn leaves in one write. */
+/**
+ * Runs one task of one component, from the handshake to the worker's end.
+ * Everything that it says in a turn leaves in one write.
+ */
 import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
 import { type ChildMessage, type Handshake, logLevels } from "../../../platform/wire/multilang/index.ts";
 import { type Runtime, stretchTimeout, type Timer } from "../../../runtime/index.ts";
@@ -102,7 +105,10 @@ export class ComponentProcess {
     });
   }
 
-  /** Resolves with the error that ends the component, which the worker then knows, or with null once `ended` has settled. */
+  /**
+   * Resolves with the error that ends the component, which the worker then knows, or with null once
+   * `ended` has settled.
+   */
   async run(ended: Promise<unknown>): Promise<StormLabError | null> {
     const metrics = this.#startMetricsTimer();
     const timer = this.#options.runtime.timers.every(timerMs, () => this.#onTimer());
@@ -200,7 +206,10 @@ export class ComponentProcess {
     timer.cancel();
   }
 
-  /** Metrics go to the worker's log. Storm's worker accepts a child's metric only under a registered name, and dies of any other. */
+  /**
+   * Metrics go to the worker's log. Storm's worker accepts a child's metric only under a registered name,
+   * and dies of any other.
+   */
   #startMetricsTimer(): Timer {
     const seconds = Number(this.#context.conf["topology.builtin.metrics.bucket.size.secs"] ?? bucketSecs);
     return this.#options.runtime.timers.every(seconds * msPerSecond, () => {

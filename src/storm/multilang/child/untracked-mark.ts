@@ -1,6 +1,7 @@
 /**
- * Storm does not tell a process whether a tuple belongs to a tree. So on an encoded stream, the first value of a tuple without a tree
- * travels as a prefix and its JSON. No encoded value begins so, since base64 has no colon. A tuple without values has no mark.
+ * Storm does not tell a process whether a tuple belongs to a tree.
+ * So on an encoded stream, the first value of a tuple without a tree travels as a prefix and its JSON.
+ * No encoded value begins so, since base64 has no colon. A tuple without values has no mark.
  */
 const prefix = "$storm-lab:untracked:";
 

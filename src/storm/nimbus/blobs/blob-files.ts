@@ -1,6 +1,6 @@
 /**
- * Keeps blobs on disk in the layout of Storm's local blob store: `<hash of the name mod 1024>/data_<key>/data` and `meta_<key>/data`. Data
- * is written to a `.tmp` file first. A blob is complete when it has both of its files.
+ * Keeps blobs on disk in the layout of Storm's local blob store: `<hash of the name mod 1024>/data_<key>/data` and
+ * `meta_<key>/data`. Data is written to a `.tmp` file first. A blob is complete when it has both of its files.
  */
 
 import { type ReadableBlobMeta, SettableBlobMeta } from "../../../platform/wire/thrift/index.ts";
@@ -27,8 +27,8 @@ export class BlobFiles {
   }
 
   /**
-   * Returns the keys of the complete blobs, sorted. Call it once, before anything is written: it removes drafts that an earlier process
-   * left.
+   * Returns the keys of the complete blobs, sorted. Call it once, before anything is written:
+   * it removes drafts that an earlier process left.
    */
   async load(): Promise<string[]> {
     const keys: string[] = [];

@@ -1,6 +1,6 @@
 /**
- * The blobs of one nimbus: its files, and the znodes that tell the other nimbuses which version it has. Only the leader creates versions;
- * the others hold copies. Source: LocalFsBlobStore and KeySequenceNumber of Storm 2.8.
+ * The blobs of one nimbus: its files, and the znodes that tell the other nimbuses which version it has. Only the leader
+ * creates versions; the others hold copies. Source: LocalFsBlobStore and KeySequenceNumber of Storm 2.8.
  */
 
 import {
@@ -38,7 +38,10 @@ export class BlobStore {
     this.#nimbusId = nimbusId;
   }
 
-  /** Finds the blobs on the disk. A blob that ZooKeeper does not know is removed: it was never finished, or it was deleted. */
+  /**
+   * Finds the blobs on the disk. A blob that ZooKeeper does not know is removed:
+   * it was never finished, or it was deleted.
+   */
   async load(): Promise<void> {
     await this.#state.sync();
     const known = new Set(await this.#state.listBlobKeys());
@@ -56,7 +59,10 @@ export class BlobStore {
     return this.#keys.has(key);
   }
 
-  /** Takes a blob that somebody has put on the disk since the start, as `doctor --fix` does. Returns whether the blob is here. */
+  /**
+   * Takes a blob that somebody has put on the disk since the start, as `doctor --fix` does.
+   * Returns whether the blob is here.
+   */
   async loadIfPresent(key: string): Promise<boolean> {
     if (!this.has(key) && isBlobKey(key) && (await this.#files.readMeta(key)) !== null) this.#keys.add(key);
     return this.has(key);
@@ -154,7 +160,10 @@ export class BlobStore {
     return meta;
   }
 
-  /** A number that changes with the blob's content. It is usually known without reading the disk. Throws KeyNotFoundException. */
+  /**
+   * A number that changes with the blob's content. It is usually known without reading the disk.
+   * Throws KeyNotFoundException.
+   */
   async readVersion(key: string): Promise<number> {
     this.#requireBlob(key);
     try {

@@ -1,6 +1,7 @@
 /**
- * Keeps the blobs of a nimbus that does not lead up to date, so that it can take over when the leader dies. It copies missing blobs from
- * nimbuses that have the newest version, and removes deleted ones. Source: LocalFsBlobStoreSynchronizer.
+ * Keeps the blobs of a nimbus that does not lead up to date, so that it can take over when the leader dies.
+ * It copies missing blobs from nimbuses that have the newest version, and removes deleted ones.
+ * Source: LocalFsBlobStoreSynchronizer.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
@@ -58,8 +59,8 @@ export class BlobSync {
   }
 
   /**
-   * Copies blobs that are missing here or newer elsewhere. Returns the keys that no running nimbus could give, with the reasons. Call it
-   * before this nimbus leads, while the sync is stopped.
+   * Copies blobs that are missing here or newer elsewhere. Returns the keys that no running nimbus could give,
+   * with the reasons. Call it before this nimbus leads, while the sync is stopped.
    */
   async complete(keys: readonly string[]): Promise<Map<string, string>> {
     const missing = new Map<string, string>();

@@ -141,7 +141,8 @@ export class BlobService {
       uploadChunk: ({ location, chunk }) => inbox.writeChunk(location, chunk),
       finishFileUpload: async ({ location }, { connection }) => {
         await inbox.finish(location);
-        // A submission that is too long ends its connection unread. Other clients may come back for the file by a new one.
+        // A submission that is too long ends its connection unread.
+        // Other clients may come back for the file by a new one.
         connection.onGone(() => void (connection.isRefused && inbox.discard(location)));
       },
       downloadChunk: ({ id }) => {

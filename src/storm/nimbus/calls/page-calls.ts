@@ -1,4 +1,6 @@
-/** The calls behind the pages of Storm's UI: topology, component, supervisor. Source: Nimbus and StatsUtil of Storm 2.8. */
+/**
+ * The calls behind the pages of Storm's UI: topology, component, supervisor. Source: Nimbus and StatsUtil of Storm 2.8.
+ */
 
 import { workerKindKey } from "../../../network/rpc/index.ts";
 import { writeJson } from "../../../platform/base/index.ts";
@@ -77,7 +79,10 @@ async function buildTopologyPage(
   };
 }
 
-/** Completes the list of components. One without a heartbeat has zeros. Each gets its last error and its requested resources. */
+/**
+ * Completes the list of components. One without a heartbeat has zeros.
+ * Each gets its last error and its requested resources.
+ */
 async function completeComponents(
   { state }: NimbusContext,
   { id, topology, conf }: TopologyView,

@@ -1,4 +1,7 @@
-/** The calls that only read. Any nimbus answers them from ZooKeeper and its own copy of the code. Source: Nimbus of Storm 2.8. */
+/**
+ * The calls that only read. Any nimbus answers them from ZooKeeper and its own copy of the code.
+ * Source: Nimbus of Storm 2.8.
+ */
 import packageFile from "../../../../package.json" with { type: "json" };
 import { nodeSystemsKey, noJavaReasonKey, oldestJavaKey, ownNimbusKey } from "../../../network/rpc/index.ts";
 import { writeJson } from "../../../platform/base/index.ts";

@@ -1,4 +1,6 @@
-/** Collects the results of a topology's workers from their supervisors. Nimbus passes them on unread, and keeps nothing. */
+/**
+ * Collects the results of a topology's workers from their supervisors. Nimbus passes them on unread, and keeps nothing.
+ */
 
 import { connectThrift } from "../../../network/rpc/index.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";

@@ -15,8 +15,9 @@ export function createWorkerCalls({ leader, state, heartbeats }: NimbusContext) 
       return { storm_assignment: filterNodeAssignments(node, all) };
     },
     /**
-     * A nimbus that does not lead refuses heartbeats. Storm's nimbus drops them silently. That does no harm there, since its supervisors
-     * look for the leader before each heartbeat. Supervisors of storm-lab keep their connection, and would never notice a new leader.
+     * A nimbus that does not lead refuses heartbeats. Storm's nimbus drops them silently.
+     * That does no harm there, since its supervisors look for the leader before each heartbeat.
+     * Supervisors of storm-lab keep their connection, and would never notice a new leader.
      */
     async sendSupervisorWorkerHeartbeats({ heartbeats: { supervisor_id, worker_heartbeats } }) {
       await leader.require();

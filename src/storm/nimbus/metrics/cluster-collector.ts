@@ -1,7 +1,7 @@
 /**
- * The leader's metrics about the whole cluster. They are read from ZooKeeper when Prometheus asks, once for everybody who asks meanwhile,
- * and left out when ZooKeeper does not answer in time. Only the leader reports them, as in Storm; otherwise every nimbus would report the
- * same numbers.
+ * The leader's metrics about the whole cluster. They are read from ZooKeeper when Prometheus asks,
+ * once for everybody who asks meanwhile, and left out when ZooKeeper does not answer in time.
+ * Only the leader reports them, as in Storm; otherwise every nimbus would report the same numbers.
  */
 
 import { gauge, type MetricFamily } from "../../../network/metrics/index.ts";

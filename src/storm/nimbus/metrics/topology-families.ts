@@ -1,7 +1,7 @@
 /**
- * The counters of topologies, by component and worker, from the workers' last heartbeats. A restarted worker counts from 0 again. So each
- * worker has its own series: Prometheus then sees a new counter, not a sum that falls a little. The system's own components and streams are
- * left out.
+ * The counters of topologies, by component and worker, from the workers' last heartbeats.
+ * A restarted worker counts from 0 again. So each worker has its own series: Prometheus then sees a new counter,
+ * not a sum that falls a little. The system's own components and streams are left out.
  */
 import { counter, gauge, type Labels, type MetricFamily } from "../../../network/metrics/index.ts";
 import { isSystemId } from "../../topology/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Sends supervisors their new assignments at once. This is best effort, as in Storm: a supervisor that was not reached reads its assignment
- * from ZooKeeper.
+ * Sends supervisors their new assignments at once. This is best effort, as in Storm:
+ * a supervisor that was not reached reads its assignment from ZooKeeper.
  */
 
 import { connectThrift } from "../../../network/rpc/index.ts";

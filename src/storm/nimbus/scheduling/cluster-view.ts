@@ -1,5 +1,6 @@
 /**
- * Reads what a round of scheduling needs: topologies with their code, their assignments, the supervisors, and which executors are silent.
+ * Reads what a round of scheduling needs: topologies with their code, their assignments, the supervisors,
+ * and which executors are silent.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Assignment, StormBase, SupervisorInfo } from "../../../platform/wire/thrift/index.ts";
@@ -110,7 +111,8 @@ export function buildSnapshot(
     topologies: view.topologies.map((topology) => ({
       ...toTopologyDetails(topology),
       ...findClosedNodes(topology.shape, view.supervisors, withoutJava),
-      // A Java worker needs four seconds to end. So a topology that replaces its older self does not wait for the same slot.
+      // A Java worker needs four seconds to end.
+      // So a topology that replaces its older self does not wait for the same slot.
       ...(topology.shape.isJava && topology.assignment === null ? { avoidedPorts: usedPorts } : {}),
     })),
     assignments,

@@ -1,6 +1,6 @@
 /**
- * Runs the scheduler in the file that nimbus's own `storm.scheduler` names. Each call has a thread of its own. So the code cannot block or
- * end nimbus, and a changed file counts from the next round on.
+ * Runs the scheduler in the file that nimbus's own `storm.scheduler` names. Each call has a thread of its own.
+ * So the code cannot block or end nimbus, and a changed file counts from the next round on.
  */
 
 import { getErrorMessage } from "../../../platform/base/index.ts";
@@ -33,7 +33,10 @@ export interface SchedulerListener {
 type SchedulerResponse = { readonly answer: unknown } | { readonly fault: string };
 
 const heapMbMax = 128;
-/** This limit is for code that waits. The thread itself tells of an endless loop earlier, even with a twentieth of a core. */
+/**
+ * This limit is for code that waits. The thread itself tells of an endless loop earlier,
+ * even with a twentieth of a core.
+ */
 const responseTimeoutMs = 60_000;
 /** A busy machine may be the cause of a fault. */
 const faultKeptMs = 60_000;

@@ -1,6 +1,7 @@
 /**
- * Keeps every topology placed. Each round reads the cluster, lets the scheduler decide, writes what has changed and informs the
- * supervisors. Rounds run after every change and every nimbus.monitor.freq.secs. A round that finds everything right writes nothing.
+ * Keeps every topology placed. Each round reads the cluster, lets the scheduler decide, writes what has changed
+ * and informs the supervisors. Rounds run after every change and every nimbus.monitor.freq.secs.
+ * A round that finds everything right writes nothing.
  * Source: Nimbus.mkAssignments.
  */
 import { getErrorMessage, type MaybeAsync, SerialQueue } from "../../../platform/base/index.ts";

@@ -1,4 +1,7 @@
-/** A round of scheduling looks at all topologies. What never changes about a topology is computed once, in its first round. */
+/**
+ * A round of scheduling looks at all topologies.
+ * What never changes about a topology is computed once, in its first round.
+ */
 
 import { isJavaTopology } from "../../../platform/wire/thrift/index.ts";
 import type { ComponentDetails, TopologyDetails } from "../../scheduler/index.ts";

@@ -1,6 +1,6 @@
 /**
- * The numbers of a component's page: totals for every window, and its streams, inputs and executors for one window. Source: StatsUtil of
- * Storm 2.8.
+ * The numbers of a component's page: totals for every window, and its streams, inputs and executors for one window.
+ * Source: StatsUtil of Storm 2.8.
  */
 
 import type {

@@ -46,7 +46,10 @@ export function average(total: number, count: number): number {
   return count > 0 ? total / count : 0;
 }
 
-/** Returns the share of time in which the executor was busy, over the last ten minutes, or over its life if that is shorter. */
+/**
+ * Returns the share of time in which the executor was busy, over the last ten minutes, or over its
+ * life if that is shorter.
+ */
 export function computeCapacity({ execute_ms_avg, executed }: BoltStats, uptimeSecs: number): number {
   const busyMs = sumWeightedInputs(execute_ms_avg.get(capacityWindow), executed.get(capacityWindow));
   return average(busyMs, Math.min(uptimeSecs, Number(capacityWindow)) * 1000);

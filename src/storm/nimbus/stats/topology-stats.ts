@@ -1,5 +1,6 @@
 /**
- * The numbers of a topology's page: each component in one window, and the whole topology in every window. Source: StatsUtil of Storm 2.8.
+ * The numbers of a topology's page: each component in one window, and the whole topology in every window.
+ * Source: StatsUtil of Storm 2.8.
  */
 
 import type { TopologyStats } from "../../../platform/wire/thrift/index.ts";

@@ -1,6 +1,7 @@
 /**
- * Decides whether a topology could fit at all, and what was missing when it did not. So the scheduler knows whether a search is worth its
- * time, and how many topologies of lower priority must leave. Source: Storm's ResourceAwareScheduler, 2.8.
+ * Decides whether a topology could fit at all, and what was missing when it did not.
+ * So the scheduler knows whether a search is worth its time, and how many topologies of lower priority must leave.
+ * Source: Storm's ResourceAwareScheduler, 2.8.
  */
 
 import type { Text } from "../../../platform/i18n/index.ts";

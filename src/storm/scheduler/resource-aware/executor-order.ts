@@ -58,7 +58,10 @@ function buildGraph(topology: PlannedTopology, waiting: readonly PlannedExecutor
   return [...vertices.values()].sort(compareById);
 }
 
-/** Starts with the component that has the most connections, and takes one executor of it and one of each neighbour in turn. */
+/**
+ * Starts with the component that has the most connections, and takes one executor of it and one of
+ * each neighbour in turn.
+ */
 function sortByConnections(graph: readonly Vertex[]): PlannedExecutor[] {
   const ordered: PlannedExecutor[] = [];
   const countConnections = (vertex: Vertex) =>

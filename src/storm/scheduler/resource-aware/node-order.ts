@@ -1,7 +1,7 @@
 /**
- * Sorts nodes for placing an executor: hosts, on each its nodes. Those with more executors of the same topology come first, then those with
- * more of the requested resources, compared with their neighbours. All hosts count as one rack. Source: Storm's NodeSorterHostProximity and
- * Resource_Aware_Scheduler_overview ("Node Selection Enhancements"), 2.8.
+ * Sorts nodes for placing an executor: hosts, on each its nodes. Those with more executors of the same topology come
+ * first, then those with more of the requested resources, compared with their neighbours. All hosts count as one rack.
+ * Source: Storm's NodeSorterHostProximity and Resource_Aware_Scheduler_overview ("Node Selection Enhancements"), 2.8.
  */
 import { must } from "../../../platform/base/index.ts";
 import type { Cluster } from "../cluster.ts";
@@ -39,7 +39,9 @@ export function selectCandidates({ nodes, hosts }: LiveNodes, { greylisted }: Cl
   return { hosts, favoured, avoided: [...unfavoured, ...nodes.filter((id) => greylisted.has(id))] };
 }
 
-/** Hosts are sorted at once, the nodes of each when they are first reached. The result can be iterated several times. */
+/**
+ * Hosts are sorted at once, the nodes of each when they are first reached. The result can be iterated several times.
+ */
 export function sortNodes(
   { hosts, favoured, avoided }: Candidates,
   cluster: Cluster,
@@ -102,8 +104,8 @@ function isBetter(a: ScoredGroup, b: ScoredGroup): boolean {
 }
 
 /**
- * Returns which share of all free resources is here: the average over the resources, and the smallest. Resources that nobody asked for
- * count against the node.
+ * Returns which share of all free resources is here: the average over the resources, and the smallest.
+ * Resources that nobody asked for count against the node.
  */
 function computeShare(offer: Offer, overall: Offer, request: Request): { average: number; minimum: number } {
   let sum = 0;

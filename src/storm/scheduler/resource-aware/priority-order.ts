@@ -1,7 +1,7 @@
 /**
- * Sorts topologies by Storm's DefaultSchedulingPriorityStrategy. A user's topologies go by priority, then by age. Users take turns: first
- * comes the one whose next topology exceeds the guarantee in `resource.aware.scheduler.user.pools` least. Source:
- * Resource_Aware_Scheduler_overview, 2.8.
+ * Sorts topologies by Storm's DefaultSchedulingPriorityStrategy.
+ * A user's topologies go by priority, then by age. Users take turns: first comes the one whose next topology exceeds
+ * the guarantee in `resource.aware.scheduler.user.pools` least. Source: Resource_Aware_Scheduler_overview, 2.8.
  */
 import type { PlannedTopology } from "../planned-topology.ts";
 import type { Offer } from "../resources.ts";

@@ -1,6 +1,7 @@
 /**
- * Storm's ResourceAwareScheduler. It places topologies by priority, each whole or not at all. A topology that does not fit drives out those
- * of lower priority, the lowest first. Source: its code and Resource_Aware_Scheduler_overview, 2.8.
+ * Storm's ResourceAwareScheduler. It places topologies by priority, each whole or not at all.
+ * A topology that does not fit drives out those of lower priority, the lowest first.
+ * Source: its code and Resource_Aware_Scheduler_overview, 2.8.
  */
 
 import { verbatim } from "../../../platform/base/index.ts";
@@ -50,8 +51,8 @@ export function scheduleByResources(cluster: Cluster, rules: ResourceRules): Rea
 }
 
 /**
- * Places a topology, and returns a message about it. The cluster stays unchanged when the topology does not fit. `behind`: topologies of
- * lower priority, the lowest first.
+ * Places a topology, and returns a message about it. The cluster stays unchanged when the topology does not fit.
+ * `behind`: topologies of lower priority, the lowest first.
  */
 function placeTopology(
   cluster: Cluster,

@@ -1,7 +1,7 @@
 /**
- * Places the executors of one topology one after the other, each in the first slot where it fits. When an executor fits nowhere, the search
- * moves the one before it. Source: Storm's BaseResourceAwareStrategy and SchedulingSearcherState, 2.8 (DefaultResourceAwareStrategy adds
- * nothing).
+ * Places the executors of one topology one after the other, each in the first slot where it fits.
+ * When an executor fits nowhere, the search moves the one before it. Source: Storm's BaseResourceAwareStrategy and
+ * SchedulingSearcherState, 2.8 (DefaultResourceAwareStrategy adds nothing).
  */
 import { assert, must } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
@@ -18,7 +18,10 @@ export interface SearchResult {
   readonly message: Text;
 }
 
-/** The search gives up after looking at this many nodes without progress. Storm has a limit in seconds; there is no clock here. */
+/**
+ * The search gives up after looking at this many nodes without progress.
+ * Storm has a limit in seconds; there is no clock here.
+ */
 const visitsMax = 200_000;
 
 /** Changes `cluster`, even when it fails. */
@@ -59,7 +62,8 @@ export class Search {
         this.#index++;
         continue;
       }
-      // Storm sorts the nodes anew when the next executor belongs to the same component as the last one, and keeps the order otherwise.
+      // Storm sorts the nodes anew when the next executor belongs to the same component as the last one,
+      // and keeps the order otherwise.
       if (order === undefined || this.#isSameComponentAsLast()) {
         this.#visits += this.#cluster.nodeCount;
         order = sortNodes(this.#candidates, this.#cluster, this.#topology, this.#topology.getRequest(executor));

@@ -1,15 +1,20 @@
 /**
- * Makes a table of values durable by writing only its changes. Source of the idea: Flink's state changelog, and Kafka's compacted logs.
+ * Makes a table of values durable by writing only its changes. Source of the idea:
+ * Flink's state changelog, and Kafka's compacted logs.
  *
- * Each write is one transaction: its records, and a new head. The last transaction is open. Another write replaces it, until `settle` makes
- * it final or `discard` drops it. That serves the replay of a Trident batch, and the two phases of a checkpoint.
+ * Each write is one transaction: its records, and a new head. The last transaction is open.
+ * Another write replaces it, until `settle` makes it final or `discard` drops it.
+ * That serves the replay of a Trident batch, and the two phases of a checkpoint.
  *
- * The log is compacted in rounds, a little with each write, so no write holds the whole state. Once a round has as many entries as the
- * table has values, each write also copies some values that the round still lacks. When it lacks none, the records before it are removed.
+ * The log is compacted in rounds, a little with each write, so no write holds the whole state. Once a round has as
+ * many entries as the table has values, each write also copies some values that the round still lacks.
+ * When it lacks none, the records before it are removed.
  *
  * Invariants:
- * - Only one task writes a log, so its own head is the truth. A write that failed may have been done; the next one replaces it.
- * - The final records from `first` on give the final table. Those from `round` on have a value for each key that `#isInRound` marks.
+ * - Only one task writes a log, so its own head is the truth.
+ *   A write that failed may have been done; the next one replaces it.
+ * - The final records from `first` on give the final table.
+ *   Those from `round` on have a value for each key that `#isInRound` marks.
  */
 import { type Entries, formatRecords } from "./record.ts";
 import {
@@ -53,7 +58,10 @@ export class Changelog<V> {
   /** The round has the values of all keys with a lower number. */
   #cursor = 0;
 
-  /** `table` is empty. The log fills it in `load`, and reads it in `write`. Only this task may write to the store: see `fenceStore`. */
+  /**
+   * `table` is empty. The log fills it in `load`, and reads it in `write`.
+   * Only this task may write to the store: see `fenceStore`.
+   */
   constructor(place: LogPlace, table: ValueTable<V>) {
     this.#place = place;
     this.#table = table;
@@ -64,7 +72,10 @@ export class Changelog<V> {
     return this.#head.txid;
   }
 
-  /** Puts the final values into the table, and those of the open transaction into `open`. Throws the errors of `readRecords`. */
+  /**
+   * Puts the final values into the table, and those of the open transaction into `open`.
+   * Throws the errors of `readRecords`.
+   */
   async load(open: Changes<V>): Promise<void> {
     const table = this.#table;
     const [saved] = await readHeads(this.#place.store, [this.#place.prefix]);
@@ -87,8 +98,9 @@ export class Changelog<V> {
   }
 
   /**
-   * Writes a transaction, all or nothing, in place of the open one. If the table has values of that one, `changes` must have all its keys.
-   * `txid` is null for a part of an import. Throws the errors of the store; the log then has no open transaction.
+   * Writes a transaction, all or nothing, in place of the open one.
+   * If the table has values of that one, `changes` must have all its keys. `txid` is null for a part of an import.
+   * Throws the errors of the store; the log then has no open transaction.
    */
   async write(txid: number | null, changes: Entries<V>): Promise<void> {
     this.discard();
@@ -100,7 +112,10 @@ export class Changelog<V> {
     this.#open = describeWrite(changes, cursor, cursor >= keys.size && this.#isCopying(changes.size));
   }
 
-  /** Makes the open transaction final. The table must have its values. The store learns of it with the next `write` or `flush`. */
+  /**
+   * Makes the open transaction final. The table must have its values.
+   * The store learns of it with the next `write` or `flush`.
+   */
   settle(): void {
     const open = this.#open;
     const head = { ...this.#head, open: this.#head.end, txid: null };
@@ -163,7 +178,10 @@ export class Changelog<V> {
     return changed > 0 && this.#roundEntries >= this.#table.size;
   }
 
-  /** Returns the next values that the round lacks, at most as many as the transaction changes, and the cursor behind them. */
+  /**
+   * Returns the next values that the round lacks, at most as many as the transaction changes,
+   * and the cursor behind them.
+   */
   #collectCopies(changed: number): { readonly copies: Entries<V>; readonly cursor: number } {
     const table = this.#table;
     const isInRound = this.#isInRound;

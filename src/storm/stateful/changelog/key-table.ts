@@ -1,9 +1,11 @@
 /**
- * Gives each key a number: 0, 1, 2 and so on. The keys are bytes in typed arrays, so the garbage collector has nothing to do for them, and
- * there may be more than the 2²⁴ of a `Map`. The same bytes travel between tasks and go into a changelog.
+ * Gives each key a number: 0, 1, 2 and so on. The keys are bytes in typed arrays, so the garbage collector
+ * has nothing to do for them, and there may be more than the 2²⁴ of a `Map`.
+ * The same bytes travel between tasks and go into a changelog.
  *
- * A key is what `toMapKey` returns, so keys are equal by the one rule. A packed string is its UTF-16 units and then `endByte`. A unit below
- * 0x80 is one byte, and any other is three bytes from 0x80 to 0xbf. A packed number is `numberByte` and its packed text.
+ * A key is what `toMapKey` returns, so keys are equal by the one rule. A packed string is its UTF-16 units and
+ * then `endByte`. A unit below 0x80 is one byte, and any other is three bytes from 0x80 to 0xbf.
+ * A packed number is `numberByte` and its packed text.
  */
 import type { MapKey } from "../../topology/index.ts";
 
@@ -14,8 +16,9 @@ const firstCapacity = 64;
 const unitsMax = 4096;
 
 /**
- * In a large table, a key costs three reads that miss the processor's cache, each after the one before. So many keys are taken together,
- * and a short loop does the same read for each of them. Then the processor waits for all of these at once.
+ * In a large table, a key costs three reads that miss the processor's cache, each after the one before.
+ * So many keys are taken together, and a short loop does the same read for each of them.
+ * Then the processor waits for all of these at once.
  */
 const blockKeys = 128;
 const blockHashes = new Int32Array(blockKeys);
@@ -30,7 +33,9 @@ export class KeyTable {
   #bytes = new Uint8Array(16 * firstCapacity);
   /** Where each key begins in `#bytes`, and where the next one would. */
   #starts = new Uint32Array(firstCapacity + 1);
-  /** Open addressing. A slot is two numbers: a hash, and the key's number plus 1. At most half of the slots are used. */
+  /**
+   * Open addressing. A slot is two numbers: a hash, and the key's number plus 1. At most half of the slots are used.
+   */
   #slots = new Int32Array(4 * firstCapacity);
 
   /** `seed` should be random, so that nobody can choose keys with equal hashes. The numbers do not depend on it. */
@@ -48,7 +53,10 @@ export class KeyTable {
     return this.#lookUp(key, true);
   }
 
-  /** Like `add`, for each of these packed keys. `visit` gets its number, and its index among them. It must not use a key table. */
+  /**
+   * Like `add`, for each of these packed keys. `visit` gets its number, and its index among them.
+   * It must not use a key table.
+   */
   addPacked(packed: Uint8Array, visit: (number: number, index: number) => void): void {
     for (let from = 0, index = 0; from < packed.length; ) {
       const count = hashBlock(this.seed, packed, from);

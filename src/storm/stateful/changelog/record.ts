@@ -1,6 +1,6 @@
 /**
- * The text of a changelog's record: packed keys in Base64, and then their values as a list in tagged JSON. Keys without a value, at the
- * end, are removed. This code is pure.
+ * The text of a changelog's record: packed keys in Base64, and then their values as a list in tagged JSON.
+ * Keys without a value, at the end, are removed. This code is pure.
  */
 import { readTaggedJson } from "../../../platform/base/index.ts";
 import { serializeValue } from "../state-serializer.ts";
@@ -22,7 +22,9 @@ export interface ParsedRecord<V> {
   readonly values: readonly V[];
 }
 
-/** Returns the records of these entries; none if there is no entry. An instance of a class is written as JSON writes it. */
+/**
+ * Returns the records of these entries; none if there is no entry. An instance of a class is written as JSON writes it.
+ */
 export function formatRecords<V>(keys: KeyTable, entries: Entries<V>): string[] {
   const records: string[] = [];
   const addRecords = (from: number, to: number): void => {

@@ -1,6 +1,7 @@
 /**
- * A changelog as it lies in a store. The key `PREFIX/head` says which records there are, and `PREFIX/0`, `PREFIX/1` and so on are the
- * records. A later record wins over an earlier one. A reader needs no scan, and holds only a few records at a time.
+ * A changelog as it lies in a store. The key `PREFIX/head` says which records there are, and `PREFIX/0`,
+ * `PREFIX/1` and so on are the records. A later record wins over an earlier one.
+ * A reader needs no scan, and holds only a few records at a time.
  */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { pause, type Timers } from "../../../runtime/index.ts";

@@ -1,4 +1,7 @@
-/** The committed values of a state, and the changes of one transaction. Both find a value by the number of its key. This code is pure. */
+/**
+ * The committed values of a state, and the changes of one transaction. Both find a value by the number of its key.
+ * This code is pure.
+ */
 import type { MapKey } from "../../topology/index.ts";
 import { KeyTable } from "./key-table.ts";
 
@@ -54,7 +57,9 @@ export class ValueTable<V> {
     this.size = 0;
   }
 
-  /** Drops the keys without a value if they are the greater part. Returns true if it has, and all keys have new numbers. */
+  /**
+   * Drops the keys without a value if they are the greater part. Returns true if it has, and all keys have new numbers.
+   */
   compact(): boolean {
     const removed = this.keys.size - this.size;
     if (removed <= removedKeysMin || removed <= this.size) return false;
@@ -70,7 +75,10 @@ export class ValueTable<V> {
   }
 }
 
-/** New values by the numbers of their keys, each key once. The lists may be longer than `size`: the next transaction writes over them. */
+/**
+ * New values by the numbers of their keys, each key once.
+ * The lists may be longer than `size`: the next transaction writes over them.
+ */
 export class Changes<V> {
   size = 0;
   readonly numbers: number[] = [];

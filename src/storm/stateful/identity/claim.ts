@@ -13,8 +13,8 @@ export function listOwnStates({ topologyName, components, thisComponentId, conf 
 }
 
 /**
- * Call it before anything else is written to the state. `store`: null for a state in memory. `generation`: the one that the task has
- * entered. Throws SL-STATE-MISMATCH, and the errors of ZooKeeper and the database.
+ * Call it before anything else is written to the state. `store`: null for a state in memory. `generation`: the one that
+ * the task has entered. Throws SL-STATE-MISMATCH, and the errors of ZooKeeper and the database.
  */
 export async function claimState(
   context: SystemContext,
@@ -45,7 +45,10 @@ export async function claimState(
   if (recorded?.topologyId !== topologyId || recorded.database !== own.database) await transactional.set(path, text);
 }
 
-/** A local run keeps no positions. Trident notices an earlier local run by its transactions, so only a bolt reports one here. */
+/**
+ * A local run keeps no positions. Trident notices an earlier local run by its transactions,
+ * so only a bolt reports one here.
+ */
 async function claimLocally(context: SystemContext, state: StateSpec, store: StateStore, own: StateIdentity) {
   const stored = await readStored(store, state);
   if (stored?.isLocal === false) throw clusterStateError(state);
@@ -55,7 +58,10 @@ async function claimLocally(context: SystemContext, state: StateSpec, store: Sta
   if (context.thisTaskIndex === 0) context.reportError(countedAgainError(state));
 }
 
-/** A local run calls it before it writes below its topology's name. Throws SL-STATE-MISMATCH if a cluster has a bolt's state there. */
+/**
+ * A local run calls it before it writes below its topology's name.
+ * Throws SL-STATE-MISMATCH if a cluster has a bolt's state there.
+ */
 export async function requireNoClusterState(store: StateStore, topologyName: string): Promise<void> {
   for (const text of (await store.scan(getIdentityPrefix(topologyName))).values()) {
     const identity = parseIdentity(text);

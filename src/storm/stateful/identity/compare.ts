@@ -37,7 +37,10 @@ export interface StateIdentity {
   readonly name: string;
   /** The topology that has opened the state last. */
   readonly topologyId: string;
-  /** The topology that ZooKeeper had before. A task writes to the database first, and may die before it writes to ZooKeeper. */
+  /**
+   * The topology that ZooKeeper had before.
+   * A task writes to the database first, and may die before it writes to ZooKeeper.
+   */
   readonly previousId: string | null;
   /** True means that that topology ran without a cluster, so its positions have ended with it. */
   readonly isLocal: boolean;
@@ -103,7 +106,10 @@ export function parseIdentity(text: string | null | undefined): StateIdentity | 
   return identity;
 }
 
-/** A source may be added, or removed. Both at once look like a new name, under which the source would read everything again. */
+/**
+ * A source may be added, or removed. Both at once look like a new name, under which the source would
+ * read everything again.
+ */
 function isRenamed(before: readonly string[], now: readonly string[]): boolean {
   return before.some((path) => !now.includes(path)) && now.some((path) => !before.includes(path));
 }

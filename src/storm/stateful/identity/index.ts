@@ -1,4 +1,7 @@
-/** A second entry point: which states a topology has, and whether each fits the position of its sources (docs/decisions/110). */
+/**
+ * A second entry point: which states a topology has, and whether each fits the position of
+ * its sources (docs/decisions/110).
+ */
 export { compareIdentities, parseIdentity, type StateIdentity, type StateVerdict } from "./compare.ts";
 export { inheritStateConf } from "./inherit.ts";
 export { stateMismatchError } from "./mismatch-error.ts";

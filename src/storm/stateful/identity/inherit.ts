@@ -5,8 +5,8 @@ import { configKey, homeVariable, providerKey } from "./state-address.ts";
 import type { StateSpec } from "./state-spec.ts";
 
 /**
- * Returns the keys that lead the state to its recorded place and form. `named`: what the user has set, for the topology or the component;
- * none of these keys is returned. A password in an address is hidden.
+ * Returns the keys that lead the state to its recorded place and form. `named`: what the user has set,
+ * for the topology or the component; none of these keys is returned. A password in an address is hidden.
  */
 export function inheritStateConf(state: StateSpec, named: Conf, recorded: StateIdentity): Conf {
   const { address, database, form } = recorded;

@@ -1,4 +1,7 @@
-/** The topology's conf says where its states are kept. Source of the keys: StateFactory and RedisKeyValueStateProvider of Storm 2.8. */
+/**
+ * The topology's conf says where its states are kept. Source of the keys:
+ * StateFactory and RedisKeyValueStateProvider of Storm 2.8.
+ */
 import { defineError, exitCodes, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { parseDatabaseAddress, type Runtime } from "../../../runtime/index.ts";
@@ -38,7 +41,10 @@ export function getStateAddress(conf: Conf, home: string, topologyName: string):
   }
 }
 
-/** Returns the database of `storm-lab.state.database` for a SQLite file, if the conf has one. Otherwise it returns `address`. */
+/**
+ * Returns the database of `storm-lab.state.database` for a SQLite file, if the conf has one.
+ * Otherwise it returns `address`.
+ */
 export function replaceSqliteAddress(address: string, conf: Conf): string {
   const replacement = address.startsWith("sqlite:") ? conf[stateKeys.database] : null;
   return typeof replacement === "string" ? replacement : address;
@@ -56,8 +62,8 @@ export function resolveHome({ processes, fs }: Runtime, address: string): string
 }
 
 /**
- * Returns the name under which ZooKeeper knows the file. The users of two hosts may have different home folders. Returns null if it is no
- * file.
+ * Returns the name under which ZooKeeper knows the file. The users of two hosts may have different home folders.
+ * Returns null if it is no file.
  */
 export function toSqliteFileKey(address: string, topologyName: string): string | null {
   if (address.includes(homeVariable)) return `~/${topologyName}`;

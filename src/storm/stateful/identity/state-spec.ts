@@ -28,7 +28,10 @@ export interface StateSpec {
   /** The id of a stateful bolt, or the name of a Trident state. */
   readonly name: string;
   readonly component: Component;
-  /** The database that the topology names, perhaps with a password or `homeVariable`. Null means that the state lies in memory. */
+  /**
+   * The database that the topology names, perhaps with a password or `homeVariable`.
+   * Null means that the state lies in memory.
+   */
   readonly address: string | null;
   /** The database that it uses. It differs from `address` if `storm-lab.state.database` replaces a SQLite file. */
   readonly database: string | null;
@@ -63,7 +66,10 @@ export function listSources(topologyName: string, components: readonly Component
   });
 }
 
-/** Returns the nodes whose children are the identities of all states that the source may have fed, also in earlier topologies. */
+/**
+ * Returns the nodes whose children are the identities of all states that the source may have fed,
+ * also in earlier topologies.
+ */
 export function listIdentityFolders(topologyName: string, sources: readonly Source[]) {
   return sources.map((source) => {
     const stream = getStreamName(source.component);

@@ -1,4 +1,7 @@
-/** Names a value in the tuples of a join: `field`, `outer.inner` or `input:field`. Source of the form: JoinBolt of Storm 2.8. */
+/**
+ * Names a value in the tuples of a join: `field`, `outer.inner` or `input:field`.
+ * Source of the form: JoinBolt of Storm 2.8.
+ */
 import { isRecord } from "../../../platform/base/index.ts";
 import type { Tuple } from "../../topology/index.ts";
 import { invalidFieldError, notNestedError } from "./join-errors.ts";
@@ -24,7 +27,9 @@ export function parseFieldSelector(text: string): FieldSelector {
   return { name, input: colon < 0 ? null : name.slice(0, colon).trim(), field, keys };
 }
 
-/** Null means that the tuple has no such value. Throws SL-JOIN-FIELD if a key is looked up in a value that has no keys. */
+/**
+ * Null means that the tuple has no such value. Throws SL-JOIN-FIELD if a key is looked up in a value that has no keys.
+ */
 export function readField({ name, field, keys }: FieldSelector, tuple: Tuple): unknown {
   let value = tuple.contains(field) ? tuple.getValueByField(field) : null;
   for (const key of keys) {

@@ -1,4 +1,6 @@
-/** Joins the tuples of one window. Source of the rules: JoinBolt of Storm 2.8, and SQL for a left join with a null key. */
+/**
+ * Joins the tuples of one window. Source of the rules: JoinBolt of Storm 2.8, and SQL for a left join with a null key.
+ */
 import { type MapKey, type Tuple, toMapKey } from "../../topology/index.ts";
 import { type FieldSelector, readField } from "./field-selector.ts";
 
@@ -13,7 +15,10 @@ export interface JoinInput {
 /** One tuple for each input, in the order of the inputs. Null means that a left join has found no partner. */
 export type JoinedRow = readonly (Tuple | null)[];
 
-/** `tuples` has a list for each input. Rows are in the order of the first input's tuples, then of the second's, and so on. */
+/**
+ * `tuples` has a list for each input. Rows are in the order of the first input's tuples,
+ * then of the second's, and so on.
+ */
 export function joinTuples(inputs: readonly JoinInput[], tuples: readonly (readonly Tuple[])[]): readonly JoinedRow[] {
   let rows: readonly JoinedRow[] = (tuples[0] ?? []).map((tuple) => [tuple]);
   for (const [index, { key, join }] of inputs.entries()) {

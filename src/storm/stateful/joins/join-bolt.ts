@@ -21,11 +21,12 @@ import {
 } from "./join-errors.ts";
 
 /**
- * Joins the tuples of several inputs that are in the same window and have equal keys, like Storm's `JoinBolt`. Keys are compared by value,
- * and null equals nothing. Each result is anchored to the tuples that it is made of. The bolt needs a window, such as
- * `withTumblingWindow`. With several tasks, each input needs a fields grouping on its key.
+ * Joins the tuples of several inputs that are in the same window and have equal keys, like Storm's `JoinBolt`.
+ * Keys are compared by value, and null equals nothing. Each result is anchored to the tuples that it is made of. The
+ * bolt needs a window, such as `withTumblingWindow`. With several tasks, each input needs a fields grouping on its key.
  *
- * When a task starts, it throws SL-JOIN if the bolt's groupings name other inputs than the join, and SL-JOIN-FIELD if no input has a field.
+ * When a task starts, it throws SL-JOIN if the bolt's groupings name other inputs than the join,
+ * and SL-JOIN-FIELD if no input has a field.
  *
  * @example
  * // select item, users.name from orders join users on users.id = orders.userId
@@ -44,7 +45,10 @@ export class JoinBolt extends BaseWindowedBolt {
   private outputStreamId: string = defaultStreamId;
   private collector!: OutputCollector;
 
-  /** Begins with the tuples of the component `sourceId`. `field` has their key; `outer.inner` names a nested one. Throws SL-JOIN. */
+  /**
+   * Begins with the tuples of the component `sourceId`. `field` has their key; `outer.inner` names a nested one.
+   * Throws SL-JOIN.
+   */
   constructor(sourceId: string, field: string);
   /** With `JoinBolt.Selector.STREAM`, this input and all further ones are named by their streams. Throws SL-JOIN. */
   constructor(selector: "SOURCE" | "STREAM", input: string, field: string);
@@ -57,25 +61,25 @@ export class JoinBolt extends BaseWindowedBolt {
   }
 
   /**
-   * Adds an inner join: a row gets each tuple of `input` whose `field` equals the key of the earlier input `prior`. A row without such a
-   * tuple is dropped. Throws SL-JOIN if `input` is part of the join already, or `prior` is not.
+   * Adds an inner join: a row gets each tuple of `input` whose `field` equals the key of the earlier input `prior`.
+   * A row without such a tuple is dropped. Throws SL-JOIN if `input` is part of the join already, or `prior` is not.
    */
   join(input: string, field: string, prior: string): this {
     return this.addInput("inner", input, field, prior);
   }
 
   /**
-   * Like `join`, but a row without a partner stays, with null for the fields of `input`. It also stays if its key is null or missing, as in
-   * SQL. Storm 2.8.3 drops such a row.
+   * Like `join`, but a row without a partner stays, with null for the fields of `input`.
+   * It also stays if its key is null or missing, as in SQL. Storm 2.8.3 drops such a row.
    */
   leftJoin(input: string, field: string, prior: string): this {
     return this.addInput("left", input, field, prior);
   }
 
   /**
-   * Names the output fields, with commas between them. `name` takes the first value that is not null, in the order of the inputs.
-   * `users:name` takes that of one input, and `address.city` a nested value of an object or a `Map`. A missing value is null. Each output
-   * field is named as it is written here. Throws SL-JOIN.
+   * Names the output fields, with commas between them. `name` takes the first value that is not null, in the order of
+   * the inputs. `users:name` takes that of one input, and `address.city` a nested value of an object or a `Map`.
+   * A missing value is null. Each output field is named as it is written here. Throws SL-JOIN.
    */
   select(fields: string): this;
   select(fields: string, ...further: readonly unknown[]): this {
@@ -103,7 +107,10 @@ export class JoinBolt extends BaseWindowedBolt {
     this.collector = collector;
   }
 
-  /** Emits the joined rows of one window. Throws SL-KEY-VALUE, and SL-JOIN-FIELD if a dot leads into a value without keys. */
+  /**
+   * Emits the joined rows of one window.
+   * Throws SL-KEY-VALUE, and SL-JOIN-FIELD if a dot leads into a value without keys.
+   */
   override execute(window: TupleWindow): void {
     const { inputs } = this;
     const byInput = Map.groupBy(window.get(), (tuple) => this.getInputName(tuple));

@@ -14,12 +14,12 @@ import type { IWindowedBolt, TimestampExtractor, TupleWindow } from "./windowed-
 import { WindowedBoltExecutor } from "./windowed-bolt-executor.ts";
 
 /**
- * A bolt that processes windows of tuples. Windows use the time at which tuples arrive. `withTimestampField` or `withTimestampExtractor`
- * uses the tuples' own time.
+ * A bolt that processes windows of tuples. Windows use the time at which tuples arrive.
+ * `withTimestampField` or `withTimestampExtractor` uses the tuples' own time.
  *
- * Each result is anchored to all tuples of its window, as in Storm. So an emit costs time in proportion to the window's length.
- * `collector.emit(window.getNew(), values)` costs only the slide. But a lost result then replays only the new tuples, and none if the
- * window has no new ones.
+ * Each result is anchored to all tuples of its window, as in Storm. So an emit costs time in proportion to the
+ * window's length. `collector.emit(window.getNew(), values)` costs only the slide.
+ * But a lost result then replays only the new tuples, and none if the window has no new ones.
  *
  * @example
  * class Sum extends BaseWindowedBolt {
@@ -44,8 +44,8 @@ export abstract class BaseWindowedBolt implements IWindowedBolt {
   }
 
   /**
-   * A window has the last `length` tuples or the last `length` of time, and is evaluated after every `slide`. Default slide: each tuple.
-   * Throws SL-WINDOW.
+   * A window has the last `length` tuples or the last `length` of time, and is evaluated after every `slide`.
+   * Default slide: each tuple. Throws SL-WINDOW.
    */
   withWindow(length: Count | Duration, slide: Count | Duration = Count.of(1)): this {
     this.windowConf = {
@@ -67,8 +67,8 @@ export abstract class BaseWindowedBolt implements IWindowedBolt {
   }
 
   /**
-   * Computes each tuple's own time, in milliseconds, with this function. `withTimestampField` takes precedence. Default: the time of
-   * arrival counts.
+   * Computes each tuple's own time, in milliseconds, with this function. `withTimestampField` takes precedence.
+   * Default: the time of arrival counts.
    */
   withTimestampExtractor(extractor: TimestampExtractor): this {
     this.timestampExtractor = extractor;
@@ -76,8 +76,9 @@ export abstract class BaseWindowedBolt implements IWindowedBolt {
   }
 
   /**
-   * Emits tuples that come too late for their windows on this stream. The field `late_tuple` holds each as an object of its values by field
-   * name. Default: late tuples are dropped, and the log says so. Only for tuples with their own time.
+   * Emits tuples that come too late for their windows on this stream.
+   * The field `late_tuple` holds each as an object of its values by field name.
+   * Default: late tuples are dropped, and the log says so. Only for tuples with their own time.
    */
   withLateTupleStream<const Id extends string>(streamId: Id): this & AlsoEmits<Readonly<Record<Id, "late_tuple">>> {
     this.configure({ [windowKeys.lateStream]: streamId });
@@ -85,16 +86,16 @@ export abstract class BaseWindowedBolt implements IWindowedBolt {
   }
 
   /**
-   * Sets how much later than the latest tuple of its stream a tuple may come. A tuple that comes even later is late only if the watermark
-   * has moved meanwhile, which depends on speed. Default: 0. Only for tuples with their own time.
+   * Sets how much later than the latest tuple of its stream a tuple may come. A tuple that comes even later is late
+   * only if the watermark has moved meanwhile, which depends on speed. Default: 0. Only for tuples with their own time.
    */
   withLag(lag: Duration): this {
     return this.configure({ [windowKeys.lagMs]: lag.value });
   }
 
   /**
-   * Sets how often the watermark moves, which ends windows and makes older tuples late. Default: every second. Only for tuples with their
-   * own time. Storm 2.8.3 ignores this call.
+   * Sets how often the watermark moves, which ends windows and makes older tuples late. Default: every second.
+   * Only for tuples with their own time. Storm 2.8.3 ignores this call.
    */
   withWatermarkInterval(interval: Duration): this {
     return this.configure({ [windowKeys.watermarkMs]: interval.value });

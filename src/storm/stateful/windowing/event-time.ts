@@ -1,4 +1,7 @@
-/** Sorts tuples by their own time. Each waits here until the watermark has passed its time. Source: Storm 2.8, WaterMarkEventGenerator. */
+/**
+ * Sorts tuples by their own time. Each waits here until the watermark has passed its time.
+ * Source: Storm 2.8, WaterMarkEventGenerator.
+ */
 import { findMin } from "../../../platform/base/index.ts";
 import type { StreamId } from "../../topology/index.ts";
 
@@ -19,7 +22,10 @@ export class EventTime<T> {
   #ahead: Timed<T>[] = [];
   #markMs = Number.NEGATIVE_INFINITY;
 
-  /** `inputs`: the number of input streams. `lagMs`: how much later than the latest tuple of its stream a tuple may come. */
+  /**
+   * `inputs`: the number of input streams.
+   * `lagMs`: how much later than the latest tuple of its stream a tuple may come.
+   */
   constructor(inputs: number, lagMs: number) {
     this.#inputs = inputs;
     this.#lagMs = lagMs;

@@ -1,6 +1,6 @@
 /**
- * These bolts have windows and a state that survives their worker. Source: BaseStatefulWindowedBolt of Storm 2.8; decision 043 tells the
- * differences.
+ * These bolts have windows and a state that survives their worker.
+ * Source: BaseStatefulWindowedBolt of Storm 2.8; decision 043 tells the differences.
  */
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import type { IRichBolt } from "../../topology/index.ts";
@@ -10,8 +10,8 @@ import { BaseWindowedBolt } from "./base-windowed-bolt.ts";
 import { WindowsWithState } from "./windows-with-state.ts";
 
 /**
- * Combines BaseWindowedBolt and BaseStatefulBolt. After `kill -9` the state is that of the last checkpoint, and the tuples of all
- * unfinished or unsaved windows are replayed.
+ * Combines BaseWindowedBolt and BaseStatefulBolt. After `kill -9` the state is that of the last checkpoint,
+ * and the tuples of all unfinished or unsaved windows are replayed.
  *
  * @example
  * class Total extends BaseStatefulWindowedBolt<KeyValueState<string, number>> {

@@ -1,4 +1,7 @@
-/** Reads a component's windows from its conf, under Storm's keys. Source of the rules: WindowedBoltExecutor of Storm 2.8. */
+/**
+ * Reads a component's windows from its conf, under Storm's keys. Source of the rules:
+ * WindowedBoltExecutor of Storm 2.8.
+ */
 import type { Conf } from "../../topology/index.ts";
 import { invalidWindowError, windowLimitError } from "../errors.ts";
 import { Count, Duration } from "./window-length.ts";

@@ -1,6 +1,6 @@
 /**
- * Runs a windowed bolt: collects its tuples, gives it each finished window, and acks the tuples that no further window needs. Source:
- * WindowedBoltExecutor of Storm 2.8.
+ * Runs a windowed bolt: collects its tuples, gives it each finished window, and acks the tuples that no further
+ * window needs. Source: WindowedBoltExecutor of Storm 2.8.
  */
 
 import type { Timer } from "../../../runtime/index.ts";
@@ -128,7 +128,10 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     return this.epochMs + Math.floor(this.context.runtime.clock.monotonicMs());
   }
 
-  /** Windows keep their lengths when somebody sets the clock. Their timestamps follow it, unless they are the tuples' own. */
+  /**
+   * Windows keep their lengths when somebody sets the clock.
+   * Their timestamps follow it, unless they are the tuples' own.
+   */
   private readClockChangeMs(): number {
     if (this.eventTime !== null) return 0;
     const changeMs = Math.round(this.context.runtime.clock.nowMs() - this.nowMs());

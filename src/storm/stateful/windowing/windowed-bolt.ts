@@ -5,8 +5,8 @@ import type { Conf, HostedBolt, OutputCollector, TopologyContext, Tuple } from "
 /** A windowed bolt gets this instead of a tuple. */
 export interface TupleWindow {
   /**
-   * All tuples of the window, in the order in which they came, or in the order of their own time if they have one. The first call copies a
-   * long window. A window that you keep still has the same tuples later.
+   * All tuples of the window, in the order in which they came, or in the order of their own time if they have one.
+   * The first call copies a long window. A window that you keep still has the same tuples later.
    */
   get(): readonly Tuple[];
   /** The tuples that the previous window did not have. */
@@ -26,7 +26,9 @@ export type TimestampExtractor = (tuple: Tuple) => number;
 export interface IWindowedBolt extends HostedBolt {
   /** Returns null if tuples have no time of their own, so the time of their arrival counts. */
   getTimestampExtractor(): TimestampExtractor | null;
-  /** The collector anchors emits to all tuples of the current window. A tuple is acked when it leaves its last window. */
+  /**
+   * The collector anchors emits to all tuples of the current window. A tuple is acked when it leaves its last window.
+   */
   prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): MaybeAsync;
   /** If it returns a promise, the next window waits for it. An error ends the worker. */
   execute(window: TupleWindow): MaybeAsync;

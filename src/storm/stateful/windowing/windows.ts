@@ -1,6 +1,7 @@
 /**
- * Decides which tuples make a window, and when it ends. This code has no clock: its caller passes the time, and adds items in the order of
- * their time. Source of the rules: WindowManager and its policies, Storm 2.8; docs/differences.md tells the differences.
+ * Decides which tuples make a window, and when it ends.
+ * This code has no clock: its caller passes the time, and adds items in the order of their time.
+ * Source of the rules: WindowManager and its policies, Storm 2.8; docs/differences.md tells the differences.
  */
 import type { Count, Duration } from "./window-length.ts";
 
@@ -73,8 +74,8 @@ export class Windows<T> {
   #endMs = Number.NEGATIVE_INFINITY;
 
   /**
-   * `originMs`: a window by time ends here, and at every slide before and after. `left` is called for each item that no further window
-   * needs.
+   * `originMs`: a window by time ends here, and at every slide before and after.
+   * `left` is called for each item that no further window needs.
    */
   constructor({ length, slide }: WindowShape, originMs: number, left: (item: T) => void) {
     this.#lengthMs = length.unit === "tuples" ? null : length.value;
@@ -101,8 +102,8 @@ export class Windows<T> {
   }
 
   /**
-   * Returns the next window that has ended, given that everything before `nowMs` has been added. Returns null if there is none. The
-   * previous window is finished now, so items that no further window needs leave.
+   * Returns the next window that has ended, given that everything before `nowMs` has been added.
+   * Returns null if there is none. The previous window is finished now, so items that no further window needs leave.
    */
   next(nowMs: number): WindowContents<T> | null {
     for (;;) {
@@ -125,7 +126,10 @@ export class Windows<T> {
     }
   }
 
-  /** Like `next`, when nothing more will come. Also returns an unfinished window by count. After null, all items have left. */
+  /**
+   * Like `next`, when nothing more will come. Also returns an unfinished window by count.
+   * After null, all items have left.
+   */
   takeLast(): WindowContents<T> | null {
     const isByTime = this.#slideMs !== null;
     const window = this.next(isByTime ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY);
@@ -148,8 +152,8 @@ export class Windows<T> {
   }
 
   /**
-   * True when time alone ends another window. A window by count changes only when items come. Storm would evaluate the same tuples at each
-   * slide for ever.
+   * True when time alone ends another window. A window by count changes only when items come.
+   * Storm would evaluate the same tuples at each slide for ever.
    */
   get #isDue(): boolean {
     if (this.#slideMs === null) return false;

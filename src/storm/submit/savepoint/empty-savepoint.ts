@@ -1,4 +1,7 @@
-/** Makes the savepoint of a Trident topology that has read nothing yet. Restoring it begins the streams and their states anew. */
+/**
+ * Makes the savepoint of a Trident topology that has read nothing yet.
+ * Restoring it begins the streams and their states anew.
+ */
 import { formatEntries, type SavepointFile, type Section } from "../../savepoint/index.ts";
 import { listSources, listStates, type Source } from "../../stateful/identity/index.ts";
 import { type ComponentSpec, listStreamPositionPaths, savepointKeys } from "../../topology/index.ts";

@@ -20,8 +20,9 @@ export interface RestoredTopology {
 type Component = TopologyDescription["components"][number];
 
 /**
- * Returns the sections in the same order, each with the id that its component has now. Trident numbers its components anew when it
- * changes, so its states and streams are found by their names. Throws SL-SAVEPOINT-RESTORE if a section has no place in the topology.
+ * Returns the sections in the same order, each with the id that its component has now.
+ * Trident numbers its components anew when it changes, so its states and streams are found by their names.
+ * Throws SL-SAVEPOINT-RESTORE if a section has no place in the topology.
  */
 export function fitSections(sections: readonly Section[], { description, conf }: RestoredTopology): Section[] {
   return sections.map((section) => {
@@ -34,14 +35,19 @@ export function fitSections(sections: readonly Section[], { description, conf }:
   });
 }
 
-/** Returns the ids of the components that keep something, but have no section. `fitted`: what `fitSections` has returned. */
+/**
+ * Returns the ids of the components that keep something, but have no section.
+ * `fitted`: what `fitSections` has returned.
+ */
 export function listUnsavedComponents(fitted: readonly Section[], { description }: RestoredTopology): string[] {
   return description.components
     .filter(({ id, conf }) => takesPart(false, conf) && !fitted.some(({ component }) => component === id))
     .map(({ id }) => id);
 }
 
-/** Throws SL-STATE-MISMATCH if the topology would overwrite the position of a stream of one of the `others`, which run. */
+/**
+ * Throws SL-STATE-MISMATCH if the topology would overwrite the position of a stream of one of the `others`, which run.
+ */
 export function requireOwnStreams(topology: RestoredTopology, others: readonly RestoredTopology[]): void {
   // Without a database, a stream gets a new generation, which nobody shares.
   const components = topology.description.components.filter(({ conf }) => conf[stateKeys.kind] === "database");

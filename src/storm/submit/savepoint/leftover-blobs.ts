@@ -1,4 +1,7 @@
-/** Removes the copies of states that stay in the blob store when a command, a worker or nimbus dies during a savepoint or a restore. */
+/**
+ * Removes the copies of states that stay in the blob store when a command, a worker or nimbus dies during a
+ * savepoint or a restore.
+ */
 import { discardBlobs, listBlobKeys, type NimbusClient } from "../../client/index.ts";
 
 /** Removes each blob whose key begins with `prefix`. Never rejects: the next savepoint tries again. */

@@ -46,7 +46,10 @@ export class Request {
     await this.#write(other, this.#request);
   }
 
-  /** Renews the request, waits for a moment, and returns the reports that answer it, by task id. Throws SL-SAVEPOINT-FAILED. */
+  /**
+   * Renews the request, waits for a moment, and returns the reports that answer it, by task id.
+   * Throws SL-SAVEPOINT-FAILED.
+   */
   async poll(phase: SavepointRequest["phase"]): Promise<ReadonlyMap<number, TaskReport>> {
     const { transactional, runtime, signal } = this.#context;
     await this.renew(phase);
@@ -66,7 +69,10 @@ export class Request {
     await this.#write(this.#text, { ...this.#request, phase, round: this.round + 1 });
   }
 
-  /** Lets the tasks go on, unless they are stopped, and removes the request. Never rejects: the lease ends by itself, too. */
+  /**
+   * Lets the tasks go on, unless they are stopped, and removes the request.
+   * Never rejects: the lease ends by itself, too.
+   */
   async release(): Promise<void> {
     await this.#remove().catch(() => undefined);
   }

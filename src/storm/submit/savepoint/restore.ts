@@ -1,6 +1,7 @@
 /**
- * Restores a savepoint into a topology that is being submitted, on either engine. The topology is submitted inactive, with a new generation
- * of its state. The components open only when it is activated, so the sources' positions can be written before.
+ * Restores a savepoint into a topology that is being submitted, on either engine.
+ * The topology is submitted inactive, with a new generation of its state.
+ * The components open only when it is activated, so the sources' positions can be written before.
  */
 import { getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
 import { AuthorizationException, NotAliveException } from "../../../platform/wire/thrift/index.ts";
@@ -31,13 +32,17 @@ import { discardLeftoverBlobs } from "./leftover-blobs.ts";
 import { canSave } from "./take-savepoint.ts";
 import { waitUntilLoaded } from "./wait-until-loaded.ts";
 
-/** The workers of a replaced topology may still write its positions. They count as written when they have stayed so for this long. */
+/**
+ * The workers of a replaced topology may still write its positions.
+ * They count as written when they have stayed so for this long.
+ */
 const settleMs = 1000;
 const settleAttemptsMax = 30;
 
 /**
- * Kills the topology if a command has died before it had restored the savepoint, and removes what is left of that. The tasks of an active
- * topology get the time to finish it. Returns false if they have done so, or the topology has no such restore.
+ * Kills the topology if a command has died before it had restored the savepoint, and removes what is left of that.
+ * The tasks of an active topology get the time to finish it.
+ * Returns false if they have done so, or the topology has no such restore.
  */
 export async function abandonRestore(context: SavepointContext, name: string): Promise<boolean> {
   const { client, transactional } = context;
@@ -109,7 +114,10 @@ export class Restore {
   readonly #fitted: readonly Section[];
   readonly #sections: StoredSection[] = [];
 
-  /** Changes nothing. Throws SL-SAVEPOINT-RESTORE if the file does not fit the topology, and like `requireUnsharedStreams`. */
+  /**
+   * Changes nothing. Throws SL-SAVEPOINT-RESTORE if the file does not fit the topology,
+   * and like `requireUnsharedStreams`.
+   */
   static async prepare(context: SavepointContext, file: SavepointFile, topology: RestoredTopology): Promise<Restore> {
     const fitted = await fitSavepoint(file, topology);
     await requireUnsharedStreams(context, topology);
@@ -135,7 +143,10 @@ export class Restore {
     return listUnsavedComponents(this.#fitted, this.#topology);
   }
 
-  /** The ids of the bolts that had one task, and have more now. Their keys could not show how they belong to the grouping. */
+  /**
+   * The ids of the bolts that had one task, and have more now.
+   * Their keys could not show how they belong to the grouping.
+   */
   get dividedComponents(): string[] {
     return this.#fitted
       .filter((each) => each.groupingFields !== undefined && each.tasks === 1 && each.entries > 0)
@@ -149,9 +160,9 @@ export class Restore {
   }
 
   /**
-   * Uploads the states, calls `submit`, writes the positions, activates the topology, and waits until each task has loaded its state. After
-   * an error, the new topology is killed, and nothing of the savepoint stays on the cluster. Throws SL-SAVEPOINT-RESTORE, and the errors of
-   * `submit`, nimbus and ZooKeeper.
+   * Uploads the states, calls `submit`, writes the positions, activates the topology, and waits until each task has
+   * loaded its state. After an error, the new topology is killed, and nothing of the savepoint stays on the cluster.
+   * Throws SL-SAVEPOINT-RESTORE, and the errors of `submit`, nimbus and ZooKeeper.
    */
   async run(submit: () => Promise<void>): Promise<void> {
     const { client, transactional } = this.#context;

@@ -1,4 +1,7 @@
-/** Takes a savepoint of a running topology, on either engine. `src/storm/savepoint/protocol.ts` describes the exchange with its tasks. */
+/**
+ * Takes a savepoint of a running topology, on either engine.
+ * `src/storm/savepoint/protocol.ts` describes the exchange with its tasks.
+ */
 
 import { getErrorMessage, verbatim } from "../../../platform/base/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
@@ -27,7 +30,10 @@ import {
 import { discardLeftoverBlobs } from "./leftover-blobs.ts";
 import { Request } from "./request.ts";
 
-/** Nothing may change for so long before the topology counts as at rest. Tuples without a message id are under way meanwhile. */
+/**
+ * Nothing may change for so long before the topology counts as at rest.
+ * Tuples without a message id are under way meanwhile.
+ */
 const restMs = 1000;
 /** The tasks may save nothing for so long. */
 const stalledMs = 60_000;
@@ -43,9 +49,14 @@ export interface SavepointOptions {
   readonly path: string;
   /** How long the topology may take to come to rest, in seconds. Default: two message timeouts, and 30 more. */
   readonly timeoutSecs?: number | undefined;
-  /** True means that the topology is killed while it is at rest, so it does nothing that the savepoint lacks. Default: it goes on. */
+  /**
+   * True means that the topology is killed while it is at rest, so it does nothing that the savepoint lacks.
+   * Default: it goes on.
+   */
   readonly kill?: boolean;
-  /** Called when the file is written. If it rejects, the file is removed, and the topology goes on. Default: nothing. */
+  /**
+   * Called when the file is written. If it rejects, the file is removed, and the topology goes on. Default: nothing.
+   */
   readonly beforeKill?: () => Promise<void>;
 }
 
@@ -76,8 +87,9 @@ export function canSave(topology: StormTopology): boolean {
 }
 
 /**
- * Pauses the spouts, waits until the topology is at rest, and writes its states and its sources' positions as one file. The topology goes
- * on afterwards, also after an error. Throws SL-SAVEPOINT-… errors, and those of nimbus and ZooKeeper.
+ * Pauses the spouts, waits until the topology is at rest, and writes its states and its sources' positions as one file.
+ * The topology goes on afterwards, also after an error.
+ * Throws SL-SAVEPOINT-… errors, and those of nimbus and ZooKeeper.
  *
  * @example
  * await takeSavepoint(context, { name: "word-count", path: "/backup/monday.savepoint" });

@@ -1,6 +1,6 @@
 /**
- * A restore that has failed may have written the sources' positions, but not the states. A later submit would go on from there with wrong
- * totals. So a node marks the topology's name from before the submit until all is loaded.
+ * A restore that has failed may have written the sources' positions, but not the states. A later submit would go on
+ * from there with wrong totals. So a node marks the topology's name from before the submit until all is loaded.
  */
 import type { StormLabError } from "../../../platform/base/index.ts";
 import { getRestorePath, getUnfinishedPath, savepointRestoreError, toBlobPrefix } from "../../savepoint/index.ts";

@@ -1,4 +1,6 @@
-/** Waits until the tasks of a restored topology have loaded their states. A task that is still starting has not failed. */
+/**
+ * Waits until the tasks of a restored topology have loaded their states. A task that is still starting has not failed.
+ */
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { TopologyInfo } from "../../../platform/wire/thrift/index.ts";
 import { waitFor } from "../../../runtime/index.ts";
@@ -8,13 +10,20 @@ import type { SavepointContext } from "./context.ts";
 import { interrupted, notRestoredError } from "./errors.ts";
 
 const pollMs = 250;
-/** While tasks load, the open ones may report errors of their own. So an error counts only after this long without progress. */
+/**
+ * While tasks load, the open ones may report errors of their own.
+ * So an error counts only after this long without progress.
+ */
 const quietMs = 5000;
-/** A worker may die once, as when its topology moves to its files. An error that comes this many times will not go away. */
+/**
+ * A worker may die once, as when its topology moves to its files. An error that comes this many times will not go away.
+ */
 const failuresMax = 3;
 /** A topology without slots, or with an error, may load nothing for this long. */
 const stalledMs = 120_000;
-/** Otherwise its workers are still starting. On Apache Storm and a busy machine, a process for each task takes minutes. */
+/**
+ * Otherwise its workers are still starting. On Apache Storm and a busy machine, a process for each task takes minutes.
+ */
 const startingMs = 600_000;
 
 /** `id`: the restore's. Throws SL-SAVEPOINT-RESTORE. */

@@ -1,4 +1,7 @@
-/** Carries the states of a running topology into the one that replaces it, by a savepoint. The file stays if anything fails on the way. */
+/**
+ * Carries the states of a running topology into the one that replaces it, by a savepoint.
+ * The file stays if anything fails on the way.
+ */
 import {
   getErrorMessage,
   isStormLabError,
@@ -21,11 +24,17 @@ export interface Replacement {
   send(restore: Restore): Promise<void>;
 }
 
-/** A topology is often replaced because it fails, and then it may never come to rest. So it gets less time after a recent error. */
+/**
+ * A topology is often replaced because it fails, and then it may never come to rest.
+ * So it gets less time after a recent error.
+ */
 const recentErrorSecs = 60;
 const failingTimeoutSecs = 15;
 
-/** Returns the finished restore. If the old topology still runs, it returns the reason instead. Throws SL-SAVEPOINT-RESTORE. */
+/**
+ * Returns the finished restore. If the old topology still runs, it returns the reason instead.
+ * Throws SL-SAVEPOINT-RESTORE.
+ */
 export async function carryOver(
   { runtime: { fs, clock }, client, signal, onEvent }: SubmitContext,
   { savepoints, savepointFolder }: StateAccess,

@@ -6,7 +6,10 @@ import { fetchRunningStates } from "./components.ts";
 import { toLoss } from "./decide.ts";
 import { rebalanceLossError, rebalanceMoveError, type StateLoss } from "./errors.ts";
 
-/** `conf`: the keys that the rebalance sets. Returns the losses that the user has accepted. Throws SL-STATE-LOSS and SL-STATE-MISMATCH. */
+/**
+ * `conf`: the keys that the rebalance sets. Returns the losses that the user has accepted.
+ * Throws SL-STATE-LOSS and SL-STATE-MISMATCH.
+ */
 export async function checkRebalance(
   calls: NimbusCalls,
   name: string,

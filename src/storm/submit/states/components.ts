@@ -32,7 +32,10 @@ export async function fetchClusterConf(calls: NimbusCalls): Promise<Conf> {
   return JSON.parse(await calls.getNimbusConf()) as Conf;
 }
 
-/** Returns the states of the topology that has this name. Returns null if there is none, it is killed, or it keeps nothing in our way. */
+/**
+ * Returns the states of the topology that has this name.
+ * Returns null if there is none, it is killed, or it keeps nothing in our way.
+ */
 export async function fetchRunningStates(calls: NimbusCalls, name: string): Promise<RunningStates | null> {
   const summary = (await calls.getTopologySummaries()).find((each) => each.name === name);
   if (summary === undefined || summary.status === "KILLED") return null;

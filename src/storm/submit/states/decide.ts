@@ -129,7 +129,10 @@ export function decideStates(
   };
 }
 
-/** Returns the states in databases that the topology no longer has, although their sources go on. They will never fit again. */
+/**
+ * Returns the states in databases that the topology no longer has, although their sources go on.
+ * They will never fit again.
+ */
 export function listDroppedStates({ records, states, positions }: SubmitFacts): RecordedState[] {
   return [...(records?.states ?? [])]
     .filter(([path]) => !states.some(({ state }) => state.identityPath === path))

@@ -1,4 +1,7 @@
-/** Finds out all that a submit must know about the states of its topology: from nimbus, from ZooKeeper and from the hosts. */
+/**
+ * Finds out all that a submit must know about the states of its topology:
+ * from nimbus, from ZooKeeper and from the hosts.
+ */
 import { hiddenText, isStormLabError } from "../../../platform/base/index.ts";
 import { stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { inheritStateConf, listSources, listStates } from "../../stateful/identity/index.ts";

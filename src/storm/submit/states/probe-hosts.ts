@@ -1,4 +1,7 @@
-/** Tries the databases and source files of a topology on the hosts where its tasks may start, before anything is stopped. */
+/**
+ * Tries the databases and source files of a topology on the hosts where its tasks may start,
+ * before anything is stopped.
+ */
 import { fromErrorData, hiddenText, isStormLabError, type StormLabError } from "../../../platform/base/index.ts";
 import { isLoopback } from "../../../runtime/index.ts";
 import { parseIdentity, type StateIdentity, type StateSpec, toSqliteFileKey } from "../../stateful/identity/index.ts";
@@ -59,8 +62,8 @@ export async function probeState(
 }
 
 /**
- * Throws SL-DATA-ELSEWHERE if a restored spout may start on a host that lacks its files, and cannot move to them. `savedHosts`: those that
- * have read the files of the savepoint. Rejects like `probe`.
+ * Throws SL-DATA-ELSEWHERE if a restored spout may start on a host that lacks its files, and cannot move to them.
+ * `savedHosts`: those that have read the files of the savepoint. Rejects like `probe`.
  */
 export async function requireSourceFiles(
   probe: DataProbe,

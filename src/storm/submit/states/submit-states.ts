@@ -1,4 +1,7 @@
-/** Submits a topology so that each of its states fits the position of its sources. All checks come before the old topology stops. */
+/**
+ * Submits a topology so that each of its states fits the position of its sources.
+ * All checks come before the old topology stops.
+ */
 import type { Text } from "../../../platform/i18n/index.ts";
 import { parseEntries, type SavepointFile } from "../../savepoint/index.ts";
 import { listSpoutsWithoutPosition, type StateSpec, toSqliteFileKey } from "../../stateful/identity/index.ts";

@@ -31,8 +31,8 @@ export interface FrameTransportOptions {
   readonly listen: string;
   readonly marks?: WaterMarks;
   /**
-   * A frame is sent when it has reached this size (default 64 KiB: larger is not faster) or this many tuples (default 2048),
-   * or at the flush.
+   * A frame is sent when it has reached this size (default 64 KiB:
+   * larger is not faster) or this many tuples (default 2048), or at the flush.
    */
   readonly frameBytes?: number;
   readonly frameTuples?: number;

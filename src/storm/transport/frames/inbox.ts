@@ -12,7 +12,10 @@ import type { Counters } from "../counters.ts";
 import { foreignFrameError } from "../errors.ts";
 import type { Senders } from "./senders.ts";
 
-/** After this many bytes of frames the next turn of the event loop begins: that is some 10,000 small tuples, or about 2 ms. */
+/**
+ * After this many bytes of frames the next turn of the event loop begins:
+ * that is some 10,000 small tuples, or about 2 ms.
+ */
 const turnBytes = 256 * 1024;
 
 export interface InboxOptions {

@@ -1,6 +1,7 @@
 /**
- * The outbox holds what waits for one peer: the frame that is being filled, finished frames, and statuses, which go first. While a frame is
- * on its way, the next one stays open and fills up. So a busy link gets large frames, and an idle one gets each frame at once.
+ * The outbox holds what waits for one peer: the frame that is being filled, finished frames, and statuses,
+ * which go first. While a frame is on its way, the next one stays open and fills up.
+ * So a busy link gets large frames, and an idle one gets each frame at once.
  */
 import { assert, BoundedQueue } from "../../../platform/base/index.ts";
 import {

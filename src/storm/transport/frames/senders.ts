@@ -1,7 +1,11 @@
-/** Finds frames that are missing, for each sender. A restarted sender or a new connection does not count as lost frames. */
+/**
+ * Finds frames that are missing, for each sender. A restarted sender or a new connection does not count as lost frames.
+ */
 import type { FrameHeader } from "../../../platform/wire/tuple/index.ts";
 
-/** `late`: the frame comes from a connection that a newer one has replaced, or was overtaken within its own connection. */
+/**
+ * `late`: the frame comes from a connection that a newer one has replaced, or was overtaken within its own connection.
+ */
 export type Arrival = "next" | "late";
 
 /** A sender's process from its start to its end. */
@@ -20,9 +24,9 @@ export interface SenderEvents {
 }
 
 /**
- * Frames of a dead process may still arrive, even after the first ones of its successor, and even if none of it was seen before. The
- * receiver cannot tell the two apart. So it counts the lives of a sender side by side, each in its own order, and remembers as many lives
- * as can have frames under way.
+ * Frames of a dead process may still arrive, even after the first ones of its successor, and even if none of
+ * it was seen before. The receiver cannot tell the two apart. So it counts the lives of a sender side by side,
+ * each in its own order, and remembers as many lives as can have frames under way.
  */
 const incarnationsMax = 4;
 

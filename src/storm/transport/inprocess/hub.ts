@@ -1,6 +1,7 @@
 /**
- * The hub connects the logical workers of one process (LocalCluster). Tuples pass by reference, in a later turn of the event loop, under
- * the same marks. Nothing is encoded, so values pass that another process would refuse, as in Storm's local mode.
+ * The hub connects the logical workers of one process (LocalCluster).
+ * Tuples pass by reference, in a later turn of the event loop, under the same marks.
+ * Nothing is encoded, so values pass that another process would refuse, as in Storm's local mode.
  */
 import { NetError, type Runtime } from "../../../runtime/index.ts";
 import { defaultMarks, type Endpoint, type Transport, type TransportHandlers, type WaterMarks } from "../transport.ts";

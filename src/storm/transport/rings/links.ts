@@ -1,7 +1,8 @@
 /**
- * Message links between the threads of one process. Each thread has a slot in one shared memory: a bell, and a ring from every other slot.
- * Whoever writes a frame, or makes room for a writer that waits, rings the other's bell. A thread reads its bell before it looks at its
- * rings, and sleeps only while the bell is unchanged. So no wake-up is lost.
+ * Message links between the threads of one process. Each thread has a slot in one shared memory: a bell, and a ring
+ * from every other slot. Whoever writes a frame, or makes room for a writer that waits, rings the other's bell.
+ * A thread reads its bell before it looks at its rings, and sleeps only while the bell is unchanged.
+ * So no wake-up is lost.
  */
 import { assert } from "../../../platform/base/index.ts";
 import type { PullLink, PushLink, Threads } from "../../../runtime/index.ts";

@@ -1,7 +1,8 @@
 /**
- * A ring in shared memory carries frames from one thread to one other, without a lock. A frame travels in pieces, so it may be larger than
- * the ring. A piece has a head of eight bytes (its length, and the frame's length if it is the first piece, else −1), then its bytes. A
- * piece never wraps around the end. Each side moves only its own position, and moves it after it has touched the bytes.
+ * A ring in shared memory carries frames from one thread to one other, without a lock.
+ * A frame travels in pieces, so it may be larger than the ring. A piece has a head of eight bytes (its length,
+ * and the frame's length if it is the first piece, else −1), then its bytes. A piece never wraps around the end.
+ * Each side moves only its own position, and moves it after it has touched the bytes.
  */
 
 /** The two positions count bytes modulo 2³². Each lies in a cache line of its own. */
@@ -34,8 +35,8 @@ export class Ring {
   }
 
   /**
-   * Writes the frame from `from` on, as far as there is room, and returns how far it has come. When that is not the end, the reader's
-   * `takeWish` is true after it has made room. A frame has one byte at least.
+   * Writes the frame from `from` on, as far as there is room, and returns how far it has come.
+   * When that is not the end, the reader's `takeWish` is true after it has made room. A frame has one byte at least.
    */
   write(frame: Uint8Array, from: number): number {
     const cells = this.#cells;
@@ -60,7 +61,10 @@ export class Ring {
     return done;
   }
 
-  /** Returns the next whole frame, which the caller owns. Returns null if none has come. A frame whose writer gave up is dropped. */
+  /**
+   * Returns the next whole frame, which the caller owns. Returns null if none has come.
+   * A frame whose writer gave up is dropped.
+   */
   read(): Uint8Array | null {
     const cells = this.#cells;
     for (;;) {

@@ -1,6 +1,6 @@
 /**
- * Implements `Links` with ZeroMQ's PUSH and PULL sockets over tcp and ipc, and its REQ and ROUTER sockets over tcp. The native part is
- * loaded when the first link is made, so a role without links does not load it.
+ * Implements `Links` with ZeroMQ's PUSH and PULL sockets over tcp and ipc, and its REQ and ROUTER sockets over tcp.
+ * The native part is loaded when the first link is made, so a role without links does not load it.
  */
 import {
   type Links,
@@ -18,14 +18,15 @@ import type { Pull, Push, Request, Router } from "./library.ts";
 type Library = typeof import("./library.ts");
 
 /**
- * Frames that ZeroMQ holds at each end of a link, beside what the operating system holds. With frames of 64 KiB these are
- * 1 MiB a side. Measured over loopback: 4 is slower, more than 16 is not faster.
+ * Frames that ZeroMQ holds at each end of a link, beside what the operating system holds.
+ * With frames of 64 KiB these are 1 MiB a side. Measured over loopback: 4 is slower, more than 16 is not faster.
  */
 const highWaterMark = 16;
 
 /**
- * Over ipc the receiving side holds more: when a pusher closes while the puller's queue is full, libzmq drops what it has not
- * yet read from the socket, lingering or not (libzmq issue 4660). A longer queue keeps that for readers that stand still.
+ * Over ipc the receiving side holds more: when a pusher closes while the puller's queue is full,
+ * libzmq drops what it has not yet read from the socket, lingering or not (libzmq issue 4660).
+ * A longer queue keeps that for readers that stand still.
  */
 const ipcReceiveHighWaterMark = 128;
 
@@ -319,8 +320,9 @@ async function bindSocket(socket: Pull | Router, address: string): Promise<strin
 }
 
 /**
- * Closes the socket, and waits until the library has freed its address, which happens in the background. The library's `unbind` would work
- * on the socket in another thread while this one receives; libzmq then fails an assertion now and then.
+ * Closes the socket, and waits until the library has freed its address, which happens in the background.
+ * The library's `unbind` would work on the socket in another thread while this one receives; libzmq then fails an
+ * assertion now and then.
  */
 async function closeSocket(socket: Pull | Push | Router): Promise<void> {
   const { events } = socket;

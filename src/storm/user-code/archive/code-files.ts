@@ -1,6 +1,6 @@
 /**
- * Collects every file that a user's module needs elsewhere: its imports, files that they name for later, the package.json files that
- * Node reads, and the npm packages that it uses.
+ * Collects every file that a user's module needs elsewhere: its imports, files that they name for later,
+ * the package.json files that Node reads, and the npm packages that it uses.
  */
 
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -39,7 +39,9 @@ export async function collectCode(runtime: Runtime, imports: ImportRecord, other
     /** The names of the packages that were too large to go whole. */
     incomplete,
     addons: listNativeAddons(packages, collected.files),
-    /** Imports that Node would not find among these files by itself, such as linked packages. Paths start at the root. */
+    /**
+     * Imports that Node would not find among these files by itself, such as linked packages. Paths start at the root.
+     */
     imports: [...imports.imports]
       .filter(({ from }) => collected.files.has(from))
       .filter((each) => each.isOwn === true || (collected.files.has(each.to) && !isFoundByNode(each)))
@@ -101,8 +103,8 @@ class FileCollector {
   }
 
   /**
-   * Node reads the nearest package.json to learn the kind of a module, and a package's own to learn what it exports. Returns false when
-   * there is none.
+   * Node reads the nearest package.json to learn the kind of a module, and a package's own to learn what it exports.
+   * Returns false when there is none.
    */
   #hasPackageFile(folder: string): Promise<boolean> {
     const known = this.#packageFiles.get(folder);

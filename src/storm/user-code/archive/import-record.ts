@@ -1,6 +1,6 @@
 /**
- * Records the files that a user's module imports, as Node itself resolves them, without storm-lab's own. It sees only what is resolved
- * after it began, so it must begin before the module is imported.
+ * Records the files that a user's module imports, as Node itself resolves them, without storm-lab's own.
+ * It sees only what is resolved after it began, so it must begin before the module is imported.
  */
 
 import { createRequire, isBuiltin, registerHooks } from "node:module";
@@ -15,7 +15,10 @@ export interface RecordedImport {
   readonly specifier: string;
   /** True means that it is loaded by `require`, for which packages may have another file. */
   readonly require: boolean;
-  /** True means that the user has named a file of storm-lab by its path, and `to` is the package's specifier for it. Default: false. */
+  /**
+   * True means that the user has named a file of storm-lab by its path, and `to` is the package's specifier for it.
+   * Default: false.
+   */
   readonly isOwn?: boolean;
 }
 
@@ -24,8 +27,8 @@ export function mapImportPaths(recorded: RecordedImport, map: (path: string) => 
 }
 
 /**
- * Asks Node where a specifier leads from a given file. `import.meta.resolve` has no parameter for the file, so the question is part of the
- * specifier.
+ * Asks Node where a specifier leads from a given file. `import.meta.resolve` has no parameter for the file,
+ * so the question is part of the specifier.
  */
 const resolvePrefix = "storm-lab-resolve:";
 
@@ -76,7 +79,9 @@ export class ImportRecord {
     return this.#imports.values();
   }
 
-  /** Returns the file that `specifier` means in `from`, and adds it to the record. Returns undefined if there is none. */
+  /**
+   * Returns the file that `specifier` means in `from`, and adds it to the record. Returns undefined if there is none.
+   */
   resolve(specifier: string, from: string, require: boolean): string | undefined {
     const key = toKey(from, specifier, require);
     if (this.#imports.has(key)) return this.#findFile(key);

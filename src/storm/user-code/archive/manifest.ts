@@ -1,4 +1,7 @@
-/** The archive's file `resources/storm-lab.json` says what the archive contains, and how a worker makes the submitted topology from it. */
+/**
+ * The archive's file `resources/storm-lab.json` says what the archive contains, and how a worker makes the
+ * submitted topology from it.
+ */
 import { createHash } from "node:crypto";
 import packageFile from "../../../../package.json" with { type: "json" };
 import { getErrorMessage } from "../../../platform/base/index.ts";
@@ -36,7 +39,10 @@ export interface Manifest {
 
 export const resourcesFolder = "resources";
 export const manifestFile = "storm-lab.json";
-/** The folder in `resources` for the module and its imports. It keeps them apart from other files, which may have another package.json. */
+/**
+ * The folder in `resources` for the module and its imports.
+ * It keeps them apart from other files, which may have another package.json.
+ */
 export const codeFolder = "storm-lab";
 export const packedBy: Manifest["packedBy"] = { stormLab: packageFile.version, node: process.versions.node };
 

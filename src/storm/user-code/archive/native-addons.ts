@@ -1,4 +1,7 @@
-/** Says for which systems the npm packages of an archive have native addons, and which nodes they leave out. This code is pure. */
+/**
+ * Says for which systems the npm packages of an archive have native addons, and which nodes they leave out.
+ * This code is pure.
+ */
 import type { NpmPackage } from "./npm-packages.ts";
 
 export interface NativeAddon extends Pick<NpmPackage, "name" | "optionalDependencies"> {
@@ -13,15 +16,17 @@ export interface ForeignAddon extends Pick<NativeAddon, "name" | "systems"> {
   readonly install: readonly string[];
 }
 
-/** Sources: `e_machine` in elf(5), `cputype` in Apple's mach/machine.h, and the machine types of Microsoft's PE format. */
+/**
+ * Sources: `e_machine` in elf(5), `cputype` in Apple's mach/machine.h, and the machine types of Microsoft's PE format.
+ */
 const elfProcessors: Readonly<Record<number, string>> = { 3: "ia32", 40: "arm", 62: "x64", 183: "arm64" };
 const machOProcessors: Readonly<Record<number, string>> = { 16777223: "x64", 16777228: "arm64" };
 const peProcessors: Readonly<Record<number, string>> = { 332: "ia32", 34404: "x64", 43620: "arm64" };
 const headerBytes = 64;
 
 /**
- * `files`: the contents by absolute path. Many packages have one optional dependency for each system, which is named after it. That addon
- * counts for the package that depends on it.
+ * `files`: the contents by absolute path. Many packages have one optional dependency for each system,
+ * which is named after it. That addon counts for the package that depends on it.
  */
 export function listNativeAddons(
   packages: readonly NpmPackage[],

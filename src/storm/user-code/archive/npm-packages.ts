@@ -1,6 +1,7 @@
 /**
- * Finds the npm packages that a topology uses, with all their files. A package reads dictionaries, WebAssembly, libraries and further
- * modules by paths that it puts together while it runs, so no scan of its sources can tell which files it needs.
+ * Finds the npm packages that a topology uses, with all their files.
+ * A package reads dictionaries, WebAssembly, libraries and further modules by paths that it puts together while it
+ * runs, so no scan of its sources can tell which files it needs.
  */
 import { basename, dirname, join } from "../../../platform/base/paths.ts";
 import { type FileSystem, readTextIfExists } from "../../../runtime/index.ts";
@@ -25,13 +26,16 @@ interface PackageFile {
 
 type Dependencies = Partial<Record<"dependencies" | "optionalDependencies", Readonly<Record<string, string>>>>;
 
-/** Types, source maps, documents, and the sources of addons are not read when a package runs. Hidden files may hold secrets. */
+/**
+ * Types, source maps, documents, and the sources of addons are not read when a package runs.
+ * Hidden files may hold secrets.
+ */
 const unneeded =
   /^\.|^node_modules$|\.d\.[cm]?ts$|\.([cm]?[jt]s|css)\.map$|^(readme|changelog|history)\b.*\.md$|\.(c|cc|cpp|h|hpp|o)$/i;
 
 /**
- * Returns the packages that hold `files`, and the installed packages that they depend on, sorted by folder. A package that holds `entry` is
- * the user's project, and is left out. So is storm-lab, which every worker has.
+ * Returns the packages that hold `files`, and the installed packages that they depend on, sorted by folder.
+ * A package that holds `entry` is the user's project, and is left out. So is storm-lab, which every worker has.
  */
 export async function findPackages(fs: FileSystem, entry: string, files: readonly string[]): Promise<NpmPackage[]> {
   const folders = new Set(files.flatMap((path) => findPackageFolder(path) ?? []));
@@ -64,7 +68,9 @@ async function readDependencies(fs: FileSystem, folder: string): Promise<Depende
   }
 }
 
-/** Looks where Node does. Returns null if the package is not installed, or is a link to a folder outside `node_modules`. */
+/**
+ * Looks where Node does. Returns null if the package is not installed, or is a link to a folder outside `node_modules`.
+ */
 async function findInstalled(fs: FileSystem, name: string, from: string): Promise<string | null> {
   for (let folder = from; folder !== dirname(folder); folder = dirname(folder)) {
     if (basename(folder) === "node_modules") continue;
@@ -74,7 +80,10 @@ async function findInstalled(fs: FileSystem, name: string, from: string): Promis
   return null;
 }
 
-/** It stops at more files than an archive may hold. It follows no link to a folder, and none that leads out of the package. */
+/**
+ * It stops at more files than an archive may hold.
+ * It follows no link to a folder, and none that leads out of the package.
+ */
 async function listPackageFiles(fs: FileSystem, root: string): Promise<PackageFile[]> {
   const files: PackageFile[] = [];
   const folders = [root];

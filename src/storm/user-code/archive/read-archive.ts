@@ -1,4 +1,7 @@
-/** Reads a topology's archive, so that the topology can be submitted again to another cluster, whose workers need other commands. */
+/**
+ * Reads a topology's archive, so that the topology can be submitted again to another cluster,
+ * whose workers need other commands.
+ */
 import { codeBytesMax, codeFilesMax } from "./code-limits.ts";
 import { codeFolder, manifestFile, readManifest, resourcesFolder } from "./manifest.ts";
 import { listUserSources, type PackedCode } from "./pack.ts";

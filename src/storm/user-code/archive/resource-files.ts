@@ -1,4 +1,7 @@
-/** Collects the folder `resources` beside a topology's file. It holds what the topology's processes need, as in Storm's jar. */
+/**
+ * Collects the folder `resources` beside a topology's file.
+ * It holds what the topology's processes need, as in Storm's jar.
+ */
 import { dirname, join } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { findScriptFolder, supplyModules } from "../../multilang/index.ts";

@@ -1,7 +1,7 @@
 /**
- * Finds files that a source names but has not loaded yet: `import("./late.ts")`, `require("./late.cjs")`, and data by `new
- * URL("./words.txt", import.meta.url)` or `join(import.meta.dirname, "words.txt")`. It sees only quoted texts, not names that are put
- * together while the code runs.
+ * Finds files that a source names but has not loaded yet: `import("./late.ts")`, `require("./late.cjs")`,
+ * and data by `new URL("./words.txt", import.meta.url)` or `join(import.meta.dirname, "words.txt")`.
+ * It sees only quoted texts, not names that are put together while the code runs.
  */
 
 export interface Reference {

@@ -14,8 +14,9 @@ const bounds = { bytesMax: codeBytesMax + 8 * 1024 * 1024, filesMax: codeFilesMa
 const parallelWrites = 16;
 
 /**
- * Writes `<directory>/resources/…` into a folder that should be new. Archives of other programs are unpacked, too; storm-lab's own must be
- * unchanged. Everything is on stable storage when it resolves. Throws SL-CODE-ARCHIVE and SL-DATA-FORMAT.
+ * Writes `<directory>/resources/…` into a folder that should be new.
+ * Archives of other programs are unpacked, too; storm-lab's own must be unchanged.
+ * Everything is on stable storage when it resolves. Throws SL-CODE-ARCHIVE and SL-DATA-FORMAT.
  */
 export async function unpackCode(fs: FileSystem, archive: Uint8Array, directory: string): Promise<void> {
   const { unzip } = await import("./zip.ts");

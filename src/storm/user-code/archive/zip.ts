@@ -12,8 +12,8 @@ export interface UnzipBounds {
 }
 
 /**
- * Returns the files that `shouldExtract` accepts, by path. The unpacked size is counted while it grows, whatever the archive claims. Bytes
- * that are no archive at all have no files. Throws SL-CODE-ARCHIVE.
+ * Returns the files that `shouldExtract` accepts, by path. The unpacked size is counted while it grows,
+ * whatever the archive claims. Bytes that are no archive at all have no files. Throws SL-CODE-ARCHIVE.
  */
 export function unzip(
   archive: Uint8Array,

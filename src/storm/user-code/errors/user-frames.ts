@@ -8,9 +8,9 @@ export function listUserFrames(thrown: unknown): string[] {
 }
 
 /**
- * Says whose code has caused an error. The uppermost line of the stack that is storm-lab's or the user's decides, since both call packages.
- * An error that storm-lab makes for a user is the user's whenever one of the user's lines is in the stack. Returns null if the stack does
- * not tell.
+ * Says whose code has caused an error. The uppermost line of the stack that is storm-lab's or the user's decides,
+ * since both call packages. An error that storm-lab makes for a user is the user's whenever one of the user's lines is
+ * in the stack. Returns null if the stack does not tell.
  */
 export function findErrorOrigin(thrown: unknown): "user-code" | "storm-lab" | null {
   const frames = listFrames(thrown).filter(

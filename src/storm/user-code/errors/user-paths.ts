@@ -3,7 +3,9 @@
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { toSlashes } from "../../../platform/base/paths.ts";
 
-/** `entry`: a file below `resources`; both are paths on this machine. `root`: the user's folder that became `resources`. */
+/**
+ * `entry`: a file below `resources`; both are paths on this machine. `root`: the user's folder that became `resources`.
+ */
 export function createUserPathMapper(entry: string, resources: string, root: string): (text: string) => string {
   // Node resolves links before it names a file.
   const realPath = toSlashes(fileURLToPath(import.meta.resolve(pathToFileURL(entry).href)));

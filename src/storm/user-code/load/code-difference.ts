@@ -1,6 +1,6 @@
 /**
- * Checks that the code still makes the submitted topology. Nimbus may change conf and parallelism, but not components, streams and
- * groupings: workers that disagree on them would send tuples to the wrong tasks.
+ * Checks that the code still makes the submitted topology. Nimbus may change conf and parallelism, but not components,
+ * streams and groupings: workers that disagree on them would send tuples to the wrong tasks.
  */
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type ComponentSpec, isSystemId, type TopologyDescription } from "../../topology/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Some imports on the user's machine led to other places than Node would look, such as linked packages. This leads them to the same files
- * here.
+ * Some imports on the user's machine led to other places than Node would look, such as linked packages.
+ * This leads them to the same files here.
  */
 import { registerHooks } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";

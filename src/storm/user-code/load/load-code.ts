@@ -27,8 +27,8 @@ export interface LoadedCode {
 }
 
 /**
- * `directory`: the folder that `unpackCode` has filled. `topology`: nimbus's version, whose conf and parallelism count. Throws
- * SL-CODE-ARCHIVE, SL-DATA-FORMAT, SL-CODE-DIFFERS, SL-TOPOLOGY-FOREIGN, and errors of loading the module.
+ * `directory`: the folder that `unpackCode` has filled. `topology`: nimbus's version, whose conf and parallelism count.
+ * Throws SL-CODE-ARCHIVE, SL-DATA-FORMAT, SL-CODE-DIFFERS, SL-TOPOLOGY-FOREIGN, and errors of loading the module.
  */
 export async function loadCode(runtime: Runtime, directory: string, topology: ThriftTopology): Promise<LoadedCode> {
   const given = topologyFromThrift(topology);
@@ -72,7 +72,9 @@ export async function findManifest(runtime: Runtime, resources: string): Promise
   return readManifest(new TextDecoder().decode(await runtime.fs.readFile(file)));
 }
 
-/** Makes a topology whose components are all processes, which needs no module. Throws SL-CODE-ARCHIVE when one is not. */
+/**
+ * Makes a topology whose components are all processes, which needs no module. Throws SL-CODE-ARCHIVE when one is not.
+ */
 function createShellTopology(description: TopologyDescription): StormTopology {
   const commands = new Map(description.components.map(({ id, kind, shell }) => [id, { kind, shell }]));
   for (const [id, { shell }] of commands)

@@ -22,8 +22,9 @@ export interface LoadedComponent extends Pick<LoadedCode, "topology" | "codeDire
 }
 
 /**
- * `file`: a topology's module, or the module in an archive that Storm's worker has unpacked into the working folder; then `args` are those
- * of the submission. Throws SL-COMPONENT-UNKNOWN, the errors of `loadTopology` and `loadCode`, and those of the component.
+ * `file`: a topology's module, or the module in an archive that Storm's worker has unpacked into the working folder;
+ * then `args` are those of the submission. Throws SL-COMPONENT-UNKNOWN, the errors of `loadTopology` and `loadCode`,
+ * and those of the component.
  */
 export async function loadComponent(
   runtime: Runtime,

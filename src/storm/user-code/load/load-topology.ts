@@ -20,8 +20,9 @@ import { defineTopology, openModule } from "./user-module.ts";
 export type LoadedTopology = Awaited<ReturnType<typeof loadTopology>>;
 
 /**
- * `args`: the arguments for the module's function, or for a program's `process.argv`. Throws SL-FILE-MISSING, SL-FILE-DIRECTORY,
- * SL-FILE-UNREADABLE, SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT, SL-PROGRAM-SILENT, and the errors of `createTopology`.
+ * `args`: the arguments for the module's function, or for a program's `process.argv`.
+ * Throws SL-FILE-MISSING, SL-FILE-DIRECTORY, SL-FILE-UNREADABLE, SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD,
+ * SL-TOPOLOGY-EXPORT, SL-PROGRAM-SILENT, and the errors of `createTopology`.
  */
 export async function loadTopology(runtime: Runtime, file: string, args: readonly string[]) {
   const path = resolve(file);
@@ -46,7 +47,10 @@ export async function loadCheckedTopology(runtime: Runtime, path: string, args: 
   };
 }
 
-/** When a program submits several topologies, returns the one with that name, or the first. `files`: the modules that it has imported. */
+/**
+ * When a program submits several topologies, returns the one with that name, or the first.
+ * `files`: the modules that it has imported.
+ */
 export async function createTopology(
   runtime: Runtime,
   given: SubmissionArguments,
@@ -82,7 +86,10 @@ function rebuildOnDemand(given: SubmissionArguments, build: TopologyFunction, fi
   return withRebuildPerTask(first, () => (defineTopology(given, build) as TopologyDefinition).topology);
 }
 
-/** The user's function may be asynchronous, but making a component is not. So one topology for each task is built in advance. */
+/**
+ * The user's function may be asynchronous, but making a component is not.
+ * So one topology for each task is built in advance.
+ */
 async function prebuild(
   given: SubmissionArguments,
   build: TopologyFunction,

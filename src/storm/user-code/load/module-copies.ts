@@ -1,6 +1,7 @@
 /**
- * Loads a topology's own modules once more in this process, with new variables, as another worker would have them. Installed packages are
- * not copied. Node keeps one module for each URL, so a copy's URLs have its number as their query.
+ * Loads a topology's own modules once more in this process, with new variables, as another worker would have them.
+ * Installed packages are not copied.
+ * Node keeps one module for each URL, so a copy's URLs have its number as their query.
  */
 import { createRequire, type ResolveFnOutput, registerHooks, stripTypeScriptTypes } from "node:module";
 import { resolve } from "../../../platform/base/paths.ts";
@@ -16,7 +17,10 @@ let isLoading = false;
 const sources = new Map<string, string>();
 const resolutions = new Map<string, ResolveFnOutput>();
 
-/** Works like `loadTopology`, which must have succeeded for this file. Only one call may be under way. Node never frees a copy. */
+/**
+ * Works like `loadTopology`, which must have succeeded for this file. Only one call may be under way.
+ * Node never frees a copy.
+ */
 export async function loadTopologyCopy(
   runtime: Runtime,
   file: string,

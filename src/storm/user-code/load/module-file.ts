@@ -100,8 +100,8 @@ function otherLanguageError(path: string, language: string): StormLabError {
 }
 
 /**
- * `imported` has the files that the module has imported when it fails. Throws SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD, and storm-lab's errors
- * that the module's code has caused.
+ * `imported` has the files that the module has imported when it fails.
+ * Throws SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD, and storm-lab's errors that the module's code has caused.
  */
 export async function importModule(runtime: Runtime, path: string, imported: Iterable<string>): Promise<ModuleExports> {
   reportSource(path);
@@ -200,7 +200,10 @@ async function readStripped({ fs }: Runtime, location: string): Promise<string |
   return bytes === null ? null : stripTypes(new TextDecoder().decode(bytes));
 }
 
-/** Node does not tell where a module of JavaScript is wrong, but where one of TypeScript is. Returns null if no file is wrong as such. */
+/**
+ * Node does not tell where a module of JavaScript is wrong, but where one of TypeScript is.
+ * Returns null if no file is wrong as such.
+ */
 async function locateSyntaxError({ fs }: Runtime, files: Iterable<string>): Promise<string | null> {
   for (const file of files) {
     if (!/\.[cm]?js$/.test(file) || file.includes("/node_modules/")) continue;

@@ -1,6 +1,6 @@
 /**
- * Lets `import … from "storm-lab"` in a user's file mean the running program, wherever the file lies. It also allows TypeScript below
- * node_modules, which Node alone refuses: a topology may be installed as part of a package.
+ * Lets `import … from "storm-lab"` in a user's file mean the running program, wherever the file lies. It also allows
+ * TypeScript below node_modules, which Node alone refuses: a topology may be installed as part of a package.
  */
 import { registerHooks, stripTypeScriptTypes } from "node:module";
 import { pathToFileURL } from "node:url";
@@ -55,7 +55,10 @@ export function getEntryPointUrl(specifier: string): string {
   return must(entryPoints.get(specifier), `the entry point ${specifier}`)().href;
 }
 
-/** Returns the specifier that stands for a built file of any copy of storm-lab, such as `storm-lab` for its dist/index.js. */
+/**
+ * Returns the specifier that stands for a built file of any copy of storm-lab, such as `storm-lab`
+ * for its dist/index.js.
+ */
 export function findOwnSpecifier(path: string): string | undefined {
   const [, folder = "", name] = /^(.*)\/dist\/(\w+)\.js$/.exec(path) ?? [];
   const specifier = name === "index" ? "storm-lab" : `storm-lab/${name}`;
@@ -67,8 +70,9 @@ export function isOwnPackage(specifier: string): boolean {
 }
 
 /**
- * Node 24 warns about an ES module whose package.json has no `type`, and then loads it all the same. On a worker, the file that it tells
- * the user to change is only a copy. Node also warns about `stripTypeScriptTypes`, which the user has not called.
+ * Node 24 warns about an ES module whose package.json has no `type`, and then loads it all the same.
+ * On a worker, the file that it tells the user to change is only a copy.
+ * Node also warns about `stripTypeScriptTypes`, which the user has not called.
  */
 function hideLoaderWarnings(): void {
   const { emitWarning } = process;

@@ -9,8 +9,8 @@ const scriptName = /^(?!\.).*(?<!\.(test|spec|d))\.[cm]?[jt]s$/;
 const buildsTopology = /\bnew (TopologyBuilder|TridentTopology|LinearDRPCTopologyBuilder)\b/;
 
 /**
- * Looks into the folder and its `src`, and for a Flux file into its `resources`. Returns the files with the usual name, or else the
- * scripts that build a topology, without tests.
+ * Looks into the folder and its `src`, and for a Flux file into its `resources`.
+ * Returns the files with the usual name, or else the scripts that build a topology, without tests.
  */
 export async function findTopologyFiles(fs: FileSystem, folder: string): Promise<string[]> {
   const files: { name: string; path: string }[] = [];

@@ -1,6 +1,7 @@
 /**
- * Node's type stripper is a large WebAssembly program, and starting it takes a quarter of a worker's start. `submit` has started it anyway.
- * So the archive also has the user's TypeScript without its types, and a worker needs the stripper only for other files.
+ * Node's type stripper is a large WebAssembly program, and starting it takes a quarter of a worker's start.
+ * `submit` has started it anyway. So the archive also has the user's TypeScript without its types,
+ * and a worker needs the stripper only for other files.
  */
 import { registerHooks, stripTypeScriptTypes } from "node:module";
 import { computeChecksum, type Manifest } from "../archive/manifest.ts";
@@ -40,7 +41,8 @@ function registerLoadHook(): void {
   registerHooks({
     load: (url, context, next) => {
       if (!/\.m?ts$/.test(url) || url.includes("/node_modules/")) return next(url, context);
-      // Without a format, Node may strip the types to find out which one it is. `next` writes the given one into `context`.
+      // Without a format, Node may strip the types to find out which one it is.
+      // `next` writes the given one into `context`.
       const original = { ...context, format: context.format };
       const source = known?.[toKey(decodeSource(next(url, { ...context, format: "module" }).source))];
       return source === undefined ? next(url, original) : { format: "module", source, shortCircuit: true };

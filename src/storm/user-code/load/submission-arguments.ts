@@ -1,6 +1,6 @@
 /**
- * Gives user code the arguments and the working folder of the submission while it makes a topology, even on a worker. With the
- * worker's own, a relative path in the arguments would name another file.
+ * Gives user code the arguments and the working folder of the submission while it makes a topology, even on a worker.
+ * With the worker's own, a relative path in the arguments would name another file.
  */
 
 export interface SubmissionArguments {

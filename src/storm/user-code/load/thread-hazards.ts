@@ -1,12 +1,14 @@
 /**
- * Finds what a module does differently in a further thread. Each thread has its own copy of a variable outside the classes, where Storm has
- * one static field for each worker. Some calls work only in the first thread. This reads lines, not syntax: it finds the usual forms, and
- * cannot find all.
+ * Finds what a module does differently in a further thread. Each thread has its own copy of a variable outside the
+ * classes, where Storm has one static field for each worker. Some calls work only in the first thread.
+ * This reads lines, not syntax: it finds the usual forms, and cannot find all.
  */
 import { basename } from "../../../platform/base/paths.ts";
 import { type Runtime, readTextIfExists } from "../../../runtime/index.ts";
 
-/** A constant counts when it begins as an empty collection, or as an object with a zero or an empty collection in it. */
+/**
+ * A constant counts when it begins as an empty collection, or as an object with a zero or an empty collection in it.
+ */
 const empty = String.raw`(?:new (?:Weak)?(?:Map|Set)\b[^(\n]*\(\)|\[\]|\{\})`;
 const filled = String.raw`(\w+)(?::[^=\n]+)? = (?:${empty}|\{.*: (?:0\b(?!\.)|${empty}))`;
 const variable = new RegExp(
@@ -14,7 +16,10 @@ const variable = new RegExp(
   "m",
 );
 
-/** Node refuses these in a further thread, or gives them another meaning there. Source: class Worker in Node 24's documentation. */
+/**
+ * Node refuses these in a further thread, or gives them another meaning there.
+ * Source: class Worker in Node 24's documentation.
+ */
 const mainThreadCall = new RegExp(
   String.raw`^(?![ \t]*(?://|/?\*)).*?\b(${[
     String.raw`process\.(?:chdir|abort|execve|set(?:e?[ug]id|groups)|initgroups)\b`,
@@ -30,7 +35,10 @@ export function findModuleVariable(runtime: Runtime, files: readonly string[]): 
   return findInUserFiles(runtime, files, variable);
 }
 
-/** Returns the first one in the user's own files, such as `process.chdir (topology.ts:3)`. Returns null if none was found. */
+/**
+ * Returns the first one in the user's own files, such as `process.chdir (topology.ts:3)`.
+ * Returns null if none was found.
+ */
 export function findMainThreadCall(runtime: Runtime, files: readonly string[]): Promise<string | null> {
   return findInUserFiles(runtime, files, mainThreadCall);
 }

@@ -1,6 +1,6 @@
 /**
- * Imports a topology's module. It either exports a function that makes the topology, or it is a program that submits it, like Storm's own
- * drivers. A YAML file counts as a function.
+ * Imports a topology's module. It either exports a function that makes the topology, or it is a program that submits
+ * it, like Storm's own drivers. A YAML file counts as a function.
  */
 
 import { defineError, exitCodes, isStormLabError, quoteTypedArg, suggest } from "../../../platform/base/index.ts";
@@ -34,8 +34,8 @@ export interface UserModule {
 const submissionMs = 30_000;
 
 /**
- * Throws SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT, SL-PROGRAM-SILENT, SL-PROGRAM-RAN-ITSELF, and errors that the code has
- * caused.
+ * Throws SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT, SL-PROGRAM-SILENT, SL-PROGRAM-RAN-ITSELF,
+ * and errors that the code has caused.
  */
 export async function openModule({ runtime, given, receive, enough }: OpenOptions): Promise<UserModule> {
   resolvePackageToThisProgram();
@@ -77,7 +77,10 @@ export async function openModule({ runtime, given, receive, enough }: OpenOption
   }
 }
 
-/** Calls the user's function, which may be asynchronous. Throws SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT and the builder's errors. */
+/**
+ * Calls the user's function, which may be asynchronous.
+ * Throws SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT and the builder's errors.
+ */
 export function defineTopology(
   given: SubmissionArguments,
   build: TopologyFunction,

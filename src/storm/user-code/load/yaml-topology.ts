@@ -1,5 +1,6 @@
 /**
- * Opens a topology in YAML. `src/storm/flux` reads it, and the user's modules that it names are imported like those of any topology.
+ * Opens a topology in YAML. `src/storm/flux` reads it, and the user's modules that it names are imported like
+ * those of any topology.
  */
 import type { Runtime } from "../../../runtime/index.ts";
 import type { TopologyFunction } from "../../topology/index.ts";
@@ -13,8 +14,8 @@ export function isYaml(path: string): boolean {
 }
 
 /**
- * Throws the errors of `readFlux`, of the modules and of making the topology. The file travels with its variables and includes filled in,
- * since these belong to this machine.
+ * Throws the errors of `readFlux`, of the modules and of making the topology.
+ * The file travels with its variables and includes filled in, since these belong to this machine.
  */
 export async function openYaml(
   runtime: Runtime,

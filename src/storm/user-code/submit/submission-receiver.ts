@@ -1,6 +1,7 @@
 /**
- * Receives the topology that a program submits. When storm-lab has loaded the program, to submit it or to run it locally or on a worker,
- * storm-lab takes the topology. When the program was started by itself, nobody does, and it submits the topology itself.
+ * Receives the topology that a program submits. When storm-lab has loaded the program,
+ * to submit it or to run it locally or on a worker, storm-lab takes the topology.
+ * When the program was started by itself, nobody does, and it submits the topology itself.
  */
 import type { ConfLike, StormTopology } from "../../topology/index.ts";
 

@@ -1,6 +1,6 @@
 /**
- * A program that was started by itself, with `node driver.ts`, submits through `storm-lab submit`. That command runs the program once more,
- * packs the code that it loads, and stops it at the same submission.
+ * A program that was started by itself, with `node driver.ts`, submits through `storm-lab submit`.
+ * That command runs the program once more, packs the code that it loads, and stops it at the same submission.
  */
 import { defineError, exitCodes, quoteTypedArg, suggest } from "../../../platform/base/index.ts";
 import { createRealRuntime, getSelfCommand } from "../../../runtime/index.ts";

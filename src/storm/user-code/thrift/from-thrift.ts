@@ -1,4 +1,7 @@
-/** Reads a topology's description from Storm's Thrift. That is what nimbus and workers know about a topology without its code. */
+/**
+ * Reads a topology's description from Storm's Thrift.
+ * That is what nimbus and workers know about a topology without its code.
+ */
 
 import type {
   Bolt,
@@ -23,8 +26,8 @@ import { confFromJson } from "./json-conf.ts";
 import { isOurComponent } from "./to-thrift.ts";
 
 /**
- * Every bolt comes back as a rich bolt, since only the code knows which are basic. Throws SL-TOPOLOGY-FOREIGN for a component or grouping
- * that is a Java object.
+ * Every bolt comes back as a rich bolt, since only the code knows which are basic.
+ * Throws SL-TOPOLOGY-FOREIGN for a component or grouping that is a Java object.
  */
 export function topologyFromThrift(topology: StormTopology): TopologyDescription {
   const all = new Map<string, ComponentCommon>();

@@ -1,5 +1,6 @@
 /**
- * Writes a conf as JSON, as Storm carries it. A value that JSON would lose or change is refused, since a worker would get another value.
+ * Writes a conf as JSON, as Storm carries it. A value that JSON would lose or change is refused,
+ * since a worker would get another value.
  */
 
 import {

@@ -14,15 +14,15 @@ import { groupingToThrift } from "./grouping.ts";
 import { confToJson } from "./json-conf.ts";
 
 /**
- * Each component is a ShellComponent. A process has its own command. A component of user code has the command `storm-lab`, with
- * arguments by which the archive's module makes it.
+ * Each component is a ShellComponent. A process has its own command.
+ * A component of user code has the command `storm-lab`, with arguments by which the archive's module makes it.
  */
 const shellCommand = "storm-lab";
 const scriptPrefix = "component ";
 
 /**
- * For nodes without storm-lab, the program travels as a blob. It lies beside `resources`, where the process starts. `program` is the blob's
- * `localname`, `starter` a file in it.
+ * For nodes without storm-lab, the program travels as a blob. It lies beside `resources`, where the process starts.
+ * `program` is the blob's `localname`, `starter` a file in it.
  */
 export const bundledProgram = { program: "storm-lab", starter: "start", command: "../storm-lab/start" } as const;
 

@@ -1,7 +1,7 @@
 /**
- * A worker of a cluster: one process that its supervisor has started for one slot. It sends heartbeats, loads user code, connects
- * to the other workers, and runs its executors until it is stopped, loses its assignment, or a component throws. The order and the log
- * lines are those of Storm's Worker.
+ * A worker of a cluster: one process that its supervisor has started for one slot.
+ * It sends heartbeats, loads user code, connects to the other workers, and runs its executors until it is stopped,
+ * loses its assignment, or a component throws. The order and the log lines are those of Storm's Worker.
  */
 import { defineError, getErrorMessage, isStormLabError, type StormLabError } from "../../../platform/base/index.ts";
 import type { Assignment, DebugOptions, LogConfig } from "../../../platform/wire/thrift/index.ts";
@@ -44,8 +44,8 @@ const hangBytesMax = 64 * 1024;
 
 export class ClusterWorker {
   /**
-   * Resolves when the worker has ended in good order: it was stopped, or has lost its slot. Rejects when it cannot go on: a component
-   * threw, the code cannot be loaded, or a port is taken.
+   * Resolves when the worker has ended in good order: it was stopped, or has lost its slot.
+   * Rejects when it cannot go on: a component threw, the code cannot be loaded, or a port is taken.
    */
   readonly ended: Promise<void>;
   /** The function for `startLoopWatchdog`. */
@@ -134,7 +134,10 @@ export class ClusterWorker {
     await this.ended.catch(() => undefined);
   }
 
-  /** Ends the worker for an uncaught error. Call it directly from Node's handler, where it is still known whose code has thrown. */
+  /**
+   * Ends the worker for an uncaught error.
+   * Call it directly from Node's handler, where it is still known whose code has thrown.
+   */
   handleUncaught(thrown: unknown): void {
     const scope = getUserCodeScope();
     if (scope === null || scope === "module") void this.#onFatalError(thrown);
@@ -267,8 +270,8 @@ export class ClusterWorker {
   }
 
   /**
-   * Storm's worker ends itself at once here. With a running supervisor, storm-lab's worker waits to be ended, since the supervisor would
-   * otherwise restart it in vain.
+   * Storm's worker ends itself at once here. With a running supervisor, storm-lab's worker waits to be ended,
+   * since the supervisor would otherwise restart it in vain.
    */
   #leave(assigned: readonly ExecutorRange[]): void {
     if (this.#leaving !== null) return;

@@ -1,4 +1,6 @@
-/** Reports the errors of a user's components: to the worker's log, with the user's lines, and to ZooKeeper for the UI. */
+/**
+ * Reports the errors of a user's components: to the worker's log, with the user's lines, and to ZooKeeper for the UI.
+ */
 import { getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
 import type { ErrorInfo } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
@@ -30,8 +32,8 @@ const reportMsMax = 2000;
 const causesMax = 5;
 
 /**
- * Returns a function that reports. It never rejects, and resolves when the error is in ZooKeeper, after two seconds, or at once when the
- * error is not meant for ZooKeeper.
+ * Returns a function that reports. It never rejects, and resolves when the error is in ZooKeeper, after two seconds,
+ * or at once when the error is not meant for ZooKeeper.
  */
 export function createErrorReporter(options: ErrorReporterOptions): (failure: ComponentFailure) => Promise<void> {
   const { runtime, state, topologyId, host, port, getExecutorName, mapUserPaths } = options;

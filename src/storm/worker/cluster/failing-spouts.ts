@@ -1,4 +1,7 @@
-/** Measures for how long a spout's tuples have only failed. Storm's shortest window, ten minutes, would show that too late. */
+/**
+ * Measures for how long a spout's tuples have only failed.
+ * Storm's shortest window, ten minutes, would show that too late.
+ */
 import type { ExecutorInfo, ExecutorStats } from "../../../platform/wire/thrift/index.ts";
 
 type Entry = readonly [ExecutorInfo, ExecutorStats];

@@ -1,6 +1,6 @@
 /**
- * Sends the worker's heartbeats every `worker.heartbeat.frequency.secs`. Each goes into a file for the supervisor and into a call to it, or
- * to nimbus while the supervisor does not answer. Source: Worker.doHeartBeat of Storm 2.8.
+ * Sends the worker's heartbeats every `worker.heartbeat.frequency.secs`. Each goes into a file for the supervisor and
+ * into a call to it, or to nimbus while the supervisor does not answer. Source: Worker.doHeartBeat of Storm 2.8.
  */
 
 import { connectThrift, type ThriftClient } from "../../../network/rpc/index.ts";
@@ -55,8 +55,8 @@ export class Heartbeats {
   }
 
   /**
-   * Asks the supervisor for the topology's assignment, when ZooKeeper does not answer. Returns null if the supervisor does not know it, or
-   * does not answer.
+   * Asks the supervisor for the topology's assignment, when ZooKeeper does not answer.
+   * Returns null if the supervisor does not know it, or does not answer.
    */
   async fetchLocalAssignment(): Promise<Assignment | null> {
     const { slot, runtime } = this.#options;

@@ -1,4 +1,7 @@
-/** A file beside a worker's log. Lines are collected and written four times a second, so that no tuple waits for the disk. */
+/**
+ * A file beside a worker's log. Lines are collected and written four times a second, so that no
+ * tuple waits for the disk.
+ */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { RotatingFile, Runtime, Timer } from "../../../runtime/index.ts";
 

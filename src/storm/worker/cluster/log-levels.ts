@@ -1,7 +1,7 @@
 /**
- * Decides which lines a worker's log takes. `set_log_level` sets a level for a logger, possibly for a limited time. A worker has the
- * loggers `ROOT`, `worker` and `STDIO`; the last one gets what user code prints, at INFO. Source: LogConfigManager of Storm 2.8.
- * This code is pure.
+ * Decides which lines a worker's log takes. `set_log_level` sets a level for a logger, possibly for a limited time.
+ * A worker has the loggers `ROOT`, `worker` and `STDIO`; the last one gets what user code prints, at INFO.
+ * Source: LogConfigManager of Storm 2.8. This code is pure.
  */
 
 import type { LogConfig } from "../../../platform/wire/thrift/index.ts";
@@ -24,7 +24,10 @@ interface Setting {
 export class LogLevels {
   #settings = new Map<string, Setting>();
 
-  /** Applies the whole `config`. Null means that there is none. Returns lines for the log: what changes, and which loggers do not exist. */
+  /**
+   * Applies the whole `config`. Null means that there is none. Returns lines for the log:
+   * what changes, and which loggers do not exist.
+   */
   apply(config: LogConfig | null, nowMs: number): string[] {
     const desired = new Map<string, Setting>();
     const messages: string[] = [];

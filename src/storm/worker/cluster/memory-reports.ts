@@ -1,4 +1,6 @@
-/** Tells of a worker's memory on a cluster: in its log, among the topology's errors, and in a file for its supervisor. */
+/**
+ * Tells of a worker's memory on a cluster: in its log, among the topology's errors, and in a file for its supervisor.
+ */
 import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../../runtime/index.ts";
 import { memoryWarningFile } from "../../cluster-state/index.ts";

@@ -1,4 +1,7 @@
-/** Asks nimbus to run a topology on the host that has its data. It is the rebalance that a user could type (docs/decisions/069). */
+/**
+ * Asks nimbus to run a topology on the host that has its data.
+ * It is the rebalance that a user could type (docs/decisions/069).
+ */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { NimbusClient } from "../../client/index.ts";

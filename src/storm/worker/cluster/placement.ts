@@ -1,5 +1,6 @@
 /**
- * Reads from an assignment what one worker needs: its executors, and the other workers with their addresses and tasks. This code is pure.
+ * Reads from an assignment what one worker needs: its executors, and the other workers with their addresses and tasks.
+ * This code is pure.
  */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import type { Assignment } from "../../../platform/wire/thrift/index.ts";
@@ -38,7 +39,9 @@ export function computePlacement(assignment: Assignment, own: Slot) {
   return {
     /** The name by which nimbus knows this worker's host. */
     host: assignment.node_host.get(own.node) ?? own.node,
-    /** This worker's executors, in the order of their tasks. An empty value means that the slot is no longer assigned. */
+    /**
+     * This worker's executors, in the order of their tasks. An empty value means that the slot is no longer assigned.
+     */
     executors: executors.sort(([a], [b]) => a - b),
     /** The tasks of every worker, by the workers' numbers. */
     tasks,
@@ -48,8 +51,8 @@ export function computePlacement(assignment: Assignment, own: Slot) {
 }
 
 /**
- * Returns a worker's number on the wire. All peers compute the same number, even after a reassignment: 31 bits of FNV-1a over `node:port`,
- * which V8 keeps as a small integer.
+ * Returns a worker's number on the wire. All peers compute the same number, even after a reassignment:
+ * 31 bits of FNV-1a over `node:port`, which V8 keeps as a small integer.
  */
 export function toPeerNumber({ node, port }: Slot): number {
   let hash = 0x811c9dc5;

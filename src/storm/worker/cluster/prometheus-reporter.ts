@@ -1,4 +1,7 @@
-/** Serves a worker's `/metrics`, as Storm's PrometheusStormReporter does. The worker does nothing for it until somebody asks. */
+/**
+ * Serves a worker's `/metrics`, as Storm's PrometheusStormReporter does.
+ * The worker does nothing for it until somebody asks.
+ */
 
 import { servePages } from "../../../network/http/index.ts";
 import { createMetricsPage } from "../../../network/metrics/index.ts";

@@ -1,6 +1,7 @@
 /**
- * Registers a worker on its node's disk. The supervisor makes the worker's folder before it starts the process, and removes it when it
- * gives the worker up. So a worker without its folder ends itself, even if it was started just before its supervisor died.
+ * Registers a worker on its node's disk.
+ * The supervisor makes the worker's folder before it starts the process, and removes it when it gives the worker up.
+ * So a worker without its folder ends itself, even if it was started just before its supervisor died.
  */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { FsError, type Runtime } from "../../../runtime/index.ts";
@@ -22,8 +23,8 @@ export function getLocalHostname(conf: StormConf): string | null {
 }
 
 /**
- * Writes the process id into the worker's folder, and into `worker.pid` among the logs. Resolves to a function that tells whether the
- * folder still stands. Rejects with SL-WORKER-UNWANTED.
+ * Writes the process id into the worker's folder, and into `worker.pid` among the logs.
+ * Resolves to a function that tells whether the folder still stands. Rejects with SL-WORKER-UNWANTED.
  */
 export async function register(
   { fs, processes }: Runtime,

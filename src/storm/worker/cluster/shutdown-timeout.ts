@@ -1,4 +1,7 @@
-/** Limits the time in which a worker ends. The time in which it saves large results does not count, here or for its supervisor. */
+/**
+ * Limits the time in which a worker ends. The time in which it saves large results does not count,
+ * here or for its supervisor.
+ */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { savingFile, savingTimeoutMs } from "../../cluster-state/index.ts";

@@ -1,7 +1,8 @@
 /**
- * Computes statistics of the last ten minutes, three hours and day from counters that only grow: the present value minus a snapshot from
- * the beginning of the window. Each window has `num.stat.buckets` buckets, and the last snapshot before each bucket's end is kept. So a
- * window may be longer than its name says, by up to one bucket and one call of `record`. This code is pure.
+ * Computes statistics of the last ten minutes, three hours and day from counters that only grow:
+ * the present value minus a snapshot from the beginning of the window.
+ * Each window has `num.stat.buckets` buckets, and the last snapshot before each bucket's end is kept.
+ * So a window may be longer than its name says, by up to one bucket and one call of `record`. This code is pure.
  */
 import { findMin } from "../../../platform/base/index.ts";
 
@@ -21,7 +22,8 @@ export class SnapshotWindows<S> {
   readonly #windows: ReadonlyMap<number, Window>;
 
   constructor(options: { readonly startMs: number; readonly buckets: number }) {
-    // One more than the window has, so that the oldest lies before the window's beginning even right after a bucket has ended.
+    // One more than the window has, so that the oldest lies before the window's beginning even right
+    // after a bucket has ended.
     this.#endsKept = options.buckets + 1;
     this.#windows = new Map(
       windowsSecs.map((secs) => {
@@ -42,14 +44,17 @@ export class SnapshotWindows<S> {
       const passed = Math.floor((nowMs - window.nextEndMs) / window.bucketMs) + 1;
       if (passed <= 0) continue;
       window.nextEndMs += passed * window.bucketMs;
-      // Buckets may pass without a call, for instance while the process was stopped. They end with the last snapshot before them.
+      // Buckets may pass without a call, for instance while the process was stopped.
+      // They end with the last snapshot before them.
       for (let bucket = 0; bucket < Math.min(passed, this.#endsKept); bucket++) window.ends.push(this.#last);
       window.ends.splice(0, window.ends.length - this.#endsKept);
     }
     this.#last = snapshot;
   }
 
-  /** Returns the snapshot to subtract from the present counters. Returns null if the window reaches back to the start. */
+  /**
+   * Returns the snapshot to subtract from the present counters. Returns null if the window reaches back to the start.
+   */
   getBaseline(windowSecs: number): S | null {
     const ends = this.#windows.get(windowSecs)?.ends ?? [];
     return ends.length < this.#endsKept ? null : (ends[0] as S | null);

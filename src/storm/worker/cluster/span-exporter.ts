@@ -1,4 +1,7 @@
-/** Sends a worker's spans to a collector once a second, by OTLP over HTTP with JSON. A slow or absent collector never holds up tuples. */
+/**
+ * Sends a worker's spans to a collector once a second, by OTLP over HTTP with JSON.
+ * A slow or absent collector never holds up tuples.
+ */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../../runtime/index.ts";
 import { exchangeHttp } from "../../client/index.ts";

@@ -1,6 +1,7 @@
 /**
- * Turns the steps of followed tuples into spans of OpenTelemetry, in the JSON form of OTLP. All ids derive from those of roots and edges,
- * so the spans of several workers fit together. Source of names and attributes: docs/Tracing.md of Storm 3.2. This code is pure.
+ * Turns the steps of followed tuples into spans of OpenTelemetry, in the JSON form of OTLP.
+ * All ids derive from those of roots and edges, so the spans of several workers fit together.
+ * Source of names and attributes: docs/Tracing.md of Storm 3.2. This code is pure.
  */
 import { createHash } from "node:crypto";
 import { getComponent, type TopologyPlan } from "../../executor/index.ts";
@@ -74,7 +75,10 @@ export class Spans {
     this.#end(root, [deriveSpanId(root, 1), root], `${component} ${outcome}`, [startMs, timeMs], more);
   }
 
-  /** The worker that executes a tuple does not know its anchors. So each emit of a bolt is a span, which joins the two executions. */
+  /**
+   * The worker that executes a tuple does not know its anchors.
+   * So each emit of a bolt is a span, which joins the two executions.
+   */
   #onEmitted({ root, id, component, anchors: [first, ...others], timeMs }: Step<"emitted">): void {
     if (first === undefined) return;
     const more =

@@ -1,6 +1,6 @@
 /**
- * Turns what a worker's tasks have counted into metrics with the names and labels of Storm's PrometheusStormReporter. Source:
- * StormMetricsCollector and TaskMetrics of Storm 3.2. This code is pure.
+ * Turns what a worker's tasks have counted into metrics with the names and labels of Storm's PrometheusStormReporter.
+ * Source: StormMetricsCollector and TaskMetrics of Storm 3.2. This code is pure.
  */
 
 import type { Labels, MetricFamily } from "../../../network/metrics/index.ts";
@@ -91,8 +91,8 @@ function computeRecentMeanMs(now: Samples, before: Samples | undefined): number 
 }
 
 /**
- * A counter `pages.ok` becomes `pages_total{scope="ok"}`. A name with other characters than Prometheus allows stays in a label: `词数`
- * becomes `custom_total{name="词数"}`. Names of Storm and of the process are left to these.
+ * A counter `pages.ok` becomes `pages_total{scope="ok"}`. A name with other characters than Prometheus allows stays in
+ * a label: `词数` becomes `custom_total{name="词数"}`. Names of Storm and of the process are left to these.
  */
 function buildUserPoints({ counters, gauges }: Measurements["registered"][number]): Point[] {
   const toPoints = (numbers: Readonly<Record<string, number>>, ending: string) =>

@@ -13,7 +13,9 @@ export interface WatchClusterOptions {
   readonly slot: WorkerSlot;
   /** Ends the watches. */
   readonly signal: AbortSignal;
-  /** Null means that there is no assignment. Each of these callbacks runs at every poll at least, even without a change. */
+  /**
+   * Null means that there is no assignment. Each of these callbacks runs at every poll at least, even without a change.
+   */
   readonly assignment: (assignment: Assignment | null) => void;
   /** Null means that the topology is gone. */
   readonly base: (base: StormBase | null) => void;

@@ -1,6 +1,7 @@
 /**
- * Makes each mean time a mean over tuples, as in Storm. A fast task measures a smaller share of its tuples than a slow one, so the plain
- * mean of all samples would favour slow periods, and curves could not be derived from it. This code is pure.
+ * Makes each mean time a mean over tuples, as in Storm. A fast task measures a smaller share of its tuples than a slow
+ * one, so the plain mean of all samples would favour slow periods, and curves could not be derived from it.
+ * This code is pure.
  */
 import type { Samples, TaskCounters } from "../../executor/index.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Writes the lines of worker.log in Storm's order: time, logger, thread, level, message. What user code prints appears under the
- * logger STDIO, in the thread of the executor that runs.
+ * Writes the lines of worker.log in Storm's order: time, logger, thread, level, message.
+ * What user code prints appears under the logger STDIO, in the thread of the executor that runs.
  */
 import type { LogLine, LogSink } from "../../../runtime/index.ts";
 import { LogLevels } from "./log-levels.ts";
@@ -36,8 +36,8 @@ export class WorkerLog {
 }
 
 /**
- * Returns `2026-01-31 12:00:00.000 worker main [INFO] Worker has finished loading`, followed by the fields. A message of several lines
- * keeps them.
+ * Returns `2026-01-31 12:00:00.000 worker main [INFO] Worker has finished loading`, followed by the fields.
+ * A message of several lines keeps them.
  */
 function formatStormLine({ timeMs, level, message, fields }: LogLine, logger: string, thread: string): string {
   const time = new Date(timeMs).toISOString().replace("T", " ").slice(0, 23);

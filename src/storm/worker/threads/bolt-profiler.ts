@@ -1,6 +1,6 @@
 /**
- * Finds out whether a bolt computes. A task cannot move once it is prepared, since its memory would be lost. So one executor begins and is
- * timed, while the tuples for the bolt's other executors wait.
+ * Finds out whether a bolt computes. A task cannot move once it is prepared, since its memory would be lost.
+ * So one executor begins and is timed, while the tuples for the bolt's other executors wait.
  */
 
 import { isStormLabError } from "../../../platform/base/index.ts";

@@ -1,6 +1,6 @@
 /**
- * A further thread of a worker. It loads the topology's code again, and runs its executors like a small worker whose peers are the other
- * threads. The first thread does everything else for it: other workers, logs, errors and ZooKeeper.
+ * A further thread of a worker. It loads the topology's code again, and runs its executors like a small worker whose
+ * peers are the other threads. The first thread does everything else for it: other workers, logs, errors and ZooKeeper.
  */
 import { must, toErrorData } from "../../../platform/base/index.ts";
 import { Channel, type LogLevel, type Runtime, thrownToData } from "../../../runtime/index.ts";
@@ -60,7 +60,10 @@ export class ExecutorThread {
     this.#parent.notify.onOutput(this.#worker?.threadName ?? null, to, line);
   }
 
-  /** Ends the worker for an error that nobody caught. Call it from Node's own event: only then it is known whose code ran. */
+  /**
+   * Ends the worker for an error that nobody caught. Call it from Node's own event:
+   * only then it is known whose code ran.
+   */
   handleUncaught(thrown: unknown): void {
     const scope = getUserCodeScope();
     this.#worker?.abandon();
@@ -145,7 +148,10 @@ export class ExecutorThread {
     return { variable, call: await findMainThreadCall(runtime, files) };
   }
 
-  /** Node takes a handler of a signal in this thread, and never calls it. The executors can no longer go back to the first thread. */
+  /**
+   * Node takes a handler of a signal in this thread, and never calls it.
+   * The executors can no longer go back to the first thread.
+   */
   #warnOfMainThreadCalls(): void {
     const reported = new Set<string>();
     this.#runtime.threads.watchMainThreadCalls((call, here) => {

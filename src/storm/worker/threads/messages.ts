@@ -53,7 +53,10 @@ export interface ThreadResponse {
 }
 
 export interface FurtherThread {
-  /** `variable`: the first one that a module keeps outside its classes, with its place. `call`: the first that needs the first thread. */
+  /**
+   * `variable`: the first one that a module keeps outside its classes, with its place.
+   * `call`: the first that needs the first thread.
+   */
   load(order: ThreadSpec): Promise<{ readonly variable: string | null; readonly call: string | null }>;
   /** Resolves with false if a component has failed, or if the thread was stopped meanwhile. */
   open(): Promise<boolean>;

@@ -1,4 +1,6 @@
-/** The further threads of a worker, as its first thread sees them: it starts them, hears them, asks them and ends them. */
+/**
+ * The further threads of a worker, as its first thread sees them: it starts them, hears them, asks them and ends them.
+ */
 import { fromErrorData, type StormLabError } from "../../../platform/base/index.ts";
 import {
   createNotifier,
@@ -45,7 +47,10 @@ interface Member extends ThreadChannel<FurtherThread, FirstThread> {
   isStuck: boolean;
 }
 
-/** A thread answers within milliseconds, unless it is in a long call. The parent of a local worker process waits a little longer. */
+/**
+ * A thread answers within milliseconds, unless it is in a long call.
+ * The parent of a local worker process waits a little longer.
+ */
 const responseTimeoutMs = 4000;
 /** A thread that rests is only late because its results are large. */
 const resultsMsMax = 60_000;
@@ -111,7 +116,10 @@ export class ThreadPool {
     return true;
   }
 
-  /** A thread that does not answer keeps its earlier answer. `entriesMax` is null when the published values are not wanted. */
+  /**
+   * A thread that does not answer keeps its earlier answer.
+   * `entriesMax` is null when the published values are not wanted.
+   */
   async gather(entriesMax: number | null): Promise<void> {
     const polled = this.#responsive;
     const silent = new Set(polled);

@@ -1,6 +1,7 @@
 /**
- * Gives executors of a worker to further threads, before they are prepared (docs/decisions/058). `storm-lab.worker.threads` spreads all of
- * them. Without it, only bolts that compute are spread, and a worker whose components are light keeps its one thread.
+ * Gives executors of a worker to further threads, before they are prepared (docs/decisions/058).
+ * `storm-lab.worker.threads` spreads all of them. Without it, only bolts that compute are spread,
+ * and a worker whose components are light keeps its one thread.
  */
 
 import { findMin, getErrorMessage, pluralize, type StormLabError } from "../../../platform/base/index.ts";
@@ -32,7 +33,10 @@ export interface WorkerThreadsOptions extends WorkerOptions {
   readonly peers: Peers;
 }
 
-/** Tuples wait 250 ms for the verdict on their bolt. The time is counted in parts, so one pause of the process does not use it up. */
+/**
+ * Tuples wait 250 ms for the verdict on their bolt.
+ * The time is counted in parts, so one pause of the process does not use it up.
+ */
 const profileSliceMs = 50;
 const profileSlices = 5;
 /** A further thread has this long to load the code that the first one has loaded. */
@@ -71,8 +75,8 @@ export class WorkerThreads {
   }
 
   /**
-   * Call it before the runner opens, which must wait for `released`. `done` resolves when the further threads have opened their components.
-   * Both resolve with false after a failure. Returns null if there is nothing to wait for.
+   * Call it before the runner opens, which must wait for `released`. `done` resolves when the further threads have
+   * opened their components. Both resolve with false after a failure. Returns null if there is nothing to wait for.
    */
   open(): { readonly released: Promise<boolean>; readonly done: Promise<boolean> } | null {
     const { runner, threads } = this.#options;
@@ -240,7 +244,10 @@ export class WorkerThreads {
     this.update({});
   }
 
-  /** The user's own number counts in spite of a variable. A number that storm-lab has chosen must not change what a program does. */
+  /**
+   * The user's own number counts in spite of a variable.
+   * A number that storm-lab has chosen must not change what a program does.
+   */
   #canUseThreads(executors: readonly Executor[], trouble: Text | null, pool: ThreadPool): boolean {
     const { variable } = pool;
     const reportProblem = (error: StormLabError) => this.#options.listener.onProblem(error);

@@ -1,4 +1,7 @@
-/** The folder of the grades. It keeps each judgement as soon as it is known, so that an interrupted run goes on from there. */
+/**
+ * The folder of the grades. It keeps each judgement as soon as it is known, so that an interrupted
+ * run goes on from there.
+ */
 import { createHash } from "node:crypto";
 import { exitCodes, quoteTypedArg, type StormLabError } from "../../../platform/base/index.ts";
 import { join } from "../../../platform/base/paths.ts";

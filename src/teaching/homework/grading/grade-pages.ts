@@ -57,7 +57,10 @@ const statusClasses: Partial<Record<Status, string>> = {
   missing: "open",
 };
 
-/** The heads and statuses are the same in every language, for programs. The byte order mark lets Excel read Chinese names. */
+/**
+ * The heads and statuses are the same in every language, for programs.
+ * The byte order mark lets Excel read Chinese names.
+ */
 export function renderCsv({ homework, language }: PageContext, grades: readonly Grade[]): string {
   const rows = grades.map((grade) => {
     const { earned, total, max } = getPoints(homework, grade);
@@ -161,7 +164,10 @@ function renderStatus(grade: Grade, language: Language): string {
   return `<span class="${statusClasses[status] ?? "bad"}">${messages[status === "output" ? "tooMuchOutput" : status][language]}</span>`;
 }
 
-/** Students have written some of these texts. The policy forbids scripts and requests, in case one of them were not escaped. */
+/**
+ * Students have written some of these texts.
+ * The policy forbids scripts and requests, in case one of them were not escaped.
+ */
 function renderPage(title: string, language: Language, body: readonly string[]): string {
   return `<!doctype html>
 <html lang="${language}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">

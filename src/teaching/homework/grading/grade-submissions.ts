@@ -143,7 +143,10 @@ interface GradeContext {
   readonly task: string;
 }
 
-/** The solution runs just like a submission, and must get all points. So a fault of the lab or of this machine blames no student. */
+/**
+ * The solution runs just like a submission, and must get all points.
+ * So a fault of the lab or of this machine blames no student.
+ */
 async function solveHidden(
   { runtime, homework, inputs, checkOptions }: GradeContext,
   solution: FileTree,
@@ -185,7 +188,10 @@ async function gradeOne(
   return judgement;
 }
 
-/** A submission may have a file that cannot be read, or a name that cannot be written. A full disk is not its fault, and is thrown. */
+/**
+ * A submission may have a file that cannot be read, or a name that cannot be written.
+ * A full disk is not its fault, and is thrown.
+ */
 function toUnreadable(homework: Homework, error: unknown): Judgement {
   const fail = (sentence: Text) => toUnreadableJudgement(homework, sentence);
   if (isStormLabError(error, "SL-LAB-FILES")) return fail(describeErrorAndCause(error));

@@ -16,7 +16,10 @@ export interface Grade {
   readonly judgement: Judgement | null;
 }
 
-/** `partial`: some checks hold, on some inputs. `failed`: none does. `review`: a check cannot tell, so the teacher must decide. */
+/**
+ * `partial`: some checks hold, on some inputs. `failed`: none does.
+ * `review`: a check cannot tell, so the teacher must decide.
+ */
 export type Status =
   | "passed"
   | "partial"
@@ -44,7 +47,10 @@ export function getName({ student, rosterEntry }: Grade): string {
   return rosterEntry?.name || student;
 }
 
-/** Returns those who lack points, under each of their causes. The most frequent comes first. A status stands in where no cause is known. */
+/**
+ * Returns those who lack points, under each of their causes. The most frequent comes first.
+ * A status stands in where no cause is known.
+ */
 export function groupByCause(grades: readonly Grade[]): { readonly cause: string; readonly students: string[] }[] {
   const pairs = grades.flatMap((grade) => {
     const status = getStatus(grade);

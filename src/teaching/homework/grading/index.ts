@@ -1,4 +1,7 @@
-/** Marks the submissions for a lab: runs each in a sandbox on hidden inputs, and writes a table and a page for each student. */
+/**
+ * Marks the submissions for a lab: runs each in a sandbox on hidden inputs, and writes a table and a
+ * page for each student.
+ */
 export { getPoints, getStatus, getSummary, groupByCause, type Status } from "./grade.ts";
 export { type GradeResult, gradeSubmissions } from "./grade-submissions.ts";
 export { describeIsolation } from "./sandbox.ts";

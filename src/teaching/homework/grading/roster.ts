@@ -21,7 +21,9 @@ const siteIdHead = /^(id|identifier)$/i;
 const numberHeads = [/^学号|^(student[ _]?(number|id|no\.?)|id number|sis user id)$/i, /^number$/i, siteIdHead];
 const nameHead = /姓名$|^((full|student|first|last)[ _]?)?name$|^(student|surname)$/i;
 
-/** Without a line of heads, the list has two columns: numbers and names. `path` is for errors. Throws SL-GRADE-ROSTER. */
+/**
+ * Without a line of heads, the list has two columns: numbers and names. `path` is for errors. Throws SL-GRADE-ROSTER.
+ */
 export function parseRoster(path: string, bytes: Uint8Array): RosterEntry[] {
   const text = decodeText(bytes);
   if (text.includes("\0")) throw rosterError(path, { en: "it is not a text file", zh: "它不是文本文件" });
@@ -76,7 +78,10 @@ export const rosterError = defineError({
   }),
 });
 
-/** A mistyped number must not give one student the points of another. So a number and a name must agree if both are known. */
+/**
+ * A mistyped number must not give one student the points of another.
+ * So a number and a name must agree if both are known.
+ */
 function findEntry(roster: readonly RosterEntry[], submission: string): RosterEntry | null {
   const words = listWords(submission);
   const hasId = (id: string) => id !== "" && ` ${words.join(" ")} `.includes(` ${listWords(id).join(" ")} `);

@@ -1,7 +1,7 @@
 /**
- * Starts storm-lab for other people's code. On Linux it gets namespaces of its own, which need no root: it sees the system's programs and
- * storm-lab, a copy of one submission, one input, and no network. Decision 082 gives the reasons. Source: user_namespaces(7),
- * pivot_root(2), and util-linux 2.38.
+ * Starts storm-lab for other people's code. On Linux it gets namespaces of its own, which need no root:
+ * it sees the system's programs and storm-lab, a copy of one submission, one input, and no network.
+ * Decision 082 gives the reasons. Source: user_namespaces(7), pivot_root(2), and util-linux 2.38.
  */
 
 import { defineError, exitCodes, getErrorMessage, quoteShellArg } from "../../../platform/base/index.ts";
@@ -162,7 +162,10 @@ async function listMounts(
   return { visible, covered };
 }
 
-/** A teacher may keep files in a clone of storm-lab, so only the program is visible. npm may put its packages into any folder above. */
+/**
+ * A teacher may keep files in a clone of storm-lab, so only the program is visible.
+ * npm may put its packages into any folder above.
+ */
 function listPackagePaths(): string[] {
   if (isSingleFile()) return [];
   const paths = ["bin", "dist", "src", "package.json"].map((name) => join(getPackageFolder(), name));
@@ -171,7 +174,10 @@ function listPackagePaths(): string[] {
   return paths;
 }
 
-/** The script is the first process of the new namespaces. It builds a root folder, gives up all rights, and runs its arguments. */
+/**
+ * The script is the first process of the new namespaces.
+ * It builds a root folder, gives up all rights, and runs its arguments.
+ */
 function buildScript(folder: string, { visible, covered }: Mounts): string {
   const inRoot = (path: string) => quoteShellArg(`.${path}`);
   return [
@@ -193,7 +199,8 @@ function buildScript(folder: string, { visible, covered }: Mounts): string {
     // Java's workers talk over loopback. TypeScript needs none, so a machine without `ip` can still grade it.
     "ip link set lo up 2>/dev/null || true",
     "mount -t proc proc proc",
-    // The kernel ends these processes first when memory runs out. They cannot make namespaces, in which they would have rights again.
+    // The kernel ends these processes first when memory runs out.
+    // They cannot make namespaces, in which they would have rights again.
     "echo 1000 > proc/self/oom_score_adj",
     "echo 0 > proc/sys/user/max_user_namespaces",
     "mount -o remount,bind,ro proc",

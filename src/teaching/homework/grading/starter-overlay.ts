@@ -1,11 +1,14 @@
-/** Lays a submission over the lab's starter, so that a student may hand in only the files that they have changed. This code is pure. */
+/**
+ * Lays a submission over the lab's starter, so that a student may hand in only the files that they have changed.
+ * This code is pure.
+ */
 import { basename, extname } from "../../../platform/base/paths.ts";
 import { type FileTree, selectSubtree } from "../file-tree.ts";
 import type { Homework } from "../homework-file.ts";
 
 /**
- * Returns the submitted files together with the rest of the starter. A jar is complete, and stays as it is. So do files that are no answer
- * to the lab: the starter alone must not be graded in their place.
+ * Returns the submitted files together with the rest of the starter. A jar is complete, and stays as it is.
+ * So do files that are no answer to the lab: the starter alone must not be graded in their place.
  */
 export function layOverStarter(
   { topology, mainClass }: Pick<Homework, "topology" | "mainClass">,
@@ -30,8 +33,8 @@ export function layOverStarter(
 }
 
 /**
- * A class replaces the starter's class of the same name in any folder, and a main class replaces the starter's under any name. The
- * starter's topology file would run in place of the Java code.
+ * A class replaces the starter's class of the same name in any folder, and a main class replaces the starter's under
+ * any name. The starter's topology file would run in place of the Java code.
  */
 function layJavaOver(starter: FileTree, submitted: FileTree, topology: string | null): FileTree {
   const classFiles = new Set(listPaths(submitted, ".java").map((path) => basename(path)));
@@ -51,8 +54,8 @@ function readText(files: FileTree, path: string): string {
 }
 
 /**
- * Returns the topmost folder, with its last slash, in which one of `sources` has the path of a starter's file. Returns null if there is
- * none.
+ * Returns the topmost folder, with its last slash, in which one of `sources` has the path of a starter's file.
+ * Returns null if there is none.
  */
 function findStarterRoot(starter: FileTree, sources: readonly string[]): string | null {
   const roots = sources.flatMap((path) =>

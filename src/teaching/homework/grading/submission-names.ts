@@ -1,7 +1,12 @@
-/** Finds out which entries of a folder belong to one student, by the names that course sites give them. This code is pure. */
+/**
+ * Finds out which entries of a folder belong to one student, by the names that course sites give them.
+ * This code is pure.
+ */
 
 export interface Submission {
-  /** The name of its file or folder, without an extension unless two would be equal. It also names the student's page. */
+  /**
+   * The name of its file or folder, without an extension unless two would be equal. It also names the student's page.
+   */
   readonly student: string;
   readonly parts: readonly SubmissionPart[];
 }

@@ -33,7 +33,10 @@ export async function listSubmissions(
   return groupSubmissions(entries);
 }
 
-/** Returns the files of the folder that has the topology, laid over the starter. `folder` has all submissions. Throws SL-LAB-FILES. */
+/**
+ * Returns the files of the folder that has the topology, laid over the starter. `folder` has all submissions.
+ * Throws SL-LAB-FILES.
+ */
 export async function readSubmission(
   fs: FileSystem,
   homework: Homework,
@@ -74,7 +77,10 @@ async function readParts(fs: FileSystem, folder: string, { student, parts }: Sub
   return first[1];
 }
 
-/** Replaces each archive by a folder of the same name, until there is code. An archive beside the code is data, or a copy. */
+/**
+ * Replaces each archive by a folder of the same name, until there is code.
+ * An archive beside the code is data, or a copy.
+ */
 function unpackNested(files: FileTree, count: (size: number) => void, depth = 1): FileTree {
   if (hasCode(files) || depth > archiveDepthMax) return files;
   const unpacked = new Map([...files].filter(([path]) => !archiveExtension.test(path)));
@@ -92,7 +98,10 @@ function hasCode(files: FileTree): boolean {
   return [...files.keys()].some((path) => sourceExtension.test(path) || path.endsWith(".jar"));
 }
 
-/** Returns the path, with its last slash, of the topmost folder with the topology file or a pom.xml. It is empty if there is none. */
+/**
+ * Returns the path, with its last slash, of the topmost folder with the topology file or a pom.xml.
+ * It is empty if there is none.
+ */
 function findRoot(student: string, files: FileTree, { topology, mainClass }: Homework): string {
   const getDepth = (path: string) => path.split("/").length;
   for (const marker of [...(topology === null ? [] : [topology]), ...(mainClass === null ? [] : ["pom.xml"])]) {

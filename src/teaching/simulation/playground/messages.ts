@@ -1,6 +1,6 @@
 /**
- * The playground's page and its simulated world run on two threads of a browser. The page sends an order, and the world answers it. This
- * file imports no code of the world, so the page may import it.
+ * The playground's page and its simulated world run on two threads of a browser.
+ * The page sends an order, and the world answers it. This file imports no code of the world, so the page may import it.
  */
 import type { Language } from "../../../platform/i18n/index.ts";
 

@@ -1,4 +1,7 @@
-/** The playground's world takes orders from a page. It runs a simulation only as far as it is told, and answers with pictures. */
+/**
+ * The playground's world takes orders from a page. It runs a simulation only as far as it is told,
+ * and answers with pictures.
+ */
 import { defineError, must } from "../../../platform/base/index.ts";
 import { createTranslator, type Language } from "../../../platform/i18n/index.ts";
 import { type Action, formatActions, parseActions } from "../actions.ts";
@@ -43,7 +46,10 @@ export class Playground {
   }
 }
 
-/** A simulation that stands still between orders. One that gets no further order never ends, and is collected as garbage. */
+/**
+ * A simulation that stands still between orders.
+ * One that gets no further order never ends, and is collected as garbage.
+ */
 class PausedRun {
   readonly #run: Run;
   readonly #actions: Action[];

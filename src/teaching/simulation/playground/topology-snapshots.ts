@@ -1,4 +1,7 @@
-/** Describes the word counts of a simulated cluster as they are now: where each task runs, and what it has in its memory. */
+/**
+ * Describes the word counts of a simulated cluster as they are now:
+ * where each task runs, and what it has in its memory.
+ */
 import type { StormBase } from "../../../platform/wire/thrift/index.ts";
 import { parseTopologyName } from "../../../storm/topology/index.ts";
 import type { WorkerProcess } from "../simulated-cluster.ts";

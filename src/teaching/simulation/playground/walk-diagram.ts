@@ -1,4 +1,7 @@
-/** Describes a stepped world as boxes with messages between them, in the reader's language. The page draws it. This code is pure. */
+/**
+ * Describes a stepped world as boxes with messages between them, in the reader's language. The page draws it.
+ * This code is pure.
+ */
 import type { AckView } from "../stepping/ack-events.ts";
 import type { ElectionView } from "../stepping/election.ts";
 import { createIdFormatter, kindKeys } from "../stepping/pages/ack-page.ts";

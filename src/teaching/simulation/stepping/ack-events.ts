@@ -3,8 +3,9 @@ import type { TupleStep } from "../../../storm/topology/index.ts";
 import type { Envelope } from "./mailbox.ts";
 
 /**
- * `tuple` goes from task to task; `init`, `ack` and `fail` go to the acker; with `complete` and `failed` the acker answers the spout. `xor`
- * has 16 hexadecimal digits: the tuple's own id, or the number that the acker XORs into its ledger.
+ * `tuple` goes from task to task; `init`, `ack` and `fail` go to the acker; with `complete` and `failed`
+ * the acker answers the spout. `xor` has 16 hexadecimal digits:
+ * the tuple's own id, or the number that the acker XORs into its ledger.
  */
 export interface Message {
   readonly kind: "tuple" | "init" | "ack" | "fail" | "complete" | "failed";

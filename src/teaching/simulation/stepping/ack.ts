@@ -1,6 +1,6 @@
 /**
- * Sends one sentence through a topology, step by step. The spout, two bolts and the acker have a worker each, so everything that they tell
- * each other is a message that can be delivered or lost.
+ * Sends one sentence through a topology, step by step. The spout, two bolts and the acker have a worker each,
+ * so everything that they tell each other is a message that can be delivered or lost.
  */
 import type { Runtime } from "../../../runtime/index.ts";
 import { SimulatedWorld } from "../../../runtime/simulated/index.ts";

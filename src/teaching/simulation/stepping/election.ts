@@ -1,6 +1,6 @@
 /**
- * Three ZooKeeper servers elect a leader, vote by vote. The seed decides which of them was away when the last transactions were written, so
- * their histories differ like those of real servers.
+ * Three ZooKeeper servers elect a leader, vote by vote. The seed decides which of them was away when the last
+ * transactions were written, so their histories differ like those of real servers.
  */
 import { SeededRandom } from "../../../runtime/index.ts";
 import { SimulatedWorld } from "../../../runtime/simulated/index.ts";
@@ -153,8 +153,8 @@ export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
   }
 
   /**
-   * Writes the servers' history. zk3 starts late, so zk2 leads at first. Then the server with the number `absent`, if any, misses the last
-   * transactions.
+   * Writes the servers' history. zk3 starts late, so zk2 leads at first.
+   * Then the server with the number `absent`, if any, misses the last transactions.
    */
   async #writeHistory(absent: number): Promise<void> {
     const { world } = this;

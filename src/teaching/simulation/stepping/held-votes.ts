@@ -1,6 +1,7 @@
 /**
- * Holds back the votes that reach a ZooKeeper server's election port: each waits in the mailbox until somebody delivers it. To the server
- * this looks like a slow network. The simulated network must deliver each write by itself, neither cut nor merged.
+ * Holds back the votes that reach a ZooKeeper server's election port:
+ * each waits in the mailbox until somebody delivers it. To the server this looks like a slow network.
+ * The simulated network must deliver each write by itself, neither cut nor merged.
  */
 
 import { decodeNotification, notificationStates } from "../../../platform/wire/zookeeper/quorum/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Messages of a simulated world wait in the mailbox until somebody delivers them. Messages from one place to another keep their order, as
- * on a connection: only the first can be delivered.
+ * Messages of a simulated world wait in the mailbox until somebody delivers them.
+ * Messages from one place to another keep their order, as on a connection: only the first can be delivered.
  */
 
 export interface Envelope<What> {

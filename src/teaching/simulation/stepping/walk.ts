@@ -1,6 +1,6 @@
 /**
- * A walk is one way through a stepped world. The same seed and the same choices lead to the same end, so a file keeps only these. The
- * file's first line is the command that begins the walk.
+ * A walk is one way through a stepped world. The same seed and the same choices lead to the same end,
+ * so a file keeps only these. The file's first line is the command that begins the walk.
  */
 import { defineError, exitCodes, type StormLabError, stepRecordError } from "../../../platform/base/index.ts";
 import { AckScene } from "./ack.ts";
@@ -60,7 +60,9 @@ export function recordText({ scene, seed, choices }: WalkRecord): string {
   return `${[`${command} ${scene} --seed ${seed}`, ...choices].join("\n")}\n`;
 }
 
-/** Ignores empty lines and lines that begin with #. Throws SL-STEP-RECORD when the text holds no steps of this scene. */
+/**
+ * Ignores empty lines and lines that begin with #. Throws SL-STEP-RECORD when the text holds no steps of this scene.
+ */
 export function readRecord(text: string, from: string, scene: SceneName): WalkRecord {
   const lines = text.split("\n").map((line) => line.trim());
   const [head = "", ...choices] = lines.filter((line) => line !== "" && !line.startsWith("#"));

@@ -52,7 +52,8 @@ export function findMissingAcks(run: RunSummary): Diagnosis[] {
   );
   if (held.length === 0 && !run.hasFault) return findEmitAfterAck(run);
   return [...Map.groupBy(held, ({ component }) => component)].flatMap(([component, own]) => {
-    // After a fault, the run may have been given up just before an ack. A bolt that holds a message's replay, too, will never ack it.
+    // After a fault, the run may have been given up just before an ack.
+    // A bolt that holds a message's replay, too, will never ack it.
     const byMessage = Map.groupBy(own, ({ emit }) => emit && listPath(emit)[0]?.message);
     const isStuck = (all: typeof own) => new Set(all.map(({ emit }) => emit && listPath(emit)[0])).size > 1;
     const [witness] = run.hasFault ? ([...byMessage.values()].find(isStuck) ?? []) : own;
@@ -62,7 +63,9 @@ export function findMissingAcks(run: RunSummary): Diagnosis[] {
   });
 }
 
-/** The acker never hears of such a tuple from its parent. If the tree still has other tuples, it never becomes complete. */
+/**
+ * The acker never hears of such a tuple from its parent. If the tree still has other tuples, it never becomes complete.
+ */
 function findEmitAfterAck(run: RunSummary): Diagnosis[] {
   const late = getTrace(run).emits.find(
     (emit) =>

@@ -3,7 +3,10 @@ import { type Entries, formatValue, setEntry, type Values } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import type { View } from "./view.ts";
 
-/** `component` returns the results. A DRPC server takes the first answer to a request, and none that comes after its failure. */
+/**
+ * `component` returns the results. A DRPC server takes the first answer to a request, and none that
+ * comes after its failure.
+ */
 export function createAnswerView(component: string): View {
   return { component, kind: "answers", name: component, trend: 0, read: (run) => readAnswers(run, component) };
 }

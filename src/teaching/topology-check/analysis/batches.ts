@@ -10,7 +10,10 @@ export function listReplayedBatches(reference: RunSummary, run: RunSummary): num
   return [...findLastAttempts(run)].filter(([txid, attempt]) => attempt > (usual.get(txid) ?? 0)).map(([txid]) => txid);
 }
 
-/** Looks for the first component on the way to `last` that has emitted less in the last attempts of all batches than in the reference. */
+/**
+ * Looks for the first component on the way to `last` that has emitted less in the last attempts of all batches
+ * than in the reference.
+ */
 export function findShortenedBatch(reference: RunSummary, run: RunSummary, last: string): Evidence | null {
   const [txid] = listReplayedBatches(reference, run);
   // Each task emits its own partial sums.
@@ -33,7 +36,10 @@ export function findShortenedBatch(reference: RunSummary, run: RunSummary, last:
   return null;
 }
 
-/** Returns a spout that has died, and has then put tuples into more batches than in the reference. It has read its input again. */
+/**
+ * Returns a spout that has died, and has then put tuples into more batches than in the reference.
+ * It has read its input again.
+ */
 export function findRestartedSpout(reference: RunSummary, run: RunSummary): string | undefined {
   const findLastTxid = (each: RunSummary, spout: string) =>
     getTrace(each).emits.reduce(
@@ -45,7 +51,10 @@ export function findRestartedSpout(reference: RunSummary, run: RunSummary): stri
   );
 }
 
-/** Returns true if the only task of a component has emitted more in the last attempts of all batches than in the reference. */
+/**
+ * Returns true if the only task of a component has emitted more in the last attempts of all batches
+ * than in the reference.
+ */
 export function hasLongerBatches(reference: RunSummary, run: RunSummary, component: string): boolean {
   if (!run.hasBatches || Object.values(run.scenario.placement).some((tasks) => tasks.length > 1)) return false;
   return measureEmits(run, component).tuples > measureEmits(reference, component).tuples;

@@ -55,7 +55,10 @@ export interface FaultVerdict {
   readonly diagnoses: Diagnosis[];
   /** Why the run leaves it open whether a property holds. */
   readonly doubts: { readonly property: PropertyName; readonly reason: Text }[];
-  /** The trace shows a mistake, but this tuple does not matter to the result. The same fault may show it with another one. */
+  /**
+   * The trace shows a mistake, but this tuple does not matter to the result.
+   * The same fault may show it with another one.
+   */
   suspicion: Evidence | null;
 }
 
@@ -160,13 +163,17 @@ class FaultJudge {
     if (this.#listDead(view).some((id) => this.#context.forgetful.has(id))) return;
     if (provesLoss(unexplained, differences, view.trend) || (await this.#lacksReplayedMessages(view, unexplained)))
       return this.#addLoss(this.#explainLoss(shown), shown);
-    // A kill may take what a bolt knows its duplicates by, and a replay may have a new id. Then the second run has no duplicates.
+    // A kill may take what a bolt knows its duplicates by, and a replay may have a new id.
+    // Then the second run has no duplicates.
     const isRecognized = this.#listDead(view).length === 0 && !hasChangedReplays(this.#run);
     if (!isRecognized || !areEqual(second, view.expected)) return this.#addDuplicates(differences);
     this.#doubt(explainUnknownDifference(describeDifference(shown)), "nothing-lost", "nothing-twice");
   }
 
-  /** The second run writes the same batches twice. No run can leave a batch out, so a smaller number is taken for a loss. */
+  /**
+   * The second run writes the same batches twice.
+   * No run can leave a batch out, so a smaller number is taken for a loss.
+   */
   async #judgeBatches(view: ComparedView, differences: readonly ViewDifference[]): Promise<void> {
     const isGreater = ({ expected, actual }: ViewDifference) =>
       expected === undefined || Number(actual) > Number(expected);
@@ -230,7 +237,10 @@ class FaultJudge {
     else this.#doubt(explainReplayedOrder(view), "nothing-twice");
   }
 
-  /** Returns true if a state of Trident has committed batches, and holds nothing after its death. No chance explains that. */
+  /**
+   * Returns true if a state of Trident has committed batches, and holds nothing after its death.
+   * No chance explains that.
+   */
   #isStateGone(view: View): boolean {
     const { written, died } = this.#run.get(view.component);
     const hasDied = this.#run.hasBatches && written.includes(view.name) && died.size > 0;
@@ -402,7 +412,10 @@ class FaultJudge {
     return deferring.has(component) && acksAtOnce && reference.get(component).written.length === 0;
   }
 
-  /** Returns true if the bolt has emitted what it does in the reference, and some of that twice. It has forgotten what it had passed on. */
+  /**
+   * Returns true if the bolt has emitted what it does in the reference, and some of that twice.
+   * It has forgotten what it had passed on.
+   */
   #onlyRepeatsEmits(component: string): boolean {
     const count = (run: RunSummary) => countItems(run.get(component).emitted);
     const differences = compareEntries(count(this.#baseline.reference), count(this.#run));

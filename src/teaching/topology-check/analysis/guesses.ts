@@ -1,4 +1,7 @@
-/** All that a check takes for granted about a user's program, since no experiment shows it. Each guess can be wrong. This code is pure. */
+/**
+ * All that a check takes for granted about a user's program, since no experiment shows it. Each guess can be wrong.
+ * This code is pure.
+ */
 import { findMax } from "../../../platform/base/index.ts";
 import type { ResultValue } from "../../../storm/results/values.ts";
 import { limits } from "../limits.ts";
@@ -6,7 +9,10 @@ import { compareEntries, type Entries, formatValue, type Place, type Values } fr
 
 /** An average may rise a few times in a row by chance. */
 const changesMin = 6;
-/** Dates, times of day, UUIDs, long numbers, Java's identity hashes and names of threads, and what Java's `Tuple.toString` adds. */
+/**
+ * Dates, times of day, UUIDs, long numbers, Java's identity hashes and names of threads,
+ * and what Java's `Tuple.toString` adds.
+ */
 const volatileText = new RegExp(
   [
     String.raw`\d{4}-\d\d-\d\d[T ]?`,
@@ -20,7 +26,9 @@ const volatileText = new RegExp(
   "g",
 );
 
-/** A published number that equals the number of the bolt's tuples is for debugging. So is one that is 0 without faults. */
+/**
+ * A published number that equals the number of the bolt's tuples is for debugging. So is one that is 0 without faults.
+ */
 export function isMetric(value: ResultValue, tuples: number): boolean {
   return value === 0 || value === tuples;
 }
@@ -79,13 +87,18 @@ export function maskFileName(name: string): string {
   return maskVolatileText(name).replaceAll(/[\d…]+/g, "*");
 }
 
-/** The records of a file are its lines, or the entries of a map as Java prints it. The date above Java's properties is none. */
+/**
+ * The records of a file are its lines, or the entries of a map as Java prints it.
+ * The date above Java's properties is none.
+ */
 export function splitRecords(text: string): string[] {
   const lines = text.split(/\r?\n/).filter((line) => line.trim() !== "" && !/^#\w{3} \w{3} \d\d /.test(line));
   return lines.flatMap((line) => (/^\{[^{}"]*=[^{}"]*\}$/.test(line) ? line.slice(1, -1).split(", ") : [line]));
 }
 
-/** The first line of a file is a heading if it has no number, comes once, and is the first with a reversed input, too. */
+/**
+ * The first line of a file is a heading if it has no number, comes once, and is the first with a reversed input, too.
+ */
 export function findHeading([first, ...rest]: readonly string[], reversed: readonly string[]): string | undefined {
   return first !== undefined &&
     first === reversed[0] &&
@@ -129,8 +142,9 @@ export function keepClosest<T>({ path }: Place, items: readonly T[], getValues: 
 }
 
 /**
- * After a failure, a tuple with a new id is the replay if it has the same values, unless the spout often emits these. One value may be new,
- * such as the number of the attempt, if the others are those of no other message. `messages`: the values of all messages so far.
+ * After a failure, a tuple with a new id is the replay if it has the same values, unless the spout often emits these.
+ * One value may be new, such as the number of the attempt, if the others are those of no other message.
+ * `messages`: the values of all messages so far.
  */
 export function isReplayWithNewId(failed: Values, emitted: Values, messages: readonly Values[]): boolean {
   const isSameAt = (values: Values, column: number) =>
@@ -152,7 +166,10 @@ export function isGenerator(tuples: number, distinct: number): boolean {
   return 2 * distinct < tuples;
 }
 
-/** A spout reads an input and only adds a time or an id, if half of its columns are the same in each run, and these are no lone counter. */
+/**
+ * A spout reads an input and only adds a time or an id, if half of its columns are the same in each run,
+ * and these are no lone counter.
+ */
 export function onlyAddsStamps(values: Values, isStable: readonly boolean[]): boolean {
   const stable = values.filter((_, column) => isStable[column]);
   return 2 * stable.length >= values.length && (stable.length > 1 || typeof stable[0] === "string");

@@ -11,8 +11,8 @@ const number = /(?<![\p{L}\p{N}.])-?\d+(?:\.\d+)?(?![\p{L}\p{N}])/gu;
 const labelledNumber = new RegExp(`(?<label>.*?)(?<number>${number.source})`, "gu");
 
 /**
- * Returns the views of the lines that the bolt prints while it runs, or in `cleanup`, the one that tells most first. `areTuplesExact`: the
- * same tuples reach it in each run, so it may print the same lines.
+ * Returns the views of the lines that the bolt prints while it runs, or in `cleanup`, the one that tells most first.
+ * `areTuplesExact`: the same tuples reach it in each run, so it may print the same lines.
  */
 export function listLineViews(
   reference: RunSummary,
@@ -64,8 +64,8 @@ export function mayPrintOwnId(reference: RunSummary, component: string): boolean
 }
 
 /**
- * Finds totals that no field shows, in what the bolt prints. A number is a total if it grows to the same end in all runs without faults,
- * or if `cleanup` prints it. The totals of several tasks are added up.
+ * Finds totals that no field shows, in what the bolt prints. A number is a total if it grows to the same end in all
+ * runs without faults, or if `cleanup` prints it. The totals of several tasks are added up.
  */
 export function listPrintedTotalViews(reference: RunSummary, component: string, variations: Variations): View[] {
   const readOnlyTask = (run: RunSummary) => [...readSeries(run, component).values()][0] ?? new Map<string, Series>();
@@ -113,7 +113,10 @@ function readSeries(run: RunSummary, component: string): Map<number, Map<string,
   return byTask;
 }
 
-/** The function takes the task's number out of a line, and rounds fractions, whose last digits depend on the order of a sum. */
+/**
+ * The function takes the task's number out of a line, and rounds fractions, whose last digits depend
+ * on the order of a sum.
+ */
 export function createCleaner(
   reference: RunSummary,
   lines: readonly Pick<PrintedLine, "task" | "text">[],
@@ -132,7 +135,10 @@ export function readLastOfEachForm(lines: readonly string[]): Entries {
   return entries;
 }
 
-/** Reads a table whose rows have a key and numbers. The path has the row with `?` for one number. Other lines are counted. */
+/**
+ * Reads a table whose rows have a key and numbers. The path has the row with `?` for one number.
+ * Other lines are counted.
+ */
 export function readNumbers(lines: readonly string[]): Entries {
   const entries: Entries = new Map();
   for (const line of lines.toSorted()) {

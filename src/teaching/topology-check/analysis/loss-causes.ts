@@ -12,7 +12,10 @@ export interface DroppedTuple extends Evidence {
   readonly tuple: Emit | Execution;
   /** Null means that a timer or a tick has caused the tuple, so a later one may make up for it. */
   readonly message: Message | null;
-  /** True means that it has no message, and the same or a newer one has arrived. A bolt may send all that it knows at each tick. */
+  /**
+   * True means that it has no message, and the same or a newer one has arrived.
+   * A bolt may send all that it knows at each tick.
+   */
   readonly isRepeated: boolean;
 }
 
@@ -46,8 +49,8 @@ export function findDroppedTuple(run: RunSummary, last: string): DroppedTuple | 
 }
 
 /**
- * Looks for a lost tuple on the way to `last` that has only some inputs of its batch as anchors: its bolt has held further ones, and has
- * acked them right after it, although no emit has them as anchors.
+ * Looks for a lost tuple on the way to `last` that has only some inputs of its batch as anchors:
+ * its bolt has held further ones, and has acked them right after it, although no emit has them as anchors.
  */
 export function findMissingAnchor(run: RunSummary, last: string): Evidence | null {
   const { emits, executions } = getTrace(run);
@@ -79,7 +82,10 @@ export function findMissingAnchor(run: RunSummary, last: string): Evidence | nul
   return null;
 }
 
-/** Looks for a failed message whose replay a bolt on the way to `last` takes without an emit, although it has one in the reference. */
+/**
+ * Looks for a failed message whose replay a bolt on the way to `last` takes without an emit, although it has
+ * one in the reference.
+ */
 export function findIgnoredReplay(reference: RunSummary, run: RunSummary, last: string): Evidence | null {
   const upstream = listUpstream(run.nodes, last);
   for (const message of listFailedAndReplayed(run)) {
@@ -97,7 +103,10 @@ export function findIgnoredReplay(reference: RunSummary, run: RunSummary, last: 
   return null;
 }
 
-/** Names the bolt for a replay that has had no effect on the result of `last`: a window on its way, or else the last bolt that got it. */
+/**
+ * Names the bolt for a replay that has had no effect on the result of `last`: a window on its way,
+ * or else the last bolt that got it.
+ */
 export function blameIgnoredReplay(run: RunSummary, last: string): Evidence | null {
   const upstream = listUpstream(run.nodes, last);
   const [message] = listFailedAndReplayed(run);
@@ -150,7 +159,9 @@ function listFailedAndReplayed(run: RunSummary): Message[] {
   return getTrace(run).messages.filter(({ emits }) => emits.at(-2)?.response?.isAck === false);
 }
 
-/** A bolt that has died since the first emit may have forgotten what the replay needs, such as the other half of a pair. */
+/**
+ * A bolt that has died since the first emit may have forgotten what the replay needs, such as the other half of a pair.
+ */
 function explainIgnored(run: RunSummary, message: Message, ignored: Execution): Evidence {
   const { component } = ignored;
   const listWitnesses = () => {

@@ -1,11 +1,15 @@
 /**
- * Tells a loss from a duplicate, by the values of one view in several runs. The second run has the same replays and no fault, so its
- * differences are duplicates. The third run leaves the replayed messages out, so its differences are losses. This code is pure.
+ * Tells a loss from a duplicate, by the values of one view in several runs.
+ * The second run has the same replays and no fault, so its differences are duplicates.
+ * The third run leaves the replayed messages out, so its differences are losses. This code is pure.
  */
 import { areEqual, type Difference, type Entries, isMissing, isRepeated, round } from "./entries.ts";
 import type { View } from "./view.ts";
 
-/** Returns true if the replays explain the difference. A fault may have repeated only a part of their work, so a number may lie halfway. */
+/**
+ * Returns true if the replays explain the difference. A fault may have repeated only a part of their work,
+ * so a number may lie halfway.
+ */
 export function isDuplicate(difference: Difference, secondRun: Entries): boolean {
   const { key, item, expected, actual } = difference;
   const second = secondRun.get(key)?.value;
@@ -18,8 +22,8 @@ export function isDuplicate(difference: Difference, secondRun: Entries): boolean
 }
 
 /**
- * Returns true if one of the `unexplained` differences is a loss in any case. An entry is missing, and none of `all` has taken its place,
- * as in a ranking. Or a number has not come as far as each tuple moves it.
+ * Returns true if one of the `unexplained` differences is a loss in any case. An entry is missing,
+ * and none of `all` has taken its place, as in a ranking. Or a number has not come as far as each tuple moves it.
  */
 export function provesLoss(
   unexplained: readonly Difference[],
@@ -40,11 +44,16 @@ export interface Experiment {
   readonly thirdRun: Entries;
   /** The number of the messages that were replayed. */
   readonly messages: number;
-  /** True means that a part of them has reached the result before its replay, so only chance can make it look like the third run. */
+  /**
+   * True means that a part of them has reached the result before its replay, so only chance can make it
+   * look like the third run.
+   */
   readonly hasPartlyArrived: boolean;
 }
 
-/** Returns true if the run with the fault lacks what the third run lacks, or a part of what one message adds to a sum. */
+/**
+ * Returns true if the run with the fault lacks what the third run lacks, or a part of what one message adds to a sum.
+ */
 export function lacksReplayedMessages(unexplained: readonly Difference[], experiment: Experiment): boolean {
   const { faultRun, secondRun, thirdRun, messages, hasPartlyArrived } = experiment;
   if (!hasPartlyArrived && areEqual(faultRun, thirdRun)) return true;

@@ -17,7 +17,10 @@ export class TaskMessages {
   readonly #replayable = new Set<Message>();
   readonly #byId = new Map<string, Message>();
   readonly #values: Values[] = [];
-  /** The number of tuples since the last start, as long as they are those of the first start. Null means that they are not. */
+  /**
+   * The number of tuples since the last start, as long as they are those of the first start.
+   * Null means that they are not.
+   */
   #readAgain: number | null = null;
 
   constructor(task: Omit<MessageRef, "index">) {

@@ -64,7 +64,10 @@ const property = "same-in-parallel";
 /** A spout may emit a few tuples that depend on its task, such as a last one. */
 const doubledShareMin = 0.9;
 
-/** Returns a diagnosis if the spout's tasks emit the same input. `isStable` says which of its columns are the same in each run. */
+/**
+ * Returns a diagnosis if the spout's tasks emit the same input.
+ * `isStable` says which of its columns are the same in each run.
+ */
 export function findReadTwice(
   { reference, views }: Baseline,
   run: RunSummary,
@@ -91,7 +94,10 @@ export function findReadTwice(
   return { property, cause: "input-read-twice", component, sentence, run, listWitnesses: () => witnesses };
 }
 
-/** Call it for a run whose spouts emit what they emit in the reference. `isTimeExact`: the simulator runs it, so its pace is the same. */
+/**
+ * Call it for a run whose spouts emit what they emit in the reference.
+ * `isTimeExact`: the simulator runs it, so its pace is the same.
+ */
 export function judgeParallelRun(baseline: Baseline, run: RunSummary, isTimeExact: boolean): ParallelVerdict {
   const { views } = baseline;
   const splitReport = views.find(
@@ -157,7 +163,10 @@ function diagnose(
   };
 }
 
-/** Returns null if the view depends on the order, and the bolt has got its tuples in another one, which may be all that differs. */
+/**
+ * Returns null if the view depends on the order, and the bolt has got its tuples in another one,
+ * which may be all that differs.
+ */
 function chooseCause(view: ComparedView, run: RunSummary, component: string): Diagnosis["cause"] | null {
   const { executions } = getTrace(run);
   const own = executions.filter((execution) => execution.component === component);
@@ -184,7 +193,10 @@ function areInOrder(executions: readonly Execution[], toGroup: (execution: Execu
   });
 }
 
-/** Returns the shuffled bolt through whose tasks the tuples of a key have come, if one task of a spout feeds `component` by its key. */
+/**
+ * Returns the shuffled bolt through whose tasks the tuples of a key have come, if one task of a spout feeds
+ * `component` by its key.
+ */
 function findShuffledFeeder(run: RunSummary, component: string): string | undefined {
   const [input, ...others] = run.nodes.find(({ id }) => id === component)?.inputs ?? [];
   const spouts = listSpouts(run.nodes).filter((id) => listUpstream(run.nodes, component).includes(id));
@@ -260,7 +272,10 @@ function sharesValue(view: ComparedView, run: RunSummary): boolean {
   return values.filter((value) => areEqual(view.expected, flatten(value, [view.name]))).length > 1;
 }
 
-/** Returns the first bolt on the way to `last` that emits other tuples than in the reference. One with several tasks comes first. */
+/**
+ * Returns the first bolt on the way to `last` that emits other tuples than in the reference.
+ * One with several tasks comes first.
+ */
 function findFirstDeviation({ reference, stableColumns }: Baseline, run: RunSummary, last: string): string {
   const upstream = listUpstream(run.nodes, last);
   const deviating = run.nodes.filter(({ id, kind }) => {

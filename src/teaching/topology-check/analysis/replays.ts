@@ -25,7 +25,10 @@ export function hasChangedReplays(run: RunSummary): boolean {
   );
 }
 
-/** Returns true if a part of the first attempt of a replayed message has reached a task of the bolt that has not died since. */
+/**
+ * Returns true if a part of the first attempt of a replayed message has reached a task of the bolt
+ * that has not died since.
+ */
 export function hasFirstAttemptArrived(run: RunSummary, bolt: string): boolean {
   const trace = getTrace(run);
   return trace.messages.some(

@@ -1,4 +1,7 @@
-/** Says in one sentence what a run shows. Each names the component and the cause, and then the effect. This code is pure. */
+/**
+ * Says in one sentence what a run shows. Each names the component and the cause, and then the effect.
+ * This code is pure.
+ */
 
 import { escapeControls, pluralize } from "../../../platform/base/index.ts";
 import { type Text, truncateLine } from "../../../platform/i18n/index.ts";

@@ -6,7 +6,10 @@ import { formatValue } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { getTrace } from "./trace.ts";
 
-/** Returns `file:line`: that of the emit, the ack or the grouping, or else the one that adds the component. Null if none is known. */
+/**
+ * Returns `file:line`: that of the emit, the ack or the grouping, or else the one that adds the component.
+ * Null if none is known.
+ */
 export function findSite(diagnosis: Diagnosis, reference: RunSummary): string | null {
   const { cause, component, run } = diagnosis;
   const { site, operationSite, inputs = [] } = run.nodes.find(({ id }) => id === component) ?? {};

@@ -1,4 +1,7 @@
-/** Links the events of a run: which emit each executed tuple came from, and which inputs each emit came from. This code is pure. */
+/**
+ * Links the events of a run: which emit each executed tuple came from, and which inputs each emit came from.
+ * This code is pure.
+ */
 import { listSpouts } from "../graph.ts";
 import type { MessageRef, TaskEvent } from "../runner.ts";
 import { type Message, TaskMessages } from "./messages.ts";
@@ -9,7 +12,9 @@ export interface Emit {
   readonly at: number;
   readonly event: TaskEvent & { readonly kind: "emit" };
   readonly component: string;
-  /** The anchors, or else the input that was being executed. Empty for a spout, and for an emit in a timer or on a tick. */
+  /**
+   * The anchors, or else the input that was being executed. Empty for a spout, and for an emit in a timer or on a tick.
+   */
   readonly parents: readonly Execution[];
   /** The components that subscribe to the stream, and that the tuple has not reached. */
   unreached: readonly string[];

@@ -22,7 +22,10 @@ export function listTupleViews(reference: RunSummary, component: string, variati
   ];
 }
 
-/** Counts and sums of tumbling windows add up to the same at any speed. The view leaves out the columns that depend on chance. */
+/**
+ * Counts and sums of tumbling windows add up to the same at any speed.
+ * The view leaves out the columns that depend on chance.
+ */
 export function createSumView(reference: RunSummary, component: string, { chance }: Variations): View {
   const isStable = findStableColumns(reference.get(component).executed, chance.get(component).executed);
   const add = (numbers: readonly number[]) => numbers.reduce((sum, each) => sum + each, 0);
@@ -63,7 +66,9 @@ function readSeries(tuples: readonly Values[], summarize: (numbers: readonly num
   return entries;
 }
 
-/** Returns the numbers of the tuples in order, by their key and column. The path has the key, and `?` in that column. */
+/**
+ * Returns the numbers of the tuples in order, by their key and column. The path has the key, and `?` in that column.
+ */
 function groupNumbers(tuples: readonly Values[]): { path: string[]; numbers: number[] }[] {
   const series = new Map<string, { path: string[]; numbers: number[] }>();
   for (const values of tuples) {

@@ -1,4 +1,7 @@
-/** Finds the last bolts whose result a check does not see. The tuples that reach one do not show what it keeps. This code is pure. */
+/**
+ * Finds the last bolts whose result a check does not see. The tuples that reach one do not show what it keeps.
+ * This code is pure.
+ */
 import type { Text } from "../../../platform/i18n/index.ts";
 import { listLastBolts } from "../graph.ts";
 import { explainUnreadFile, explainUnseenResult } from "../reasons.ts";

@@ -8,9 +8,10 @@ export interface View {
   readonly component: string;
   /**
    * - `published`, `stored` and `fields`: values of the bolt. `file`: what it leaves in a file.
-   * - `tuples`: how often each tuple reaches it. `totals`, `latest` and `sums`: the greatest number that reaches it for each key, the last
-   *   one, and their sum.
-   * - `lines`: how often it prints each line. `last-lines`: its last line, or the last of each form. `printed`: the totals in its lines.
+   * - `tuples`: how often each tuple reaches it.
+   *   `totals`, `latest` and `sums`: the greatest number that reaches it for each key, the last one, and their sum.
+   * - `lines`: how often it prints each line. `last-lines`: its last line, or the last of each form.
+   *   `printed`: the totals in its lines.
    * - `output`: the number of its printed lines or writes. `answers`: what the clients of a DRPC function get.
    */
   readonly kind:

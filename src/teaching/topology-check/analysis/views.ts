@@ -1,7 +1,7 @@
 /**
- * Decides what a run's result is, and how it is compared. A correct topology may emit running totals in any order, or put the time into its
- * tuples. So each part of the result has several views, from strict to loose, and the first one counts that all runs without faults agree
- * on. This code is pure.
+ * Decides what a run's result is, and how it is compared. A correct topology may emit running totals in any order,
+ * or put the time into its tuples. So each part of the result has several views, from strict to loose,
+ * and the first one counts that all runs without faults agree on. This code is pure.
  */
 
 import { groupingProperties } from "../../../storm/topology/index.ts";
@@ -36,8 +36,8 @@ export function rebaseViews(views: readonly ComparedView[], reference: RunSummar
 }
 
 /**
- * Leaves out what a bolt keeps for each task, such as a count for each task that feeds it. Such a field gets further keys in parallel, and
- * such a published map gets keys with the task's number in them.
+ * Leaves out what a bolt keeps for each task, such as a count for each task that feeds it.
+ * Such a field gets further keys in parallel, and such a published map gets keys with the task's number in them.
  */
 export function omitBookkeeping(views: readonly ComparedView[], parallel: RunSummary): ComparedView[] {
   return views.filter((view) => {
@@ -74,7 +74,10 @@ export function listDifferences(
   return differences.map((difference) => ({ ...difference, view }));
 }
 
-/** The totals of a bolt that writes may be a cache of its database, which a new task fills again only for the keys that it meets. */
+/**
+ * The totals of a bolt that writes may be a cache of its database, which a new task fills again only for
+ * the keys that it meets.
+ */
 export function mayBeCache(view: View, run: RunSummary): boolean {
   if (view.kind !== "fields" || isState(view)) return false;
   const hasFiles = listFileUses(run, view.component).some(({ isChanged }) => isChanged);
@@ -227,14 +230,18 @@ class ViewChooser {
     return sums.instability === null && sums.expected.size > 0 ? [sums, ...chosen] : chosen;
   }
 
-  /** The number of lines depends on what the tuples depend on, even if the runs without faults happen to agree on it. */
+  /**
+   * The number of lines depends on what the tuples depend on, even if the runs without faults happen to agree on it.
+   */
   #chooseOutputViews(id: string, tuples: readonly ComparedView[]): ComparedView[] {
     const { instability = null, dependsOnOrder = false } = tuples.at(-1) ?? {};
     const views = this.#choose(listOutputViews(this.#reference, id));
     return instability === null ? views : views.map((view) => ({ ...view, instability, dependsOnOrder }));
   }
 
-  /** If no view is stable, one that chance does not change can still be compared with a run of the same order and pace. */
+  /**
+   * If no view is stable, one that chance does not change can still be compared with a run of the same order and pace.
+   */
   #choose(views: readonly View[]): ComparedView[] {
     const compared = views.map((view) => this.#compare(view));
     const best =

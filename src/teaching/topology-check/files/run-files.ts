@@ -1,4 +1,7 @@
-/** Gives a run its own overlay of this machine's files, and reads what its tasks have written there. Decision 123 says why. */
+/**
+ * Gives a run its own overlay of this machine's files, and reads what its tasks have written there.
+ * Decision 123 says why.
+ */
 import { join, relative, resolve } from "../../../platform/base/paths.ts";
 import { type FileSystem, readTextIfExists } from "../../../runtime/index.ts";
 import { FileOverlay, SqliteConnection } from "../../../runtime/real/foreign-code.ts";

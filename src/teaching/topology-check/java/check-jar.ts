@@ -6,7 +6,10 @@ import { outsideRefusedError } from "../errors.ts";
 import type { CheckReport } from "../report.ts";
 import { openJavaRunner } from "./java-runner.ts";
 
-/** Throws SL-CHECK-OUTSIDE, what `openJavaRunner` throws, SL-JAR-FAILED if a task throws without a fault, and the signal's reason. */
+/**
+ * Throws SL-CHECK-OUTSIDE, what `openJavaRunner` throws, SL-JAR-FAILED if a task throws without a fault,
+ * and the signal's reason.
+ */
 export async function checkJar(
   program: JarOptions,
   options: CheckOptions,

@@ -77,7 +77,10 @@ const closeMsMax = 15_000;
 const charactersMax = 256_000_000;
 /** A slow input pauses before these messages. */
 const slowPauses = [1, 3, 9, 27];
-/** A recovery needs a few. After a kill during a commit, the default store of Storm 2.8.3 fails that commit again without end. */
+/**
+ * A recovery needs a few. After a kill during a commit, the default store of Storm 2.8.3 fails that
+ * commit again without end.
+ */
 const checkpointFailsMax = 50;
 
 export class JavaRun {
@@ -234,7 +237,8 @@ export class JavaRun {
   }
 
   /**
-   * Sends the next copies of one task. Those of another wait until the workers are idle, to keep the order. Returns false if none is left.
+   * Sends the next copies of one task. Those of another wait until the workers are idle, to keep the order.
+   * Returns false if none is left.
    */
   #sendCopies(): boolean {
     const [first] = this.#replays;

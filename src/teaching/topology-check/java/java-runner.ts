@@ -72,7 +72,9 @@ const outputLinesMax = 60;
 const messageTimeoutSecs = 30;
 
 const owner = "stormlab/check/WatchedTask";
-/** Many topologies for teaching sleep at each tuple. The agent shortens these sleeps inside `nextTuple` and `execute`. */
+/**
+ * Many topologies for teaching sleep at each tuple. The agent shortens these sleeps inside `nextTuple` and `execute`.
+ */
 const sleeps: CallRedirects = new Map([
   ["java/lang/Thread.sleep:(J)V", { owner, name: "sleep", descriptor: "(J)V" }],
   ["org/apache/storm/utils/Time.sleep:(J)V", { owner, name: "sleep", descriptor: "(J)V" }],
@@ -84,8 +86,9 @@ const sleeps: CallRedirects = new Map([
 ]);
 
 /**
- * Runs the program's `main` up to its first submission, which reaches no cluster. No spout or bolt starts before the first run. Throws
- * what `prepareProgram` throws, SL-JAR-FAILED if `main` fails, SL-CHECK-CALLS, and SL-CHECK-JAVA if it submits no topology.
+ * Runs the program's `main` up to its first submission, which reaches no cluster.
+ * No spout or bolt starts before the first run. Throws what `prepareProgram` throws, SL-JAR-FAILED if `main` fails,
+ * SL-CHECK-CALLS, and SL-CHECK-JAVA if it submits no topology.
  */
 export async function openJavaRunner(context: JavaContext<BuildEvent>, options: JavaRunnerOptions): Promise<Runner> {
   const { runtime, labHome } = context;
@@ -136,7 +139,10 @@ interface RunInput extends Pick<StartCommand, "calls" | "partitions"> {
   readonly privateRedis: PrivateRedis | null;
 }
 
-/** Returns the path of a jar whose classes lead Jedis to a private Redis. Null means that there is no such need, or no such way. */
+/**
+ * Returns the path of a jar whose classes lead Jedis to a private Redis.
+ * Null means that there is no such need, or no such way.
+ */
 async function redirectJedis(program: PreparedProgram, code: ProgramCode, folder: string): Promise<string | null> {
   if (!usesOnlyJedis(code.calls)) return null;
   const classes = await code.redirectLibrary(program, "redis/clients/", jedisRedirects);

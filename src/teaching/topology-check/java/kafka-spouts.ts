@@ -1,4 +1,7 @@
-/** Reads the topics of a Java topology's spouts for Kafka. The agent gives the records to the spouts that take their place. */
+/**
+ * Reads the topics of a Java topology's spouts for Kafka.
+ * The agent gives the records to the spouts that take their place.
+ */
 import { findRootCause } from "../../../extensions/connectors/index.ts";
 import { type Runtime, stretchTimeout } from "../../../runtime/index.ts";
 import { openZooKeeper } from "../../../zookeeper/index.ts";

@@ -81,7 +81,8 @@ export interface StartCommand
  * - `expire`: all pending tuples time out. `expire-internal`: only those of Storm's own spouts.
  * - `release`: go on with the tuples of a reversed input, or with those that a fault has delayed.
  * - `resume`: the next pause is over.
- * - `advance-watermarks`: as Storm's timer does. `advance-time`: besides, the time of a whole window passes for windows by arrival.
+ * - `advance-watermarks`: as Storm's timer does.
+ *   `advance-time`: besides, the time of a whole window passes for windows by arrival.
  * - `close-windows COMPONENT`: the input of this bolt has ended.
  * - `stop`: the spouts emit nothing more.
  * - `close`: take the last snapshots, and call `cleanup` and `close`.
@@ -111,7 +112,10 @@ export interface CapturedComponent extends ComponentNode {
   /** Only for a DRPCSpout. */
   readonly functionName?: string;
   readonly trident: TridentOutline | null;
-  /** `unknown`: the component runs one of Storm's spouts for Kafka, but a check cannot take its place. Null means that it runs none. */
+  /**
+   * `unknown`: the component runs one of Storm's spouts for Kafka, but a check cannot take its place.
+   * Null means that it runs none.
+   */
   readonly kafka: KafkaOutline | "unknown" | null;
 }
 
@@ -151,7 +155,10 @@ export interface StateMessage {
 export interface WorkerStatus {
   /** Grows with all that the worker does. */
   readonly activity: number;
-  /** True means that since the last activity, each executor has found its queue empty, and all tuples for other workers have left. */
+  /**
+   * True means that since the last activity, each executor has found its queue empty, and all tuples for
+   * other workers have left.
+   */
   readonly isIdle: boolean;
   readonly tasks: readonly TaskStatus[];
 }
@@ -162,7 +169,9 @@ export interface TaskStatus {
   readonly isSpout: boolean;
   /** True means that Storm has added the component, as it does the spout of checkpoints. */
   readonly isInternal: boolean;
-  /** The tracked tuples that a spout has emitted or a bolt has executed, and that were neither acked nor failed there. */
+  /**
+   * The tracked tuples that a spout has emitted or a bolt has executed, and that were neither acked nor failed there.
+   */
   readonly pending: number;
   /** The tuples of a reversed input that wait for its end, or those that a fault has delayed. */
   readonly held: number;
@@ -176,7 +185,10 @@ export interface TaskStatus {
   readonly isLimited?: boolean;
   /** True means that a tuple has failed, and the spout has not emitted it again. */
   readonly awaitsReplay?: boolean;
-  /** True means that the spout has emitted after a call of `nextTuple` without a tuple, although no ack or fail came between. */
+  /**
+   * True means that the spout has emitted after a call of `nextTuple` without a tuple, although no ack
+   * or fail came between.
+   */
   readonly hasPaused?: boolean;
   /** True means that the spout's next message waits for the end of a pause. */
   readonly isAtPause?: boolean;

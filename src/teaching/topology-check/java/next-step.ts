@@ -1,6 +1,6 @@
 /**
- * Decides what happens when no worker of a run has anything to do. Only this lets tuples time out and windows by time close, so the
- * speed of the machine never does. This code is pure.
+ * Decides what happens when no worker of a run has anything to do.
+ * Only this lets tuples time out and windows by time close, so the speed of the machine never does. This code is pure.
  */
 import { isCoordinatorId } from "../graph.ts";
 import type { IdleCommand, TaskStatus } from "./messages.ts";
@@ -36,11 +36,16 @@ export type NextStep = IdleCommand | "wait" | "rest" | "complete" | "unfinished"
 
 /** A spout has ended after so long a silence. The long one is for a spout that may pause, or replay later. */
 const silenceMs = { short: 150, long: 2000 } as const;
-/** A bolt's own threads get so long to act after the last activity, and so long after the spouts' end if they never rest. */
+/**
+ * A bolt's own threads get so long to act after the last activity, and so long after the spouts'
+ * end if they never rest.
+ */
 const threadsMs = { idle: 1500, max: 10_000 } as const;
 /** Threads, ticks and checkpoints get so long before a pause ends or windows close. Nothing times out from that. */
 const settleMs = 3000;
-/** A checkpoint comes each second. So it needs no more time than this, even if a long window needs a timeout of hours. */
+/**
+ * A checkpoint comes each second. So it needs no more time than this, even if a long window needs a timeout of hours.
+ */
 const checkpointsMsMax = 30_000;
 const slowPauseMs = 600;
 
@@ -102,7 +107,9 @@ function chooseAtPause(run: IdleRun, isPending: boolean): NextStep {
   return run.isSlow && dependsOnTime(run) && run.silentMs < slowPauseMs ? "wait" : "rest";
 }
 
-/** Returns null if no window is left to close. The input of a throttled spout has not ended, so only time can help it. */
+/**
+ * Returns null if no window is left to close. The input of a throttled spout has not ended, so only time can help it.
+ */
 function chooseForWindows(run: IdleRun): NextStep | null {
   if (run.tasks.some(({ isThrottled, isInternal }) => isThrottled && !isInternal))
     return advanceWindows(run, "advance-time");

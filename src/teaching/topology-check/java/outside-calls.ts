@@ -1,4 +1,7 @@
-/** Tells from the calls in a Java program what it reaches outside its process. Reading a file is not among that. This code is pure. */
+/**
+ * Tells from the calls in a Java program what it reaches outside its process. Reading a file is not among that.
+ * This code is pure.
+ */
 import type { ProgramCode } from "../../../storm/java/program/index.ts";
 import type { CapturedComponent } from "./messages.ts";
 
@@ -9,7 +12,10 @@ export const redis = "Redis";
 
 const kafkaSpouts = /^(org\/apache\/)?storm\/kafka\/(spout\/)?(KafkaSpout|trident\/\w*Spout(Opaque|Transactional)?)$/;
 
-/** The code of these classes does not count. The agent takes the place of the spouts, and Jedis is known by the calls to it. */
+/**
+ * The code of these classes does not count.
+ * The agent takes the place of the spouts, and Jedis is known by the calls to it.
+ */
 export const skippedClasses = new RegExp(`${kafkaSpouts.source}|^redis/clients/`);
 
 /** These clients need another kind of Redis than a plain single server, or they do not connect through Jedis. */
@@ -21,7 +27,10 @@ export function usesOnlyJedis(calls: ProgramCode["calls"]): boolean {
   return listOutside(calls, {}).includes(redis) && !listOwners(calls).some((owner) => otherRedisClients.test(owner));
 }
 
-/** Returns true if one of Storm's spouts for Kafka would run as it is. That includes one that a spout of the user has inside. */
+/**
+ * Returns true if one of Storm's spouts for Kafka would run as it is.
+ * That includes one that a spout of the user has inside.
+ */
 export function reachesKafka(
   calls: ProgramCode["calls"],
   components: readonly Pick<CapturedComponent, "kafka">[],

@@ -1,4 +1,7 @@
-/** A Redis that belongs to one check of a Java program. Jedis reaches no other, and each run begins with what `main` has written. */
+/**
+ * A Redis that belongs to one check of a Java program.
+ * Jedis reaches no other, and each run begins with what `main` has written.
+ */
 import { startPrivateRedis } from "../../../../provision/services/index.ts";
 import { type Database, type Runtime, Scope } from "../../../runtime/index.ts";
 import type { CallRedirects } from "../../../storm/java/program/index.ts";

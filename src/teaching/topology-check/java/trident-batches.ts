@@ -12,7 +12,10 @@ interface BatchLimits {
 
 /** The input has ended after so many empty batches in a row. */
 const emptyBatches = 4;
-/** Several tasks and restarts may read an input again, so a later run may have this many times the tuples of the reference. */
+/**
+ * Several tasks and restarts may read an input again, so a later run may have this many times the
+ * tuples of the reference.
+ */
 const readsMax = 20;
 
 /** Ends an endless input at the same batch in all runs of a check. */

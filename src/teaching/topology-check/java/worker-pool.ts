@@ -1,4 +1,7 @@
-/** Starts the Java processes of a check, and keeps the warm ones. New ones start ahead, while the run before them still waits. */
+/**
+ * Starts the Java processes of a check, and keeps the warm ones.
+ * New ones start ahead, while the run before them still waits.
+ */
 
 import { delimiter } from "../../../platform/base/paths.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
@@ -32,14 +35,20 @@ export interface WorkerCode {
   readonly isTrident: boolean;
 }
 
-/** A `warm` process runs one worker after the other, each with its own copy of the user's classes. A `new` one ends with its worker. */
+/**
+ * A `warm` process runs one worker after the other, each with its own copy of the user's classes.
+ * A `new` one ends with its worker.
+ */
 export type ProcessKind = "warm" | "new";
 
 /** Most runs need two workers, and a third one after a kill. */
 const standbyCount = 2;
 /** A warm process has this long to end its worker. */
 const killMsMax = 3000;
-/** A run ends before Java's better compiler pays. A killed Java would leave its file of counters. The heap is that of Storm's workers. */
+/**
+ * A run ends before Java's better compiler pays. A killed Java would leave its file of counters.
+ * The heap is that of Storm's workers.
+ */
 const quickStart = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Dlog4j2.disableJmx=true"];
 const workerHeap = "-Xmx768m";
 

@@ -1,4 +1,7 @@
-/** Takes the place of a spout's client of Kafka in one run. It gives the recorded records, and the run keeps its offsets. */
+/**
+ * Takes the place of a spout's client of Kafka in one run.
+ * It gives the recorded records, and the run keeps its offsets.
+ */
 import { formatPartition, type KafkaReader, type Partition } from "../../../extensions/connectors/index.ts";
 import { pause, type Timers } from "../../../runtime/index.ts";
 import type { RecordedPartition } from "./topic-recorder.ts";

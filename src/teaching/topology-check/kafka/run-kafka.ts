@@ -1,4 +1,7 @@
-/** Stands in for Kafka during one run of a TypeScript topology. It lives outside of the workers, so it outlives their kills. */
+/**
+ * Stands in for Kafka during one run of a TypeScript topology.
+ * It lives outside of the workers, so it outlives their kills.
+ */
 import type { ProducerRecord } from "../../../extensions/connectors/index.ts";
 import type { ResultObject, ResultValue } from "../../../storm/results/values.ts";
 import type { RecordedPartition, TopicRecorder, TopicSource } from "./topic-recorder.ts";

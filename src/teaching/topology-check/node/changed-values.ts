@@ -1,4 +1,6 @@
-/** Notices a value of a stateful bolt's state that the bolt changes without a `put`. No checkpoint saves such a change. */
+/**
+ * Notices a value of a stateful bolt's state that the bolt changes without a `put`. No checkpoint saves such a change.
+ */
 import { toResultValue } from "../../../storm/results/values.ts";
 
 interface State {
@@ -22,7 +24,9 @@ export class ChangedValues {
     };
   }
 
-  /** `bolt` is the prepared wrapper of a stateful bolt, which has the field `state`. Returns null for any other bolt. */
+  /**
+   * `bolt` is the prepared wrapper of a stateful bolt, which has the field `state`. Returns null for any other bolt.
+   */
   static watch(bolt: object): ChangedValues | null {
     const { state } = bolt as { state?: Partial<State> };
     return "bolt" in bolt && typeof state?.put === "function" ? new ChangedValues(state as State) : null;

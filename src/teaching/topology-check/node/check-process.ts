@@ -1,4 +1,6 @@
-/** The process in which a check runs the user's code: the simulator, or one real worker. The first message tells which. */
+/**
+ * The process in which a check runs the user's code: the simulator, or one real worker. The first message tells which.
+ */
 
 import { type StormLabError, toErrorData } from "../../../platform/base/index.ts";
 import { Channel, type ParentChannel, type Runtime } from "../../../runtime/index.ts";

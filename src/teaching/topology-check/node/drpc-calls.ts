@@ -1,4 +1,7 @@
-/** Takes the place of a DRPC server and its clients: one spout makes the calls of a check, and one bolt takes their answers. */
+/**
+ * Takes the place of a DRPC server and its clients: one spout makes the calls of a check, and one bolt
+ * takes their answers.
+ */
 
 import { CallSpout as BatchCallSpout } from "../../../extensions/trident/components.ts";
 import { DRPCSpout, ReturnResults } from "../../../storm/drpc/topology/index.ts";

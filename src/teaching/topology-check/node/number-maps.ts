@@ -3,8 +3,9 @@
 type NumberMap = Record<string, number>;
 
 /**
- * Returns the fields that are maps of numbers, or of objects with numbers: `{ ann: { sum: 3 } }` becomes `{ "ann.sum": 3 }`. In a topology
- * with checkpoints, the user's bolt is the field `bolt` of a wrapper, and its state is the field `state`.
+ * Returns the fields that are maps of numbers, or of objects with numbers:
+ * `{ ann: { sum: 3 } }` becomes `{ "ann.sum": 3 }`.
+ * In a topology with checkpoints, the user's bolt is the field `bolt` of a wrapper, and its state is the field `state`.
  */
 export function readNumberMaps(bolt: object): Record<string, NumberMap> {
   const isWrapper = "bolt" in bolt;

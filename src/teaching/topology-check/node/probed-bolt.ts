@@ -50,7 +50,8 @@ export class ProbedBolt extends BaseRichBolt {
   async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
     this.#real = collector;
     this.#timeoutMs = (conf["topology.message.timeout.secs"] as number) * 1000;
-    // A window refuses a timeout that is shorter than itself. The reference has the user's own, and other runs may shorten it.
+    // A window refuses a timeout that is shorter than itself.
+    // The reference has the user's own, and other runs may shorten it.
     const isUnbounded = isWindowed(conf) && !this.#showsProgress;
     await this.#bolt.prepare(
       isUnbounded ? { ...conf, "topology.enable.message.timeouts": false } : conf,
@@ -139,7 +140,9 @@ export class ProbedBolt extends BaseRichBolt {
     }
   }
 
-  /** The executor would ack for a basic bolt. That is done here, so that a worker can die between the work and the ack. */
+  /**
+   * The executor would ack for a basic bolt. That is done here, so that a worker can die between the work and the ack.
+   */
   #callBasic(bolt: IBasicBolt, tuple: Tuple): MaybeAsync {
     const collector = this.#collector;
     const onError = (thrown: unknown): void => {

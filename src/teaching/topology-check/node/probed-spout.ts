@@ -1,4 +1,6 @@
-/** Wraps a user's spout: records what it does, ends it at the limit, and changes its tuples, their order or their pace. */
+/**
+ * Wraps a user's spout: records what it does, ends it at the limit, and changes its tuples, their order or their pace.
+ */
 
 import { isDeepStrictEqual } from "node:util";
 import type { MaybeAsync } from "../../../platform/base/index.ts";

@@ -54,8 +54,10 @@ export interface ProbedWorkerOptions {
 }
 
 /**
- * What the driver tells all workers. `resume`: the scenario's current pause is over. `replay`: the spouts emit the copies of its `replays`.
- * `release`: the input has ended, so the nearest components that hold tuples release them, if their depth is at most `depth`.
+ * What the driver tells all workers. `resume`: the scenario's current pause is over.
+ * `replay`: the spouts emit the copies of its `replays`.
+ * `release`: the input has ended, so the nearest components that hold tuples release them,
+ * if their depth is at most `depth`.
  * `call`: Trident's states are complete, so the calls that read them begin.
  */
 export type WorkerCommand =
@@ -259,7 +261,8 @@ export class ProbedWorker implements ProbeListener {
       scanPage: async (prefix) => ({ texts: await call("scan", prefix), cursor: null }),
       write: (changes) => call("write", changes),
       writeIf: (expected, changes) => call("writeIf", expected, changes),
-      // A stateful bolt asks whether Apache Storm has left a state in Redis. That is no write, and a run has no such state.
+      // A stateful bolt asks whether Apache Storm has left a state in Redis.
+      // That is no write, and a run has no such state.
       run: async (statements) => (statements[0]?.[0] === "EXISTS" ? [0] : call("run", statements)),
       close: async () => {},
     };

@@ -1,4 +1,7 @@
-/** Runs scenarios on real worker processes, with ZeroMQ between them, and kills them with SIGKILL. It is for code that reaches outside. */
+/**
+ * Runs scenarios on real worker processes, with ZeroMQ between them, and kills them with SIGKILL.
+ * It is for code that reaches outside.
+ */
 
 import { fromErrorData, must } from "../../../platform/base/index.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
@@ -107,7 +110,10 @@ export class ProcessRunner implements Runner {
   }
 }
 
-/** Workers tell their events over different channels, so an event may be heard before its cause. The workers' clock decides. */
+/**
+ * Workers tell their events over different channels, so an event may be heard before its cause.
+ * The workers' clock decides.
+ */
 function sortByCause(events: readonly (TaskEvent & { readonly timeMs?: number })[]): TaskEvent[] {
   let lastMs = 0;
   const timed = events.map(({ timeMs, ...event }) => {

@@ -1,4 +1,7 @@
-/** Takes one scenario from the start of its workers to its record. It kills and restarts the workers, as a supervisor would. */
+/**
+ * Takes one scenario from the start of its workers to its record.
+ * It kills and restarts the workers, as a supervisor would.
+ */
 import type { StormLabError } from "../../../platform/base/index.ts";
 import { pause, type Runtime } from "../../../runtime/index.ts";
 import { limits } from "../limits.ts";

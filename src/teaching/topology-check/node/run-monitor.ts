@@ -1,4 +1,7 @@
-/** Decides from the events of a run when its input has ended, when it is at rest, and when it is over. This code is pure. */
+/**
+ * Decides from the events of a run when its input has ended, when it is at rest, and when it is over.
+ * This code is pure.
+ */
 import { FailureCounts } from "../failure-counts.ts";
 import { isInternalId, listSpouts, listUserComponents } from "../graph.ts";
 import { limits } from "../limits.ts";
@@ -146,7 +149,8 @@ export class RunMonitor {
     if (spout === undefined) return;
     this.#seen.spoutEmit = true;
     this.#failing.delete(task);
-    // A batch cannot be cut short, so Trident's input must end by itself, as a recorded topic does. Each fault may replay all of it.
+    // A batch cannot be cut short, so Trident's input must end by itself, as a recorded topic does.
+    // Each fault may replay all of it.
     const { tuplesMax, faults } = this.#scenario;
     if (this.#isTransactional && !this.#readsTopics() && ++this.#batchTuples > tuplesMax * (1 + 3 * faults.length)) {
       this.limitedSpouts.add(spout);

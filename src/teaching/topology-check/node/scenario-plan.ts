@@ -1,4 +1,7 @@
-/** Turns a loaded topology into the graph that a check sees, and into the tasks and workers of one scenario. This code is pure. */
+/**
+ * Turns a loaded topology into the graph that a check sees, and into the tasks and workers of one scenario.
+ * This code is pure.
+ */
 import { ackerId, planTopology, type TopologyPlan } from "../../../storm/executor/index.ts";
 import { type Conf, type Declaration, isWindowed, mergeConf } from "../../../storm/topology/index.ts";
 import type { LoadedTopology } from "../../../storm/user-code/index.ts";

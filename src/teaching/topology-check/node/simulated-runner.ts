@@ -1,4 +1,6 @@
-/** Runs scenarios in the simulated world. Each worker is a simulated process with its own copy of the user's modules. */
+/**
+ * Runs scenarios in the simulated world. Each worker is a simulated process with its own copy of the user's modules.
+ */
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { must } from "../../../platform/base/index.ts";
@@ -31,7 +33,9 @@ import { type SchemaReader, Storage } from "./storage.ts";
 import { virtualTiming } from "./timing.ts";
 import type { TopologyFile, UserCodeHost } from "./user-code-host.ts";
 
-/** The simulator has stopped a call of the user's code before it had an effect. The message names what it reached for. */
+/**
+ * The simulator has stopped a call of the user's code before it had an effect. The message names what it reached for.
+ */
 export class OutsideAccessError extends Error {}
 
 /** An idle spout is asked this often. Each question costs real time. */
@@ -40,7 +44,10 @@ const storageDelayMs = 1;
 /** Virtual time stands still while the user's code reads a file, but for this much real time at most. */
 const pendingWorkMsMax = 5000;
 const dayMs = 86_400_000;
-/** Each virtual second costs real time. So a longer timeout is shortened in runs that wait for it, if the tuples need less. */
+/**
+ * Each virtual second costs real time. So a longer timeout is shortened in runs that wait for it,
+ * if the tuples need less.
+ */
 const longTimeoutMs = 300_000;
 const shortTimeoutMs = 60_000;
 /** The virtual time for `cleanup` of all bolts. */

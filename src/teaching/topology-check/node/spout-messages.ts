@@ -34,8 +34,9 @@ export class SpoutMessages {
   }
 
   /**
-   * Returns the index of the failed message that this tuple replays, or null. Some spouts give a replay a new id, so its values count,
-   * too. Only beyond the limit must they be rare: a spout that repeats a few tuples comes to the failed one again without replaying it.
+   * Returns the index of the failed message that this tuple replays, or null.
+   * Some spouts give a replay a new id, so its values count, too. Only beyond the limit must they be rare:
+   * a spout that repeats a few tuples comes to the failed one again without replaying it.
    */
   takeReplay(values: unknown, messageId: unknown, isBeyondLimit: boolean): number | null {
     if (!this.awaitsReplay) return null;

@@ -1,6 +1,6 @@
 /**
- * Stands in for all that storm-lab's own components keep: states, ZooKeeper's positions, tables of SQLite and Redis, and Kafka. It lives
- * for one run, outside of the workers, so the user's own databases stay untouched.
+ * Stands in for all that storm-lab's own components keep: states, ZooKeeper's positions, tables of SQLite and Redis,
+ * and Kafka. It lives for one run, outside of the workers, so the user's own databases stay untouched.
  */
 
 import { findRootCause } from "../../../extensions/connectors/index.ts";
@@ -35,7 +35,10 @@ export type StorageResponse = { readonly value: unknown } | { readonly error: st
 /** Returns the statements that make the tables of the user's SQLite file. */
 export type SchemaReader = (path: string) => Promise<readonly string[]>;
 
-/** The keys in which checkpoints and Trident keep their progress, and those of changelogs. Trident publishes what its changelogs hold. */
+/**
+ * The keys in which checkpoints and Trident keep their progress, and those of changelogs.
+ * Trident publishes what its changelogs hold.
+ */
 const bookkeepingKey =
   /\/(prepared|step|epoch|partitions|(transaction|epoch)\/\d+|changelog\/(layout|[\d/]*(head|\d)))$|__generation$|^[^/:]+\/_*identity\b/;
 /** The key of a journal, which has open windows or the waiting tuples of a join. */

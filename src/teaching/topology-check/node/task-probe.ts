@@ -1,4 +1,7 @@
-/** Records the events of one task, counts its steps, and lets its faults strike. The wrappers of spouts and bolts share it. */
+/**
+ * Records the events of one task, counts its steps, and lets its faults strike.
+ * The wrappers of spouts and bolts share it.
+ */
 
 import type { Fault, TaskEvent } from "../runner.ts";
 import { stepKinds } from "../runner.ts";
@@ -8,8 +11,8 @@ import { findCallSite } from "./call-sites.ts";
 export type OwnEvent = TaskEvent extends infer Each ? (Each extends unknown ? Omit<Each, "task"> : never) : never;
 
 /**
- * `holding`: the spout has tuples that it will emit by itself. `paused`: it waits at a pause of the scenario. `ended`: it is exhausted,
- * or at its limit.
+ * `holding`: the spout has tuples that it will emit by itself. `paused`: it waits at a pause of the scenario.
+ * `ended`: it is exhausted, or at its limit.
  */
 export type SpoutState = "active" | "holding" | "paused" | "ended";
 
@@ -51,7 +54,10 @@ export class TaskProbe {
     this.listener = listener;
   }
 
-  /** Call it before the event has its effect. Returns false if the worker dies first, so the caller must leave the effect out. */
+  /**
+   * Call it before the event has its effect.
+   * Returns false if the worker dies first, so the caller must leave the effect out.
+   */
   record(event: OwnEvent): boolean {
     if (this.listener.isDying) return false;
     if (stepKinds.has(event.kind) && !this.listener.isFinishing) {

@@ -28,7 +28,10 @@ import { trySharedStates } from "./shared-states.ts";
 
 const tracedCauses: readonly Cause[] = ["no-message-id", "no-replay", "replay-changed", "unanchored-emit", "early-ack"];
 
-/** `parallel`: the components that may have several tasks. Returns the number of single faults with `exhaustive`, and otherwise null. */
+/**
+ * `parallel`: the components that may have several tasks.
+ * Returns the number of single faults with `exhaustive`, and otherwise null.
+ */
 export function tryFaults(
   session: CheckSession,
   baseline: Baseline,
@@ -190,8 +193,9 @@ class FaultStage {
   }
 
   /**
-   * A replay changes a result that depends on order or time. But it must not be without any effect: then the result equals that of a run
-   * without its message. A rule for neighbouring tuples rightly misses a few, so with order that must be true of each tried message.
+   * A replay changes a result that depends on order or time.
+   * But it must not be without any effect: then the result equals that of a run without its message.
+   * A rule for neighbouring tuples rightly misses a few, so with order that must be true of each tried message.
    */
   async #tryOvertakenReplays(view: ComparedView, seed: number): Promise<void> {
     const session = this.#session;

@@ -1,4 +1,6 @@
-/** The second stage of a check: the topology's own numbers of tasks, and several workers. Each run changes one thing. */
+/**
+ * The second stage of a check: the topology's own numbers of tasks, and several workers. Each run changes one thing.
+ */
 import { findMissingAcks, findUntracked } from "../analysis/ack-causes.ts";
 import type { Baseline } from "../analysis/diagnosis.ts";
 import { onlyAddsStamps } from "../analysis/guesses.ts";
@@ -14,7 +16,10 @@ import type { CheckSession } from "./session.ts";
 export interface ParallelResult {
   /** It lacks the views that have turned out to be a bolt's own bookkeeping. */
   readonly baseline: Baseline;
-  /** The components that are right with their own number of tasks. Null means that the topology is wrong with several workers. */
+  /**
+   * The components that are right with their own number of tasks.
+   * Null means that the topology is wrong with several workers.
+   */
   readonly components: ReadonlySet<string> | null;
 }
 

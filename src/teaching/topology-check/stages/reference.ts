@@ -91,8 +91,8 @@ export async function judgeReference(session: CheckSession, first: RunSummary): 
 }
 
 /**
- * The user may have run the topology before. Its old lines would hide a loss, and it may skip all that its files have already. So the
- * reference runs again without such files, and counts if it makes them anew.
+ * The user may have run the topology before. Its old lines would hide a loss, and it may skip all that its files
+ * have already. So the reference runs again without such files, and counts if it makes them anew.
  */
 async function hideEarlierResults(session: CheckSession, first: RunSummary): Promise<RunSummary> {
   const { existingFiles = [] } = first.record;
@@ -134,7 +134,9 @@ function findProblem(reference: RunSummary, isTransactional: boolean) {
   return isEndless ? texts.explainEndlessBatches(reference.scenario.tuplesMax) : texts.reasons.unfinished;
 }
 
-/** Returns the reference's tuples of each spout that emits other ones in another run, if its runner can restore them. */
+/**
+ * Returns the reference's tuples of each spout that emits other ones in another run, if its runner can restore them.
+ */
 function recordInventedInput(reference: RunSummary, other: RunSummary): Scenario["recordedInput"] {
   const listFirstEmits = (run: RunSummary, spout: string) =>
     getTrace(run).messages.flatMap(({ component, emits }) => (component === spout ? emits.slice(0, 1) : []));

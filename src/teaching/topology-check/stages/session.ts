@@ -55,8 +55,8 @@ export class CheckSession {
   }
 
   /**
-   * Adds a finding with the shortest run that shows it. Real runs are too slow for shrinking, and a report draws only the findings that
-   * decide its verdict. Each diagram shows only the tuples that matter, anyway.
+   * Adds a finding with the shortest run that shows it. Real runs are too slow for shrinking, and a report draws only
+   * the findings that decide its verdict. Each diagram shows only the tuples that matter, anyway.
    */
   async report(baseline: Baseline, found: Diagnosis): Promise<void> {
     const { findings } = this;

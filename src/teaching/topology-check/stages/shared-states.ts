@@ -1,4 +1,7 @@
-/** The tasks of a state may overwrite each other's file, and still answer from their memory. Only a kill of all of them shows that. */
+/**
+ * The tasks of a state may overwrite each other's file, and still answer from their memory.
+ * Only a kill of all of them shows that.
+ */
 import type { Baseline } from "../analysis/diagnosis.ts";
 import { listFileUses } from "../analysis/file-uses.ts";
 import { describeDifference, describeSharedFile } from "../analysis/sentences.ts";
@@ -6,7 +9,10 @@ import { listDifferences } from "../analysis/views.ts";
 import { placeTasks } from "../scenarios.ts";
 import type { CheckSession } from "./session.ts";
 
-/** Tries each map state of Trident that has files, among the `parallel` components. Call it after the kills of single tasks. */
+/**
+ * Tries each map state of Trident that has files, among the `parallel` components.
+ * Call it after the kills of single tasks.
+ */
 export async function trySharedStates(
   session: CheckSession,
   baseline: Baseline,

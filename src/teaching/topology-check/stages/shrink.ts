@@ -16,7 +16,10 @@ const inputSizes = [1, 2, 3, 4, 6, 10, 20];
 /** For each size of the input, a fault is tried at this many moments. */
 const momentsMax = 6;
 
-/** Another fault may hide the true cause. So the run with the fewest faults in which the property still fails names the cause. */
+/**
+ * Another fault may hide the true cause.
+ * So the run with the fewest faults in which the property still fails names the cause.
+ */
 export async function removeFaults(found: Diagnosis, { baseline, run, diagnose }: Shrinker): Promise<Diagnosis> {
   const { scenario } = found.run;
   if (scenario.faults.length < 2) return found;

@@ -1,4 +1,7 @@
-/** Draws the last minutes of one curve as an area that fills its pane, with a scale, the time and the marks. This code is pure. */
+/**
+ * Draws the last minutes of one curve as an area that fills its pane, with a scale, the time and the marks.
+ * This code is pure.
+ */
 import { escapeControls } from "../../../platform/base/index.ts";
 import { displayWidth } from "../../../platform/i18n/index.ts";
 import { formatShortNumber, type UiCurves } from "../../../storm/client/index.ts";

@@ -1,7 +1,7 @@
 /**
- * Places the boxes and arrows of a topology on a grid of cells, with the spouts on the left. A component stands in the column after the
- * last one that it reads from. Each gap between columns has a vertical lane for each source whose arrows change their row.
- * This code is pure.
+ * Places the boxes and arrows of a topology on a grid of cells, with the spouts on the left.
+ * A component stands in the column after the last one that it reads from.
+ * Each gap between columns has a vertical lane for each source whose arrows change their row. This code is pure.
  */
 
 export interface GraphNode {
@@ -30,7 +30,10 @@ export interface Wire<Edge> {
   readonly start: { readonly x: number; readonly y: number };
   readonly laneX: number;
   readonly end: { readonly x: number; readonly y: number };
-  /** The first cell for the labels, which stand above and below the end. Null means that the edge goes on through the next column. */
+  /**
+   * The first cell for the labels, which stand above and below the end.
+   * Null means that the edge goes on through the next column.
+   */
   readonly labelX: number | null;
 }
 

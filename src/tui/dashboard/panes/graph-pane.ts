@@ -30,7 +30,10 @@ const gaugeWidth = 7;
 /** The width of the gauge with its number. */
 const factsWidth = gaugeWidth + 5;
 
-/** If the boxes do not fit, they show only their names. If these do not fit either, the pane shows the part around the chosen box. */
+/**
+ * If the boxes do not fit, they show only their names.
+ * If these do not fit either, the pane shows the part around the chosen box.
+ */
 export function createGraphPane(
   topology: TopologySummary,
   options: GraphPaneOptions,

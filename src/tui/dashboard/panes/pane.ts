@@ -49,7 +49,10 @@ export function createPane(options: PaneOptions, render: (width: number, height:
   };
 }
 
-/** Makes a pane of text. A long line continues in the next one. `width` is that of the pane, and decides the number of rows. */
+/**
+ * Makes a pane of text. A long line continues in the next one.
+ * `width` is that of the pane, and decides the number of rows.
+ */
 export function createTextPane(options: PaneOptions, lines: readonly Line[], width: number): SizedPane {
   const wrap = (inner: number) =>
     lines.flatMap((line) => wrapLine(line, inner - 1)).map((line) => [span(" "), ...line]);
@@ -71,7 +74,10 @@ export function wrapLine(line: Line, width: number): Line[] {
   return wrapText(toPlainText(line), width, { indent: wrapIndent }).map((text) => [span(text, style)]);
 }
 
-/** Puts panes above each other. A plain pane takes the rows that the sized ones leave. A pane without room for a line is left out. */
+/**
+ * Puts panes above each other. A plain pane takes the rows that the sized ones leave.
+ * A pane without room for a line is left out.
+ */
 export function stack(...parts: readonly (Pane | SizedPane | null)[]): Pane {
   return (width, height) => {
     const given = parts.filter((part) => part !== null);

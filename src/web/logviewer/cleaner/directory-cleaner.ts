@@ -1,6 +1,6 @@
 /**
- * Deletes the oldest files of folders that are too large, but no file in use. Source: DirectoryCleaner of Storm 2.8. Unlike there, a
- * running worker loses only rotated logs, since other files in its folder may belong to the user.
+ * Deletes the oldest files of folders that are too large, but no file in use. Source: DirectoryCleaner of Storm 2.8.
+ * Unlike there, a running worker loses only rotated logs, since other files in its folder may belong to the user.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { FileSystem, Runtime } from "../../../runtime/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Limits the logs of workers. It removes old folders of dead workers, then the oldest files of workers that have too many, then the oldest
- * files of all workers. Source: LogCleaner of Storm 2.8.
+ * Limits the logs of workers. It removes old folders of dead workers, then the oldest files of workers that have too
+ * many, then the oldest files of all workers. Source: LogCleaner of Storm 2.8.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { listFolderIfExists, pause, type Runtime, Scope } from "../../../runtime/index.ts";

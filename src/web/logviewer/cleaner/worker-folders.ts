@@ -1,4 +1,7 @@
-/** Lists the workers' folders among a node's logs, and their contents. Links are ignored, since they may lead to other files. */
+/**
+ * Lists the workers' folders among a node's logs, and their contents.
+ * Links are ignored, since they may lead to other files.
+ */
 import { type FileSystem, listFolderIfExists } from "../../../runtime/index.ts";
 
 export interface Entry {

@@ -98,7 +98,10 @@ interface TimelineProps {
   readonly t: PlaygroundTranslator;
 }
 
-/** Tab stops once at the timeline. The arrow keys then choose a line, beginning with the last one, and Enter goes back to it. */
+/**
+ * Tab stops once at the timeline. The arrow keys then choose a line, beginning with the last one,
+ * and Enter goes back to it.
+ */
 function onTimelineKey(event: KeyboardEvent): void {
   const log = event.currentTarget as HTMLElement;
   const line = event.target as HTMLElement;

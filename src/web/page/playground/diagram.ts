@@ -1,4 +1,6 @@
-/** Draws a stepped world: its servers or tasks as boxes, each message on an arrow between them, and the tree of tuples. */
+/**
+ * Draws a stepped world: its servers or tasks as boxes, each message on an arrow between them, and the tree of tuples.
+ */
 import { displayWidth } from "../../../platform/i18n/index.ts";
 import type {
   DiagramMessage,

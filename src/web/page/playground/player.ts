@@ -1,4 +1,7 @@
-/** The player lets a simulated cluster run with the browser's frames. It keeps the last picture, the timeline and the address. */
+/**
+ * The player lets a simulated cluster run with the browser's frames.
+ * It keeps the last picture, the timeline and the address.
+ */
 import type { Language, Text } from "../../../platform/i18n/index.ts";
 import type {
   ClusterRequest,
@@ -64,7 +67,9 @@ export class Player {
     this.#open(Math.max(0, atMs));
   }
 
-  /** Ends the time of faults at the next whole second. Then the run goes to its end and its checks, as fast as it can. */
+  /**
+   * Ends the time of faults at the next whole second. Then the run goes to its end and its checks, as fast as it can.
+   */
   finish(): void {
     const { atMs = 0, faultySinceMs = null } = this.snapshot ?? {};
     if (faultySinceMs === null) return;
@@ -112,7 +117,10 @@ export class Player {
     if (hasActed || isFirst || !this.isPlaying) this.#keepAddress();
   }
 
-  /** The address of a run that stands still leads to this moment. The address of a run that plays leads to its beginning. */
+  /**
+   * The address of a run that stands still leads to this moment.
+   * The address of a run that plays leads to its beginning.
+   */
   #keepAddress(): void {
     const { atMs: nowMs = 0, verdict = null } = this.snapshot ?? {};
     // A world that stops at the run's last moment has not made its checks yet.

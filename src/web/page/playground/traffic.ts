@@ -1,4 +1,7 @@
-/** Draws messages as dots that fly from host to host, and cut links as broken lines. A canvas behind the hosts holds both. */
+/**
+ * Draws messages as dots that fly from host to host, and cut links as broken lines.
+ * A canvas behind the hosts holds both.
+ */
 import type { ClusterSnapshot } from "../../../teaching/simulation/playground/messages.ts";
 
 interface Dot {

@@ -1,4 +1,7 @@
-/** Shows an election, or the acks of one sentence, step by step. `storm-lab simulate --step` shows the same in a terminal. */
+/**
+ * Shows an election, or the acks of one sentence, step by step.
+ * `storm-lab simulate --step` shows the same in a terminal.
+ */
 import type { DiagramMessage, WalkSnapshot } from "../../../teaching/simulation/playground/messages.ts";
 import { h, useEffect, useMemo, useState, type View } from "../view.ts";
 import { renderDiagram, renderTupleTree } from "./diagram.ts";

@@ -1,4 +1,7 @@
-/** Draws a word count: the spout, the tasks of its bolts with the workers that run them, and the words that each task has counted. */
+/**
+ * Draws a word count: the spout, the tasks of its bolts with the workers that run them, and the words that
+ * each task has counted.
+ */
 import type {
   ComponentSnapshot,
   TaskSnapshot,

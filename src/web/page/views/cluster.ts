@@ -1,4 +1,7 @@
-/** The view of the cluster: its daemons, the use of its slots, and the latest events. Each section loads and draws its own data. */
+/**
+ * The view of the cluster: its daemons, the use of its slots, and the latest events.
+ * Each section loads and draws its own data.
+ */
 
 import { describeScheduling, describeUptime } from "../../../platform/i18n/storm-texts.ts";
 import type {

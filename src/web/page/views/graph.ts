@@ -1,4 +1,6 @@
-/** The graph of a topology. Tuples move along its edges at their real rate, and components are marked by their capacity. */
+/**
+ * The graph of a topology. Tuples move along its edges at their real rate, and components are marked by their capacity.
+ */
 import type {
   UiBoltNumbers,
   UiGraph,

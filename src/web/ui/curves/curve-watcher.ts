@@ -1,4 +1,7 @@
-/** Keeps the curves of all topologies for an hour, whether or not a page is open. It also keeps those of topologies that have ended. */
+/**
+ * Keeps the curves of all topologies for an hour, whether or not a page is open.
+ * It also keeps those of topologies that have ended.
+ */
 import type { Runtime, Timer } from "../../../runtime/index.ts";
 import type { NimbusCalls, UiClusterEvent, UiCurves } from "../../../storm/client/index.ts";
 import type { ClusterWatcher } from "../events/cluster-watcher.ts";

@@ -1,6 +1,7 @@
 /**
- * Turns the growing counts of a topology's executors into points of curves. Each executor is compared with its own last heartbeat, by its
- * own clock. So a restarted worker makes no jump, and it does not matter when the daemon looks. This code is pure.
+ * Turns the growing counts of a topology's executors into points of curves.
+ * Each executor is compared with its own last heartbeat, by its own clock.
+ * So a restarted worker makes no jump, and it does not matter when the daemon looks. This code is pure.
  */
 
 import { findMax } from "../../../platform/base/index.ts";

@@ -49,7 +49,9 @@ export const emptySnapshot: ClusterSnapshot = {
   topologies: new Map(),
 };
 
-/** `watch` is called at the next change that a ZooKeeper watch can report. Heartbeats and errors are not among these. */
+/**
+ * `watch` is called at the next change that a ZooKeeper watch can report. Heartbeats and errors are not among these.
+ */
 export async function takeSnapshot(state: ClusterState, watch: () => void): Promise<ClusterSnapshot> {
   const [ids, infos, queue] = await Promise.all([
     state.listTopologyIds(watch),

@@ -1,6 +1,6 @@
 /**
- * Takes a picture of the cluster whenever a watch fires, and once a second for changes that no watch reports. It records the differences as
- * events. If something appears and disappears between two pictures, there is no event.
+ * Takes a picture of the cluster whenever a watch fires, and once a second for changes that no watch reports.
+ * It records the differences as events. If something appears and disappears between two pictures, there is no event.
  */
 import type { Runtime } from "../../../runtime/index.ts";
 import { type ClusterState, watchZnodes, type ZnodeWatcher } from "../../../storm/cluster-state/index.ts";

@@ -4,7 +4,10 @@ import type { UiAddress } from "../../../storm/client/index.ts";
 import type { ClusterSnapshot, TopologySnapshot, WorkerSnapshot } from "./cluster-snapshot.ts";
 import type { NewEvent } from "./event-log.ts";
 
-/** The start of a worker is known to a second. If it differs by more, or if the uptime has become less, this is another worker. */
+/**
+ * The start of a worker is known to a second. If it differs by more, or if the uptime has become less,
+ * this is another worker.
+ */
 const sameStartSecs = 1;
 
 /** Returns the events in the order in which they are told: first daemons, then topologies. */

@@ -1,4 +1,7 @@
-/** Numbers the events and keeps the latest ones, for listeners, and for clients that come back and ask what they have missed. */
+/**
+ * Numbers the events and keeps the latest ones, for listeners, and for clients that come back and ask
+ * what they have missed.
+ */
 import type { Clock } from "../../../runtime/index.ts";
 import type { UiClusterEvent } from "../../../storm/client/index.ts";
 
@@ -35,7 +38,10 @@ export class EventLog {
     if (this.#events.length >= this.#keptMax * 2) this.#events = this.#events.slice(-this.#keptMax);
   }
 
-  /** Returns the events after `seq`, oldest first. Returns null if some of them are no longer stored, or `seq` is in the future. */
+  /**
+   * Returns the events after `seq`, oldest first. Returns null if some of them are no longer stored,
+   * or `seq` is in the future.
+   */
   listAfter(seq: number): readonly UiClusterEvent[] | null {
     const first = this.#events[0]?.seq ?? this.#lastSeq + 1;
     if (seq > this.#lastSeq || seq < first - 1) return null;

@@ -1,7 +1,7 @@
 /**
- * Sends the events as server-sent events. A new client first gets a `snapshot` of the cluster, then each event with an id. A client that
- * comes back with its last id (`Last-Event-ID`) gets the events that it has missed, or a picture if they are no longer stored. Source: HTML
- * standard, "Server-sent events".
+ * Sends the events as server-sent events. A new client first gets a `snapshot` of the cluster, then each event
+ * with an id. A client that comes back with its last id (`Last-Event-ID`) gets the events that it has missed,
+ * or a picture if they are no longer stored. Source: HTML standard, "Server-sent events".
  */
 
 import type { HttpStream } from "../../../network/http/index.ts";
@@ -42,7 +42,10 @@ export function createEventStream(
 /** This is shorter than the usual timeouts of proxies and sockets. */
 const keepAliveEveryMs = 15_000;
 
-/** `life` identifies this run of the daemon, since ids of another run have no meaning. `lastEventId` comes from a client that returns. */
+/**
+ * `life` identifies this run of the daemon, since ids of another run have no meaning.
+ * `lastEventId` comes from a client that returns.
+ */
 export function streamStart({ log, snapshot }: ClusterWatcher, life: string, lastEventId: string | null): StreamStart {
   const seq = log.lastSeq;
   const missed = listMissed(log, life, lastEventId);

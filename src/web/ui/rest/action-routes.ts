@@ -1,4 +1,7 @@
-/** The routes that change something. They always use POST. Source of the paths: Storm 2.8, StormApiResource, where profiling uses GET. */
+/**
+ * The routes that change something. They always use POST. Source of the paths:
+ * Storm 2.8, StormApiResource, where profiling uses GET.
+ */
 import * as z from "zod";
 import type { RebalanceOptions } from "../../../platform/wire/thrift/index.ts";
 import { integer, logConfigShape, logConfigWantedShape, type ShapeType } from "../../../storm/client/ui-api/index.ts";

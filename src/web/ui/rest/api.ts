@@ -71,8 +71,8 @@ interface FoundRoute {
 }
 
 /**
- * Returns the route, or the methods that this path permits. An empty list means that there is no such path. A fixed word wins over a
- * parameter: in topology/summary, `summary` is not a topology.
+ * Returns the route, or the methods that this path permits. An empty list means that there is no such path.
+ * A fixed word wins over a parameter: in topology/summary, `summary` is not a topology.
  */
 export function routeFor(method: string, parts: readonly string[]): FoundRoute | string[] {
   const known = routes.flatMap((route) => {

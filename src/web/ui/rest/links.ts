@@ -20,8 +20,8 @@ export interface LogLinks {
 }
 
 /**
- * `ownHost` is the address on which this daemon listens. It serves the logs of every loopback address, since these are on this machine.
- * `port` is the port for logs.
+ * `ownHost` is the address on which this daemon listens.
+ * It serves the logs of every loopback address, since these are on this machine. `port` is the port for logs.
  */
 export function logLinks({ port, ownHost, servesAllNodes }: LogLinkOptions): LogLinks {
   const isHere = (host: string) => servesAllNodes || /^127\.|^localhost$|^::1$/.test(host);

@@ -1,5 +1,6 @@
 /**
- * Describes the REST API as an OpenAPI document, made from the table of routes and shapes that the daemon itself uses. Source: OpenAPI 3.1.
+ * Describes the REST API as an OpenAPI document, made from the table of routes and shapes that the daemon itself uses.
+ * Source: OpenAPI 3.1.
  */
 import * as z from "zod";
 import { toJsonSchema } from "../../../storm/client/ui-api/index.ts";

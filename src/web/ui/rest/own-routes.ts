@@ -1,4 +1,6 @@
-/** The routes that Storm's UI does not have: the ensemble, ZooKeeper's tree, the events, all logs, and function calls. */
+/**
+ * The routes that Storm's UI does not have: the ensemble, ZooKeeper's tree, the events, all logs, and function calls.
+ */
 import {
   callShape,
   curvesShape,

@@ -1,6 +1,6 @@
 /**
- * Serves the admin commands over HTTP: `GET /commands/<name>` returns JSON. It is off unless admin.enableServer=true, because Storm's UI
- * has the same default port, 8080. Source: AdminServer and Commands of ZooKeeper 3.8.
+ * Serves the admin commands over HTTP: `GET /commands/<name>` returns JSON. It is off unless admin.enableServer=true,
+ * because Storm's UI has the same default port, 8080. Source: AdminServer and Commands of ZooKeeper 3.8.
  */
 
 import { type HttpHandler, type HttpResponse, type HttpServer, serveHttp } from "../../../network/http/index.ts";

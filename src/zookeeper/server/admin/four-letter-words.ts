@@ -1,6 +1,6 @@
 /**
- * Answers the four-letter words: a client sends four bytes instead of a packet, gets a text, and the connection ends. Source: 3.8's
- * server/command.
+ * Answers the four-letter words: a client sends four bytes instead of a packet, gets a text, and the connection ends.
+ * Source: 3.8's server/command.
  */
 
 import type { Connection } from "../requests/connection.ts";

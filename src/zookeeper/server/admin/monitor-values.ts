@@ -1,6 +1,6 @@
 /**
- * The values of `mntr` and the admin command `listMonitorValues`, under ZooKeeper's names. Source: ServerMetrics, QuorumPeer of ZooKeeper
- * 3.8.
+ * The values of `mntr` and the admin command `listMonitorValues`, under ZooKeeper's names.
+ * Source: ServerMetrics, QuorumPeer of ZooKeeper 3.8.
  */
 import type { FileSystem } from "../../../runtime/index.ts";
 import type { ZooKeeperServer } from "../server.ts";

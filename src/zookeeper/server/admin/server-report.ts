@@ -1,4 +1,6 @@
-/** What a server knows about itself, as data. The four-letter words and the admin commands print it in their own ways. */
+/**
+ * What a server knows about itself, as data. The four-letter words and the admin commands print it in their own ways.
+ */
 
 import { resolve } from "../../../platform/base/paths.ts";
 import type { SessionId } from "../../../platform/wire/zookeeper/index.ts";

@@ -3,9 +3,9 @@ import { listenHost } from "../../../runtime/index.ts";
 import type { ZooConfig } from "./config.ts";
 
 /**
- * Returns the address on which a server listens for clients. Null means every address. ZooKeeper uses every address unless the file names
- * one. But when the servers reach each other at loopback addresses, all of them and their clients are on one machine, so this server then
- * listens only there.
+ * Returns the address on which a server listens for clients. Null means every address.
+ * ZooKeeper uses every address unless the file names one. But when the servers reach each other at loopback addresses,
+ * all of them and their clients are on one machine, so this server then listens only there.
  */
 export function findClientHost(config: Pick<ZooConfig, "servers" | "clientAddress">, serverId: number): string | null {
   const own = config.servers.get(serverId) ?? [...config.servers.values()][0];

@@ -1,7 +1,7 @@
 /**
- * Lists every key of zoo.cfg that ZooKeeper 3.8 documents, and what this server does with it: it honours the key, accepts it without
- * effect, or refuses it; the last two with a reason. Any other key is refused as a mistake, with the nearest known key. Source:
- * QuorumPeerConfig.parseProperties and the administrator's guide of ZooKeeper 3.8.
+ * Lists every key of zoo.cfg that ZooKeeper 3.8 documents, and what this server does with it: it honours the key,
+ * accepts it without effect, or refuses it; the last two with a reason. Any other key is refused as a mistake,
+ * with the nearest known key. Source: QuorumPeerConfig.parseProperties and the administrator's guide of ZooKeeper 3.8.
  */
 
 import { findNearest } from "../../../platform/base/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Reads zoo.cfg into a frozen object with types. Mistakes are reported at the start, with their line and a hint. Source: QuorumPeerConfig
- * of ZooKeeper 3.8, which also gives the defaults.
+ * Reads zoo.cfg into a frozen object with types. Mistakes are reported at the start, with their line and a hint.
+ * Source: QuorumPeerConfig of ZooKeeper 3.8, which also gives the defaults.
  */
 
 import { defineError, exitCodes, type Property, parseProperties } from "../../../platform/base/index.ts";
@@ -72,8 +72,8 @@ export interface ZooConfig {
   readonly globalOutstandingLimit: number;
   readonly maxBufferBytes: number;
   /**
-   * The most operations of one multiRead, and the most bytes of its answer, which may be much longer than the request. The defaults are
-   * those of 3.9.7.
+   * The most operations of one multiRead, and the most bytes of its answer, which may be much longer than the request.
+   * The defaults are those of 3.9.7.
    */
   readonly multiReadOpsMax: number;
   readonly multiReadBytesMax: number;
@@ -313,8 +313,8 @@ const missingKeyError = defineError({
 });
 
 /**
- * Returns a folder. Windows paths on other systems are refused elsewhere, with a text; the tutorial's spellings with single and doubled
- * backslashes are both known.
+ * Returns a folder. Windows paths on other systems are refused elsewhere, with a text; the tutorial's spellings with
+ * single and doubled backslashes are both known.
  */
 function readFolder(values: ConfigReader, key: string, windows: boolean): string | null {
   const path = values.string(key);

@@ -1,4 +1,7 @@
-/** Reads `dataDir/myid`, which says which of the configured servers this one is. Source: QuorumPeerConfig.setupMyId of ZooKeeper 3.8. */
+/**
+ * Reads `dataDir/myid`, which says which of the configured servers this one is.
+ * Source: QuorumPeerConfig.setupMyId of ZooKeeper 3.8.
+ */
 
 import {
   defineError,

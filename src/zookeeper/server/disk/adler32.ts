@@ -1,4 +1,7 @@
-/** Computes Adler-32 (RFC 1950), the checksum of ZooKeeper's log entries and snapshots. It can be continued piece by piece. */
+/**
+ * Computes Adler-32 (RFC 1950), the checksum of ZooKeeper's log entries and snapshots.
+ * It can be continued piece by piece.
+ */
 
 const modulus = 65521;
 /** The largest number of bytes whose sums stay below 2³² without a reduction. */

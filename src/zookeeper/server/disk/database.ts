@@ -1,6 +1,6 @@
 /**
- * The interface between a server's memory and disk, and the roles that decide what is written (standalone, leader, learner). In every role,
- * a transaction takes these steps, in the order of zxids:
+ * The interface between a server's memory and disk, and the roles that decide what is written (standalone,
+ * leader, learner). In every role, a transaction takes these steps, in the order of zxids:
  *   proposal (encodeProposal or decodeProposal) → `append` → `sync` → [agreement] → `apply`
  * Only then anybody hears of it. `FileDatabase` implements the interface with `Runtime.fs`.
  */
@@ -20,58 +20,65 @@ export interface Database {
   readonly epochs: Epochs;
 
   /**
-   * Loads the newest valid snapshot and every later log entry, and applies all of it. Cuts an incomplete end of the last log. An empty
-   * folder gets its first snapshot. Throws SL-ZK-LOG-DAMAGED (nothing on disk is changed then), SL-ZK-NO-SNAPSHOT, and SL-ZK-EPOCH when
-   * acceptedEpoch is below currentEpoch.
+   * Loads the newest valid snapshot and every later log entry, and applies all of it.
+   * Cuts an incomplete end of the last log. An empty folder gets its first snapshot. Throws SL-ZK-LOG-DAMAGED (nothing
+   * on disk is changed then), SL-ZK-NO-SNAPSHOT, and SL-ZK-EPOCH when acceptedEpoch is below currentEpoch.
    */
   load(): Promise<void>;
 
   /** Adds a transaction to the log's buffer, without I/O. The zxid must be above `lastLoggedZxid`. */
   append(proposal: Proposal): void;
   /**
-   * Resolves when everything appended before the call is on stable storage. Concurrent calls share one fsync. Rejects when the disk fails;
-   * the server must stop then, because nobody knows what the disk contains.
+   * Resolves when everything appended before the call is on stable storage. Concurrent calls share one fsync.
+   * Rejects when the disk fails; the server must stop then, because nobody knows what the disk contains.
    */
   sync(): Promise<void>;
   /**
-   * Applies a committed transaction to the tree, keeps it among the recent ones, and gives watch events to the tree's listener. Applying it
-   * again after a fuzzy snapshot changes nothing. Starts a snapshot when one is due.
+   * Applies a committed transaction to the tree, keeps it among the recent ones, and gives watch events to the
+   * tree's listener. Applying it again after a fuzzy snapshot changes nothing. Starts a snapshot when one is due.
    */
   apply(proposal: Proposal): ApplyResult;
 
   /** The recent committed transactions in memory, oldest first (commitLogCount, at least 500). */
   readonly committed: CommittedWindow;
   /**
-   * The zxid of the image that was last loaded or restored. The log has every transaction after it. Earlier ones may be missing, because an
-   * image replaced them.
+   * The zxid of the image that was last loaded or restored. The log has every transaction after it.
+   * Earlier ones may be missing, because an image replaced them.
    */
   readonly historyFromZxid: Zxid;
   /** Begins a new leader's epoch: `lastProcessedZxid` becomes epoch·2³² without a transaction. */
   advanceTo(zxid: Zxid): void;
   /**
-   * Returns committed transactions from the log files, in order, for a learner that is older than those in memory. The first one is the
-   * last at or before `zxid`. Returns null if the log does not reach back to `zxid`, or the later files are larger than `bytesMax`.
+   * Returns committed transactions from the log files, in order, for a learner that is older than those in memory.
+   * The first one is the last at or before `zxid`. Returns null if the log does not reach back to `zxid`,
+   * or the later files are larger than `bytesMax`.
    */
   readCommittedFromLog(zxid: Zxid, bytesMax: number): Promise<AsyncIterable<Proposal> | null>;
   /** The size of the newest snapshot on disk in bytes; 0: there is none. snapshotSizeFactor needs it. */
   readonly newestSnapshotBytes: number;
 
-  /** Does what TRUNC asks: removes everything after `zxid` on disk and in memory, and loads again. Resolves when that is durable. */
+  /**
+   * Does what TRUNC asks: removes everything after `zxid` on disk and in memory, and loads again.
+   * Resolves when that is durable.
+   */
   truncate(zxid: Zxid): Promise<void>;
 
   /**
-   * Returns the image for SNAP, in pieces of some 64 KiB: a snapshot's body (sessions, ACL map, nodes, final "/") without file header,
-   * checksum and digest. It is fuzzy when it is read over several turns, so later transactions must be sent after it.
+   * Returns the image for SNAP, in pieces of some 64 KiB:
+   * a snapshot's body (sessions, ACL map, nodes, final "/") without file header, checksum and digest.
+   * It is fuzzy when it is read over several turns, so later transactions must be sent after it.
    */
   serialize(): Generator<Buffer, void, void>;
-  /** Replaces tree and sessions by a decoded image with this `zxid`. Call `takeSnapshot` before you promise anything. */
+  /**
+   * Replaces tree and sessions by a decoded image with this `zxid`. Call `takeSnapshot` before you promise anything.
+   */
   restore(image: SnapshotImage, zxid: Zxid): Promise<void>;
   /** Writes a snapshot of the present state, and starts a new log file. Resolves when the snapshot is durable. */
   takeSnapshot(): Promise<void>;
 
   /**
-   * Stops a snapshot that is being written. It is written over several turns, under the zxid at its beginning, so it must not contain
-   * anything that may still be undone.
+   * Stops a snapshot that is being written. It is written over several turns, under the zxid at its beginning,
+   * so it must not contain anything that may still be undone.
    */
   stopSnapshot(): Promise<void>;
 
@@ -91,9 +98,9 @@ export interface CommittedWindow {
 }
 
 /**
- * The files `acceptedEpoch` and `currentEpoch`. Each setter resolves when the new value is durable. A missing file counts as the epoch of
- * the last zxid. `current` is never below that epoch: a learner may die between the snapshot of SNAP and its `setCurrent`. It then has a
- * part of that leader's history, and may say so.
+ * The files `acceptedEpoch` and `currentEpoch`. Each setter resolves when the new value is durable.
+ * A missing file counts as the epoch of the last zxid. `current` is never below that epoch: a learner may die between
+ * the snapshot of SNAP and its `setCurrent`. It then has a part of that leader's history, and may say so.
  */
 export interface Epochs {
   readonly accepted: number;

@@ -1,6 +1,6 @@
 /**
- * A server's database on disk. Tree and sessions are in memory, log and snapshots in `version-2`. recovery.ts and purge.ts contain recovery
- * and purging; log-file.ts and snapshot-file.ts the format of the files.
+ * A server's database on disk. Tree and sessions are in memory, log and snapshots in `version-2`.
+ * recovery.ts and purge.ts contain recovery and purging; log-file.ts and snapshot-file.ts the format of the files.
  */
 import { assert } from "../../../platform/base/index.ts";
 import { opCode, type Proposal, type SessionId, type Zxid } from "../../../platform/wire/zookeeper/index.ts";
@@ -26,10 +26,14 @@ import { TxnLog } from "./txn-log.ts";
 export interface FileDatabaseOptions {
   readonly dataDir: string;
   readonly dataLogDir: string;
-  /** A snapshot is taken after this many transactions at most; the real number is random, from half of it up. Default 100,000. */
+  /**
+   * A snapshot is taken after this many transactions at most; the real number is random, from half of it up.
+   * Default 100,000.
+   */
   readonly snapCount: number;
   /**
-   * A snapshot is taken after this many bytes of log at most, chosen the same way. Default 4 GiB (snapSizeLimitInKb); ≤ 0: no such rule.
+   * A snapshot is taken after this many bytes of log at most, chosen the same way.
+   * Default 4 GiB (snapSizeLimitInKb); ≤ 0: no such rule.
    */
   readonly snapBytes: number;
   /** How many committed transactions stay in memory. Default 500. */
@@ -40,7 +44,10 @@ export interface FileDatabaseOptions {
   readonly fsyncWarningMs: number;
   /** snapshot.trust.empty: accepts a log without a snapshot. Default false. */
   readonly trustEmptySnapshot: boolean;
-  /** The content of `/zookeeper/config`, whatever the disk says: the ensemble in this server's zoo.cfg. Default null: empty. */
+  /**
+   * The content of `/zookeeper/config`, whatever the disk says: the ensemble in this server's zoo.cfg.
+   * Default null: empty.
+   */
   readonly configText?: string | null;
 }
 
@@ -103,8 +110,8 @@ export class FileDatabase implements Database {
       await this.#recover(Number.POSITIVE_INFINITY);
       await this.#makeDurable();
       await this.epochs.load(this.lastProcessedZxid);
-      // A standalone server begins with a snapshot of everything that it has found, like Apache's. In an ensemble, part of it may still be
-      // undone.
+      // A standalone server begins with a snapshot of everything that it has found, like Apache's.
+      // In an ensemble, part of it may still be undone.
       const isAlone = this.#options.configText == null;
       if (this.newestSnapshotBytes === 0 || (isAlone && this.#txnsSinceSnapshot > 0)) await this.takeSnapshot();
       this.#drawSnapshotTime();
@@ -197,8 +204,8 @@ export class FileDatabase implements Database {
   }
 
   /**
-   * A process that was killed may have left data in the system's cache. That data was read, so other servers will rely on it as this
-   * server's history. A later power failure must not remove it.
+   * A process that was killed may have left data in the system's cache. That data was read, so other servers will rely
+   * on it as this server's history. A later power failure must not remove it.
    */
   async #makeDurable(): Promise<void> {
     const { fs } = this.#runtime;
@@ -280,7 +287,10 @@ export class FileDatabase implements Database {
     return this.#options.snapBytes > 0 && this.#bytesSinceSnapshot > this.#snapshotByteThreshold;
   }
 
-  /** The limit is half fixed and half random, so that the servers of an ensemble do not write snapshots at the same time. */
+  /**
+   * The limit is half fixed and half random, so that the servers of an ensemble do not write
+   * snapshots at the same time.
+   */
   #drawSnapshotTime(): void {
     const { snapCount, snapBytes } = this.#options;
     const { random } = this.#runtime;

@@ -1,7 +1,7 @@
 /**
- * Reads log files, `log.<zxid of the first transaction, hex>`: a header, then entries with checksum, length, transaction and 'B'. A file
- * can end in three ways: cleanly, torn (the last write did not finish, and nothing valid follows) or damaged. Source: FileTxnLog of
- * ZooKeeper 3.8.
+ * Reads log files, `log.<zxid of the first transaction, hex>`: a header, then entries with checksum,
+ * length, transaction and 'B'. A file can end in three ways: cleanly, torn (the last write did not finish,
+ * and nothing valid follows) or damaged. Source: FileTxnLog of ZooKeeper 3.8.
  */
 
 import { decodeProposal, JuteError, type Proposal } from "../../../platform/wire/zookeeper/index.ts";
@@ -14,7 +14,10 @@ export const logHeader = Buffer.from("5a4b4c47000000020000000000000000", "hex");
 const endOfRecord = 0x42;
 /** The checksum has 8 bytes, the length 4. */
 const prefixBytes = 12;
-/** One turn decodes so many bytes, in a few milliseconds. A leader serves its clients while it reads its log for a learner. */
+/**
+ * One turn decodes so many bytes, in a few milliseconds.
+ * A leader serves its clients while it reads its log for a learner.
+ */
 const readBytes = 128 * 1024;
 const zeros = Buffer.alloc(readBytes);
 /** This is the size of a transaction header alone, so a shorter entry is invalid. */
@@ -27,8 +30,8 @@ export function logName(zxid: number): string {
 }
 
 /**
- * Returns the zxid in `log.<hex>` or `snapshot.<hex>`; Apache's servers may have compressed the file. Returns null if the file has another
- * name.
+ * Returns the zxid in `log.<hex>` or `snapshot.<hex>`; Apache's servers may have compressed the file.
+ * Returns null if the file has another name.
  */
 export function parseFileZxid(name: string, prefix: "log" | "snapshot"): number | null {
   const zxid = names[prefix].exec(name)?.[1];
@@ -65,8 +68,8 @@ export interface LogEnd {
 }
 
 /**
- * Yields every entry, and returns how the file ends. Throws SL-ZK-LOG-DAMAGED when valid entries follow a damaged one within the first
- * `syncedBytes`. These bytes were on stable storage, so an unfinished write cannot have damaged them.
+ * Yields every entry, and returns how the file ends. Throws SL-ZK-LOG-DAMAGED when valid entries follow a damaged one
+ * within the first `syncedBytes`. These bytes were on stable storage, so an unfinished write cannot have damaged them.
  */
 export async function* readLogFile(
   fs: FileSystem,
@@ -166,8 +169,8 @@ function decodeEntry(body: Buffer, length: number, checksum: number, end: number
 }
 
 /**
- * The good part ends at `offset`. Only padding or an unfinished write may follow. A valid entry there means that the bytes before it are
- * damaged.
+ * The good part ends at `offset`. Only padding or an unfinished write may follow.
+ * A valid entry there means that the bytes before it are damaged.
  */
 async function endAt(
   window: FileWindow,

@@ -1,6 +1,6 @@
 /**
- * Removes snapshots and logs that no recovery can need. It keeps the newest N valid snapshots, and all logs from the one that covers the
- * oldest of them. Source: DatadirCleanupManager, PurgeTxnLog of ZooKeeper 3.8.
+ * Removes snapshots and logs that no recovery can need. It keeps the newest N valid snapshots, and all logs from the
+ * one that covers the oldest of them. Source: DatadirCleanupManager, PurgeTxnLog of ZooKeeper 3.8.
  */
 import { getErrorMessage, pushAll } from "../../../platform/base/index.ts";
 import type { FileSystem, Runtime } from "../../../runtime/index.ts";

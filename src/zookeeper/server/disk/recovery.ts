@@ -1,7 +1,7 @@
 /**
- * Reads a server's disk at its start: the newest complete snapshot, and every transaction after it. The last log may end with an unfinished
- * write. Reading changes nothing; the caller cuts and removes files when everything was readable. Source: FileTxnSnapLog.restore,
- * FileTxnLog.truncate of ZooKeeper 3.8.
+ * Reads a server's disk at its start: the newest complete snapshot, and every transaction after it.
+ * The last log may end with an unfinished write. Reading changes nothing; the caller cuts and removes files when
+ * everything was readable. Source: FileTxnSnapLog.restore, FileTxnLog.truncate of ZooKeeper 3.8.
  */
 
 import type { Proposal } from "../../../platform/wire/zookeeper/index.ts";
@@ -78,7 +78,9 @@ export async function recover(
   return { snapshotBytes: snapshot?.bytes ?? 0, transactionCount };
 }
 
-/** Without its snapshot, the data in it would silently be lost, and would also be missing in everything written later. */
+/**
+ * Without its snapshot, the data in it would silently be lost, and would also be missing in everything written later.
+ */
 async function requireCompleteHistory(
   fs: FileSystem,
   directory: string,
@@ -171,14 +173,20 @@ async function replayLogs(
   return count;
 }
 
-/** An older file was synced completely before the next one began. Nothing is known about a newer file than the marked one. */
+/**
+ * An older file was synced completely before the next one began.
+ * Nothing is known about a newer file than the marked one.
+ */
 function getSyncedBytes(file: NumberedFile, mark: SyncedMark | null): number {
   const marked = mark === null ? null : parseFileZxid(mark.log, "log");
   if (mark === null || marked === null || file.zxid < marked) return Number.POSITIVE_INFINITY;
   return file.zxid === marked ? mark.bytes : 0;
 }
 
-/** Removes what an unfinished write has left. A file without a transaction is deleted, because its name will be needed again. */
+/**
+ * Removes what an unfinished write has left.
+ * A file without a transaction is deleted, because its name will be needed again.
+ */
 export async function truncateTail(fs: FileSystem, log: Log, tail: TornLog): Promise<void> {
   if (tail.goodBytes <= logHeader.length) {
     log.warn(`Removing ${tail.path}: no transaction in it was completely written`);
@@ -200,7 +208,10 @@ async function truncateFile(fs: FileSystem, path: string, bytes: number): Promis
   }
 }
 
-/** Does what TRUNC asks: removes every entry and snapshot after `zxid`. The newest files go first, so a crash leaves no gap. */
+/**
+ * Does what TRUNC asks: removes every entry and snapshot after `zxid`.
+ * The newest files go first, so a crash leaves no gap.
+ */
 export async function truncateLogAfter(
   fs: FileSystem,
   logDirectory: string,

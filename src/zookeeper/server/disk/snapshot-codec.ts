@@ -1,6 +1,6 @@
 /**
- * Reads and writes the body of a snapshot: sessions, access lists, nodes, and a closing "/". Snapshot files contain these bytes, and
- * learners get them as SNAP. Source: SerializeUtils, DataTree.serialize of ZooKeeper 3.8.
+ * Reads and writes the body of a snapshot: sessions, access lists, nodes, and a closing "/". Snapshot files contain
+ * these bytes, and learners get them as SNAP. Source: SerializeUtils, DataTree.serialize of ZooKeeper 3.8.
  */
 import {
   JuteError,
@@ -23,9 +23,10 @@ const fieldBytesMax = 256 * 1024 * 1024;
 const endMark = "/";
 
 /**
- * Returns the image with this `zxid`, in pieces of about 64 KiB. When it is read over several turns it is fuzzy: it may or may not contain
- * changes made meanwhile, so the transactions after `zxid` must be applied to it. They make every younger node, so younger nodes are left
- * out. Otherwise a path that is deleted and made again meanwhile would come twice.
+ * Returns the image with this `zxid`, in pieces of about 64 KiB. When it is read over several turns it is fuzzy:
+ * it may or may not contain changes made meanwhile, so the transactions after `zxid` must be applied to it.
+ * They make every younger node, so younger nodes are left out.
+ * Otherwise a path that is deleted and made again meanwhile would come twice.
  */
 export function* serializeImage(
   { tree, sessions }: Pick<SnapshotImage, "tree"> & { readonly sessions: ReadonlyMap<SessionId, number> },

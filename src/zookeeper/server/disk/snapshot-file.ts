@@ -1,7 +1,7 @@
 /**
- * Reads and writes snapshot files, `snapshot.<zxid, hex>`: header, body, and an end with checksum and "/". A snapshot is written under
- * another name, synced and then renamed, so a crash never leaves an incomplete one under a valid name. Digests are left out, which every
- * version accepts. Source: FileSnap, SnapStream of ZooKeeper 3.8.
+ * Reads and writes snapshot files, `snapshot.<zxid, hex>`: header, body, and an end with checksum and "/". A snapshot
+ * is written under another name, synced and then renamed, so a crash never leaves an incomplete one under a valid name.
+ * Digests are left out, which every version accepts. Source: FileSnap, SnapStream of ZooKeeper 3.8.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { SessionId } from "../../../platform/wire/zookeeper/index.ts";
@@ -30,8 +30,8 @@ export function isUnfinishedSnapshot(name: string): boolean {
 }
 
 /**
- * Returns the number of bytes. `cancelled` is asked between pieces; true removes the file and returns null. `sessions` and `tree` are read
- * over several turns, so the snapshot is fuzzy.
+ * Returns the number of bytes. `cancelled` is asked between pieces; true removes the file and returns null.
+ * `sessions` and `tree` are read over several turns, so the snapshot is fuzzy.
  */
 export async function writeSnapshot(
   fs: FileSystem,

@@ -1,8 +1,8 @@
 /**
- * A small file beside the logs that records how much of the newest log is surely on stable storage. It tells an unfinished last write,
- * whose sectors may arrive in any order, from damage to acknowledged data: damage below the mark is never an unfinished write. The mark is
- * written without a sync, so it may be too low, but never too high. Apache ZooKeeper ignores the file. Without it, every valid entry after
- * damage counts as acknowledged.
+ * A small file beside the logs that records how much of the newest log is surely on stable storage.
+ * It tells an unfinished last write, whose sectors may arrive in any order, from damage to acknowledged data:
+ * damage below the mark is never an unfinished write. The mark is written without a sync, so it may be too low, but
+ * never too high. Apache ZooKeeper ignores the file. Without it, every valid entry after damage counts as acknowledged.
  */
 import { type FileHandle, type FileSystem, type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
 import { adler32 } from "./adler32.ts";
@@ -15,7 +15,10 @@ export interface SyncedMark {
 
 const markName = "synced";
 const markBytes = 64;
-/** The mark has two places in different sectors, which are used in turn. An unfinished write leaves the other one readable. */
+/**
+ * The mark has two places in different sectors, which are used in turn.
+ * An unfinished write leaves the other one readable.
+ */
 const slotBytes = 512;
 const slotCount = 2;
 

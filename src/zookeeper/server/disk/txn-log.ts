@@ -1,6 +1,6 @@
 /**
- * Writes the log. Entries collect in memory until `sync`. One write and one fsync store everything that has collected during the previous
- * fsync (group commit). After `roll`, the next entry begins a new file.
+ * Writes the log. Entries collect in memory until `sync`. One write and one fsync store everything that has collected
+ * during the previous fsync (group commit). After `roll`, the next entry begins a new file.
  */
 import { must } from "../../../platform/base/index.ts";
 import type { Proposal } from "../../../platform/wire/zookeeper/index.ts";
@@ -160,7 +160,8 @@ export class TxnLog {
 
 function createWaiter(): Waiter {
   const { promise, resolve, reject } = Promise.withResolvers<void>();
-  // If one caller has stopped waiting, an error of the disk must not become an unhandled rejection. The others still get it.
+  // If one caller has stopped waiting, an error of the disk must not become an unhandled rejection.
+  // The others still get it.
   promise.catch(() => undefined);
   return { promise, resolve, reject };
 }

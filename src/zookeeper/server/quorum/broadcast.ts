@@ -1,6 +1,6 @@
 /**
- * The second phase of a leader: each change is proposed, written by a majority, and committed, in the order of zxids. proposal-tracker.ts
- * counts the acknowledgements.
+ * The second phase of a leader: each change is proposed, written by a majority, and committed, in the order of zxids.
+ * proposal-tracker.ts counts the acknowledgements.
  */
 
 import { assert } from "../../../platform/base/index.ts";
@@ -50,7 +50,9 @@ export class Broadcast {
     return { proposals: this.#proposals, commits: this.#commits };
   }
 
-  /** `request` is answered when the proposal is committed. Null means that another server's client has asked, or nobody. */
+  /**
+   * `request` is answered when the proposal is committed. Null means that another server's client has asked, or nobody.
+   */
   propose(proposal: Proposal, request: ServerRequest | null): void {
     if (this.#hasEnded) return;
     const { runtime, database, learners } = this.#options;

@@ -1,7 +1,8 @@
 /**
- * Keeps one connection to every other server for the votes of an election (QuorumCnxManager). The server with the higher id connects. It
- * drops a call from the lower one and calls back, so a restarted server gets a new connection. Old votes are useless, so only the newest
- * one waits for each server, and a new connection begins with the last one sent.
+ * Keeps one connection to every other server for the votes of an election (QuorumCnxManager).
+ * The server with the higher id connects. It drops a call from the lower one and calls back,
+ * so a restarted server gets a new connection. Old votes are useless, so only the newest one waits for each server,
+ * and a new connection begins with the last one sent.
  */
 import { FrameDecoder, getErrorMessage } from "../../../platform/base/index.ts";
 import {
@@ -101,8 +102,8 @@ export class ElectionConnections {
   }
 
   /**
-   * Replaces links that are older than `sinceMs` and have received nothing since. A network that was cut may have forgotten them, and TCP
-   * itself notices that only after many minutes.
+   * Replaces links that are older than `sinceMs` and have received nothing since.
+   * A network that was cut may have forgotten them, and TCP itself notices that only after many minutes.
    */
   reconnectSilent(sinceMs: number): void {
     for (const peer of this.#peers.values()) {

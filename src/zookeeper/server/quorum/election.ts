@@ -1,6 +1,6 @@
 /**
- * Runs the election: it connects the pure state machine with the network and a timer. It listens as long as the server lives, because
- * servers that look for a leader ask the settled ones.
+ * Runs the election: it connects the pure state machine with the network and a timer.
+ * It listens as long as the server lives, because servers that look for a leader ask the settled ones.
  */
 
 import {

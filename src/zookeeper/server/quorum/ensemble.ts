@@ -44,8 +44,8 @@ export function createEnsemble(config: ZooConfig, myId: number) {
     minNotificationMs: config.minNotificationMs,
     maxNotificationMs: config.maxNotificationMs,
     /**
-     * A learner gets transactions instead of an image while they have at most this part of the image's size. Below 0, it never gets any
-     * from the log.
+     * A learner gets transactions instead of an image while they have at most this part of the image's size.
+     * Below 0, it never gets any from the log.
      */
     snapshotSizeFactor: config.snapshotSizeFactor,
     /** The longest data of a packet between servers: twice jute.maxbuffer. */

@@ -1,7 +1,7 @@
 /**
- * Decides when a new leader may lead. First a quorum reports the epochs it has accepted, and gets a higher one. Then a quorum acknowledges
- * that epoch. At last a quorum confirms that it has the leader's history. The leader itself counts like any other server. This code is
- * pure.
+ * Decides when a new leader may lead. First a quorum reports the epochs it has accepted, and gets a higher one.
+ * Then a quorum acknowledges that epoch. At last a quorum confirms that it has the leader's history.
+ * The leader itself counts like any other server. This code is pure.
  */
 import type { Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import type { QuorumVerifier } from "./quorum-verifier.ts";
@@ -56,8 +56,8 @@ export class EpochNegotiation {
   }
 
   /**
-   * `currentEpoch` −1: the learner had already accepted the epoch, which adds nothing. `ahead`: the learner knows more than this leader and
-   * must not follow it.
+   * `currentEpoch` −1: the learner had already accepted the epoch, which adds nothing.
+   * `ahead`: the learner knows more than this leader and must not follow it.
    */
   ackEpoch(sid: number, currentEpoch: number, lastZxid: Zxid): EpochAckResult {
     // Once a quorum has agreed, a late server's extra transactions cannot have been committed, and will be cut.

@@ -1,23 +1,28 @@
 /**
  * Fast Leader Election (ZooKeeper's `electionAlg` 3) finds the server with the newest history among a quorum.
  *
- * There is one message, the notification. It has the sender's state, its round, and its vote: a candidate with that candidate's epoch and
- * last zxid. A server begins a round by voting for itself, and tells every voter.
+ * There is one message, the notification. It has the sender's state, its round, and its vote: a candidate with that
+ * candidate's epoch and last zxid. A server begins a round by voting for itself, and tells every voter.
  *
  * - On a better vote (vote.ts), the server adopts it, and tells every voter.
- * - On a later round, it forgets the votes that it has counted, and joins that round. On an earlier round, it only answers with its vote.
+ * - On a later round, it forgets the votes that it has counted, and joins that round.
+ *   On an earlier round, it only answers with its vote.
  * - When a quorum has its vote, it waits 200 ms for a better one, and then decides.
- * - A server that has decided answers with its decision. A latecomer follows when a quorum names one leader, and that leader confirms it.
+ * - A server that has decided answers with its decision. A latecomer follows when a quorum names one leader,
+ *   and that leader confirms it.
  *
  * Invariants:
  *
- * 1. A server never votes for a candidate whose history is older than its own. So the winner's history is the newest of a quorum.
+ * 1. A server never votes for a candidate whose history is older than its own.
+ *    So the winner's history is the newest of a quorum.
  * 2. A server decides once, and only a new round takes that back.
  *
- * The election does not promise that only one server believes to have won. ZAB (quorum-peer.ts) lets only one of them commit.
+ * The election does not promise that only one server believes to have won.
+ * ZAB (quorum-peer.ts) lets only one of them commit.
  *
- * This class is a state machine. It takes notifications and expired timers, and returns what to do: notifications to send, timers to set,
- * and at last the decision. It knows no sockets and no clock; election.ts carries out the effects. docs/book/09-election.md explains it.
+ * This class is a state machine. It takes notifications and expired timers, and returns what to do:
+ * notifications to send, timers to set, and at last the decision.
+ * It knows no sockets and no clock; election.ts carries out the effects. docs/book/09-election.md explains it.
  */
 import { assert } from "../../../platform/base/index.ts";
 import type { QuorumVerifier } from "./quorum-verifier.ts";
@@ -140,8 +145,8 @@ export class FastLeaderElection {
   }
 
   /**
-   * Call it when the timer has expired without a useful notification. `delivered`: a send queue is empty, so other servers were reached but
-   * did not answer. False means that they were not reached.
+   * Call it when the timer has expired without a useful notification. `delivered`: a send queue is empty,
+   * so other servers were reached but did not answer. False means that they were not reached.
    */
   onTimeout(delivered: boolean): ElectionEffect[] {
     if (this.#phase === "finalizing") {

@@ -1,6 +1,6 @@
 /**
- * Serves the clients of a follower or observer. It answers reads itself. Everything else goes to the leader, and comes back as proposals
- * and commits (FollowerZooKeeperServer, ObserverZooKeeperServer).
+ * Serves the clients of a follower or observer. It answers reads itself. Everything else goes to the leader,
+ * and comes back as proposals and commits (FollowerZooKeeperServer, ObserverZooKeeperServer).
  */
 
 import {
@@ -248,8 +248,8 @@ export class FollowerRole implements Role {
   }
 
   /**
-   * An observer sees no proposals. When the leader answers a sync, everything that the session had requested through another server has
-   * come as a commit. So none of it can be mistaken for an answer to later requests here.
+   * An observer sees no proposals. When the leader answers a sync, everything that the session had requested through
+   * another server has come as a commit. So none of it can be mistaken for an answer to later requests here.
    */
   #afterOlderRequests(sessionId: SessionId, action: () => void): void {
     this.#syncs.push(action);

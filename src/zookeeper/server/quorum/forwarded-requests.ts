@@ -1,7 +1,7 @@
 /**
- * Matches transactions with the requests that a learner's clients have sent to the leader. Every server gets the transactions with only
- * session and cxid. A client that changes its server may restart its cxids, so two requests of one session through different servers can
- * look the same. This code is pure.
+ * Matches transactions with the requests that a learner's clients have sent to the leader.
+ * Every server gets the transactions with only session and cxid. A client that changes its server may restart its
+ * cxids, so two requests of one session through different servers can look the same. This code is pure.
  */
 import {
   errorCode,
@@ -44,7 +44,9 @@ export class ForwardedRequests {
     this.#count++;
   }
 
-  /** Returns the request that this transaction answers. Returns null if it belongs to another server, or nobody waits. */
+  /**
+   * Returns the request that this transaction answers. Returns null if it belongs to another server, or nobody waits.
+   */
   take(proposal: Proposal): ServerRequest | null {
     const { clientId, cxid, zxid } = proposal.header;
     const queue = this.#bySession.get(clientId);
@@ -62,7 +64,8 @@ export class ForwardedRequests {
   }
 
   /**
-   * Call it when the session's client has connected again, here or from another server. Nobody gets the answers to its earlier requests.
+   * Call it when the session's client has connected again, here or from another server.
+   * Nobody gets the answers to its earlier requests.
    */
   onReconnect(sessionId: SessionId, nowMs: number): void {
     this.#count -= this.#bySession.get(sessionId)?.length ?? 0;
@@ -84,7 +87,8 @@ export class ForwardedRequests {
   /** An observer sees no proposals, so it cannot exclude older transactions this way. */
   #isResultFor({ header, txn }: Proposal, request: ServerRequest): boolean {
     if (txn.kind === "error") {
-      // Soon after a session came here, a refusal as moved belongs to a request that was sent late through its old server.
+      // Soon after a session came here, a refusal as moved belongs to a request that was sent late
+      // through its old server.
       return txn.error !== errorCode.sessionMoved || !this.#arrivedMs.has(header.clientId);
     }
     if (header.type !== request.type) return false;

@@ -1,6 +1,6 @@
 /**
- * Serves the leader's own clients and the requests that learners forward. It prepares transactions, gives them to the broadcast, and
- * watches the sessions of the whole ensemble.
+ * Serves the leader's own clients and the requests that learners forward.
+ * It prepares transactions, gives them to the broadcast, and watches the sessions of the whole ensemble.
  */
 
 import { errorCode, opCode, type Proposal, type SessionId, type Zxid } from "../../../platform/wire/zookeeper/index.ts";

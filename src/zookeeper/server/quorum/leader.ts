@@ -1,6 +1,7 @@
 /**
- * Leads an ensemble (Leader, LeaderZooKeeperServer): it accepts learners, opens a new epoch with them (new-epoch.ts), and then orders every
- * change (broadcast.ts). It decides which sessions have expired, and gives up as soon as it may have lost its majority.
+ * Leads an ensemble (Leader, LeaderZooKeeperServer):
+ * it accepts learners, opens a new epoch with them (new-epoch.ts), and then orders every change (broadcast.ts).
+ * It decides which sessions have expired, and gives up as soon as it may have lost its majority.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { packetType, type TouchedSession } from "../../../platform/wire/zookeeper/quorum/index.ts";

@@ -1,6 +1,6 @@
 /**
- * The leader's side of one learner (LearnerHandler). It lets the learner join, and brings it to the leader's state. Then it sends proposals
- * and commits, and takes acknowledgements and requests of the learner's clients.
+ * The leader's side of one learner (LearnerHandler). It lets the learner join, and brings it to the leader's state.
+ * Then it sends proposals and commits, and takes acknowledgements and requests of the learner's clients.
  */
 import { JuteError, type Proposal, type SessionId, type Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import {
@@ -31,7 +31,9 @@ const bytesInTurnMax = 64 * 1024;
 const diffInOneTurnMax = 500;
 /** A DIFF of few transactions can still be large: each may have a megabyte. */
 const diffBytesInOneTurnMax = 1024 * 1024;
-/** A DIFF from the log files is held in memory. It may always have so many bytes, however small the newest snapshot is. */
+/**
+ * A DIFF from the log files is held in memory. It may always have so many bytes, however small the newest snapshot is.
+ */
 const diffBytesAllowed = 4 * 1024 * 1024;
 
 export class LearnerHandler {

@@ -1,6 +1,7 @@
 /**
- * Connects a follower or observer to its leader, and gives it the leader's history (Learner): it agrees on the epoch, synchronises by DIFF,
- * TRUNC or SNAP, and confirms that everything is on disk. Whatever an acknowledgement promises is durable before it is sent.
+ * Connects a follower or observer to its leader, and gives it the leader's history (Learner):
+ * it agrees on the epoch, synchronises by DIFF, TRUNC or SNAP, and confirms that everything is on disk.
+ * Whatever an acknowledgement promises is durable before it is sent.
  */
 import { assert, getErrorMessage } from "../../../platform/base/index.ts";
 import { decodeProposal, type Proposal, type Zxid } from "../../../platform/wire/zookeeper/index.ts";
@@ -30,7 +31,10 @@ export interface LearnerOptions {
 
 export interface SyncResult {
   readonly epoch: number;
-  /** Transactions in the log and on disk that are not committed yet. They are acknowledged now, and applied when the commits come. */
+  /**
+   * Transactions in the log and on disk that are not committed yet.
+   * They are acknowledged now, and applied when the commits come.
+   */
   readonly uncommitted: readonly Proposal[];
 }
 
@@ -40,7 +44,9 @@ const connectAttempts = 5;
 const connectRetryMs = 100;
 const snapshotSignature = "BenWasHere";
 
-/** Rejects with `QuorumConnectionEnded` when the leader cannot be reached in time. Returns null if `signal` was aborted. */
+/**
+ * Rejects with `QuorumConnectionEnded` when the leader cannot be reached in time. Returns null if `signal` was aborted.
+ */
 export async function connectToLeader(
   options: LearnerOptions,
   leaderSid: number,

@@ -1,6 +1,6 @@
 /**
- * The first phase of a leader: a quorum agrees on a new epoch, then on this leader, and then has its data. Each step may take initLimit
- * ticks. epoch-negotiation.ts counts the votes.
+ * The first phase of a leader: a quorum agrees on a new epoch, then on this leader, and then has its data.
+ * Each step may take initLimit ticks. epoch-negotiation.ts counts the votes.
  */
 
 import { assert } from "../../../platform/base/index.ts";

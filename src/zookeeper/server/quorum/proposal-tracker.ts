@@ -1,6 +1,6 @@
 /**
- * The leader's proposals that a quorum does not have on disk yet. Each server acknowledges in the order of zxids, so one number for each
- * server is enough. Commits leave in the same order. This code is pure.
+ * The leader's proposals that a quorum does not have on disk yet. Each server acknowledges in the order of zxids,
+ * so one number for each server is enough. Commits leave in the same order. This code is pure.
  */
 import { assert } from "../../../platform/base/index.ts";
 import type { Proposal, Zxid } from "../../../platform/wire/zookeeper/index.ts";
@@ -72,7 +72,9 @@ export class ProposalTracker {
     this.#ackedUpTo.delete(sid);
   }
 
-  /** Returns when `sid` got the oldest proposal that it has not acknowledged. Returns null if it has acknowledged all. */
+  /**
+   * Returns when `sid` got the oldest proposal that it has not acknowledged. Returns null if it has acknowledged all.
+   */
   findOldestUnackedMs(sid: number): number | null {
     const acked = this.#ackedUpTo.get(sid) ?? -1;
     return this.#outstanding.find((entry) => entry.proposal.header.zxid > acked)?.proposedMs ?? null;

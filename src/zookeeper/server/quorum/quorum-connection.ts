@@ -1,6 +1,6 @@
 /**
- * One connection between leader and learner. At first, code reads it packet by packet (`receive`); later, packets are delivered as they
- * come (`deliver`). Everything that is sent in one turn leaves in one write.
+ * One connection between leader and learner. At first, code reads it packet by packet (`receive`); later,
+ * packets are delivered as they come (`deliver`). Everything that is sent in one turn leaves in one write.
  */
 
 import { JuteError } from "../../../platform/wire/zookeeper/index.ts";
@@ -35,7 +35,9 @@ export class QuorumConnection {
   #watchdog: Timer | null = null;
   #readTimeoutMs = Number.POSITIVE_INFINITY;
 
-  /** Takes over the socket; call it in the turn in which the socket was received. `maxFieldBytes`: see `QuorumStream`. */
+  /**
+   * Takes over the socket; call it in the turn in which the socket was received. `maxFieldBytes`: see `QuorumStream`.
+   */
   constructor(runtime: Runtime, socket: Socket, maxFieldBytes: number) {
     this.#stream = new QuorumStream(maxFieldBytes);
     this.#runtime = runtime;

@@ -1,25 +1,32 @@
 /**
- * A member of an ensemble (QuorumPeer) runs ZAB, ZooKeeper Atomic Broadcast, which gives all servers the same transactions in the same
- * order. It goes through four phases, and begins again when it loses its leader or its quorum.
+ * A member of an ensemble (QuorumPeer) runs ZAB, ZooKeeper Atomic Broadcast, which gives all servers the same
+ * transactions in the same order. It goes through four phases, and begins again when it loses its leader or its quorum.
  *
  * - Election (fast-leader-election.ts) names a candidate.
- * - Discovery (new-epoch.ts, learner.ts): followers send FOLLOWERINFO with the last epoch that they have accepted. The leader answers
- *   LEADERINFO with a higher one. With ACKEPOCH a follower promises to follow no older epoch, and says how far its history goes.
- * - Synchronisation (learner-handler.ts, learner.ts): DIFF, TRUNC or SNAP make the follower's history the leader's, and NEWLEADER ends it.
- *   The follower sends ACK when that is on its disk. After a quorum of these, the leader sends UPTODATE, and clients are served.
- * - Broadcast (broadcast.ts, follower-role.ts): a follower forwards a write as REQUEST. The leader sends PROPOSAL, each server answers ACK
- *   when it is on its disk, and after a quorum of these the leader sends COMMIT. PING shows that both sides are alive.
+ * - Discovery (new-epoch.ts, learner.ts): followers send FOLLOWERINFO with the last epoch that they have accepted.
+ *   The leader answers LEADERINFO with a higher one. With ACKEPOCH a follower promises to follow no older epoch,
+ *   and says how far its history goes.
+ * - Synchronisation (learner-handler.ts, learner.ts): DIFF, TRUNC or SNAP make the follower's history the leader's,
+ *   and NEWLEADER ends it. The follower sends ACK when that is on its disk.
+ *   After a quorum of these, the leader sends UPTODATE, and clients are served.
+ * - Broadcast (broadcast.ts, follower-role.ts): a follower forwards a write as REQUEST. The leader sends PROPOSAL,
+ *   each server answers ACK when it is on its disk, and after a quorum of these the leader sends COMMIT.
+ *   PING shows that both sides are alive.
  *
  * Invariants:
  *
  * 1. A new epoch is higher than every epoch that its quorum has accepted, and at most one leader establishes it.
  * 2. A leader proposes only in its own epoch, and in the order of zxids. So one zxid never names two transactions.
- * 3. Whatever an ACK promises is on disk before it is sent, and a follower acknowledges only the leader of the epoch that it has accepted.
+ * 3. Whatever an ACK promises is on disk before it is sent, and a follower acknowledges only the leader of the epoch
+ *    that it has accepted.
  * 4. A transaction is committed only when a quorum has it on disk, and after all earlier ones.
- * 5. An established leader has every transaction that was ever committed. No single server can check this; test/sim/zookeeper does.
+ * 5. An established leader has every transaction that was ever committed.
+ *    No single server can check this; test/sim/zookeeper does.
  *
- * When a role ends, the database goes back to what is on disk before the next election, because the server's vote promises that.
- * Source: Junqueira, Reed and Serafini, "Zab: High-performance broadcast for primary-backup systems". docs/book/10-zab.md explains it.
+ * When a role ends, the database goes back to what is on disk before the next election, because the
+ * server's vote promises that.
+ * Source: Junqueira, Reed and Serafini, "Zab: High-performance broadcast for primary-backup systems".
+ * docs/book/10-zab.md explains it.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { JuteError, type Proposal, type SessionId } from "../../../platform/wire/zookeeper/index.ts";
@@ -191,8 +198,8 @@ export class QuorumPeer {
   }
 
   /**
-   * No client is served any more, because part of this may still be undone. Everything in the log counts as this server's history from now
-   * on, committed or not; the next leader decides.
+   * No client is served any more, because part of this may still be undone.
+   * Everything in the log counts as this server's history from now on, committed or not; the next leader decides.
    */
   async #fastForward(uncommitted: readonly Proposal[]): Promise<void> {
     const { database } = this.#options;

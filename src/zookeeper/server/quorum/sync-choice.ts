@@ -1,6 +1,7 @@
 /**
- * Decides how a leader brings a learner to its own state (LearnerHandler.syncFollower): with the missing transactions (DIFF), by cutting
- * what nobody else has (TRUNC), or with the whole image (SNAP). It only compares zxids. This code is pure.
+ * Decides how a leader brings a learner to its own state (LearnerHandler.syncFollower):
+ * with the missing transactions (DIFF), by cutting what nobody else has (TRUNC), or with the whole image (SNAP).
+ * It only compares zxids. This code is pure.
  */
 import type { Proposal, Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import type { CommittedWindow } from "../disk/database.ts";
@@ -33,9 +34,9 @@ export function chooseSync(learnerZxid: Zxid, leader: LeaderHistory): SyncChoice
 }
 
 /**
- * Decides for a learner that `chooseSync` has sent to the log. `fromLog`: the leader's transactions from the last one at or before the
- * learner's own; they must reach those in memory. Transactions before `historyFromZxid` prove nothing, since an image may have replaced
- * some.
+ * Decides for a learner that `chooseSync` has sent to the log. `fromLog`: the leader's transactions from the
+ * last one at or before the learner's own; they must reach those in memory.
+ * Transactions before `historyFromZxid` prove nothing, since an image may have replaced some.
  */
 export function chooseSyncFromLog(learnerZxid: Zxid, fromLog: readonly Proposal[], leader: LeaderHistory): SyncChoice {
   const { committed, historyFromZxid } = leader;

@@ -1,6 +1,7 @@
 /**
- * Decides who may do what. It knows the schemes world, auth, digest, ip and super, and compares access lists with the identities of a
- * connection. Source: DigestAuthenticationProvider, IPAuthenticationProvider, ZooKeeperServer.checkACL of 3.8.
+ * Decides who may do what. It knows the schemes world, auth, digest, ip and super, and compares access
+ * lists with the identities of a connection. Source: DigestAuthenticationProvider, IPAuthenticationProvider,
+ * ZooKeeperServer.checkACL of 3.8.
  */
 import { createHash } from "node:crypto";
 import { isSameSecret } from "../../../platform/base/index.ts";
@@ -10,7 +11,10 @@ import { parseSubnet } from "../../../runtime/index.ts";
 /** The default of zookeeper.DigestAuthenticationProvider.digestAlg. */
 export const defaultDigestAlgorithm = "SHA1";
 
-/** Returns `user:base64(hash(user:password))`, the id in access lists. Returns null if the text has not the form `user:password`. */
+/**
+ * Returns `user:base64(hash(user:password))`, the id in access lists.
+ * Returns null if the text has not the form `user:password`.
+ */
 export function computeDigestId(userAndPassword: string, algorithm = defaultDigestAlgorithm): string | null {
   const colon = userAndPassword.indexOf(":");
   if (colon < 0) return null;
@@ -61,8 +65,8 @@ function matches(entry: Acl, id: string): boolean {
 }
 
 /**
- * Returns the list to store: without duplicates, and with the caller's own ids in place of `auth`. Null means that the list is invalid
- * (`errorCode.invalidAcl`).
+ * Returns the list to store: without duplicates, and with the caller's own ids in place of `auth`.
+ * Null means that the list is invalid (`errorCode.invalidAcl`).
  */
 export function fixupAcl(acl: readonly Acl[] | null, ids: readonly Id[]): readonly Acl[] | null {
   if (acl === null || acl.length === 0) return null;

@@ -1,7 +1,8 @@
 /**
- * One client connection: packets in, replies and events out, in order. A read is answered at once unless an unfinished write of the same
- * connection comes before it; then it waits. Everything that is kept for a client is bounded: a client that reads slowly or floods the
- * server is not read from until it has caught up. Source: NIOServerCnxn, CommitProcessor's ordering rule of ZooKeeper 3.8.
+ * One client connection: packets in, replies and events out, in order.
+ * A read is answered at once unless an unfinished write of the same connection comes before it; then it waits.
+ * Everything that is kept for a client is bounded: a client that reads slowly or floods the server is not read from
+ * until it has caught up. Source: NIOServerCnxn, CommitProcessor's ordering rule of ZooKeeper 3.8.
  */
 import { FrameDecoder } from "../../../platform/base/index.ts";
 import {
@@ -78,7 +79,8 @@ export class Connection implements RequestClient, Reader {
     socket.handle({
       data: (bytes) => this.#onData(bytes),
       drain: () => this.#onDrain(),
-      // Clients that send four-letter words, such as Apache's and `nc`, end their side after the word and then read the answer.
+      // Clients that send four-letter words, such as Apache's and `nc`, end their side after the word and
+      // then read the answer.
       end: () => {
         if (!this.#isFourLetterWord) socket.end();
       },

@@ -1,5 +1,6 @@
 /**
- * The leader or a standalone server deletes containers that have lost their last child, and TTL nodes that nobody has changed for a while.
+ * The leader or a standalone server deletes containers that have lost their last child, and TTL nodes that nobody has
+ * changed for a while.
  * Source: ContainerManager of ZooKeeper 3.8.
  */
 

@@ -1,6 +1,7 @@
 /**
- * Turns a request into a transaction. It makes all of ZooKeeper's checks in their order, against the tree with all open changes. Standalone
- * servers and leaders have one each. A refused request becomes a transaction of type error, which also takes a zxid. This code is pure.
+ * Turns a request into a transaction. It makes all of ZooKeeper's checks in their order,
+ * against the tree with all open changes. Standalone servers and leaders have one each.
+ * A refused request becomes a transaction of type error, which also takes a zxid. This code is pure.
  * Source: PrepRequestProcessor of ZooKeeper 3.8.
  */
 import {

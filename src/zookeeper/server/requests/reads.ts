@@ -1,5 +1,6 @@
 /**
- * Answers requests from the server's own memory: reads, and everything about watches. It makes no promise, and does not copy the tree.
+ * Answers requests from the server's own memory: reads, and everything about watches.
+ * It makes no promise, and does not copy the tree.
  * Source: FinalRequestProcessor of ZooKeeper 3.8.
  */
 
@@ -180,7 +181,10 @@ function getEphemerals(context: ReadContext, reader: Reader, body: JuteReader, i
   return errorCode.ok;
 }
 
-/** Each operation succeeds or fails by itself. Too large a request is refused as in ZooKeeper 3.9.7, as soon as the limit is reached. */
+/**
+ * Each operation succeeds or fails by itself. Too large a request is refused as in ZooKeeper 3.9.7,
+ * as soon as the limit is reached.
+ */
 function multiRead(context: ReadContext, reader: Reader, body: JuteReader, into: JuteWriter): number {
   const { multiReadOpsMax, multiReadBytesMax } = context.config;
   const recordAt = into.length;
@@ -234,7 +238,10 @@ function whoAmI(_context: ReadContext, reader: Reader, _body: JuteReader, into: 
   return errorCode.ok;
 }
 
-/** Answers without a token, like ZooKeeper 3.10 without SASL. Java's client then ends with AuthFailed instead of connecting again. */
+/**
+ * Answers without a token, like ZooKeeper 3.10 without SASL.
+ * Java's client then ends with AuthFailed instead of connecting again.
+ */
 function refuseSasl({ runtime }: ReadContext, _reader: Reader, _body: JuteReader, into: JuteWriter): number {
   runtime.log.error(
     "A client asks for SASL, which this server does not support; " +

@@ -1,4 +1,6 @@
-/** Writes what follows the reply header of a write. It depends only on the operation and the result of its transaction. */
+/**
+ * Writes what follows the reply header of a write. It depends only on the operation and the result of its transaction.
+ */
 import { errorCode, type JuteWriter, opCode, type Stat, writeStat } from "../../../platform/wire/zookeeper/index.ts";
 import type { ApplyResult } from "../disk/database.ts";
 

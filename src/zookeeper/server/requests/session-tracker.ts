@@ -1,7 +1,7 @@
 /**
- * The sessions of a standalone server or a leader: their owners and expiry times. Expiry times are rounded up to whole ticks, so many
- * sessions expire together, and a touch needs two map operations at most. This code is pure: the caller passes the time. Source:
- * SessionTrackerImpl, ExpiryQueue of ZooKeeper 3.8.
+ * The sessions of a standalone server or a leader: their owners and expiry times. Expiry times are rounded up to
+ * whole ticks, so many sessions expire together, and a touch needs two map operations at most.
+ * This code is pure: the caller passes the time. Source: SessionTrackerImpl, ExpiryQueue of ZooKeeper 3.8.
  */
 import { errorCode, type SessionId } from "../../../platform/wire/zookeeper/index.ts";
 
@@ -36,7 +36,10 @@ export class SessionTracker {
     return this.#sessions.size;
   }
 
-  /** Adds a session that begins, or that the database knows. An existing one is only touched. Returns true when it is new. */
+  /**
+   * Adds a session that begins, or that the database knows. An existing one is only touched.
+   * Returns true when it is new.
+   */
   track(id: SessionId, timeoutMs: number, nowMs: number): boolean {
     const known = this.#sessions.get(id);
     if (known === undefined) {
@@ -137,7 +140,10 @@ export function formatSessionHex(id: SessionId): string {
 
 const lowest56Bits = 0x00ff_ffff_ffff_ffffn;
 
-/** Returns the first id that a server uses: its own id in the top byte, then 40 bits of the time, then zeros for counting. */
+/**
+ * Returns the first id that a server uses: its own id in the top byte, then 40 bits of the time,
+ * then zeros for counting.
+ */
 export function computeFirstSessionId(serverId: number, nowMs: number): SessionId {
   const time = BigInt.asUintN(64, BigInt(Math.floor(nowMs)) << 24n) >> 8n;
   const id = (time & lowest56Bits) | (BigInt(serverId & 0xff) << 56n);

@@ -4,8 +4,8 @@ import type { Acl } from "../../../platform/wire/zookeeper/index.ts";
 /** The key of world:anyone:cdrwa, for nodes that were made without a list. The table has no entry for it. */
 export const openAclKey = -1;
 /**
- * The key of a node in a fuzzy snapshot whose list was made after the table was written. Nobody may use the node until the replayed
- * transaction gives it the list.
+ * The key of a node in a fuzzy snapshot whose list was made after the table was written.
+ * Nobody may use the node until the replayed transaction gives it the list.
  */
 export const unresolvedAclKey = -2;
 const openAcl: readonly Acl[] = [{ perms: 31, scheme: "world", id: "anyone" }];

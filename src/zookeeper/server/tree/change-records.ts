@@ -1,6 +1,6 @@
 /**
- * Shows the tree as the next request must see it: with changes that are proposed but not applied yet. The newest record of each path
- * counts. Source: PrepRequestProcessor.ChangeRecord, ZooKeeperServer.outstandingChanges of 3.8.
+ * Shows the tree as the next request must see it: with changes that are proposed but not applied yet. The newest record
+ * of each path counts. Source: PrepRequestProcessor.ChangeRecord, ZooKeeperServer.outstandingChanges of 3.8.
  */
 import type { Acl } from "../../../platform/wire/zookeeper/index.ts";
 import type { DataTree } from "./data-tree.ts";

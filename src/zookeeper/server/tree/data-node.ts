@@ -3,8 +3,8 @@ import { errorCode, type Stat } from "../../../platform/wire/zookeeper/index.ts"
 
 export class DataNode {
   /**
-   * The data, with one character for each byte. Thousands of small nodes would need five times the memory with Buffers. Null means no data,
-   * which clients can tell from empty data.
+   * The data, with one character for each byte. Thousands of small nodes would need five times the memory with Buffers.
+   * Null means no data, which clients can tell from empty data.
    */
   bytes: string | null;
   /** A key of the ACL table. */
@@ -109,8 +109,9 @@ export function getNodeName(path: string): string {
 }
 
 /**
- * Returns `errorCode.ok` or `badArguments`, like PathUtils.validatePath. A path begins with a slash and does not end with one. It has no
- * empty, `.` or `..` part, no control characters, no surrogates or private characters, and none of the specials at the end of the plane.
+ * Returns `errorCode.ok` or `badArguments`, like PathUtils.validatePath.
+ * A path begins with a slash and does not end with one. It has no empty, `.` or `..`
+ * part, no control characters, no surrogates or private characters, and none of the specials at the end of the plane.
  */
 export function checkPath(path: string): number {
   if (path === "/") return errorCode.ok;

@@ -1,7 +1,7 @@
 /**
- * The tree in memory: nodes, their access lists, and the owners of ephemeral nodes. This code is pure: it takes transactions, and returns
- * results and changes. After a fuzzy snapshot, transactions are applied again, and must not change what they have changed before. Source:
- * DataTree of ZooKeeper 3.8.
+ * The tree in memory: nodes, their access lists, and the owners of ephemeral nodes. This code is pure:
+ * it takes transactions, and returns results and changes. After a fuzzy snapshot, transactions are applied again,
+ * and must not change what they have changed before. Source: DataTree of ZooKeeper 3.8.
  */
 import { must } from "../../../platform/base/index.ts";
 import {
@@ -38,7 +38,10 @@ import {
   toLimitedPath,
 } from "./quotas.ts";
 
-/** Called after every change. `acl` is the list of the changed node: whoever may not read the node must not get its events. */
+/**
+ * Called after every change. `acl` is the list of the changed node:
+ * whoever may not read the node must not get its events.
+ */
 export interface TreeListener {
   onCreated(path: string, acl: readonly Acl[], parentAcl: readonly Acl[], zxid: number): void;
   onDeleted(path: string, acl: readonly Acl[], parentAcl: readonly Acl[], zxid: number): void;
@@ -56,7 +59,10 @@ export function isSpecialPath(path: string): boolean {
 }
 
 export class DataTree {
-  /** The nodes by path. A parent always comes before its children (a Map keeps the order of insertion), and snapshots rely on that. */
+  /**
+   * The nodes by path. A parent always comes before its children (a Map keeps the order of insertion),
+   * and snapshots rely on that.
+   */
   nodes = new Map<string, DataNode>();
   acls = new AclTable();
   /** The paths of the ephemeral nodes, by session. */
@@ -229,8 +235,8 @@ export class DataTree {
   }
 
   /**
-   * A fuzzy snapshot may have a parent that was made anew, with this child. The replayed delete of the old parent removed only the parent.
-   * The child's own creation always follows, and must make it again below the new parent.
+   * A fuzzy snapshot may have a parent that was made anew, with this child. The replayed delete of the old parent
+   * removed only the parent. The child's own creation always follows, and must make it again below the new parent.
    */
   #dropOrphan(path: string, node: DataNode): void {
     this.#forget(path, node);

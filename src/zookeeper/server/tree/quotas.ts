@@ -1,5 +1,6 @@
 /**
- * Handles the nodes for quotas. Clients write `/zookeeper/quota<path>/zookeeper_limits`, and the tree writes `…/zookeeper_stats` beside it.
+ * Handles the nodes for quotas. Clients write `/zookeeper/quota<path>/zookeeper_limits`, and the tree writes
+ * `…/zookeeper_stats` beside it.
  * Source: Quotas and StatsTrack of ZooKeeper 3.8.
  */
 
@@ -40,8 +41,8 @@ export function getLimitsPath(limitedPath: string): string {
 }
 
 /**
- * Reads `count=1,bytes=2`, possibly with `;countHardLimit=` and `;byteHardLimit=`. `=` may also separate the parts. Unknown parts are
- * skipped.
+ * Reads `count=1,bytes=2`, possibly with `;countHardLimit=` and `;byteHardLimit=`. `=` may also separate the parts.
+ * Unknown parts are skipped.
  */
 export function parseQuota(text: string): QuotaTrack {
   const track: QuotaTrack = { count: -1, bytes: -1, countHardLimit: -1, byteHardLimit: -1 };

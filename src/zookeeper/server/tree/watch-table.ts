@@ -1,7 +1,8 @@
 /**
- * Knows who watches which path, with one-shot watches for data and children, and persistent ones, recursive or not. The table belongs to
- * the server that the client is connected to, and is not replicated. This code is pure: it calls a watcher's `deliver`. Source:
- * WatchManager, DataTree.setWatches of ZooKeeper (several modes on one path are kept apart, as from 3.9).
+ * Knows who watches which path, with one-shot watches for data and children, and persistent ones, recursive or not.
+ * The table belongs to the server that the client is connected to, and is not replicated.
+ * This code is pure: it calls a watcher's `deliver`.
+ * Source: WatchManager, DataTree.setWatches of ZooKeeper (several modes on one path are kept apart, as from 3.9).
  */
 import { type Acl, eventType, type SetWatchesBody, watcherType } from "../../../platform/wire/zookeeper/index.ts";
 import { getParentPath } from "./data-node.ts";
@@ -10,7 +11,8 @@ import type { DataTree, TreeListener } from "./data-tree.ts";
 /** A connection that watches. */
 export interface Watcher {
   /**
-   * `acl`: that of the node. A client that may not read the node must not get the event. Null means that the event is always delivered.
+   * `acl`: that of the node. A client that may not read the node must not get the event.
+   * Null means that the event is always delivered.
    * `zxid`: that of the change. It is absent for what a client has missed while it was away, as in ZooKeeper 3.9.
    */
   deliver(type: number, path: string, acl: readonly Acl[] | null, zxid?: number): void;
@@ -122,7 +124,10 @@ export class WatchTable implements TreeListener {
     this.#notifyNode(eventType.nodeDataChanged, path, acl, zxid);
   }
 
-  /** Notifies data watchers of the node, persistent ones, and recursive ones of the node and everything above it, each once. */
+  /**
+   * Notifies data watchers of the node, persistent ones, and recursive ones of the node and everything
+   * above it, each once.
+   */
   #notifyNode(type: number, path: string, acl: readonly Acl[], zxid: number): Set<Watcher> | undefined {
     const { data, persistent, recursive } = this.#tables;
     const oneShot = data.take(path);
@@ -159,8 +164,8 @@ export class WatchTable implements TreeListener {
   }
 
   /**
-   * Restores the watches of a client that has come back. Changes since `relativeZxid` are reported at once, and the other paths are watched
-   * again.
+   * Restores the watches of a client that has come back. Changes since `relativeZxid` are reported at once,
+   * and the other paths are watched again.
    */
   restore(tree: DataTree, body: SetWatchesBody, watcher: Watcher): void {
     for (const path of body.data) {

@@ -1,4 +1,7 @@
-/** Tests storm-lab's server with Apache Thrift's client for Node, and storm-lab's client with its server, on real sockets. */
+/**
+ * Tests storm-lab's server with Apache Thrift's client for Node, and storm-lab's client with its
+ * server, on real sockets.
+ */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";

@@ -1,4 +1,6 @@
-/** Tests bolts that are real processes. They are written in Node without an adapter, and they split, get killed or leak. */
+/**
+ * Tests bolts that are real processes. They are written in Node without an adapter, and they split, get killed or leak.
+ */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -1,4 +1,7 @@
-/** Tests ZeroMQ's ports that other machines can reach. A client that sends too much is disconnected and named, and the others go on. */
+/**
+ * Tests ZeroMQ's ports that other machines can reach. A client that sends too much is disconnected and named,
+ * and the others go on.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";

@@ -33,7 +33,9 @@ export async function buildOldJar(folder: string, storm: string, sources: readon
   return buildJar(`${folder}.jar`, folder, ["."]);
 }
 
-/** Adds Storm 1.1.1 with its logging and its serializer to the classes in `folder`, as a pom without `provided` does. */
+/**
+ * Adds Storm 1.1.1 with its logging and its serializer to the classes in `folder`, as a pom without `provided` does.
+ */
 export async function buildFatJar(jar: string, folder: string): Promise<void> {
   const storm = await fetchStorm1();
   for (const name of await readdir(storm))

@@ -1,4 +1,6 @@
-/** Three word counts on SSH hosts, with their input and their true totals: a stateful bolt, Trident, and one in Java. */
+/**
+ * Three word counts on SSH hosts, with their input and their true totals: a stateful bolt, Trident, and one in Java.
+ */
 import assert from "node:assert/strict";
 import { appendFileSync, chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -50,7 +52,10 @@ export class WordCounts {
     }
   }
 
-  /** Returns the arguments of each `submit`. Each SQLite file gets its own host, so that no topology restarts to follow its file. */
+  /**
+   * Returns the arguments of each `submit`.
+   * Each SQLite file gets its own host, so that no topology restarts to follow its file.
+   */
   listSubmits(jar: string): string[][] {
     const submit = ["submit", "-c", "topology.message.timeout.secs=30"];
     const submitOn = (index: number, name: string) => {
@@ -64,7 +69,10 @@ export class WordCounts {
     ];
   }
 
-  /** Lets the text grow while `work` runs. Then waits until all is counted, and checks that no word is counted too often. */
+  /**
+   * Lets the text grow while `work` runs.
+   * Then waits until all is counted, and checks that no word is counted too often.
+   */
   async countDuring(period: string, work: () => Promise<unknown>): Promise<void> {
     this.#period = period;
     const timer = runtime.timers.every(1000 / linesPerSecond, () => this.#appendLine());
@@ -72,7 +80,10 @@ export class WordCounts {
     await this.#assertCounted();
   }
 
-  /** Works like `countDuring`, but `work` kills workers. They may replay what they have read since their start, in the period before. */
+  /**
+   * Works like `countDuring`, but `work` kills workers. They may replay what they have read since their start,
+   * in the period before.
+   */
   async countDuringFault(period: string, work: () => Promise<unknown>): Promise<void> {
     this.#replayed.add(this.#period).add(period);
     this.#exactFrom = Number.POSITIVE_INFINITY;

@@ -1,4 +1,7 @@
-/** Compares the doctor's verdicts with Apache's own parsers, on some thousand files in one JVM. The files name only loopback addresses. */
+/**
+ * Compares the doctor's verdicts with Apache's own parsers, on some thousand files in one JVM.
+ * The files name only loopback addresses.
+ */
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";

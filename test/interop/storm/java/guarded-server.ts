@@ -1,4 +1,7 @@
-/** Storm's own Netty server with our extension, in a network namespace in which a client can have any address of the test ranges. */
+/**
+ * Storm's own Netty server with our extension, in a network namespace in which a client can have any
+ * address of the test ranges.
+ */
 import { mkdir, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { fetchStormJars } from "../../../../scripts/interop/apache-storm-jars.ts";

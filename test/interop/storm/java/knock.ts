@@ -1,4 +1,7 @@
-/** Connects to a server, sends nothing, and prints whether the server has greeted. Arguments: its address, its port, own addresses. */
+/**
+ * Connects to a server, sends nothing, and prints whether the server has greeted.
+ * Arguments: its address, its port, own addresses.
+ */
 import { connect } from "node:net";
 
 const [host = "", port = "", ...sources] = process.argv.slice(2);

@@ -1,4 +1,7 @@
-/** Tests Java programs under `storm-lab local`: other machines cannot reach their LocalCluster, and a run does not end too early. */
+/**
+ * Tests Java programs under `storm-lab local`: other machines cannot reach their LocalCluster,
+ * and a run does not end too early.
+ */
 import assert from "node:assert/strict";
 import { mkdir, symlink } from "node:fs/promises";
 import { join } from "node:path";
@@ -21,7 +24,10 @@ import { interopSkipped } from "../../interop.ts";
 import { shareSupportJars } from "../../shared-storm.ts";
 import { buildJar, compileJava } from "../../word-count-jar.ts";
 
-/** Builds a jar from `source` of this folder, and runs it on that version of Storm. `argv`: the main class and its arguments. */
+/**
+ * Builds a jar from `source` of this folder, and runs it on that version of Storm.
+ * `argv`: the main class and its arguments.
+ */
 async function startLocal(folder: TemporaryDirectory, version: string, source: string, argv: readonly string[]) {
   await mkdir(folder.join("storm"));
   await symlink(await fetchStormJars(version), folder.join("storm/lib"));

@@ -1,7 +1,8 @@
 /**
  * Makes the components that a scenario describes, with one line for each:
  *
- *     spout NAME [xTASKS] [untracked] [everywhere]: VALUE; VALUE …     values are shared among the tasks; everywhere: each task emits all
+ *     spout NAME [xTASKS] [untracked] [everywhere]: VALUE; VALUE …     values are shared among the tasks; everywhere:
+ *                                                                      each task emits all
  *     bolt NAME [xTASKS] BEHAVIOUR GROUPING SOURCE
  *
  * Every tuple has one field, `value`. A spout emits again what fails.

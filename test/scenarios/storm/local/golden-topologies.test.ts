@@ -1,6 +1,6 @@
 /**
- * Runs each text beside this file, and compares the result with the text. `npm test -- --kinds scenarios --rewrite` writes the new results
- * into the texts.
+ * Runs each text beside this file, and compares the result with the text.
+ * `npm test -- --kinds scenarios --rewrite` writes the new results into the texts.
  */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";

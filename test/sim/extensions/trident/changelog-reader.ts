@@ -7,8 +7,8 @@ import { MemoryStore, type StateStore } from "../../../../src/storm/stateful/ind
 const attemptsMax = 50;
 
 /**
- * Returns the counts by word, with those of the last batch. It opens a copy as one task. Throws SL-TRIDENT-PARTITIONS if a task has
- * counted a word of another one.
+ * Returns the counts by word, with those of the last batch. It opens a copy as one task.
+ * Throws SL-TRIDENT-PARTITIONS if a task has counted a word of another one.
  */
 export async function readChangelogCounts(database: StateStore, name: string): Promise<Map<string, number>> {
   for (let attempt = 1; ; attempt++) {

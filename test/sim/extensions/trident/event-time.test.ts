@@ -1,4 +1,7 @@
-/** Checks that the same batches give the same windows, sessions and pairs, while workers and the database die at any of their calls. */
+/**
+ * Checks that the same batches give the same windows, sessions and pairs, while workers and the database die
+ * at any of their calls.
+ */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import {

@@ -1,4 +1,6 @@
-/** Checks that each word of a topic counts once, whatever dies. Some spouts repeat a batch exactly, and others do not. */
+/**
+ * Checks that each word of a topic counts once, whatever dies. Some spouts repeat a batch exactly, and others do not.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { MasterBatchCoordinator } from "../../../../src/extensions/trident/coordinator.ts";

@@ -1,6 +1,6 @@
 /**
- * Makes calls through partitions, pauses and killed servers. Each call must end in time, with its own answer or with an error that says
- * what is known. No answer may go to another call, and a handler is told when its client is gone.
+ * Makes calls through partitions, pauses and killed servers. Each call must end in time, with its own answer or with an
+ * error that says what is known. No answer may go to another call, and a handler is told when its client is gone.
  */
 import assert from "node:assert/strict";
 import { it } from "node:test";

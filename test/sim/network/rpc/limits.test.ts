@@ -1,6 +1,6 @@
 /**
- * Tests the limits for a client: frames, unread answers, silence and connections. A client that exceeds one is disconnected, and the others
- * go on.
+ * Tests the limits for a client: frames, unread answers, silence and connections.
+ * A client that exceeds one is disconnected, and the others go on.
  */
 
 import assert from "node:assert/strict";

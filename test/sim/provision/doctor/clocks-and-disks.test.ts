@@ -1,4 +1,7 @@
-/** Tests the doctor with a wrong clock and a slow disk, which a real machine of a test cannot have. The servers are storm-lab's own. */
+/**
+ * Tests the doctor with a wrong clock and a slow disk, which a real machine of a test cannot have.
+ * The servers are storm-lab's own.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Finding } from "../../../../provision/doctor/index.ts";

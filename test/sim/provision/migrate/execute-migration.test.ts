@@ -1,6 +1,6 @@
 /**
- * Migrates a simulated cluster with a real nimbus, ZooKeeper and supervisors. The operations that would start Apache Storm start the same
- * daemons again, on the state that the migration has left.
+ * Migrates a simulated cluster with a real nimbus, ZooKeeper and supervisors.
+ * The operations that would start Apache Storm start the same daemons again, on the state that the migration has left.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

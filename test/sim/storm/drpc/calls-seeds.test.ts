@@ -1,7 +1,7 @@
 /**
- * Kills clients, topologies and servers, and starts servers again. Each call must end once and in time, with its own result or with a
- * failure that has a cause. No call is given to a topology after its end, and no call fails because a spout was killed. The seeds must also
- * find servers with a planted bug.
+ * Kills clients, topologies and servers, and starts servers again. Each call must end once and in time,
+ * with its own result or with a failure that has a cause. No call is given to a topology after its end,
+ * and no call fails because a spout was killed. The seeds must also find servers with a planted bug.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

@@ -31,7 +31,10 @@ const clientCount = 3;
 const spoutCount = 2;
 const callsAtOnce = 6;
 const faultCount = 10;
-/** The time for a turn of the server and the way to the client. If a call takes longer than its time and this, it is late. */
+/**
+ * The time for a turn of the server and the way to the client.
+ * If a call takes longer than its time and this, it is late.
+ */
 const slackMs = 1000;
 /** A call may be on its way while its client dies. */
 const handOutSlackMs = 500;
@@ -182,8 +185,8 @@ function recordHandOut(world: SimulatedWorld, watch: Watch, args: string): void 
 }
 
 /**
- * If one connection does not accept an answer, another one may, as with Storm's ReturnResults. Perhaps it works only after the server's
- * restart.
+ * If one connection does not accept an answer, another one may, as with Storm's ReturnResults.
+ * Perhaps it works only after the server's restart.
  */
 async function respond(runtime: Runtime, all: readonly DRPCRequest[]): Promise<void> {
   await sleep(runtime, runtime.random.below(400));

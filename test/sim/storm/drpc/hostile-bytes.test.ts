@@ -1,4 +1,7 @@
-/** Sends garbage, incomplete, changed and too long messages to all three ports. They are refused, and other clients go on. */
+/**
+ * Sends garbage, incomplete, changed and too long messages to all three ports.
+ * They are refused, and other clients go on.
+ */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { connectThrift } from "../../../../src/network/rpc/index.ts";

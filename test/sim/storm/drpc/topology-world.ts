@@ -1,6 +1,6 @@
 /**
- * Two servers, a DRPC topology on three workers, and clients that call it. A seed decides when workers and servers are killed and started
- * again.
+ * Two servers, a DRPC topology on three workers, and clients that call it.
+ * A seed decides when workers and servers are killed and started again.
  */
 
 import { serveThrift } from "../../../../src/network/rpc/index.ts";
@@ -34,7 +34,9 @@ const callingMs = 20_000;
 const betweenCallsMs = 100;
 /** The topology's message timeout. A call that is lost with a worker fails within twice this time. */
 const messageTimeoutSecs = 3;
-/** The maximum time of a call: two message timeouts, three repetitions, a worker's restart, and the search for a server. */
+/**
+ * The maximum time of a call: two message timeouts, three repetitions, a worker's restart, and the search for a server.
+ */
 const callMsMax = 40_000;
 const limits = { requestTimeoutMs: 120_000, functionWaitingMax: 20_000, heldCharactersMax: 10_000_000 };
 const conf: Conf = {

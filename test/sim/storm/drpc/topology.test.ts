@@ -1,6 +1,6 @@
 /**
- * Tests storm-lab's DRPC topology over the network, with storm-lab's server, which pushes calls, and with one that knows only Storm's
- * calls.
+ * Tests storm-lab's DRPC topology over the network, with storm-lab's server, which pushes calls,
+ * and with one that knows only Storm's calls.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

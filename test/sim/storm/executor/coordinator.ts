@@ -1,4 +1,7 @@
-/** Does for simulated workers what a cluster does. It starts them, restarts dead ones, and tells all of them where the others are. */
+/**
+ * Does for simulated workers what a cluster does.
+ * It starts them, restarts dead ones, and tells all of them where the others are.
+ */
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
 import type { SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { planTopology, type TopologyPlan } from "../../../../src/storm/executor/index.ts";

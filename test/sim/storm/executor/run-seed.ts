@@ -1,4 +1,7 @@
-/** Runs one seed: a tracked word count on several workers, with faults. In the end it checks whether a sentence was lost. */
+/**
+ * Runs one seed: a tracked word count on several workers, with faults.
+ * In the end it checks whether a sentence was lost.
+ */
 import { getErrorMessage } from "../../../../src/platform/base/index.ts";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";

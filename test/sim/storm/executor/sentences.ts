@@ -1,6 +1,6 @@
 /**
- * The source of the spouts, and the record of the bolts' work. It is in the test, outside of every simulated process, like a message broker
- * and a database. A dead process cannot write into it.
+ * The source of the spouts, and the record of the bolts' work. It is in the test, outside of every simulated process,
+ * like a message broker and a database. A dead process cannot write into it.
  */
 import type { Random } from "../../../../src/runtime/index.ts";
 
@@ -9,7 +9,10 @@ export interface Emission {
   readonly number: number;
   readonly sentence: number;
   readonly words: readonly string[];
-  /** The positions of the words that the counter has executed. The next field holds those that have come through the join. */
+  /**
+   * The positions of the words that the counter has executed.
+   * The next field holds those that have come through the join.
+   */
   readonly counted: Set<number>;
   readonly joined: Set<number>;
   /** Names the spout task that has emitted it, and which run of the task. */
@@ -116,7 +119,9 @@ export class Sentences {
       this.violations.push(`${name}: acked with ${joined.size} of ${words.length} words joined`);
   }
 
-  /** Checks in the end that no running spout has forgotten a sentence, and that a replay explains every surplus count. */
+  /**
+   * Checks in the end that no running spout has forgotten a sentence, and that a replay explains every surplus count.
+   */
   close(livingLives: ReadonlySet<string>): void {
     for (const { number, life, end } of this.emissions) {
       if (end === null && livingLives.has(life)) this.violations.push(`emission ${number} of ${life} was forgotten`);

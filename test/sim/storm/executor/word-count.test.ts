@@ -1,4 +1,7 @@
-/** Runs a tracked word count on workers that are killed. No sentence may be lost, and none may be acked before it was processed. */
+/**
+ * Runs a tracked word count on workers that are killed.
+ * No sentence may be lost, and none may be acked before it was processed.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { generateSeeds } from "../../../kit/index.ts";

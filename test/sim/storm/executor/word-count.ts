@@ -1,6 +1,6 @@
 /**
- * A tracked word count for one simulated worker process. It turns sentences into words and words into counts. It also joins words in pairs
- * that are anchored to both.
+ * A tracked word count for one simulated worker process. It turns sentences into words and words into counts.
+ * It also joins words in pairs that are anchored to both.
  */
 import type { SimulatedProcess } from "../../../../src/runtime/simulated/index.ts";
 import {

@@ -33,7 +33,10 @@ export interface Machine {
   readonly runtime: Runtime;
   /** The arguments of each `java` that was started, except the compiler. */
   readonly started: readonly (readonly string[])[];
-  /** The machine has Java's sources at the path of the checkout, so its temporary directory is not empty if that lies there. */
+  /**
+   * The machine has Java's sources at the path of the checkout, so its temporary directory is not
+   * empty if that lies there.
+   */
   listNewTemporaryFiles(): Promise<string[]>;
 }
 

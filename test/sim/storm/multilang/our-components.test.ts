@@ -1,6 +1,6 @@
 /**
- * Runs a spout and a bolt as processes, with storm-lab's code at both ends of the protocol. Some of the processes are killed, and every
- * item must still be acked.
+ * Runs a spout and a bolt as processes, with storm-lab's code at both ends of the protocol.
+ * Some of the processes are killed, and every item must still be acked.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -29,7 +29,10 @@ class Doubled extends ShellBolt {
   }
 }
 
-/** A stage whose worker starts `storm-lab component` for two of its components. The bolt's process dies at the given tuples. */
+/**
+ * A stage whose worker starts `storm-lab component` for two of its components.
+ * The bolt's process dies at the given tuples.
+ */
 class ComponentFixture {
   readonly record = new ListRecord();
   readonly copies = new Map<string, number>();

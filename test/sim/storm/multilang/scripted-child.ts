@@ -1,4 +1,6 @@
-/** A program that speaks the multilang protocol like Storm's Python adapter, with the mistakes that such programs make. */
+/**
+ * A program that speaks the multilang protocol like Storm's Python adapter, with the mistakes that such programs make.
+ */
 
 import {
   type ChildMessage,

@@ -1,4 +1,6 @@
-/** Tests what happens to the tuples of a worker when its splitter, which is a process, dies, hangs or sends nonsense. */
+/**
+ * Tests what happens to the tuples of a worker when its splitter, which is a process, dies, hangs or sends nonsense.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Conf, ShellBolt, TopologyBuilder } from "../../../../src/index.ts";

@@ -1,4 +1,7 @@
-/** Checks that a supervisor which was often away is avoided until its slots are needed, as in Storm's BlacklistScheduler. */
+/**
+ * Checks that a supervisor which was often away is avoided until its slots are needed,
+ * as in Storm's BlacklistScheduler.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { buildWordCountThrift } from "../../../kit/word-count-thrift.ts";

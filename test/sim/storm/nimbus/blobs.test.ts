@@ -1,4 +1,7 @@
-/** Tests the calls of the blob store: sessions that end, expire or are too many, versions, copies on other nimbuses, and failing disks. */
+/**
+ * Tests the calls of the blob store: sessions that end, expire or are too many, versions, copies on other
+ * nimbuses, and failing disks.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../../../src/runtime/index.ts";

@@ -1,4 +1,7 @@
-/** A cluster's head in the simulated world: ZooKeeper, nimbuses, a client, and supervisors that only pretend to run workers. */
+/**
+ * A cluster's head in the simulated world: ZooKeeper, nimbuses, a client, and supervisors that only
+ * pretend to run workers.
+ */
 
 import { connectThrift, serveThrift, type ThriftClient } from "../../../../src/network/rpc/index.ts";
 import { writeJson } from "../../../../src/platform/base/index.ts";

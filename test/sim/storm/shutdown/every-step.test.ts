@@ -1,4 +1,6 @@
-/** Stops each daemon after 0, 1, 2, … of its steps, each time in a new world with the same seed. Nothing may stay open. */
+/**
+ * Stops each daemon after 0, 1, 2, … of its steps, each time in a new world with the same seed. Nothing may stay open.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { LSSupervisorId } from "../../../../src/platform/wire/thrift/index.ts";
@@ -44,7 +46,10 @@ const conf = new StormConf({
 });
 const slot = { topologyId: "wc-1-1", node: "s1", port: 6700, workerId: "w1" };
 
-/** Returns what is open after a stop that comes after so many turns of the daemon, and whether its early run was over by then. */
+/**
+ * Returns what is open after a stop that comes after so many turns of the daemon, and whether its early
+ * run was over by then.
+ */
 async function stopAfter(steps: number, { prepare, start, lastLine }: Case) {
   let endMs = Number.POSITIVE_INFINITY;
   const world: SimulatedWorld = new SimulatedWorld({

@@ -2,7 +2,10 @@
 import type { Timer } from "../../../../src/runtime/index.ts";
 import type { SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 
-/** Returns a function that lists the open timers, files, sockets, listeners, links and children. Detached children may live on. */
+/**
+ * Returns a function that lists the open timers, files, sockets, listeners, links and children.
+ * Detached children may live on.
+ */
 export function trackResources(world: SimulatedWorld, process: SimulatedProcess): () => string[] {
   const open = new Map<object, string>();
   const { timers, fs } = process.runtime;

@@ -1,4 +1,7 @@
-/** Kills the workers of stateful bolts at every step of a checkpoint. No committed update may be lost, and none may be invented. */
+/**
+ * Kills the workers of stateful bolts at every step of a checkpoint.
+ * No committed update may be lost, and none may be invented.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { StatefulBoltExecutor } from "../../../../src/storm/stateful/stateful-bolt-executor.ts";

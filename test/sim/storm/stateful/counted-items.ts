@@ -1,6 +1,6 @@
 /**
- * Numbered items that stateful bolts count, one of them by windows, for one simulated worker process. The emitted and acked items are
- * recorded outside of every process. The database holds what the bolts have committed.
+ * Numbered items that stateful bolts count, one of them by windows, for one simulated worker process.
+ * The emitted and acked items are recorded outside of every process. The database holds what the bolts have committed.
  */
 
 import type { SimulatedProcess } from "../../../../src/runtime/simulated/index.ts";

@@ -1,4 +1,6 @@
-/** A command has died while it restored a savepoint. The next one may delete the file only if the tasks have loaded it. */
+/**
+ * A command has died while it restored a savepoint. The next one may delete the file only if the tasks have loaded it.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";

@@ -1,4 +1,7 @@
-/** Tasks write the identities of their states, and later submits compare them. The databases are simulated, and nimbus runs nothing. */
+/**
+ * Tasks write the identities of their states, and later submits compare them.
+ * The databases are simulated, and nimbus runs nothing.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";

@@ -1,4 +1,7 @@
-/** Tests what a supervisor does on its machine: the code and blobs on its disk, the processes that it starts, and its health. */
+/**
+ * Tests what a supervisor does on its machine: the code and blobs on its disk, the processes that it
+ * starts, and its health.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { connectThrift } from "../../../../src/network/rpc/index.ts";

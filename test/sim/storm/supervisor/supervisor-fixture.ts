@@ -1,4 +1,7 @@
-/** Supervisors in the simulated world, with a real ensemble, a nimbus that only sends blobs, and workers that only send heartbeats. */
+/**
+ * Supervisors in the simulated world, with a real ensemble, a nimbus that only sends blobs, and workers that
+ * only send heartbeats.
+ */
 import { gzipSync } from "node:zlib";
 import { connectThrift, serveThrift } from "../../../../src/network/rpc/index.ts";
 import {

@@ -1,4 +1,7 @@
-/** Sends frames over simulated links with faults: killed and restarted peers, partitions, stopped readers and lost status messages. */
+/**
+ * Sends frames over simulated links with faults: killed and restarted peers, partitions, stopped readers and
+ * lost status messages.
+ */
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { type ProfileOptions, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
@@ -206,7 +209,8 @@ describe("transport under faults", () => {
     flood.stop();
     await world.until(() => two.got.get(1)?.at(-1) === flood.sent - 1, { what: "the last tuple" });
     assertAscending(two.got.get(1)!, "across the break");
-    // The link holds back no status messages. So every frame that was sent was either received or lost, or it was a lost greeting.
+    // The link holds back no status messages. So every frame that was sent was either received or lost,
+    // or it was a lost greeting.
     const sent = one.open!.stats();
     const received = two.open!.stats();
     assert.equal(two.lostFrames, received.framesLost);

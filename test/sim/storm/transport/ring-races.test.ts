@@ -1,6 +1,6 @@
 /**
- * Lets a writer and a reader of a ring race. Before and after every atomic operation of one side, the seed may give the other side a turn.
- * Bugs that are planted in a copy of the source must be found.
+ * Lets a writer and a reader of a ring race. Before and after every atomic operation of one side,
+ * the seed may give the other side a turn. Bugs that are planted in a copy of the source must be found.
  */
 
 import assert from "node:assert/strict";

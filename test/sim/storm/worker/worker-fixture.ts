@@ -1,4 +1,7 @@
-/** Workers of a cluster in a simulated world without a supervisor. The test writes the files that a supervisor would write. */
+/**
+ * Workers of a cluster in a simulated world without a supervisor.
+ * The test writes the files that a supervisor would write.
+ */
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
 import { LSWorkerHeartbeat } from "../../../../src/platform/wire/thrift/index.ts";
 import type { LogLine, Runtime } from "../../../../src/runtime/index.ts";

@@ -20,7 +20,9 @@ const teacher: Program = async (runtime) => {
   return new Promise<number>(() => {});
 };
 
-/** Causes crashes, power failures and partitions on both sides until `faultsMs`. After that there are no more faults. */
+/**
+ * Causes crashes, power failures and partitions on both sides until `faultsMs`. After that there are no more faults.
+ */
 function injectFaults(world: SimulatedWorld, hosts: readonly string[], startAgain: (host: string) => void): void {
   const random = new SeededRandom(world.seed);
   for (let atMs = 500; atMs < faultsMs; atMs += 150 + random.below(500)) {

@@ -1,5 +1,6 @@
 /**
- * A student in the simulated world. The student goes through a lab, which stores the events as always, and sometimes sends them to a class.
+ * A student in the simulated world. The student goes through a lab, which stores the events as always,
+ * and sometimes sends them to a class.
  */
 
 import { pause, type Runtime } from "../../../../src/runtime/index.ts";
@@ -23,7 +24,9 @@ function createContext(runtime: Runtime) {
   return { runtime, folder: "/home/class", eventsPath: `${folder}/events.ndjson`, home: "/home" };
 }
 
-/** Runs until it has made `count` events and the class has got all of them. After a kill and a restart, it continues. */
+/**
+ * Runs until it has made `count` events and the class has got all of them. After a kill and a restart, it continues.
+ */
 export function createStudentProgram(meeting: ClassAddress, count: number): Program {
   return async (runtime, [name = ""]) => {
     const context = createContext(runtime);

@@ -1,5 +1,6 @@
 /**
- * Tests whole clusters of three to a thousand nodes with crashes, pauses, partitions, expired sessions and wrong clocks.
+ * Tests whole clusters of three to a thousand nodes with crashes, pauses, partitions,
+ * expired sessions and wrong clocks.
  *
  *   npm test -- sim/simulate/cluster-seeds                            the first seeds
  *   npm test -- sim/simulate/cluster-seeds --seed 27                  one seed again, with every daemon's log

@@ -1,4 +1,6 @@
-/** Tests worlds that a person steps through. The results come from the daemons themselves, whatever the person chooses. */
+/**
+ * Tests worlds that a person steps through. The results come from the daemons themselves, whatever the person chooses.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../../../src/runtime/index.ts";

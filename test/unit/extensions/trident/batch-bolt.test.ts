@@ -1,4 +1,7 @@
-/** Tests how a task of Trident answers messages about a batch. If a task dies in the middle of a batch, this must be noticed. */
+/**
+ * Tests how a task of Trident answers messages about a batch.
+ * If a task dies in the middle of a batch, this must be noticed.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { BatchBolt } from "../../../../src/extensions/trident/batch-bolt.ts";
@@ -6,7 +9,10 @@ import { ProjectStep } from "../../../../src/extensions/trident/steps/join-step.
 import type { Conf, OutputCollector, TopologyContext, Tuple, Values } from "../../../../src/storm/topology/index.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 
-/** Makes a task that gets batches from a component with two tasks. That component reports its commits, like an opaque spout. */
+/**
+ * Makes a task that gets batches from a component with two tasks.
+ * That component reports its commits, like an opaque spout.
+ */
 async function createTask() {
   const { runtime } = new VirtualCluster();
   const group = {

@@ -1,4 +1,7 @@
-/** Compares a Trident state in changelogs with a Map, through replays, failed writes, restarts and other numbers of tasks. */
+/**
+ * Compares a Trident state in changelogs with a Map, through replays, failed writes, restarts and
+ * other numbers of tasks.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { openPartition } from "../../../../src/extensions/trident/state/changelog-partitions.ts";

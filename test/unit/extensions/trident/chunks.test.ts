@@ -1,4 +1,7 @@
-/** Checks that a batch with many keys gives the same results in chunks as tuple by tuple, and what each state does with it. */
+/**
+ * Checks that a batch with many keys gives the same results in chunks as tuple by tuple,
+ * and what each state does with it.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {

@@ -1,4 +1,7 @@
-/** Compares windows, sessions and joins in event time with a brute-force model, batch by batch, and checks what they cost. */
+/**
+ * Compares windows, sessions and joins in event time with a brute-force model, batch by batch,
+ * and checks what they cost.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";

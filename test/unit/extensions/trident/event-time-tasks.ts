@@ -1,4 +1,7 @@
-/** Drives the steps of one operation in event time by hand, so that a test decides which tasks commit, and how many there are. */
+/**
+ * Drives the steps of one operation in event time by hand, so that a test decides which tasks commit,
+ * and how many there are.
+ */
 import assert from "node:assert/strict";
 import { allGroups } from "../../../../src/extensions/trident/event-time/send-steps.ts";
 import {

@@ -20,7 +20,9 @@ function streamKeys(topology: TridentTopology, name: string, batchSize = tuples.
   return topology.newStream(name, new FixedBatchSpout(["key", name], batchSize, ...tuples));
 }
 
-/** Returns the highest count of each row. `seen` has tuples that begin with a row's index or key, and end with a count. */
+/**
+ * Returns the highest count of each row. `seen` has tuples that begin with a row's index or key, and end with a count.
+ */
 function getCounts(seen: readonly Values[], getRow: (values: Values) => unknown): number[] {
   const counts = equalKeys.map(() => 0);
   for (const values of seen) {

@@ -1,4 +1,7 @@
-/** Tests the limits of an HTTP server for connections and unfinished requests. A client that only holds them must not keep others out. */
+/**
+ * Tests the limits of an HTTP server for connections and unfinished requests.
+ * A client that only holds them must not keep others out.
+ */
 
 import assert from "node:assert/strict";
 import { it } from "node:test";

@@ -1,4 +1,7 @@
-/** Tests answers of bytes. A slow reader gets all of them, they end when the reader is gone, and a reader notices if they are cut short. */
+/**
+ * Tests answers of bytes. A slow reader gets all of them, they end when the reader is gone, and a reader notices
+ * if they are cut short.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type HttpBytes, serveHttp } from "../../../../src/network/http/index.ts";

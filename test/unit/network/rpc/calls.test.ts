@@ -1,4 +1,7 @@
-/** Tests what a caller gets: the answer, an exception that the method declares, or an error that says what has happened to the call. */
+/**
+ * Tests what a caller gets: the answer, an exception that the method declares, or an error that says what has
+ * happened to the call.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { StormLabError } from "../../../../src/platform/base/index.ts";

@@ -1,4 +1,7 @@
-/** Checks that values keep their type and content between workers. A value that cannot be sent is refused with its name and place. */
+/**
+ * Checks that values keep their type and content between workers.
+ * A value that cannot be sent is refused with its name and place.
+ */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

@@ -1,4 +1,6 @@
-/** Exports a small installation and imports it again. No process is started: Maven and the other tools count as missing. */
+/**
+ * Exports a small installation and imports it again. No process is started: Maven and the other tools count as missing.
+ */
 
 import assert from "node:assert/strict";
 import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";

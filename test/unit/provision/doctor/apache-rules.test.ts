@@ -1,4 +1,7 @@
-/** Checks the verdict and the causes for usual files. test/interop/provision/doctor compares the rules with Apache's parsers. */
+/**
+ * Checks the verdict and the causes for usual files.
+ * test/interop/provision/doctor compares the rules with Apache's parsers.
+ */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

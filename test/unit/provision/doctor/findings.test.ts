@@ -1,6 +1,6 @@
 /**
- * Checks that each problem gives its finding and no other, that each finding has texts in both languages, and that only safe fixes are
- * applied without a question.
+ * Checks that each problem gives its finding and no other, that each finding has texts in both languages,
+ * and that only safe fixes are applied without a question.
  */
 
 import assert from "node:assert/strict";

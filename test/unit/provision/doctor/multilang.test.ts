@@ -1,4 +1,6 @@
-/** Checks components that break the multilang protocol, each in its own way. The doctor must find exactly that problem. */
+/**
+ * Checks components that break the multilang protocol, each in its own way. The doctor must find exactly that problem.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { examineComponent, type Finding } from "../../../../provision/doctor/index.ts";
@@ -20,8 +22,8 @@ interface Script {
   readonly makesNoFile?: boolean;
   readonly hearsAnswers?: boolean;
   /**
-   * Returns the answer to a message. With a number, the component exits with this code. Without this function, it answers like the
-   * adapters.
+   * Returns the answer to a message. With a number, the component exits with this code.
+   * Without this function, it answers like the adapters.
    */
   respond?(message: TupleMessage & SpoutCommand): string | number | undefined;
 }

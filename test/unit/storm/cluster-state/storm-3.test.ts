@@ -1,4 +1,6 @@
-/** Reads what Apache Storm 3 writes. The bytes are made by hand, after its storm.thrift: zstd, and a time of 64 bits. */
+/**
+ * Reads what Apache Storm 3 writes. The bytes are made by hand, after its storm.thrift: zstd, and a time of 64 bits.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { gzipSync, zstdCompressSync } from "node:zlib";

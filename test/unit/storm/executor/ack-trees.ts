@@ -1,6 +1,6 @@
 /**
- * Makes random trees of tuples on several workers, through the real emit and ack code, and records every message to the acker. So tests can
- * check that the acker is told exactly what Storm's acker is told.
+ * Makes random trees of tuples on several workers, through the real emit and ack code, and records every message to
+ * the acker. So tests can check that the acker is told exactly what Storm's acker is told.
  */
 import { type Random, SeededRandom, type Timers } from "../../../../src/runtime/index.ts";
 import { AckBatcher, findAckStreams } from "../../../../src/storm/executor/ack-batcher.ts";
@@ -53,7 +53,9 @@ const streams = [
 ];
 const ackerTask = 99;
 
-/** On the first stream, a tuple goes to one task of a random worker. On the second, it goes to a task of every worker. */
+/**
+ * On the first stream, a tuple goes to one task of a random worker. On the second, it goes to a task of every worker.
+ */
 class TreeWorker {
   readonly acks: AckBatcher;
   readonly one: OutStream;
@@ -175,7 +177,9 @@ export class AckTrees {
   }
 }
 
-/** Copies a tuple like a worker that reads it from a frame. Only ids are sent, and no object is shared with the sender. */
+/**
+ * Copies a tuple like a worker that reads it from a frame. Only ids are sent, and no object is shared with the sender.
+ */
 function copyAsReceived(tuple: TaskTuple): TaskTuple {
   const { values, stream, sourceTask, targetTask, root, edgeHi, edgeLo, more } = tuple;
   const copy = root === null ? null : new Root(root.hi, root.lo);

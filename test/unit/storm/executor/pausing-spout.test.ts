@@ -1,4 +1,7 @@
-/** A spout that awaits in `nextTuple` hears of its trees only afterwards. That changes neither their latency nor their outcome. */
+/**
+ * A spout that awaits in `nextTuple` hears of its trees only afterwards.
+ * That changes neither their latency nor their outcome.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause } from "../../../../src/runtime/index.ts";

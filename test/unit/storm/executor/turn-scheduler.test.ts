@@ -4,7 +4,10 @@ import type { AckBatcher } from "../../../../src/storm/executor/ack-batcher.ts";
 import type { BoltExecutor } from "../../../../src/storm/executor/executor.ts";
 import { TurnScheduler } from "../../../../src/storm/executor/turn-scheduler.ts";
 
-/** Runs a turn of one bolt. Each step takes 0.1 ms, and nothing else moves the clock. Returns the numbers of steps and flushes. */
+/**
+ * Runs a turn of one bolt. Each step takes 0.1 ms, and nothing else moves the clock.
+ * Returns the numbers of steps and flushes.
+ */
 function runTurn(options: { readonly sends: boolean; readonly steps: number; readonly endAfter?: number }) {
   let nowMs = 1000;
   let steps = 0;
@@ -67,7 +70,10 @@ describe("a turn of the executor loop", () => {
 });
 
 describe("an executor that an asynchronous bolt resumes", () => {
-  /** Returns how many steps are possible after a turn, before the executor must wait for the next turn. Each step takes 0.1 ms. */
+  /**
+   * Returns how many steps are possible after a turn, before the executor must wait for the next turn.
+   * Each step takes 0.1 ms.
+   */
   function countStepsBetween(turns: TurnScheduler, advance: () => void): number {
     let steps = 0;
     const step = (): boolean => {

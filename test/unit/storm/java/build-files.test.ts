@@ -77,7 +77,10 @@ describe("the libraries of a program", () => {
     ]);
   });
 
-  /** Returns how often Maven is asked by two builds that compile. `output`: what Maven fails with. Null: there is no Maven. */
+  /**
+   * Returns how often Maven is asked by two builds that compile. `output`: what Maven fails with.
+   * Null: there is no Maven.
+   */
   async function countDownloads(output: string | null): Promise<number> {
     await using directory = await createTemporaryDirectory();
     const spawn = async ({ program }: { program: string }) => {

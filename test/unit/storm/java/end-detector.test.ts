@@ -8,7 +8,10 @@ const toCounts = (emitted: number, executed: number) => ({
   components: { sum: { emitted, executed, acked: 0, failed: 0 } },
 });
 
-/** Looks once a second, for at most 100. The spout is called 10,000 times a second. Returns each step but the waits, with its second. */
+/**
+ * Looks once a second, for at most 100. The spout is called 10,000 times a second.
+ * Returns each step but the waits, with its second.
+ */
 function watch(
   change: (second: number) => Partial<Activity>,
   { isSelfContained = false, hasTicks = false } = {},

@@ -6,7 +6,10 @@ import { TickEmits } from "../../../../src/storm/java/local/tick-emits.ts";
 
 type Counts = { readonly emitted: number; readonly executed: number; readonly acked: number };
 
-/** Runs for eight seconds. `countsAt` gives the counts of the bolt `counts`. Returns what each component has emitted in the last report. */
+/**
+ * Runs for eight seconds. `countsAt` gives the counts of the bolt `counts`.
+ * Returns what each component has emitted in the last report.
+ */
 function watch(hasTicks: boolean, countsAt: (second: number) => Counts): Record<string, number> {
   const bolts = [
     { id: "store", hasTicks: false, sources: ["rank"] },

@@ -1,4 +1,7 @@
-/** At the end of a local run, each bolt with ticks gets a last one. The intervals here are so long that no regular tick comes. */
+/**
+ * At the end of a local run, each bolt with ticks gets a last one.
+ * The intervals here are so long that no regular tick comes.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Conf, Count, completeTopology, ShellBolt, TopologyBuilder } from "../../../../src/index.ts";

@@ -7,7 +7,9 @@ import { TaskAgent } from "../../../../src/storm/savepoint/task-agent.ts";
 import { MemoryTransactionalState, type SystemContext } from "../../../../src/storm/topology/index.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 
-/** Pauses a task, and lets its worker stand still for longer than the lease. Returns whether the task is still paused. */
+/**
+ * Pauses a task, and lets its worker stand still for longer than the lease. Returns whether the task is still paused.
+ */
 async function standStill(lastRound: number): Promise<boolean> {
   const cluster = new VirtualCluster();
   const { timers, random, log, clock } = cluster.runtime;

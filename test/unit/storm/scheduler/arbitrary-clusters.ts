@@ -29,8 +29,8 @@ export const arbitraryCluster: fc.Arbitrary<ClusterSnapshot> = fc
   }));
 
 /**
- * Checks that each slot has one owner, that each executor is assigned once or reported as waiting, and that no unusable slot gets a new
- * worker.
+ * Checks that each slot has one owner, that each executor is assigned once or reported as waiting,
+ * and that no unusable slot gets a new worker.
  */
 export function assertSound(
   snapshot: ClusterSnapshot,

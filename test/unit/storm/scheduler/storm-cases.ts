@@ -1,4 +1,6 @@
-/** Reads what Storm's own schedulers have made of small clusters (storm-schedules.json), to compare storm-lab's with it. */
+/**
+ * Reads what Storm's own schedulers have made of small clusters (storm-schedules.json), to compare storm-lab's with it.
+ */
 
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import type {
@@ -74,8 +76,8 @@ export function formatBySlot(assignments: ClusterSnapshot["assignments"]): strin
 }
 
 /**
- * Shows each worker by its node and its components, because the ports of a node are interchangeable, and so are the executors of a
- * component.
+ * Shows each worker by its node and its components, because the ports of a node are interchangeable,
+ * and so are the executors of a component.
  */
 export function formatByComponent({ topologies }: StormCase, assignments: ClusterSnapshot["assignments"]): string[] {
   const names = new Map(

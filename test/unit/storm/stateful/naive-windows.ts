@@ -1,6 +1,6 @@
 /**
- * Computes windows by their definition, each from all tuples so far. This is slow, but it shares no code with the windows that it is
- * compared with.
+ * Computes windows by their definition, each from all tuples so far.
+ * This is slow, but it shares no code with the windows that it is compared with.
  */
 import { Count, type Duration } from "../../../../src/storm/stateful/windowing/window-length.ts";
 import type { WindowContents, WindowShape } from "../../../../src/storm/stateful/windowing/windows.ts";

@@ -1,4 +1,6 @@
-/** Awkward keys for every test of the rule of equality. The keys of one row are equal; keys of different rows are not. */
+/**
+ * Awkward keys for every test of the rule of equality. The keys of one row are equal; keys of different rows are not.
+ */
 export const equalKeys: readonly (readonly unknown[])[] = [
   [1, 1n],
   ["1"],

@@ -1,6 +1,6 @@
 /**
- * Checks what the compiler refuses. `tsc` fails if it no longer finds the mistake in one of the lines below. Each mistake is also an error
- * at run time, for users without a compiler.
+ * Checks what the compiler refuses. `tsc` fails if it no longer finds the mistake in one of the lines below.
+ * Each mistake is also an error at run time, for users without a compiler.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";

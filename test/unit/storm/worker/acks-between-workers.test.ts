@@ -16,7 +16,8 @@ interface Row {
 const sentences = 40;
 
 /**
- * Runs a spout in worker 0, a bolt in each of two workers, and an acker in each worker that `ackerWorkers` names. Every 4th tuple fails.
+ * Runs a spout in worker 0, a bolt in each of two workers, and an acker in each worker that `ackerWorkers` names.
+ * Every 4th tuple fails.
  */
 async function run(ackerWorkers: readonly number[]) {
   const world = new SimulatedWorld({ seed: 3, logLevel: "error" });

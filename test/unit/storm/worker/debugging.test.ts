@@ -47,7 +47,8 @@ function buildTopology({ clock }: Runtime, settled: string[]): StormTopology {
 }
 
 /**
- * Runs the spout and the counter in worker 0, and the splitter, the acker and the event logger in worker 1. Resolves after 20 sentences.
+ * Runs the spout and the counter in worker 0, and the splitter, the acker and the event logger in worker 1.
+ * Resolves after 20 sentences.
  */
 async function run(conf: Record<string, unknown>, getPercent: (componentId: string) => number) {
   const world = new SimulatedWorld({ seed: 5, logLevel: "error", startMs });

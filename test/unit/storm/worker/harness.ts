@@ -59,8 +59,8 @@ export function toAddresses(...all: string[]): Map<number, string> {
 }
 
 /**
- * Worker 0 of two, without ackers. Bolt "b" (tasks 1 and 2, here) reads from spout "s" (task 4, here), and bolt "c" (task 3, in worker 1)
- * reads from "b".
+ * Worker 0 of two, without ackers. Bolt "b" (tasks 1 and 2, here) reads from spout "s" (task 4, here),
+ * and bolt "c" (task 3, in worker 1) reads from "b".
  */
 export class WorkerHarness {
   readonly world = new SimulatedWorld({ seed: 1, logLevel: "error" });

@@ -13,7 +13,10 @@ const states = [
   { componentId: "b", name: "large", keys: 10 },
 ];
 
-/** Watches for 59 s. `live` returns the MB of objects and of buffers. There are always 500 MB of garbage, and a collection takes 1 s. */
+/**
+ * Watches for 59 s. `live` returns the MB of objects and of buffers.
+ * There are always 500 MB of garbage, and a collection takes 1 s.
+ */
 async function watch(limitMb: number | null, live: (secs: number) => readonly [number, number]) {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "node1" });

@@ -1,4 +1,7 @@
-/** Tests what a worker offers to Prometheus, and which of its tuples it traces. test/interop/monitoring has the real tools. */
+/**
+ * Tests what a worker offers to Prometheus, and which of its tuples it traces.
+ * test/interop/monitoring has the real tools.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause } from "../../../../src/runtime/index.ts";

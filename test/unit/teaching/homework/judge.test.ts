@@ -19,7 +19,9 @@ const checks = [
 const context = { homework: { checks }, title: "Sums", language: "en" } as const;
 const limits = { timeoutSecs: 1, memoryMb: 1 };
 
-/** Returns what `check` prints. `verdicts` has a letter for each property: holds, fails, unknown, or "-" for no runs. */
+/**
+ * Returns what `check` prints. `verdicts` has a letter for each property: holds, fails, unknown, or "-" for no runs.
+ */
 function printReport(sum: ResultValue, verdicts: string, words = "words", initialSum: ResultValue = 0): string {
   const sentence = { en: words, zh: words };
   const run = {

@@ -1,4 +1,7 @@
-/** Tests what a check reads from the events of a run: replays, dropped tuples, and what the lines and fields of a last bolt are. */
+/**
+ * Tests what a check reads from the events of a run:
+ * replays, dropped tuples, and what the lines and fields of a last bolt are.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { printsEachTuple } from "../../../../src/teaching/topology-check/analysis/line-views.ts";

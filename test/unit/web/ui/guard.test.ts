@@ -1,4 +1,7 @@
-/** Tests who may change something through the ui daemon. `test/unit/network/http/guard.test.ts` tests who may send requests at all. */
+/**
+ * Tests who may change something through the ui daemon.
+ * `test/unit/network/http/guard.test.ts` tests who may send requests at all.
+ */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { checkRequest, type GuardSettings } from "../../../../src/web/ui/guard.ts";

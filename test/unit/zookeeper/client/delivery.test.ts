@@ -4,8 +4,8 @@ import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { Delivery } from "../../../../src/zookeeper/client/delivery.ts";
 
 /**
- * Returns the order in which user code sees `arrivals`. Replies resolve promises that are awaited three levels deep, and events call at
- * once.
+ * Returns the order in which user code sees `arrivals`. Replies resolve promises that are awaited three levels deep,
+ * and events call at once.
  */
 async function recordOrder(arrivals: readonly string[]): Promise<string[]> {
   const world = new SimulatedWorld({ seed: 1 });

@@ -1,4 +1,6 @@
-/** Tests the bytes of requests against those of a Java client, and requests that are refused before anything is sent. */
+/**
+ * Tests the bytes of requests against those of a Java client, and requests that are refused before anything is sent.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { encodeRequest, JuteReader, readReply } from "../../../../src/platform/wire/zookeeper/index.ts";

@@ -54,7 +54,8 @@ describe("a data folder of Apache ZooKeeper", () => {
       assert.equal(tree.get("/top")?.data?.toString(), `${"x".repeat(33_000)}end`);
       for (let node = 1; node <= 48; node++) assert.equal(tree.get(`/n${node}`)?.data?.toString(), `data ${node}`);
 
-      // If the only snapshot is damaged or has an unknown form, the server does not start without it, whatever the options say.
+      // If the only snapshot is damaged or has an unknown form, the server does not start without it,
+      // whatever the options say.
       const [[snapshot = "", complete = Buffer.alloc(0)] = []] = files;
       const names = await disk.list(folder);
       for (const name of names) if (!files.has(name)) await disk.run(disk.runtime.fs.remove(`${folder}/${name}`));

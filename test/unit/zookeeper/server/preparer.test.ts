@@ -1,4 +1,7 @@
-/** Tests how requests become transactions: with each check of ZooKeeper, in its order, and with outstanding transactions. */
+/**
+ * Tests how requests become transactions: with each check of ZooKeeper, in its order,
+ * and with outstanding transactions.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";

@@ -1,4 +1,7 @@
-/** Tests what a start does with the files on disk. An incomplete end is cut off. Damage stops the start, and nothing is overwritten. */
+/**
+ * Tests what a start does with the files on disk. An incomplete end is cut off.
+ * Damage stops the start, and nothing is overwritten.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { isStormLabError } from "../../../../src/platform/base/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Tests sessions. They expire in whole ticks and never too early. It also tests their owners, and ids and passwords that any server can
- * compute.
+ * Tests sessions. They expire in whole ticks and never too early.
+ * It also tests their owners, and ids and passwords that any server can compute.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

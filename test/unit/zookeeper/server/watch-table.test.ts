@@ -1,4 +1,7 @@
-/** Tests which event fires which watch, that it fires once, and which watches stay. Source: the table in ZooKeeper's programmer's guide. */
+/**
+ * Tests which event fires which watch, that it fires once, and which watches stay.
+ * Source: the table in ZooKeeper's programmer's guide.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Acl, eventType, watcherType } from "../../../../src/platform/wire/zookeeper/index.ts";

@@ -1,4 +1,6 @@
-/** The calls by which results get from workers to a client. They are storm-lab's own: Apache Storm does not know them. */
+/**
+ * The calls by which results get from workers to a client. They are storm-lab's own: Apache Storm does not know them.
+ */
 import { list } from "../containers.ts";
 import { method, service } from "../service.ts";
 import { required, struct } from "../struct.ts";

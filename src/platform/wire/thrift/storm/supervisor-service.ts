@@ -1,4 +1,7 @@
-/** The calls of a supervisor, on port 6628. Nimbus pushes assignments; local workers send heartbeats and read their assignments. */
+/**
+ * The calls of a supervisor, on port 6628.
+ * Nimbus pushes assignments; local workers send heartbeats and read their assignments.
+ */
 import { method, service, voidType } from "../service.ts";
 import { required } from "../struct.ts";
 import { string } from "../types.ts";

@@ -1,11 +1,14 @@
-/** On the election port, the server that connects first says who it is and where it can be called back. This message gets no answer. */
+/**
+ * On the election port, the server that connects first says who it is and where it can be called back.
+ * This message gets no answer.
+ */
 
 export interface InitialMessage {
   readonly kind: "message";
   readonly sid: bigint;
   /**
-   * The caller's own election address, `host:port` or `[v6]:port`. If the caller names several, this is the first. Very old servers leave
-   * it empty.
+   * The caller's own election address, `host:port` or `[v6]:port`. If the caller names several, this is the first.
+   * Very old servers leave it empty.
    */
   readonly address: string;
   /** How many bytes of the connection this message took. */

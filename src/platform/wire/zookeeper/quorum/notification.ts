@@ -1,6 +1,6 @@
 /**
- * On the election port, servers send each other their votes. The layout is format version 2 of ZooKeeper's FastLeaderElection: 48 bytes and
- * the configuration's text. The shorter forms of older servers can be read, too.
+ * On the election port, servers send each other their votes. The layout is format version 2 of ZooKeeper's
+ * FastLeaderElection: 48 bytes and the configuration's text. The shorter forms of older servers can be read, too.
  */
 
 /** The index is the number that travels. */
@@ -42,7 +42,10 @@ export function encodeNotification(message: Omit<NotificationMessage, "version">
   return bytes;
 }
 
-/** `payload` comes without its length. Returns null if the message is too short or its lengths do not fit; ignore it, as ZooKeeper does. */
+/**
+ * `payload` comes without its length. Returns null if the message is too short or its lengths do not fit;
+ * ignore it, as ZooKeeper does.
+ */
 export function decodeNotification(payload: Uint8Array): NotificationMessage | null {
   if (payload.length < 28) return null;
   const view = new DataView(payload.buffer, payload.byteOffset, payload.length);

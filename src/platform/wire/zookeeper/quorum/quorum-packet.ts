@@ -1,4 +1,7 @@
-/** The leader and its learners exchange this one record on the quorum port. `quorum-stream.ts` cuts it out of the bytes of a socket. */
+/**
+ * The leader and its learners exchange this one record on the quorum port.
+ * `quorum-stream.ts` cuts it out of the bytes of a socket.
+ */
 import { type JuteReader, JuteWriter } from "../jute.ts";
 import { type Id, readIds, writeIds } from "../records.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Cuts records out of a quorum connection. There are no lengths on it, so a record is complete when it parses. After a SNAP packet a whole
- * snapshot follows, which has its own decoder.
+ * Cuts records out of a quorum connection. There are no lengths on it, so a record is complete when it parses.
+ * After a SNAP packet a whole snapshot follows, which has its own decoder.
  */
 import { defaultMaxBufferBytes, JuteError, JuteReader, JuteUnderflow } from "../jute.ts";
 import { type QuorumPacket, readQuorumPacket } from "./quorum-packet.ts";
@@ -47,7 +47,9 @@ export class QuorumStream {
     }
   }
 
-  /** Returns a string that stands between two packets (the signature after a snapshot), or null until it is complete. */
+  /**
+   * Returns a string that stands between two packets (the signature after a snapshot), or null until it is complete.
+   */
   nextString(): string | null {
     const reader = new JuteReader(this.#bytes.subarray(0, this.#end), this.#start, maxStringBytes);
     try {
@@ -60,7 +62,10 @@ export class QuorumStream {
     }
   }
 
-  /** Returns everything that belongs to no packet yet, for the reader of another format. Push back what that reader leaves. */
+  /**
+   * Returns everything that belongs to no packet yet, for the reader of another format.
+   * Push back what that reader leaves.
+   */
   takeRest(): Buffer {
     const rest = Buffer.from(this.#bytes.subarray(this.#start, this.#end));
     this.#consume(this.#end);

@@ -1,5 +1,6 @@
 /**
- * Shows the tree of one sentence as text: its tuples, the acker's ledger, the messages on their way, and the last event. This code is pure.
+ * Shows the tree of one sentence as text: its tuples, the acker's ledger, the messages on their way,
+ * and the last event. This code is pure.
  */
 import { formatLeftTable, type Row } from "../../../../platform/i18n/index.ts";
 import { type AckEvent, type AckView, findXorIds, type Message } from "../ack-events.ts";
@@ -14,7 +15,10 @@ export const kindKeys = {
   failed: "failed",
 } as const satisfies Readonly<Record<Message["kind"], SteppingKey>>;
 
-/** Each tuple has a letter, so that people can follow which ids are XORed. The function writes a value as such a sum: `a ^ b`. */
+/**
+ * Each tuple has a letter, so that people can follow which ids are XORed.
+ * The function writes a value as such a sum: `a ^ b`.
+ */
 export function createIdFormatter(tree: AckView["tree"]): (xor: string) => string {
   const letters = new Map(tree.map(({ id }, index) => [id, String.fromCharCode(firstLetter + index)]));
   return (xor) => (findXorIds(xor, [...letters.keys()]) ?? []).map((id) => letters.get(id)).join(" ^ ");

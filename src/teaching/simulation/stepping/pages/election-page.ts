@@ -1,4 +1,7 @@
-/** Shows the election of three servers as text: their state, the votes on their way, and the last event. This code is pure. */
+/**
+ * Shows the election of three servers as text: their state, the votes on their way, and the last event.
+ * This code is pure.
+ */
 import { formatLeftTable, type Row } from "../../../../platform/i18n/index.ts";
 import type { ElectionView } from "../election.ts";
 import type { ElectionEvent } from "../election-events.ts";

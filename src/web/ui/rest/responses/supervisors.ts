@@ -1,4 +1,7 @@
-/** Makes the answers of `supervisor/summary`, `supervisor` and `topology-workers`. Source of every field: UIHelpers of Storm 2.8. */
+/**
+ * Makes the answers of `supervisor/summary`, `supervisor` and `topology-workers`.
+ * Source of every field: UIHelpers of Storm 2.8.
+ */
 
 import type {
   SupervisorPageInfo,

@@ -1,4 +1,7 @@
-/** Makes the answers of `topology/summary`, `owner-resources` and `history/summary`. Source of every field: UIHelpers of Storm 2.8. */
+/**
+ * Makes the answers of `topology/summary`, `owner-resources` and `history/summary`.
+ * Source of every field: UIHelpers of Storm 2.8.
+ */
 
 import type {
   OwnerResourceSummary,

@@ -1,4 +1,7 @@
-/** Makes the answer of `storm-lab/topology/{id}/streams`. The fields are those that Storm's documentation gives for `metrics`. */
+/**
+ * Makes the answer of `storm-lab/topology/{id}/streams`.
+ * The fields are those that Storm's documentation gives for `metrics`.
+ */
 
 import {
   type ExecutorSummary,

@@ -1,4 +1,7 @@
-/** Makes the answer of `topology/{id}`. Source of every field: UIHelpers of Storm 2.8 and its documentation of the REST API. */
+/**
+ * Makes the answer of `topology/{id}`. Source of every field:
+ * UIHelpers of Storm 2.8 and its documentation of the REST API.
+ */
 import { readJson } from "../../../../platform/base/index.ts";
 import type {
   CommonAggregateStats,

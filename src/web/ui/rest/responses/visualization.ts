@@ -1,6 +1,6 @@
 /**
- * Makes the answers of `topology/{id}/visualization` and `…/visualization-init`: the graph of a topology. Source of every field: UIHelpers
- * of Storm 2.8.
+ * Makes the answers of `topology/{id}/visualization` and `…/visualization-init`: the graph of a topology.
+ * Source of every field: UIHelpers of Storm 2.8.
  */
 
 import type {

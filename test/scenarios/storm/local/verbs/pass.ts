@@ -1,4 +1,7 @@
-/** `pass SECONDS` lets virtual time pass. It shows the work of the spouts, with a line for each second in which they did something. */
+/**
+ * `pass SECONDS` lets virtual time pass. It shows the work of the spouts, with a line for each second in
+ * which they did something.
+ */
 import type { Block } from "../../../../kit/golden-text.ts";
 import type { Event, ScenarioHarness } from "../harness.ts";
 

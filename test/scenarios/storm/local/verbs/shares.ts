@@ -1,4 +1,7 @@
-/** `shares COMPONENT [loosely]` shows what each of its tasks has executed. If chance decides this, it shows only how many tuples. */
+/**
+ * `shares COMPONENT [loosely]` shows what each of its tasks has executed.
+ * If chance decides this, it shows only how many tuples.
+ */
 import type { Block } from "../../../../kit/golden-text.ts";
 import type { Event, ScenarioHarness } from "../harness.ts";
 

@@ -1,4 +1,7 @@
-/** Reads requests from bytes that come in pieces of any size. A request that two readers could understand differently is refused. */
+/**
+ * Reads requests from bytes that come in pieces of any size.
+ * A request that two readers could understand differently is refused.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";

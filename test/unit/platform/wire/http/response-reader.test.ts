@@ -1,5 +1,6 @@
 /**
- * Reads answers from bytes that come in pieces of any size: by length, by chunks, and by the connection's end. Invalid answers are refused.
+ * Reads answers from bytes that come in pieces of any size: by length, by chunks, and by the connection's end.
+ * Invalid answers are refused.
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";

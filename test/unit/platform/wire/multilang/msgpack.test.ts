@@ -29,7 +29,8 @@ describe("multilang MessagePack", () => {
   it("writes plain maps with string keys, without msgpackr's extensions, for Python's msgpack", () => {
     const writer = msgpackCodec.createWriter();
     writer.write({ "1": "a" });
-    // A fixmap or map 16 with one pair, then fixstr "1" and fixstr "a": https://github.com/msgpack/msgpack/blob/master/spec.md
+    // A fixmap or map 16 with one pair, then fixstr "1" and
+    // fixstr "a": https://github.com/msgpack/msgpack/blob/master/spec.md
     const bytes = [...writer.take()];
     assert.deepEqual(bytes.slice(-4), [0xa1, 0x31, 0xa1, 0x61]);
     assert.deepEqual(bytes.slice(0, -4), [0x81]);

@@ -1,4 +1,7 @@
-/** Converts values of Thrift to JSON: maps become lists of pairs, bytes become base64, and values that JSON does not have become texts. */
+/**
+ * Converts values of Thrift to JSON: maps become lists of pairs, bytes become base64, and values that JSON does
+ * not have become texts.
+ */
 
 export function toPlain(value: unknown): unknown {
   if (typeof value === "bigint" || Object.is(value, -0)) return Object.is(value, -0) ? "-0" : String(value);

@@ -1,4 +1,7 @@
-/** Checks that a coordinated bolt in a process of its own counts by the worker's answers, since these come after `emit` has returned. */
+/**
+ * Checks that a coordinated bolt in a process of its own counts by the worker's answers, since these come after
+ * `emit` has returned.
+ */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Handshake } from "../../../../../src/platform/wire/multilang/index.ts";

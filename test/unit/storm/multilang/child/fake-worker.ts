@@ -1,5 +1,6 @@
 /**
- * Does what a worker of Storm does with a component's process: it starts it in a simulated world, talks with it, and reads its messages.
+ * Does what a worker of Storm does with a component's process: it starts it in a simulated world, talks with it,
+ * and reads its messages.
  */
 
 import {

@@ -6,7 +6,10 @@ import org.apache.storm.generated.StormTopology;
 import org.apache.storm.topology.TopologyBuilder;
 import org.apache.storm.tuple.Fields;
 
-/** Counts the words of a text. The first argument is a file that each supervisor's machine has. Without it, the text in the jar is read. */
+/**
+ * Counts the words of a text. The first argument is a file that each supervisor's machine has.
+ * Without it, the text in the jar is read.
+ */
 public class WordCountTopology {
 
     public static void main(String[] args) throws Exception {

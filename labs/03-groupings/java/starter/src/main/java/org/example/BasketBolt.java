@@ -7,7 +7,10 @@ import org.apache.storm.topology.OutputFieldsDeclarer;
 import org.apache.storm.topology.base.BaseBasicBolt;
 import org.apache.storm.tuple.Tuple;
 
-/** Prints each fruit that comes to its task. The lab's checks read these lines. 每收到一个水果就打印一行。实验的检查要读这些行。 */
+/**
+ * Prints each fruit that comes to its task. The lab's checks read these lines.
+ * 每收到一个水果就打印一行。实验的检查要读这些行。
+ */
 public class BasketBolt extends BaseBasicBolt {
     private String name;
 

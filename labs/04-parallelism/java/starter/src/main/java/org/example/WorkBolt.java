@@ -7,7 +7,10 @@ import org.apache.storm.topology.OutputFieldsDeclarer;
 import org.apache.storm.topology.base.BaseBasicBolt;
 import org.apache.storm.tuple.Tuple;
 
-/** Counts what its task has done; begins at 0 when its worker begins. 数一数自己这个 task 做了多少；worker 重新启动就从 0 开始。 */
+/**
+ * Counts what its task has done; begins at 0 when its worker begins.
+ * 数一数自己这个 task 做了多少；worker 重新启动就从 0 开始。
+ */
 public class WorkBolt extends BaseBasicBolt {
     private int task;
     private long done;

@@ -7,7 +7,9 @@ import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
 
-/** Gets the request id and the argument. Emits the request id and the result. 收到请求 id 和参数，发出请求 id 和结果。 */
+/**
+ * Gets the request id and the argument. Emits the request id and the result. 收到请求 id 和参数，发出请求 id 和结果。
+ */
 public class ExclaimBolt extends BaseBasicBolt {
 
     @Override

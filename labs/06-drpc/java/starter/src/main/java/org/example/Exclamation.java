@@ -6,7 +6,8 @@ import org.apache.storm.StormSubmitter;
 import org.apache.storm.drpc.LinearDRPCTopologyBuilder;
 
 /**
- * A topology answers a function call. Without arguments the program calls the function itself. With a name it submits the topology.
+ * A topology answers a function call. Without arguments the program calls the function itself.
+ * With a name it submits the topology.
  *
  * 由一个 topology 来回答函数调用。不带参数时程序自己调用这个函数；带上名字就提交 topology。
  */

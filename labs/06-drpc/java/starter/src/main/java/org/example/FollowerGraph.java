@@ -3,9 +3,15 @@ package org.example;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 
-/** A social network that is computed from a seed. The lab in TypeScript has the same one. 由种子算出的社交网络，与 TypeScript 版实验的相同。 */
+/**
+ * A social network that is computed from a seed. The lab in TypeScript has the same one.
+ * 由种子算出的社交网络，与 TypeScript 版实验的相同。
+ */
 final class FollowerGraph {
-    /** This number is prime, so every step visits everybody once before it comes back. 这是质数，所以任何步长都会走遍所有人。 */
+    /**
+     * This number is prime, so every step visits everybody once before it comes back.
+     * 这是质数，所以任何步长都会走遍所有人。
+     */
     private static final int PEOPLE = 80_021;
     private static final int SEED = 20_261_125;
     private static final int FEWEST_FOLLOWERS = 8;
@@ -25,7 +31,10 @@ final class FollowerGraph {
         return url.matches("https?://.+") ? people(FEWEST_TWEETERS, page, 4) : IntStream.empty();
     }
 
-    /** Returns different people. Most keys have a few, and some have thousands. 返回互不相同的人，通常只有几个，有时有几千个。 */
+    /**
+     * Returns different people. Most keys have a few, and some have thousands.
+     * 返回互不相同的人，通常只有几个，有时有几千个。
+     */
     private static IntStream people(int fewest, int key, int salt) {
         int count = (int) Math.min(MOST, fewest / Math.sqrt((mixed(key, salt) + 1) / Math.pow(2, 32)));
         long start = mixed(key, salt + 1);

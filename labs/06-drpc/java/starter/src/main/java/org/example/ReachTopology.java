@@ -5,7 +5,10 @@ import org.apache.storm.StormSubmitter;
 import org.apache.storm.drpc.LinearDRPCTopologyBuilder;
 import org.apache.storm.tuple.Fields;
 
-/** Counts the people who can see a page. `--tasks 8` gives each bolt 8 tasks. 统计能看到某个网址的人数。`--tasks 8` 让每个 bolt 有 8 个 task。 */
+/**
+ * Counts the people who can see a page. `--tasks 8` gives each bolt 8 tasks.
+ * 统计能看到某个网址的人数。`--tasks 8` 让每个 bolt 有 8 个 task。
+ */
 public class ReachTopology {
 
     public static void main(String[] args) throws Exception {

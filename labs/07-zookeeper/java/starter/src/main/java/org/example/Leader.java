@@ -41,7 +41,9 @@ public class Leader {
         this.name = name;
     }
 
-    /** Creates a node for this candidate. ZooKeeper gives it the next number. 为自己创建一个节点，由 ZooKeeper 编号。 */
+    /**
+     * Creates a node for this candidate. ZooKeeper gives it the next number. 为自己创建一个节点，由 ZooKeeper 编号。
+     */
     private void stand() throws KeeperException, InterruptedException {
         try {
             client.create("/election", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

@@ -18,7 +18,10 @@ import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
 import org.apache.storm.utils.Utils;
 
-/** Sentences, split into words by a Python program, counted: for ever. 句子由一个 Python 程序拆成单词，再计数，永不停止。 */
+/**
+ * Sentences, split into words by a Python program, counted: for ever.
+ * 句子由一个 Python 程序拆成单词，再计数，永不停止。
+ */
 public class PythonTopology {
 
     public static void main(String[] args) throws Exception {

@@ -1,6 +1,9 @@
 package org.example;
 
-/** Twice in a run the worker dies, as by kill -9. The run's number says where. 每次运行 worker 崩溃两次，位置由编号决定。 */
+/**
+ * Twice in a run the worker dies, as by kill -9. The run's number says where.
+ * 每次运行 worker 崩溃两次，位置由编号决定。
+ */
 public class BadLuck {
     private static final int DEATHS = 2;
 

@@ -13,7 +13,10 @@ import org.apache.storm.topology.base.BaseRichSpout;
 import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Values;
 
-/** At least once: a line is crossed off when it is acked; until then it comes again. 至少一次：ack 之后才划掉，否则会重发。 */
+/**
+ * At least once: a line is crossed off when it is acked; until then it comes again.
+ * 至少一次：ack 之后才划掉，否则会重发。
+ */
 public class Least extends BaseRichSpout {
     private final String file;
     /** Sent, and not acked. 已发送，还没有 ack。 */

@@ -11,7 +11,10 @@ import org.apache.storm.topology.base.BaseRichSpout;
 import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Values;
 
-/** At most once: a line is crossed off, then it is sent, and nobody asks what became of it. 至多一次：先划掉，再发送，不问结果。 */
+/**
+ * At most once: a line is crossed off, then it is sent, and nobody asks what became of it.
+ * 至多一次：先划掉，再发送，不问结果。
+ */
 public class Most extends BaseRichSpout {
     private final String file;
     private transient SpoutOutputCollector collector;
@@ -24,7 +27,8 @@ public class Most extends BaseRichSpout {
         builder.setSpout("lines", new Most(file));
         builder.setBolt("count", new CountBolt(file, run)).shuffleGrouping("lines");
         Config conf = new Config();
-        // With a short queue the spout cannot run far ahead of a slow bolt. 队列很短，所以 bolt 慢的时候，spout 也不会超前太多。
+        // With a short queue the spout cannot run far ahead of a slow bolt.
+        // 队列很短，所以 bolt 慢的时候，spout 也不会超前太多。
         conf.put(Config.TOPOLOGY_EXECUTOR_RECEIVE_BUFFER_SIZE, 128);
         StormSubmitter.submitTopology("most", conf, builder.createTopology());
     }

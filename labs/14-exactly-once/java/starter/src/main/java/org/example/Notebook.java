@@ -14,7 +14,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 
-/** A file that outlives the worker: how far a run is, and what it has counted. worker 崩溃后仍在的文件：读到哪里，数了多少。 */
+/**
+ * A file that outlives the worker: how far a run is, and what it has counted.
+ * worker 崩溃后仍在的文件：读到哪里，数了多少。
+ */
 public class Notebook {
     /** All tasks of the one worker share a notebook. 只有一个 worker，它的所有 task 共用一个 notebook。 */
     private static final Map<String, Notebook> OPEN = new HashMap<>();

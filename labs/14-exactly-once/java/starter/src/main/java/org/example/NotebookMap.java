@@ -19,7 +19,10 @@ public class NotebookMap<T> implements IBackingMap<T> {
         return new NotebookMap<>(file, String::valueOf, Long::valueOf);
     }
 
-    /** A value is the number of a batch, the count after it, and the count before it. 值有三项：批次编号、这一批之后的计数、之前的计数。 */
+    /**
+     * A value is the number of a batch, the count after it, and the count before it.
+     * 值有三项：批次编号、这一批之后的计数、之前的计数。
+     */
     @SuppressWarnings("rawtypes")
     public static NotebookMap<OpaqueValue> ofOpaqueValues(String file) {
         return new NotebookMap<>(file, value -> value.getCurrTxid() + " " + value.getCurr() + " " + value.getPrev(), text -> {

@@ -14,7 +14,10 @@ import org.apache.storm.trident.tuple.TridentTuple;
 import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Values;
 
-/** Exactly once: lines come in batches with a number, and a state knows which batch it has. 恰好一次：一批一批，每批有编号。 */
+/**
+ * Exactly once: lines come in batches with a number, and a state knows which batch it has.
+ * 恰好一次：一批一批，每批有编号。
+ */
 public class Once {
 
     public static void main(String[] args) throws Exception {

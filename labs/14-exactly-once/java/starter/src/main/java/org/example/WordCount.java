@@ -20,7 +20,10 @@ public class WordCount {
         throw new UnsupportedOperationException("countWords is not written yet");
     }
 
-    /** A function of Trident: it gets one tuple, and may emit several. Trident 的 function：收到一个 tuple，可以发出多个。 */
+    /**
+     * A function of Trident: it gets one tuple, and may emit several.
+     * Trident 的 function：收到一个 tuple，可以发出多个。
+     */
     public static class Split extends BaseFunction {
         @Override
         public void execute(TridentTuple tuple, TridentCollector collector) {

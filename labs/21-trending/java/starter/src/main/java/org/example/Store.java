@@ -16,7 +16,8 @@ import org.apache.storm.Config;
 import org.apache.storm.task.TopologyContext;
 
 /**
- * Maps that outlive their worker. Each task of each submission has a file. It stands for a database, such as Redis or MySQL.
+ * Maps that outlive their worker. Each task of each submission has a file.
+ * It stands for a database, such as Redis or MySQL.
  * worker 崩溃后仍然存在的若干 Map。每次提交的每个 task 各有一个文件。它相当于 Redis 或 MySQL 这样的数据库。
  */
 public class Store {
@@ -30,7 +31,9 @@ public class Store {
         conf.put(FOLDER_KEY, new File("target/store").getAbsolutePath());
     }
 
-    /** Call it in prepare. It reads what this task has saved last. 在 prepare 里调用。它会读出这个 task 上次保存的内容。 */
+    /**
+     * Call it in prepare. It reads what this task has saved last. 在 prepare 里调用。它会读出这个 task 上次保存的内容。
+     */
     public Store(Map<String, Object> conf, TopologyContext context) {
         file = Paths.get((String) conf.get(FOLDER_KEY), context.getStormId() + "-" + context.getThisTaskId());
         maps = Files.exists(file) ? read(file) : new HashMap<>();

@@ -7,7 +7,8 @@ import org.apache.storm.topology.TopologyBuilder;
 import org.apache.storm.tuple.Fields;
 
 /**
- * Joins taxi rides with their fares, and adds up what each driver earns. The first argument is the path of a file with both.
+ * Joins taxi rides with their fares, and adds up what each driver earns.
+ * The first argument is the path of a file with both.
  * 把行程和车费 join 起来，累加每位司机的收入。第一个参数是输入文件的路径。
  */
 public class TaxiTopology {

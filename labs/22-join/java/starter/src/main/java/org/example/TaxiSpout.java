@@ -16,7 +16,8 @@ import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Values;
 
 /**
- * Emits the lines of one kind: a ride as "ride, driver", or a fare as "ride, cents". A line that fails is emitted again.
+ * Emits the lines of one kind: a ride as "ride, driver", or a fare as "ride, cents".
+ * A line that fails is emitted again.
  * 只发出一种行：行程是 "ride, driver"，车费是 "ride, cents"。失败的行会重发。
  */
 public class TaxiSpout extends BaseRichSpout {

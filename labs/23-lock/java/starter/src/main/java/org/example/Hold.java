@@ -1,6 +1,9 @@
 package org.example;
 
-/** Takes your lock, and keeps it until the program is killed. The argument is a name. 获得你的锁，一直持有到程序被杀掉。参数是名字。 */
+/**
+ * Takes your lock, and keeps it until the program is killed. The argument is a name.
+ * 获得你的锁，一直持有到程序被杀掉。参数是名字。
+ */
 public class Hold {
     private static final int TOUCH_MS = 500;
 

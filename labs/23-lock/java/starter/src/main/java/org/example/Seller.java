@@ -10,7 +10,8 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * A seller has a session of its own, and records each of its turns in a node. The checks read these nodes, so leave this file as it is.
+ * A seller has a session of its own, and records each of its turns in a node.
+ * The checks read these nodes, so leave this file as it is.
  *
  * 每个售票员有自己的会话，每次获得锁都记录在一个节点里。实验的检查要读这些节点，请不要修改这个文件。
  */
@@ -42,7 +43,10 @@ public class Seller {
         }
     }
 
-    /** Records who has the lock, and the nodes of the queue. Returns the record's path. 记录谁获得了锁，以及队列里的节点。 */
+    /**
+     * Records who has the lock, and the nodes of the queue. Returns the record's path.
+     * 记录谁获得了锁，以及队列里的节点。
+     */
     String beginTurn(String folder) throws Exception {
         String queue = String.join(" ", client.getChildren("/lock", false));
         String text = name + " 0x" + Long.toHexString(client.getSessionId()) + " " + queue;

@@ -7,7 +7,10 @@ import org.apache.storm.trident.operation.BaseFunction;
 import org.apache.storm.trident.operation.TridentCollector;
 import org.apache.storm.trident.tuple.TridentTuple;
 
-/** Gets a city and its total, and prints all totals as bars. The lab's check reads them. 收到城市和总数，把所有总数打印成条形图。实验的检查要读它。 */
+/**
+ * Gets a city and its total, and prints all totals as bars. The lab's check reads them.
+ * 收到城市和总数，把所有总数打印成条形图。实验的检查要读它。
+ */
 public class Chart extends BaseFunction {
     private static final int WIDTH = 20;
 

@@ -22,11 +22,13 @@ import org.apache.storm.tuple.Values;
 public class Exact {
 
     public static void main(String[] args) throws Exception {
-        // A new number begins anew: with other offsets in ZooKeeper, and another key in Redis. 换一个编号就从头开始：新的 offset，新的 Redis key。
+        // A new number begins anew: with other offsets in ZooKeeper, and another key in Redis.
+        // 换一个编号就从头开始：新的 offset，新的 Redis key。
         String key = "exact-" + (args.length > 0 ? args[0] : "1");
         JedisPoolConfig redis = new JedisPoolConfig.Builder().setHost("127.0.0.1").setPort(6379).build();
         RedisDataTypeDescription hash = new RedisDataTypeDescription(RedisDataType.HASH, key);
-        // A new worker needs time to connect. A replayed batch must not come back empty. 新 worker 连接 Kafka 需要时间，不能让重发的批次因此变空。
+        // A new worker needs time to connect. A replayed batch must not come back empty.
+        // 新 worker 连接 Kafka 需要时间，不能让重发的批次因此变空。
         KafkaTridentSpoutConfig<String, String> kafka =
             KafkaTridentSpoutConfig.builder("127.0.0.1:9092", "orders").setPollTimeoutMs(5000).build();
 

@@ -13,7 +13,8 @@ import org.apache.storm.tuple.Fields;
 public class Sales {
 
     public static void main(String[] args) throws Exception {
-        // A new number begins anew: with another consumer group, and another key in Redis. 换一个编号就从头开始：新的消费者组，新的 Redis key。
+        // A new number begins anew: with another consumer group, and another key in Redis.
+        // 换一个编号就从头开始：新的消费者组，新的 Redis key。
         String key = "sales-" + (args.length > 0 ? args[0] : "1");
         JedisPoolConfig redis = new JedisPoolConfig.Builder().setHost("127.0.0.1").setPort(6379).build();
         TopologyBuilder builder = new TopologyBuilder();
