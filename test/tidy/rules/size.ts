@@ -1,11 +1,16 @@
 /** Rules for the size of files, functions and lines, so that a reader can understand each as a whole. */
 import ts from "typescript";
+import { displayWidth } from "../../../src/platform/i18n/index.ts";
 import type { SourceFile } from "../repository.ts";
 import { getLineNumber, type Rule, walk } from "../rule.ts";
 
 const fileLines = 450;
 const functionLines = 80;
 const columns = 140;
+/** This is the formatter's width. It wraps code, but no comments. */
+const commentColumns = 120;
+/** Programs read these comments, each as one line. */
+const directive = /^\/\/ (biome-ignore|oxlint-|@ts-|check: )/;
 
 export const sizeRules: readonly Rule[] = [
   {
@@ -36,6 +41,20 @@ export const sizeRules: readonly Rule[] = [
     good: [["src/platform/base/a.ts", "😀".repeat(columns)]],
   },
   {
+    name: `has comments within ${commentColumns} columns`,
+    check: findWideComments,
+    bad: [
+      ["src/a.ts", `/**\n * ${"x".repeat(commentColumns - 2)}\n */\nlet x;`],
+      ["src/a.ts", `f(); // ${"x".repeat(commentColumns - 7)}`],
+      ["src/a.ts", `{\n// ${"字".repeat(commentColumns / 2)}\n}`],
+    ],
+    good: [
+      ["src/a.ts", `// ${"x".repeat(commentColumns - 3)}`],
+      ["src/a.ts", `x = \`\n// ${"x".repeat(commentColumns)}\`;`],
+      ["src/a.ts", `// biome-ignore ${"x".repeat(commentColumns)}`],
+    ],
+  },
+  {
     name: `has functions of at most ${functionLines} lines`,
     check: findLongFunctions,
     bad: [
@@ -62,6 +81,20 @@ function countDocCommentLines({ text, tree }: SourceFile): number {
     }
   });
   return [...lines.values()].reduce((sum, count) => sum + count, 0);
+}
+
+function findWideComments({ text, tree }: SourceFile): string[] {
+  return [...text.matchAll(/^.*(?:\/\/|\*).*$/gm)].flatMap(({ 0: line, index }) => {
+    const width = displayWidth(line);
+    if (width <= commentColumns || directive.test(line.trim()) || isInToken(tree, index + line.length - 1)) return [];
+    return [`line ${tree.getLineAndCharacterOfPosition(index).line + 1}: a comment of ${width} columns`];
+  });
+}
+
+/** A character outside all tokens is a space, or belongs to a comment. */
+function isInToken(node: ts.Node, position: number): boolean {
+  if (position < node.getStart() || position >= node.end) return false;
+  return ts.isToken(node) || node.getChildren().some((child) => isInToken(child, position));
 }
 
 function findLongFunctions(file: SourceFile): string[] {
