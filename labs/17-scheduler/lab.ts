@@ -8,7 +8,7 @@ import { mistakes } from "./mistakes.ts";
 import { schedulerPart } from "./part.ts";
 
 const topology = "placed";
-const up: Action = ["up", "--scheduler", "scheduler.ts"];
+const up: Action = ["up", "--scheduler", "scheduler.ts", "--yes"];
 const body = "Record<string, string[]> {\n";
 
 export const ownScheduler: ClusterLab = {
@@ -52,7 +52,7 @@ export const ownScheduler: ClusterLab = {
       proof: {
         fails: /^nimbus uses .*scheduler\.ts$/,
         solution: [
-          ["up", "--scheduler", "default"],
+          ["up", "--scheduler", "default", "--yes"],
           ["kill", topology, "-w", "0"],
         ],
       },

@@ -5,7 +5,7 @@ import { listPartMistakes } from "../../src/teaching/checker/index.ts";
 import { schedulerPart } from "./part.ts";
 
 const body = "Record<string, string[]> {\n";
-const upWith = (scheduler: string): Action => ["up", "--scheduler", scheduler];
+const upWith = (scheduler: string): Action => ["up", "--scheduler", scheduler, "--yes"];
 
 export const mistakes: Mistakes = {
   ...listPartMistakes(schedulerPart),
