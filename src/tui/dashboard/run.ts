@@ -229,6 +229,7 @@ class Dashboard implements Disposable {
     const isNamed = isOnlyCluster || args.some((arg) => arg.startsWith("--cluster"));
     const named = isNamed || !acceptsClusterOption(args) ? [] : ["--cluster", cluster];
     await this.#commands.run([...args, ...named], this.#getWorkingFolder(args[0] ?? ""));
+    if (this.#state.message === this.#t("busy")) this.#updateState({ message: "" });
     this.#feed.refresh();
     this.#labs.now();
     this.#checks.now();

@@ -20,7 +20,9 @@ export function createVerticalGraphPane(topology: TopologySummary, rowsMax: numb
  * An arrow names its source unless that stands right above it.
  */
 function drawInputs({ components, streams }: TopologySummary, index: number): Line[] {
-  const inputs = streams.filter(({ to }) => to === components[index]?.id).sort((a, b) => b.label.length - a.label.length);
+  const inputs = streams
+    .filter(({ to }) => to === components[index]?.id)
+    .sort((a, b) => b.label.length - a.label.length);
   return [...new Map(inputs.map((stream) => [stream.from, stream])).values()].map(({ from, label, rateText }) => [
     span(from === components[index - 1]?.id ? "   ▼ " : `   ${escapeControls(from)} ▶ `, "accent"),
     span(rateText, "bold"),
