@@ -121,7 +121,10 @@ const texts = {
   },
   keysSecret: { en: "enter: take it   esc: back", zh: "回车：确定   esc：返回" },
   passwordOf: { en: "Password of {of}:", zh: "{of} 的密码：" },
-  passwordWrong: { en: "the password was refused", zh: "密码被拒绝" },
+  passwordWrong: {
+    en: "the password was refused. For another user, press Esc and write user@node1",
+    zh: "密码被拒绝。要换一个用户，请按 Esc，再写成 用户@node1",
+  },
   passphraseOf: { en: "Passphrase of {of}:", zh: "{of} 的口令：" },
 
   namesAsk: { en: "Should storm-lab add the hosts' names to /etc/hosts?", zh: "要把主机的名字写入 /etc/hosts 吗？" },
