@@ -38,7 +38,8 @@ export async function runGroup(
   // Node reports paths in the system's own form.
   const files = given.map((file) => normalize(file));
   const reporter = `--test-reporter=${import.meta.resolve("./event-reporter.ts")}`;
-  const flags = ["--test", "--test-isolation=none", `--test-timeout=${timeoutMs}`, reporter];
+  const loadErrors = `--import=${import.meta.resolve("./testing/load-errors.ts")}`;
+  const flags = [loadErrors, "--test", "--test-isolation=none", `--test-timeout=${timeoutMs}`, reporter];
   const child = spawn(process.execPath, [...execArgv, ...flags, ...files], {
     cwd,
     stdio: ["ignore", "pipe", "pipe", "ipc"],
@@ -59,6 +60,8 @@ export async function runGroup(
     if (type === "test:summary") isComplete = true;
     if (type === "test:diagnostic") add({ type, data });
     if (type !== "test:pass" && type !== "test:fail") return;
+    // Node itself has reported a file that throws before its first test.
+    if (hasFailed && data.name.endsWith("load-errors.ts")) return;
     hasFailed ||= type === "test:fail";
     if (data.file !== undefined && data.file !== current && files.includes(data.file)) {
       // The files run one after the other.
@@ -77,6 +80,10 @@ export async function runGroup(
   for (const stream of [child.stdout, child.stderr])
     stream?.setEncoding("utf8").on("data", (message) => add({ type: "test:stdout", data: { file: current, message } }));
   const [code] = await once(child, "close");
+  if (isComplete && code !== 0 && !hasFailed) {
+    const details = { duration_ms: 0, error: new Error(`the process ended with code ${code}`) };
+    add({ type: "test:fail", data: { name: "the shared process", entryFile: current, nesting: 0, details } });
+  }
   for (const file of files) {
     if (closed.has(file)) continue;
     const durationMs = durations.get(file);

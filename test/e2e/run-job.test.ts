@@ -27,6 +27,13 @@ describe("a job of the test runner", () => {
     assert.deepEqual([outcome, results[0]?.failed], ["failed", 1]);
   });
 
+  it("fails in a shared process if a file throws after its first test, or sets the exit code", async () => {
+    const outcomes: string[] = [];
+    for (const rest of ["", 'throw Error("late");', 'test("code", () => { process.exitCode = 3; });'])
+      outcomes.push((await runSource(`test("a", () => {}); ${rest}`, 'test("b", () => {});')).outcome);
+    assert.deepEqual(outcomes, ["passed", "failed", "failed"]);
+  });
+
   it("counts the processor time of a process whose parent has ended", { skip }, async () => {
     const script = `setsid '${process.execPath}' --eval 'while (process.cpuUsage().user + process.cpuUsage().system < 1.5e6);' &`;
     // The call returns when the daemon closes its output.
@@ -37,15 +44,17 @@ describe("a job of the test runner", () => {
   });
 });
 
-/** Stops the file when it says "stop now". */
-async function runSource(source: string): Promise<JobResult> {
+/** Runs one file for each source, all in one process. Stops it when a file says "stop now". */
+async function runSource(...sources: string[]): Promise<JobResult> {
   await using directory = await createTemporaryDirectory();
-  writeFileSync(directory.join("a.test.mjs"), `import { test } from "node:test";\n${source}`);
+  const files = sources.map((_, index) => `${index}.test.mjs`);
+  for (const [index, file] of files.entries())
+    writeFileSync(directory.join(file), `import { test } from "node:test";\n${sources[index]}`);
   const stop = new AbortController();
   const write = (text: string) => void (text.includes("stop now") && stop.abort());
   const root = directory.path;
-  const tally = new Tally({ write, root, files: 1, forbidSkips: true, notes: true });
-  return await runJob(["a.test.mjs"], {
+  const tally = new Tally({ write, root, files: files.length, forbidSkips: true, notes: true });
+  return await runJob(files, {
     root,
     tally,
     timeoutMs: timeouts.command,
