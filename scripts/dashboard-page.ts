@@ -67,7 +67,7 @@ and the last lines that they have printed.
 View 7 lists the [labs](labs.md), or shows your current one. The wizard of \`storm-lab init\` goes on to it.
 It checks the step every two seconds. In other views, \`7✓\` shows that the step is done.
 The step's next command is marked: \`enter\` puts it on the command line, and a second \`enter\` runs it in the lab's folder. Its output
-appears below the step. Up to four commands run at once. From 110 columns on, the lab's topology is drawn beside the step.
+appears below the step. Up to eight commands run at once. From 110 columns on, the lab's topology is drawn beside the step.
 \`h\` shows a hint, \`n\` goes on, and a digit makes a prediction. \`:lab start 6\` changes to another lab.
 \`!\` opens a shell in the lab's folder; \`exit\` returns to the dashboard.
 

@@ -6,7 +6,7 @@ import { type CommandRun, isLabCommand } from "./model.ts";
 const outputLinesMax = 200;
 const commandsMax = 100;
 /** A lab lets a call wait while the student submits, or kills workers during a benchmark. */
-const runningMax = 4;
+const runningMax = 8;
 /** The first run of a Java program downloads Apache Storm. */
 const commandMs = 900_000;
 
@@ -37,7 +37,7 @@ export function createCommandRunner(
     /** The commands of a lab change its progress, so they run one at a time. */
     isBusy: ([verb]: readonly string[]): boolean => {
       const running = commands.filter(({ exitCode }) => exitCode === null);
-      return running.length >= runningMax || (verb === "lab" && running.some(isLabCommand));
+      return verb === "lab" ? running.some(isLabCommand) : running.length >= runningMax;
     },
     /** `args` are the words after `storm-lab`. Resolves when the command has ended. */
     run: async (args: readonly string[], cwd: string): Promise<void> => {

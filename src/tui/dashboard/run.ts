@@ -102,7 +102,11 @@ class Dashboard implements Disposable {
       focus: () => getFocus(this.#feed.model, this.#state, this.#t),
       changed: () => this.#schedulePaint(),
     });
-    const environment = { ...options.environment, STORM_LAB_LANG: language, STORM_LAB_CLUSTER: cluster };
+    const environment = {
+      ...options.environment,
+      STORM_LAB_LANG: language,
+      ...(!options.isOnlyCluster && { STORM_LAB_CLUSTER: cluster }),
+    };
     this.#commands = createCommandRunner(runtime, environment, this.#left.signal, (commands) =>
       this.#feed.patch({ commands }),
     );
@@ -221,14 +225,11 @@ class Dashboard implements Disposable {
   }
 
   async #runCommand(args: readonly string[]): Promise<void> {
-    const { cluster, isOnlyCluster } = this.#options;
     if (this.#commands.isBusy(args)) {
       this.#updateState({ message: this.#t("busy") });
       return;
     }
-    const isNamed = isOnlyCluster || args.some((arg) => arg.startsWith("--cluster"));
-    const named = isNamed || !acceptsClusterOption(args) ? [] : ["--cluster", cluster];
-    await this.#commands.run([...args, ...named], this.#getWorkingFolder(args[0] ?? ""));
+    await this.#commands.run(args, this.#getWorkingFolder(args[0] ?? ""));
     if (this.#state.message === this.#t("busy")) this.#updateState({ message: "" });
     this.#feed.refresh();
     this.#labs.now();
@@ -316,22 +317,4 @@ class Dashboard implements Disposable {
 function hasMovingDots({ graph, rates }: ClusterModel, { view, frozen }: UiState): boolean {
   const hasGraph = graph !== null && ["overview", "topologies", "graph", "results", "lab"].includes(view);
   return hasGraph && frozen === null && [...rates.values()].some((rate) => rate > 0);
-}
-
-/** A lab remembers its cluster from the start on, so only `lab start` needs the cluster's name. */
-function acceptsClusterOption([verb = "", second = ""]: readonly string[]): boolean {
-  if (verb === "lab") return second === "start";
-  return ![
-    "version",
-    "explain",
-    "help",
-    "clusters",
-    "simulate",
-    "local",
-    "init",
-    "ssh",
-    "check",
-    "new",
-    "docs",
-  ].includes(verb);
 }
