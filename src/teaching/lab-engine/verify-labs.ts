@@ -2,7 +2,7 @@
  * Verifies labs: it checks their texts and imports, and then solves each for real.
  * Labs that need a Storm cluster share one.
  */
-import { loadCluster, type ProvisionContext } from "../../../provision/index.ts";
+import { getTraits, loadCluster, type ProvisionContext } from "../../../provision/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { createTemporaryFolder, type Runtime } from "../../runtime/index.ts";
 import { requireProgram } from "../../tools/index.ts";
@@ -67,6 +67,8 @@ export interface VerifyCallbacks {
 }
 
 const ownCluster = "lab-verify";
+/** Each check starts processes on the nodes, so it comes only as often as for a student. */
+const remoteIntervalMs = 2000;
 
 /**
  * Returns every stage that was tried.
@@ -141,11 +143,14 @@ async function solveLab(
   const move = await findRandomPortOffset(runtime, lab.ports ?? []);
   const cleanUp = async () => lab.needs !== null && (await killTopologies(lab, await open()));
   const proof = { runtime, lab, root, folder: work.path, env, move, open, interrupted, onStage, onHands };
-  const ok = await proveLab(proof).catch(async (error: unknown) => {
-    // The first error is the one to report.
-    await Promise.allSettled([cleanUp()]);
-    throw error;
-  });
+  const isRemote = lab.needs !== null && !getTraits((await open()).layout.spec).sharesMachine;
+  const ok = await proveLab(isRemote ? { ...proof, intervalMs: remoteIntervalMs } : proof).catch(
+    async (error: unknown) => {
+      // The first error is the one to report.
+      await Promise.allSettled([cleanUp()]);
+      throw error;
+    },
+  );
   await cleanUp();
   return ok;
 }

@@ -26,6 +26,8 @@ export interface StageReport {
 
 export interface ProofContext extends ActionContext {
   readonly interrupted: AbortSignal;
+  /** The pause between two checks. Default: 500. */
+  readonly intervalMs?: number;
   readonly onStage: (report: StageReport) => void;
 }
 
@@ -116,7 +118,7 @@ export async function proveLab(proving: ProofContext): Promise<boolean> {
  * and must be started again. A person is slower than a proof, so this waits for the workers.
  */
 async function waitUntilFetched(
-  { runtime, interrupted }: ProofContext,
+  { runtime, interrupted, intervalMs = pollIntervalMs }: ProofContext,
   topologies: readonly string[],
   cluster: LabCluster,
 ): Promise<void> {
@@ -127,7 +129,7 @@ async function waitUntilFetched(
   };
   const wait = {
     what: "the topologies' workers",
-    intervalMs: pollIntervalMs,
+    intervalMs,
     timeoutMs: fetchedMs,
     signal: interrupted,
   };
@@ -136,14 +138,14 @@ async function waitUntilFetched(
 
 /** Asks repeatedly until the result is as intended, for a limited time. */
 async function runStage(
-  { lab, runtime, interrupted, onStage }: ProofContext,
+  { lab, runtime, interrupted, onStage, intervalMs = pollIntervalMs }: ProofContext,
   step: LabStep,
   given: () => Promise<CheckContext>,
   name: StageReport["stage"],
   isExpected: (evidence: Evidence) => boolean,
   limitMs: number,
 ): Promise<boolean> {
-  const wait = { what: `step ${step.id}`, intervalMs: pollIntervalMs, timeoutMs: limitMs, signal: interrupted };
+  const wait = { what: `step ${step.id}`, intervalMs, timeoutMs: limitMs, signal: interrupted };
   let metPolls = 0;
   let evidence!: Evidence;
   await waitFor(runtime, wait, async () => {
@@ -162,7 +164,7 @@ async function runStage(
  * So one success is enough to show that the lab judges wrongly.
  */
 async function proveMistake(
-  { lab, runtime, interrupted, onStage }: ProofContext,
+  { lab, runtime, interrupted, onStage, intervalMs = pollIntervalMs }: ProofContext,
   step: LabStep,
   given: () => Promise<CheckContext>,
   { name, fails, holdMs = defaultHoldMs }: Mistake,
@@ -171,7 +173,7 @@ async function proveMistake(
   // A report that comes just in time may still be held, so the check has the timeout.
   const wait = {
     what: `the report of "${name}"`,
-    intervalMs: pollIntervalMs,
+    intervalMs,
     timeoutMs: Infinity,
     signal: interrupted,
   };
