@@ -208,7 +208,10 @@ async function removeLocalFiles(fs: FileSystem, found: Map<string, string>, root
   if (!found.has(list)) throw bundleIncompleteError(list);
   const current = new Set((await readTextIfExists(fs, join(root, list)))?.split("\n"));
   for (const path of found.keys())
-    if (path.startsWith("dist/code-cache/") || (path.startsWith("dist/chunk-") && !current.has(basename(path))))
+    if (
+      /^(dist\/code-cache|src\/jvm\/target)\//.test(path) ||
+      (path.startsWith("dist/chunk-") && !current.has(basename(path)))
+    )
       found.delete(path);
 }
 
