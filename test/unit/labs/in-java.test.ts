@@ -19,6 +19,12 @@ const { builtIn } = await LabCatalog.open(runtime, { compiled: labTable, shipped
 const javaLabs = builtIn.flatMap(({ java }) => java ?? []);
 
 describe("the labs in Java", () => {
+  it("count the same text in lab 2 as TypeScript does", async () => {
+    const files = await readLabFiles(runtime, root, getJavaLab("word-count"), "starter");
+    const text = await runtime.fs.readFile(`${root}/02-word-count/text/sample.txt`);
+    assert.deepEqual(files.get("src/main/resources/sample.txt"), text);
+  });
+
   it("are those that docs/labs.md names", () => {
     assert.deepEqual(
       javaLabs.map(({ number }) => number),
