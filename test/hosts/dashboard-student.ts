@@ -75,7 +75,7 @@ export async function doLab(student: Student, number: number): Promise<void> {
     for (const edit of lab.in === "java" ? listEdits(step) : (typeScriptEdits[key] ?? [])) await saveEdit(folder, edit);
     await runCommands(terminal, body);
     if (step.kind === "predict") await press(terminal, "2", "lab predict");
-    if (step.kind !== "read") await terminal.waitFor(/Done\. n goes on/, timeouts.largeCluster);
+    if (step.kind !== "read") await terminal.waitFor(/Done\. .*n goes on/, timeouts.largeCluster);
     const expected = expectedScreens[key];
     if (expected !== undefined) await terminal.waitFor(expected);
     await runCommands(terminal, why);
@@ -108,7 +108,7 @@ async function runCommands(terminal: TestTerminal, text: string): Promise<void> 
   for (const [, command = ""] of text.matchAll(/^ {4}storm-lab (.*)$/gm)) {
     const [verb = "", name = ""] = command.split(" ");
     await terminal.waitFor(new RegExp(`▸ +storm-lab ${verb} *${name}`));
-    terminal.type(`${enter}${enter}${verb === "kill" ? name + enter : ""}`);
+    terminal.type(enter + enter);
     const [, begun] = lastingCommands.find(([start]) => command.startsWith(start)) ?? [];
     await (begun === undefined ? waitForEnd(terminal, `${verb} *${name}`) : terminal.waitFor(begun));
   }

@@ -38,7 +38,9 @@ export function requestCommand(state: UiState, args: readonly string[], around: 
   const harmless = readOnlyCommands[verb] ?? [];
   if (state.isReadOnly && harmless !== "all" && !harmless.includes(name))
     return withoutEffects({ ...state, prompt: null, message: around.t("refusedReadOnly", { command: verb }) });
-  if (confirmed.has(verb) && name !== "")
+  // A lab has the student kill its topology again and again.
+  const isOfLab = state.view === "lab" && around.model.lab?.activeLab?.topologies.includes(name) === true;
+  if (confirmed.has(verb) && name !== "" && !isOfLab)
     return withoutEffects({ ...state, prompt: { kind: "confirm", text: "", name, args } });
   return { state: { ...state, prompt: null }, effects: [{ kind: "run", args }] };
 }

@@ -56,6 +56,8 @@ export interface ActiveLab {
   /** The explanation after the step is done. */
   readonly why: string;
   readonly isDone: boolean;
+  /** True means that the step is being checked. */
+  readonly isWatched: boolean;
   /** The choices of a prediction. Other steps have none. */
   readonly choices: readonly string[];
   readonly prediction: string | null;
@@ -123,6 +125,7 @@ function toActiveLab(session: LabSession, text: LabText, evidence: Evidence | nu
     hintsMax: hintsPerStep,
     why: stepText?.why ?? "",
     isDone,
+    isWatched: session.isWatched,
     choices: step.kind === "predict" ? (step.choices ?? []) : [],
     prediction: stepProgress?.prediction ?? null,
     compared: prediction,

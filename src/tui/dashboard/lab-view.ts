@@ -4,7 +4,7 @@ import { displayWidth, wrapText } from "../../platform/i18n/index.ts";
 import { setText } from "../../teaching/lab-engine/index.ts";
 import { fit, type Line, type Style, span } from "../cells.ts";
 import type { ActiveLab, LabSnapshot } from "./lab-poller.ts";
-import type { ClusterModel, CommandRun } from "./model.ts";
+import { type ClusterModel, type CommandRun, isLabCommand } from "./model.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 
 /** Text is easiest to read at this width, even on a wider screen. */
@@ -50,6 +50,10 @@ function buildStepView(lab: ActiveLab, commands: readonly CommandRun[], t: Dashb
     ...(isDone && why !== "" ? [...buildHeading(t("whyItMatters")), ...buildTextRows(why)] : []),
   ];
   const runs = commands.filter(({ atMs }) => atMs >= lab.stepBegunMs);
+  const command = findNextCommand(bodyRows, runs);
+  const lastRow = bodyRows.length - 1;
+  const isHintNew = runs[0]?.text === "storm-lab lab hint";
+  const textRow = isDone || runs.some((run) => !isLabCommand(run)) ? lastRow : 0;
   return {
     crumbs: [t("lab"), `${lab.number} ${lab.title}`],
     top: [
@@ -60,18 +64,14 @@ function buildStepView(lab: ActiveLab, commands: readonly CommandRun[], t: Dashb
     ],
     columns: [{ title: "", isWide: true }],
     rows: bodyRows,
-    proposed: proposeRow(bodyRows, runs, isDone),
+    proposed: isHintNew ? lastRow : (command ?? textRow),
     empty: t("nothing"),
-    bottom: renderCheckResult(lab, t),
+    bottom: renderCheckResult(lab, command !== undefined, t),
   };
 }
 
-/**
- * Returns the row of a hint that the student has just asked for, or else of the next command to run. `runs` are the
- * commands of this step, newest first.
- */
-function proposeRow(rows: readonly Row[], runs: readonly CommandRun[], isDone: boolean): number {
-  if (runs[0]?.text === "storm-lab lab hint") return rows.length - 1;
+/** Returns the row of the next command to run, if one is left. `runs` are those of this step, newest first. */
+function findNextCommand(rows: readonly Row[], runs: readonly CommandRun[]): number | undefined {
   const unquote = (text: string) => text.replaceAll(/["']/g, "");
   const commandRows = rows.flatMap(({ target }, index) =>
     target?.to === "command" ? [{ index, text: unquote(`storm-lab ${target.text}`) }] : [],
@@ -82,7 +82,7 @@ function proposeRow(rows: readonly Row[], runs: readonly CommandRun[], isDone: b
     const position = matches[next] === true ? next : matches.indexOf(true);
     if (position >= 0) next = position + 1;
   }
-  return commandRows[next]?.index ?? (isDone ? rows.length - 1 : (commandRows[0]?.index ?? 0));
+  return commandRows[next]?.index;
 }
 
 /** A row with a command of storm-lab can be run. The other rows can only be scrolled. */
@@ -98,7 +98,8 @@ function buildTextRows(text: string): Row[] {
 
 /** Shows the result of the check on the cluster, and the key that goes on. */
 function renderCheckResult(
-  { evidence, isDone, choices, prediction, compared }: ActiveLab,
+  { evidence, isDone, choices, prediction, compared, isWatched }: ActiveLab,
+  hasCommandLeft: boolean,
   t: DashboardTranslator,
 ): Line[] {
   const names = Math.max(...[t("expected"), t("seen"), t("look")].map(displayWidth));
@@ -113,6 +114,7 @@ function renderCheckResult(
     ...(evidence === null || isMet ? [] : renderField("·", t("expected"), evidence.expected, "plain")),
     ...(evidence === null ? [] : renderField(isMet ? "✓" : "·", t("seen"), evidence.seen, isMet ? "good" : "warn")),
     ...(evidence === null || isMet ? [] : renderField("·", t("look"), evidence.where, "plain")),
-    ...(isDone ? [[span(t("stepDone"), "good")]] : []),
+    ...(isWatched && evidence === null ? [[span(t("checking"))]] : []),
+    ...(isDone ? [[span(t(hasCommandLeft ? "stepDoneButCommand" : "stepDone"), "good")]] : []),
   ];
 }

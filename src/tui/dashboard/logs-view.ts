@@ -25,7 +25,7 @@ export function buildLogsView(model: ClusterModel, { log }: UiState, t: Dashboar
         cells: [cell(escapeControls(each.name)), cell(formatAddress(model, each.host, null)), cell(each.size)],
       }),
     ),
-    empty: t("nothing"),
+    empty: t(model.unreachable === undefined ? "connecting" : "nothing"),
   };
 }
 

@@ -164,6 +164,11 @@ export const dashboardMessages = {
   finished: { en: "finished", zh: "已完成" },
   step: { en: "step {step} of {steps}", zh: "第 {step} 步，共 {steps} 步" },
   predict: { en: "What do you think? Press {choices}", zh: "你的预测是？按 {choices}" },
+  checking: { en: "Checking …", zh: "正在检查……" },
+  stepDoneButCommand: {
+    en: "Done. Run the marked command, too. Then n goes on.",
+    zh: "完成。请再执行选中的命令，然后按 n 继续。",
+  },
   stepDone: { en: "Done. n goes on.", zh: "完成。按 n 继续。" },
   hint: { en: "hint", zh: "提示" },
   next: { en: "next", zh: "下一步" },

@@ -35,9 +35,9 @@ export interface CommandRun {
   readonly output: readonly string[];
 }
 
-/** True for `storm-lab lab …`. The lab view shows what such a command has done. */
+/** True for a command that leads through a lab. The lab view shows what it has done. */
 export function isLabCommand({ text }: CommandRun): boolean {
-  return text.startsWith("storm-lab lab ");
+  return /^storm-lab lab (start|next|hint|predict)\b/.test(text);
 }
 
 export interface TopologyLoad {

@@ -20,7 +20,7 @@ import type { Effect, KeyResult } from "./key-result.ts";
 import { createLabPoller, type LabPoller, type LabSource } from "./lab-poller.ts";
 import { dashboardMessages } from "./messages.ts";
 import { type ClusterModel, createEmptyModel } from "./model.ts";
-import type { KeyContext } from "./navigation.ts";
+import { type KeyContext, releaseLabRow } from "./navigation.ts";
 import { dotStepMs } from "./panes/graph-pane.ts";
 import { startPolling } from "./polling.ts";
 import { createInitialState, type UiState, type ViewName } from "./state.ts";
@@ -230,6 +230,7 @@ class Dashboard implements Disposable {
       return;
     }
     await this.#commands.run(args, this.#getWorkingFolder(args[0] ?? ""));
+    if (args[0] === "lab") this.#state = releaseLabRow(this.#state);
     if (this.#state.message === this.#t("busy")) this.#updateState({ message: "" });
     this.#feed.refresh();
     this.#labs.now();

@@ -33,6 +33,10 @@ const texts = {
     zh: "方向键：选择   回车：确定   esc：上一题   ?：帮助   Ctrl-C：以后再说",
   },
   other: { en: "something else …", zh: "其他……" },
+  scripts: {
+    en: "The one-key scripts start-all and stop-all are in {folder} on this machine.",
+    zh: "一键脚本 start-all 和 stop-all 在本机的 {folder} 里。",
+  },
   offerLabs: { en: "Go on to the labs, in the dashboard?", zh: "现在打开仪表盘，开始做实验吗？" },
   sameAs: { en: "the same as", zh: "等同于命令" },
   file: { en: "cluster.yaml", zh: "cluster.yaml" },

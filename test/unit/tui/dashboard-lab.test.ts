@@ -34,7 +34,9 @@ describe("the lab view", () => {
       [/other text/, { body: "other text" }],
       [/Hint 1 of 3\n {2}Look at the top\./, { hints: ["Look at the top."] }],
       [/Why it matters\n▸ nimbus took your code/, { isDone: true, body: "" }],
-      [/Done\. n goes on/, { isDone: true }],
+      [/Done\. n goes on/, { isDone: true, body: "" }],
+      [/Done\. Run the marked command/, { isDone: true }],
+      [/Checking/, { isWatched: true, evidence: null }],
       [/✓ seen +2 workers/, { isDone: true, evidence: { met: true, expected: "", seen: "2 workers", where: "" } }],
       [/expected +3 workers/, { evidence: { met: false, expected: "3 workers", seen: "", where: "" } }],
       [/look +storm-lab ps/, { evidence: { met: false, expected: "", seen: "", where: "storm-lab ps" } }],
@@ -82,6 +84,11 @@ describe("the lab view", () => {
     assert.match(renderAfter("storm-lab list --cluster c", 1000), /▸ +storm-lab ps.*uno/s);
     assert.match(renderAfter("storm-lab list", 999), /▸ +storm-lab list(?!.*uno)/s);
     assert.match(renderAfter("storm-lab lab hint", 1000), /▸ Look at the top(?!.*uno)/s);
+  });
+
+  it("kills only the lab's own topology without a question", () => {
+    const kill = (name: string) => pressKeys([":", ...toKeys(`kill ${name}`), "enter"], opened).effects;
+    assert.deepEqual([kill("five-minutes"), kill("other")], [run("kill", "five-minutes"), []]);
   });
 
   it("gets a check mark on its tab when the step is done", () => {

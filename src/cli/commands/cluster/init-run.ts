@@ -103,9 +103,9 @@ async function create(
 
 async function offerLabs(context: CommandContext, cluster: string): Promise<void> {
   const t = getWizardTranslator(context.globals.language, context.globals.ascii);
-  printText(context, "\n");
-  if (!(await confirm(context, t("offerLabs"), true))) return;
   const provisionContext = openProvisionContext(context, "dashboard", { isReadOnly: true });
+  printText(context, `${t("scripts", { folder: dirname(getClusterFilePath(provisionContext, cluster)) })}\n\n`);
+  if (!(await confirm(context, t("offerLabs"), true))) return;
   const layout = await loadCluster(provisionContext, cluster);
   await showDashboard(context, provisionContext, layout, { view: "lab", theme: "dark", readOnly: false });
 }
