@@ -4,7 +4,7 @@
 import { type Action, addJavaLines, type JavaParts, javaEdit } from "storm-lab/lab";
 import { boltLines, createFirstCheck, places } from "./first-topology.ts";
 
-const submit = ["submit", ".", "WordCountTopology"];
+const submit = ["submit", "--no-wait", ".", "WordCountTopology"];
 const kill: Action = ["kill", "wordcount2", "-w", "0"];
 const again = [kill, submit];
 

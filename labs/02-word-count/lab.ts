@@ -14,13 +14,12 @@ import {
 import type { UiTopology } from "../../src/storm/client/index.ts";
 import { isSystemId } from "../../src/storm/client/ui-snapshot.ts";
 import { createFirstCheck, firstEdits } from "./first-topology.ts";
-import { mistakes } from "./mistakes.ts";
+import { mistakes, submit } from "./mistakes.ts";
 import { type BoltAcks, readBoltAcks, readCounts, type WordCounts } from "./word-counts.ts";
 
 const topology = "wordcount2";
 const text = "sample.txt";
 const kill: Action = ["kill", topology, "-w", "0"];
-const submit: Action = ["submit", "driver.ts", "cluster"];
 const repaired: readonly Action[] = [kill, "solution", submit];
 const again: readonly Action[] = [kill, "starter", submit];
 const whereToLook = "storm-lab status   storm-lab logs wordcount2   storm-lab open";
@@ -51,7 +50,7 @@ export const wordCountTraps: ClusterLab = {
       reveals: "guess-file",
       proof: {
         fails: /^no topology wordcount2 runs/,
-        solution: [["submit", "driver.ts", "cluster", "--input", "/stormdata/wordcount.txt"]],
+        solution: [[...submit, "--input", "/stormdata/wordcount.txt"]],
       },
     },
     {

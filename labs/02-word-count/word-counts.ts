@@ -42,8 +42,7 @@ export async function readBoltAcks(cluster: LabCluster, { id, bolts }: UiTopolog
   const tasks = (await cluster.readPublished(id)).flatMap((report) => report.tasks);
   return ids.map((boltId) => {
     const own = tasks.filter(({ componentId }) => componentId === boltId);
-    // A component in Apache Storm's worker does not know the trees of its tuples.
-    const tracked = own.reduce((sum, { acked, trackedAcks = acked }) => sum + trackedAcks, 0);
+    const tracked = own.reduce((sum, { trackedAcks = 0 }) => sum + trackedAcks, 0);
     const acksEarly = own.some(({ emitsAfterAck = 0 }) => emitsAfterAck > 0);
     return { id: boltId, acked: own.reduce((sum, { acked }) => sum + acked, 0), tracked, acksEarly };
   });

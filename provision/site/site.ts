@@ -160,7 +160,7 @@ export interface WorkerReport {
     readonly executed: number;
     readonly acked: number;
     readonly failed: number;
-    /** For a bolt: the acked tuples that belonged to a tuple tree. Absent on Apache Storm. */
+    /** For a bolt: the acked tuples that belonged to a tuple tree. */
     readonly trackedAcks?: number;
     /** How many tuples a bolt has anchored to a tuple that it had acked or failed before. Their loss fails no tree. */
     readonly emitsAfterAck?: number;

@@ -122,6 +122,12 @@ class ChildBoltTask extends BoltTask {
     super.execute(tuple);
   }
 
+  override ack(tuple: TaskTuple): void {
+    super.ack(tuple);
+    // Every tuple has a root here, so the base class has counted it.
+    if (tuple instanceof ChildTuple && !tuple.mayBeTracked) this.trackedAcks--;
+  }
+
   /**
    * An untracked tuple waits for the end of its execution, so that Storm counts the bolt's own fail,
    * and measures its latency.
