@@ -12,7 +12,6 @@ import {
   type LabCluster,
 } from "storm-lab/lab";
 import type { UiTopology } from "../../src/storm/client/index.ts";
-import { isSystemId } from "../../src/storm/client/ui-snapshot.ts";
 import { createFirstCheck, firstEdits } from "./first-topology.ts";
 import { mistakes, submit } from "./mistakes.ts";
 import { type BoltAcks, readBoltAcks, readCounts, type WordCounts } from "./word-counts.ts";
@@ -289,9 +288,8 @@ async function countText({
 
 /** Returns the grouping of the bolt that no other component reads. */
 async function fetchCounterGrouping(cluster: LabCluster, id: string): Promise<string> {
-  const graph = Object.entries(await cluster.ui.getGraph(id)).filter(([name]) => !isSystemId(name));
-  const read = new Set(graph.flatMap(([, component]) => component[":inputs"].map((input) => input[":component"])));
-  const last = graph.find(([name, component]) => component[":type"] === "bolt" && !read.has(name));
-  const inputs = last?.[1][":inputs"].filter((input) => !isSystemId(input[":component"])) ?? [];
-  return inputs.map((input) => input[":grouping"].toUpperCase()).join(", ") || "NONE";
+  const inputs = await cluster.readInputs(id);
+  const last = inputs.find(({ bolt }) => inputs.every(({ source }) => source !== bolt));
+  const own = inputs.filter(({ bolt }) => bolt === last?.bolt);
+  return own.map(({ grouping }) => grouping.toUpperCase()).join(", ") || "NONE";
 }

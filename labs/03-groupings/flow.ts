@@ -38,18 +38,14 @@ export async function readFlow(cluster: LabCluster, name: string): Promise<Flow 
   const running = await cluster.findTopology(name);
   if (running === null) return null;
   const readCounts = (await cluster.isJava(running.id)) ? readJavaCounts : readPublishedCounts;
-  const [graph, counts] = await Promise.all([cluster.ui.getGraph(running.id), readCounts(cluster, running)]);
+  const [inputs, counts] = await Promise.all([cluster.readInputs(running.id), readCounts(cluster, running)]);
   if (counts === null) return { topologyId: running.id, emitted: {}, readers: [] };
-  const readers = Object.entries(graph).flatMap(([bolt, { ":inputs": inputs }]) =>
-    inputs
-      .filter((input) => !isSystemId(bolt) && !isSystemId(input[":component"]))
-      .map((input) => ({
-        bolt,
-        stream: input[":stream"],
-        grouping: input[":grouping"],
-        tasks: counts.tasks.filter((task) => task.bolt === bolt).sort((a, b) => a.taskId - b.taskId),
-      })),
-  );
+  const readers = inputs.map(({ bolt, stream, grouping }) => ({
+    bolt,
+    stream,
+    grouping,
+    tasks: counts.tasks.filter((task) => task.bolt === bolt).sort((a, b) => a.taskId - b.taskId),
+  }));
   return { topologyId: running.id, emitted: counts.emitted, readers };
 }
 

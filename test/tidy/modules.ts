@@ -341,7 +341,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/teaching/lab-engine",
     job: "what a lab is, a student's progress in it, and its checks on the live cluster; starts, resets and verifies labs",
-    mayImport: ["base", "runtime", "i18n", "conf", "wire", "client", "tools", "provision"],
+    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "user-code", "tools", "provision"],
     entryPoints: ["index.ts", "new-project.ts"],
   },
   {

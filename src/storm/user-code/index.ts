@@ -58,3 +58,4 @@ export async function readZipEntry(archive: Uint8Array, path: string): Promise<U
   return (await import("./archive/zip.ts")).unzipEntry(archive, path);
 }
 export { getLocalSubmissionReceiver, receiveLocalSubmissions } from "./submit/submission-receiver.ts";
+export { groupingToThrift } from "./thrift/grouping.ts";

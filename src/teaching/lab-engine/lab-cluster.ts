@@ -36,6 +36,7 @@ import {
   type UiTopology,
 } from "../../storm/client/index.ts";
 import { parseStormYaml, StormConf } from "../../storm/conf/index.ts";
+import type { BoltInput } from "./bolt-inputs.ts";
 import { labNeedsError } from "./errors.ts";
 
 /** The end of one worker's log. */
@@ -125,10 +126,13 @@ export class LabCluster {
    * REST does not name the fields.
    */
   async readGroupingFields(topologyId: string, boltId: string, source: string): Promise<readonly string[] | null> {
-    const { bolts } = await this.#fetchUserTopology(topologyId);
-    const inputs = [...(bolts.get(boltId)?.common.inputs ?? [])];
-    const [, grouping] = inputs.find(([from]) => from.componentId === source && from.streamId === "default") ?? [];
-    return grouping?.fields ?? null;
+    const inputs = (await this.readInputs(topologyId)).filter(({ stream }) => stream === "default");
+    return inputs.find((input) => input.bolt === boltId && input.source === source)?.fields ?? null;
+  }
+
+  /** Returns what each bolt reads, and by which grouping. */
+  async readInputs(topologyId: string): Promise<BoltInput[]> {
+    return (await import("./bolt-inputs.ts")).listBoltInputs(await this.#fetchUserTopology(topologyId));
   }
 
   /** The newest error of the topologies with these names. Returns null if they had none lately. */

@@ -9,6 +9,7 @@ export {
 export type { ThriftException } from "./exception.ts";
 export { type Bottleneck, findBottlenecks, listWorkerThreads, type WorkerThreadInfo } from "./executor-threads.ts";
 export { findFailingSpouts } from "./failing-spouts.ts";
+export { getGroupingName } from "./grouping-name.ts";
 export { decompress, detectCompression, gzipThrift } from "./gzip.ts";
 export { isJavaTopology } from "./java-topology.ts";
 export { type MessageHead, messageType, readMessageHead, writeMessageHead } from "./messages.ts";

@@ -3,12 +3,13 @@
  * Source of every field: UIHelpers of Storm 2.8.
  */
 
-import type {
-  ComponentCommon,
-  ExecutorSummary,
-  StormTopology,
-  TopologyInfo,
-  TopologyPageInfo,
+import {
+  type ComponentCommon,
+  type ExecutorSummary,
+  getGroupingName,
+  type StormTopology,
+  type TopologyInfo,
+  type TopologyPageInfo,
 } from "../../../../platform/wire/thrift/index.ts";
 import type { ShapeType, visualizationInitShape, visualizationShape } from "../../../../storm/client/ui-api/index.ts";
 import { isSystemId } from "../../../../storm/client/ui-snapshot.ts";
@@ -38,9 +39,7 @@ export function buildVisualization(
         ":component": componentId,
         ":stream": streamId,
         ":sani-stream": sanitizeName(streamId),
-        // Thrift has a global grouping as one by no fields, and Storm's UI calls it so.
-        ":grouping":
-          "fields" in grouping && grouping.fields?.length === 0 ? "global" : (Object.keys(grouping)[0] ?? "none"),
+        ":grouping": getGroupingName(grouping),
       })),
     };
   };

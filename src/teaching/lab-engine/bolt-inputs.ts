@@ -1,0 +1,28 @@
+/** Lists the groupings of a topology as its author has written them. This code is pure. */
+import { getGroupingName, type StormTopology } from "../../platform/wire/thrift/index.ts";
+import { type Conf, findAuthorsGrouping, listSubprocessStreams } from "../../storm/topology/index.ts";
+import { groupingToThrift } from "../../storm/user-code/index.ts";
+
+export interface BoltInput {
+  readonly bolt: string;
+  readonly source: string;
+  readonly stream: string;
+  /** The name in Storm's REST API, such as `local_or_shuffle`. */
+  readonly grouping: string;
+  /** Null means that it is no grouping by fields. A global grouping has an empty list. */
+  readonly fields: readonly string[] | null;
+}
+
+/** Leaves out Storm's own sources. Apache Storm sees some groupings of TypeScript as direct; this undoes that. */
+export function listBoltInputs({ bolts }: StormTopology): BoltInput[] {
+  return [...bolts].flatMap(([bolt, { common }]) => {
+    const streams = listSubprocessStreams((JSON.parse(common.json_conf || "{}") ?? {}) as Conf);
+    const inputs = common.inputs.filter(([{ componentId }]) => !componentId.startsWith("__"));
+    return inputs.map(([from, seen]) => {
+      const written = findAuthorsGrouping(streams, bolt, from);
+      const grouping = written === undefined ? seen : groupingToThrift(written, []);
+      const fields = grouping.fields ?? null;
+      return { bolt, source: from.componentId, stream: from.streamId, grouping: getGroupingName(grouping), fields };
+    });
+  });
+}
