@@ -12,12 +12,11 @@ const groups: readonly (readonly [heading: Text, rows: readonly Row[]])[] = [
     helpGroups.students,
     [
       [
-        ["quickstart"],
-        { en: "start a cluster, and count the words of a text on it", zh: "启动集群，并在上面统计一段文本的词频" },
-      ],
-      [
-        ["init"],
-        { en: "set up a cluster here, in containers or on hosts", zh: "用向导搭建集群：本机、容器或多台主机" },
+        ["quickstart", "init"],
+        {
+          en: "count words here; set up a cluster, also on other hosts",
+          zh: "在本机统计词频；用向导在本机、容器或主机上搭建集群",
+        },
       ],
       [["lab"], { en: "do a lab; begin with: storm-lab lab start 1", zh: "做实验；从 storm-lab lab start 1 开始" }],
       [["docs"], { en: "read the book and all documents in a browser", zh: "在浏览器里阅读书和全部文档" }],
