@@ -55,7 +55,8 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
       });
 
     it("has the logs of other nodes in the ui daemon", async () => {
-      terminal.type(`6/wordcount2${enter}`);
+      // This is the last topology of lab 2. The logs of all its topologies do not fit on the screen.
+      terminal.type(`6/wordcount2-6-${enter}`);
       await terminal.waitFor(/wordcount2-.*worker\.log +node3/);
       terminal.type(`/\u0015supervisor.log${enter}${enter}`);
       await terminal.waitFor(/INFO.*reach-drpc/);
