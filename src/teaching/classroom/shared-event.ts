@@ -29,6 +29,8 @@ export function toSharedEvent(value: unknown, home = ""): LabEvent | null {
     case "step-reset":
     case "unlocked":
       return { ...head, event, step };
+    case "baseline-taken":
+      return { ...head, event, step, baseline: null };
     case "predicted":
       return { ...head, event, step, answer: parseToken(value.answer) ?? "" };
     case "hinted":

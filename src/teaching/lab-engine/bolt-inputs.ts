@@ -1,6 +1,6 @@
 /** Lists the groupings of a topology as its author has written them. This code is pure. */
 import { getGroupingName, type StormTopology } from "../../platform/wire/thrift/index.ts";
-import { type Conf, findAuthorsGrouping, listSubprocessStreams } from "../../storm/topology/index.ts";
+import { type Conf, findAuthorsGrouping, isSystemId, listSubprocessStreams } from "../../storm/topology/index.ts";
 import { groupingToThrift } from "../../storm/user-code/index.ts";
 
 export interface BoltInput {
@@ -17,7 +17,7 @@ export interface BoltInput {
 export function listBoltInputs({ bolts }: StormTopology): BoltInput[] {
   return [...bolts].flatMap(([bolt, { common }]) => {
     const streams = listSubprocessStreams((JSON.parse(common.json_conf || "{}") ?? {}) as Conf);
-    const inputs = common.inputs.filter(([{ componentId }]) => !componentId.startsWith("__"));
+    const inputs = common.inputs.filter(([{ componentId }]) => !isSystemId(componentId));
     return inputs.map(([from, seen]) => {
       const written = findAuthorsGrouping(streams, bolt, from);
       const grouping = written === undefined ? seen : groupingToThrift(written, []);

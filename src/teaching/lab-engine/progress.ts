@@ -15,6 +15,8 @@ export type LabEvent = { readonly v: 1; readonly atMs: number; readonly lab: str
       readonly isChosen?: boolean;
     }
   | { readonly event: "step-begun"; readonly step: string; readonly baseline?: unknown }
+  /** The cluster could not be asked when the step began. */
+  | { readonly event: "baseline-taken"; readonly step: string; readonly baseline: unknown }
   | {
       readonly event: "checked";
       readonly step: string;
@@ -129,6 +131,8 @@ function stepAfter(step: StepProgress, event: LabEvent): StepProgress {
         doneMs: step.doneMs ?? (met ? atMs : null),
       };
     }
+    case "baseline-taken":
+      return step.baseline === undefined ? { ...step, baseline: event.baseline } : step;
     case "step-done":
       return { ...step, doneMs: step.doneMs ?? event.atMs };
     case "predicted":

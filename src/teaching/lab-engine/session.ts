@@ -180,7 +180,7 @@ export class LabSession {
     try {
       if (baseline !== undefined && this.stepProgress?.baseline === undefined) {
         const late = (await baseline(await this.#createContext())) ?? null;
-        await this.#file.add({ lab: this.lab.id, event: "step-begun", step: id, baseline: late });
+        await this.#file.add({ lab: this.lab.id, event: "baseline-taken", step: id, baseline: late });
       }
       const given = await this.#createContext();
       const evidence = await (check as NonNullable<LabStep["check"]>)(given);

@@ -50,6 +50,25 @@ describe("a lab's session", () => {
     assert.deepEqual([(await session.check())?.seen.en, (await session.check())?.seen.en], ["2", "2"]);
   });
 
+  it("stays at the next step if the student goes on while a check takes its baseline", async () => {
+    await using folder = await createTemporaryDirectory();
+    let looks = 0;
+    const baseline = async (): Promise<boolean> =>
+      ++looks === 1 ? assert.fail("the cluster is away") : session.next();
+    const seen = { en: "", zh: "" };
+    const check = async () => ({ met: false, expected: seen, seen, where: "" });
+    const lab: FolderLab = {
+      ...plainLab,
+      steps: [
+        { id: "one", kind: "do", baseline, check },
+        { id: "two", kind: "do", check },
+      ],
+    };
+    const session = await start(await ProgressFile.open(runtime, folder.path), lab, folder.path);
+    await session.check();
+    assert.equal(session.step.id, "two");
+  });
+
   it("remembers a language only if the student has chosen it", async () => {
     await using folder = await createTemporaryDirectory();
     const file = await ProgressFile.open(runtime, folder.path);
