@@ -250,8 +250,9 @@ describe("an asynchronous nextTuple", () => {
     const topology = await cluster.submit(builder.createTopology(), {
       "topology.sleep.spout.wait.strategy.time.ms": 10,
     });
-    await cluster.world.run({ forMs: 1000 });
-    assert.ok(calls >= 90 && calls <= 101, `${calls} calls in a second`);
+    // An idle spout backs off after ten such delays.
+    await cluster.world.run({ forMs: 100 });
+    assert.ok(calls >= 9 && calls <= 11, `${calls} calls in 100 ms`);
     await cluster.finish(topology.kill(), "killed");
   });
 });
