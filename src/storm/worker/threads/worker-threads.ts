@@ -15,6 +15,7 @@ import {
   type TaskRunner,
   type WorkerIdentity,
 } from "../../executor/index.ts";
+import { kafkaSourcesKey } from "../../topology/index.ts";
 import { createRingMemory, createRingTransport, type Endpoint, formatRingAddress } from "../../transport/index.ts";
 import { isCalledByStormLab } from "../../user-code/index.ts";
 import { Peers } from "../peers.ts";
@@ -55,6 +56,11 @@ export class WorkerThreads {
   #tried: BoltExecutor[][] = [];
   /** The executors that compute, as the user says. They are withheld, too. */
   #declared: BoltExecutor[] = [];
+  /**
+   * The executors of Trident's Kafka sources that have several in this worker. They are withheld, and get threads
+   * without a trial, since their first calls tell nothing of a backlog (docs/decisions/146).
+   */
+  #kafkaSources: BoltExecutor[] = [];
   #state: ThreadState = { started: false, active: false, debug: new Map() };
   #loading: ThreadPool | null = null;
   #opened = Promise.resolve(false);
@@ -143,8 +149,16 @@ export class WorkerThreads {
       ({ componentId }) => componentId,
     );
     this.#declared = bolts.filter(isDeclared);
-    this.#tried = [...others.values()].filter((executors) => executors.length > 1);
-    const withheld = [...this.#declared, ...this.#tried.flatMap((executors) => executors.slice(1))];
+    const readsKafka = ({ componentId }: Executor): boolean =>
+      plan.components.get(componentId)?.conf[kafkaSourcesKey] !== undefined;
+    const parallel = [...others.values()].filter((executors) => executors.length > 1);
+    this.#kafkaSources = parallel.flat().filter(readsKafka);
+    this.#tried = parallel.filter((executors) => !executors.some(readsKafka));
+    const withheld = [
+      ...this.#declared,
+      ...this.#kafkaSources,
+      ...this.#tried.flatMap((executors) => executors.slice(1)),
+    ];
     for (const executor of withheld) runner.withhold(executor);
     this.#isDeciding = withheld.length > 0;
     if (!this.#isDeciding) return;
@@ -173,7 +187,7 @@ export class WorkerThreads {
     });
     const computing = (await Promise.all(judged)).filter((executors) => executors.length > 0);
     limit.cancel();
-    const movable = [...computing.flat(), ...this.#declared];
+    const movable = [...computing.flat(), ...this.#declared, ...this.#kafkaSources];
     const dealt = assignToThreads(movable, computing.length, Math.min(threads.cores, threadsMax));
     await this.#admit(movable.filter((executor) => !dealt.flat().includes(executor)));
     if (dealt.length > 0 && !this.#scope.signal.aborted) await this.#spread(dealt);
@@ -255,8 +269,12 @@ export class WorkerThreads {
       const call = pool.mainThreadCall ?? this.#mainThreadCall;
       const copied = variable === null ? null : describeCopiedVariable(variable);
       const why = trouble ?? (call === null ? copied : describeMainThreadCall(call));
-      if (why !== null) reportProblem(threadsUnusedError(listComponentIds(executors), why));
-      return why === null;
+      if (why === null) return true;
+      // Nobody has seen a Kafka source compute, so it causes no warning.
+      const computing = executors.filter((executor) => !this.#kafkaSources.some((source) => source === executor));
+      if (computing.length > 0) reportProblem(threadsUnusedError(listComponentIds(computing), why));
+      else this.#options.runtime.log.info(`Keeping ${listComponentIds(executors).join(", ")} in one thread: ${why.en}`);
+      return false;
     }
     if (trouble !== null) this.#fail(executors[0]?.taskIds[0] ?? 0, new Error(trouble.en));
     else if (variable !== null) reportProblem(moduleVariableError(variable));

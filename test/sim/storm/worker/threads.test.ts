@@ -3,7 +3,12 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause, SeededRandom } from "../../../../src/runtime/index.ts";
 import type { SimulatedProcess } from "../../../../src/runtime/simulated/index.ts";
-import { type Conf, TopologyBuilder, toSystemContext } from "../../../../src/storm/topology/index.ts";
+import {
+  type Conf,
+  createKafkaSourceConf,
+  TopologyBuilder,
+  toSystemContext,
+} from "../../../../src/storm/topology/index.ts";
 import type { ResultsFileContent } from "../../../../src/storm/worker/results-file.ts";
 import { ListRecord, listSpout } from "../../../kit/list-spout.ts";
 import { bolt, type SpoutScript, spout } from "../../../kit/scripted-components.ts";
@@ -19,6 +24,7 @@ interface FixtureOptions {
   /** True: each call of the spout takes processor time, too. */
   readonly isPaced?: boolean;
   readonly cpuLoad?: number;
+  readonly workConf?: Conf;
   readonly item?: (index: number) => unknown;
 }
 
@@ -103,6 +109,7 @@ class Working {
       };
     });
     const declarer = builder.setBolt("work", work, 3).shuffleGrouping("say");
+    declarer.addConfigurations(this.#options.workConf ?? {});
     if (cpuLoad !== undefined) declarer.setCPULoad(cpuLoad);
     const sink = bolt({
       execute: (tuple, out) => {
@@ -274,11 +281,14 @@ describe("worker threads whose number is configured", () => {
 describe("with automatic thread placement", () => {
   const spread = ["worker-1", "executors-1", "executors-2"];
   const together = ["worker-1", "worker-1", "worker-1"];
+  const workConf = createKafkaSourceConf({ bootstrapServers: "localhost:9092", topics: ["ads"] });
   const cases: readonly [string, FixtureOptions, readonly string[]][] = [
     ["a bolt that computes gets the cores, and each task is prepared once", { workMs: 1 }, spread],
     ["a light bolt stays in the worker's thread", {}, together],
     ["a bolt that gets no tuple is prepared all the same", { items: 0 }, together],
     ["a bolt that asks for a core gets one", { cpuLoad: 100 }, spread],
+    ["a Kafka source gets the cores before it has any work", { workConf, items: 0 }, spread],
+    ["a Kafka source obeys a limit of one thread", { workConf, conf: { "storm-lab.worker.threads": 1 } }, together],
     ["a bolt stays whose tuples cannot cross threads", { workMs: 1, item: () => new URL("http://a/") }, together],
   ];
   for (const [name, options, threads] of cases) {
