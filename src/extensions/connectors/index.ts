@@ -1,9 +1,10 @@
 /** These spouts and bolts connect a topology to files, databases and Kafka. */
+export type { BatchDescription, BatchLimit, SourcePartition } from "./batch-description.ts";
 export { FileSpout } from "./file-spout.ts";
 export { FileOffsets, type Offset } from "./files/file-offsets.ts";
 export { requireFilesHost } from "./files/files-host.ts";
 export { type FoundFile, findFiles, findRenamed, leftMs, openFound, quietMs } from "./files/find-files.ts";
-export { endOfLines, type Line, markAt, readLines } from "./files/lines.ts";
+export { countLines, endOfLines, type Line, markAt, readLines } from "./files/lines.ts";
 export { MissingFiles } from "./files/missing-files.ts";
 export { reopenFile } from "./files/reopen-file.ts";
 export { restoreFiles, saveFiles } from "./files/saved-files.ts";
@@ -21,7 +22,8 @@ export {
 } from "./kafka/kafka-reader.ts";
 export { loadKafkaWriter, type ProducerRecord } from "./kafka/kafka-writer.ts";
 export { fetchKafkaLag, type KafkaLag } from "./kafka/offset-lag.ts";
-export { type BatchRanges, RangePlanner } from "./kafka/range-planner.ts";
+export type { BatchRanges } from "./kafka/offset-range.ts";
+export { RangePlanner } from "./kafka/range-planner.ts";
 export { RangeReader } from "./kafka/range-reader.ts";
 export { checkSourceConfig, type KafkaSourceConfig, loadKafkaReader } from "./kafka/source-config.ts";
 export type { FirstPollOffsetStrategy } from "./kafka/topic-consumer.ts";

@@ -3,6 +3,7 @@
 import type { Clock } from "../../runtime/index.ts";
 import { TimeCacheMap } from "../../storm/coordination/index.ts";
 import type { Tuple } from "../../storm/topology/index.ts";
+import { noPlan } from "./batch-plan.ts";
 import type { Batch } from "./steps/step.ts";
 
 /** How many reports a task expects for each batch. */
@@ -24,6 +25,8 @@ export class BatchProgress implements Batch {
   late = 0;
   isCommitting = false;
   isLast = false;
+  plan = noPlan;
+  readonly emitters = new Set<string>();
   /** True means that the batch needs nothing more from this task. */
   isOver = false;
   failure: Error | null = null;
@@ -80,6 +83,7 @@ export class BatchesInProgress {
   end(batch: BatchProgress): void {
     batch.isOver = true;
     batch.memory = [];
+    batch.plan = noPlan;
     batch.sent.clear();
   }
 

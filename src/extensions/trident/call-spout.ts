@@ -103,7 +103,7 @@ export class CallSpout extends BaseRichSpout {
         for (const task of this.collector.emit(streamId, [txid, 0, ...values]))
           sent.set(task, (sent.get(task) ?? 0) + 1);
     const call: Call = { messageId, left: this.targets.length };
-    for (const task of this.targets) this.collector.emitDirect(task, report, [txid, 0, sent.get(task) ?? 0], call);
+    for (const task of this.targets) this.collector.emitDirect(task, report, [txid, 0, sent.get(task) ?? 0, []], call);
     return [];
   }
 }

@@ -1,5 +1,6 @@
 /** The components that the planner makes, for `storm-lab check`, which runs them in its own wrappers. */
 export { BatchBolt } from "./batch-bolt.ts";
+export { batchSizeKey } from "./batch-sizer.ts";
 export { CallSpout } from "./call-spout.ts";
 export { MasterBatchCoordinator } from "./coordinator.ts";
 export { ReturnStep } from "./steps/return-step.ts";

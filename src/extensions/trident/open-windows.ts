@@ -1,7 +1,7 @@
 /**
  * A window by time is completed by the first batch after its end. Storm's sources go on with empty batches, and ours
  * stop when they are exhausted. So the coordinator begins empty batches itself, for as long as a window may be open.
- * No empty batch closes a window in event time, except the last one of a local run.
+ * Windows in event time get one empty batch after each of their idle timeouts, and the last one of a local run.
  */
 import type { Clock } from "../../runtime/index.ts";
 import type { TupleHolder } from "../../storm/topology/index.ts";
@@ -18,6 +18,8 @@ export interface PassedWindows {
   readonly lengthsMs: readonly number[];
   /** True means that there are windows in event time. */
   readonly isOpenUntilEnd: boolean;
+  /** The times after which those windows stop waiting for a partition. */
+  readonly idleTimeoutsMs: readonly number[];
 }
 
 /** The coordinator rests this long before each empty batch, so that a local run can see that nothing else moves. */
@@ -38,6 +40,8 @@ export class OpenWindows implements TupleHolder {
   #begunMs = 0;
   #restingSinceMs: number | null = null;
   #isReleased = false;
+  /** The processing times at which a partition may become idle. */
+  #idleDueMs: readonly number[] = [];
 
   constructor(clock: Clock, passed: PassedWindows) {
     this.#clock = clock;
@@ -54,9 +58,9 @@ export class OpenWindows implements TupleHolder {
   }
 
   /** Called while the sources are exhausted and no batch is under way. Returns the batch to begin now, if any. */
-  takeBatch(): EmptyBatch | null {
-    if (this.size === 0) return null;
-    if (this.#isReleased) return "last";
+  takeBatch(processingMs: number): EmptyBatch | null {
+    if (this.#isReleased && this.size > 0) return "last";
+    if (this.#idleDueMs.some((dueMs) => dueMs <= processingMs)) return "empty";
     if (this.#timed === 0) return null;
     const nowMs = this.#clock.monotonicMs();
     this.#restingSinceMs ??= nowMs;
@@ -65,8 +69,12 @@ export class OpenWindows implements TupleHolder {
     return "empty";
   }
 
-  /** `kind` is undefined for a batch of the sources. */
-  onCommit(kind: EmptyBatch | undefined): void {
+  /** `kind` is undefined for a batch of the sources. `processingMs` is that of its plan. */
+  onCommit(kind: EmptyBatch | undefined, processingMs: number): void {
+    this.#idleDueMs =
+      kind === undefined
+        ? this.#passed.idleTimeoutsMs.map((timeoutMs) => processingMs + timeoutMs)
+        : this.#idleDueMs.filter((dueMs) => dueMs > processingMs);
     this.#restingSinceMs = null;
     if (kind === "empty" && this.#begunMs < this.#dueMs) return;
     this.#dueMs = this.#clock.monotonicMs() + this.#longestMs;

@@ -16,6 +16,7 @@ import {
   isComponentKey,
   isSystemId,
   isWindowed,
+  markEmitInterval,
   mergeConf,
   partitionFixed,
   type TopologyDescription,
@@ -100,7 +101,7 @@ export function planTopology(
   topologyConf: Conf,
   ranges?: readonly ExecutorRange[],
 ): TopologyPlan {
-  const conf = mergeConf(topologyDefaults, topologyConf);
+  const conf = mergeConf(topologyDefaults, markEmitInterval(topologyConf));
   const ackers = (conf["topology.acker.executors"] ?? conf["topology.workers"]) as number;
   const eventLoggers = countEventLoggers(conf);
   const streams = new StreamNumbers();

@@ -48,6 +48,7 @@ export {
 } from "./data-host.ts";
 export type { DataProbe, ProbedDatabase, ProbeRequest, ProbeResponse } from "./data-probe.ts";
 export { addDeclaration, type Declaration, locateDeclaration, recordDeclarations } from "./declarations.ts";
+export { emitIntervalKey, isEmitIntervalSet, markEmitInterval, omitDefaultEmitInterval } from "./emit-interval.ts";
 export { type FieldList, Fields, toFieldNames, Values } from "./fields.ts";
 export type { TopologyFrame } from "./frames.ts";
 export type { CustomStreamGrouping, GroupingSpec, LoadMapping, StreamId } from "./groupings.ts";

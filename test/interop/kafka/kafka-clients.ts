@@ -6,9 +6,13 @@ import { Admin, Producer, stringSerializers } from "@platformatic/kafka";
 import {
   type KafkaTridentSpoutConfig,
   KafkaTridentSpoutOpaque,
+  MemoryMapStateFactory,
   TridentTopology,
 } from "../../../src/extensions/trident/index.ts";
 import { KafkaBolt, KafkaSpout, type KafkaSpoutConfig, LocalCluster, TopologyBuilder } from "../../../src/index.ts";
+import type { Event, Query } from "../../kit/event-time/model.ts";
+import { isKept } from "../../kit/event-time/ordered-input.ts";
+import { addQuery, eventFields, toRowStream } from "../../kit/event-time/queries.ts";
 import { eventually, timeouts, withDeadline } from "../../kit/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { basicBolt } from "../../kit/scripted-components.ts";
@@ -90,6 +94,22 @@ export async function readWithTrident(config: KafkaTridentSpoutConfig): Promise<
   await using cluster = new LocalCluster();
   await (await cluster.submitTopology("read", {}, topology.build())).waitForCompletion(timeouts.cluster);
   return records;
+}
+
+/** Returns the sorted rows and late tuples of a query. The values of the records are the model's events. */
+export async function runQuery(config: KafkaTridentSpoutConfig, query: Query, tasks: number): Promise<string[]> {
+  const rows: string[] = [];
+  const topology = new TridentTopology();
+  const events = topology
+    .newStream("events", new KafkaTridentSpoutOpaque(config))
+    .map((tuple) => JSON.parse(tuple.getStringByField("value")) as Event, eventFields)
+    .filter(({ values }) => isKept(values))
+    .parallelismHint(tasks);
+  const results = addQuery(topology, events, query, new MemoryMapStateFactory("open")).parallelismHint(tasks);
+  toRowStream(topology, results, query).peek((tuple) => void rows.push(tuple.getString(0)));
+  await using cluster = new LocalCluster();
+  await (await cluster.submitTopology("query", {}, topology.build())).waitForCompletion(timeouts.cluster);
+  return rows.sort();
 }
 
 /** Sends tuples of a key and a message to a KafkaBolt. Returns the indexes of those that have failed. */

@@ -7,8 +7,11 @@ import { after, before, describe, it } from "node:test";
 import { Consumer } from "@platformatic/kafka";
 import { fetchKafkaLag } from "../../../src/extensions/connectors/index.ts";
 import { KafkaSpout, type KafkaSpoutConfig } from "../../../src/index.ts";
+import { SeededRandom } from "../../../src/runtime/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import { assertFirstError } from "../../e2e/first-error.ts";
+import { drawQuery, queryKinds } from "../../kit/event-time/input.ts";
+import { drawPartitions, listExpectedRows } from "../../kit/event-time/ordered-input.ts";
 import { createTemporaryDirectory, eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { KafkaBroker } from "./kafka-broker.ts";
@@ -16,6 +19,7 @@ import {
   createClientOptions,
   readToEnd,
   readWithTrident,
+  runQuery,
   startSpout,
   toMessages,
   withAdmin,
@@ -76,6 +80,40 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     servers = resources.use(await KafkaBroker.start(folder.path)).address;
   });
   after(() => resources.disposeAsync());
+
+  for (const kind of queryKinds)
+    it(`no record of partitions that are in order is late for ${kind}`, async () => {
+      for (const seed of [1, 2]) {
+        const random = new SeededRandom(seed, kind);
+        const query = { ...drawQuery(random, kind), latenessMs: 0, idleMs: 1 };
+        const partitions = drawPartitions(random, query);
+        const values = partitions.map((events) => events.map((event) => JSON.stringify(event)));
+        const config = { ...(await createTopic(`${kind}-${seed}`, ...values)), maxPollRecords: 1 + random.below(9) };
+        const rows = await runQuery(config, query, 1 + random.below(3));
+        // The end of a local run also closes the last window.
+        assert.deepEqual(
+          rows.filter((row) => !row.startsWith('["end"')),
+          listExpectedRows(query, partitions),
+        );
+      }
+    });
+
+  it("Trident reads each compression, nulls, and batches that end within a fetch", async () => {
+    const config = await createTopic("compressed", []);
+    const expected: unknown[][] = [];
+    await withProducer(servers, async (producer) => {
+      for (const compression of ["none", "gzip", "snappy", "lz4", "zstd"] as const) {
+        const messages = Array.from({ length: 700 }, (_, at) => ({
+          topic: "compressed",
+          key: at % 3 === 0 ? undefined : `键${at}`,
+          value: at % 7 === 0 ? undefined : compression.repeat(at % 300),
+        }));
+        await producer.send({ compression, messages });
+        for (const { key = null, value = null } of messages) expected.push([0, key, value]);
+      }
+    });
+    assert.deepEqual(await readWithTrident(config), expected);
+  });
 
   it("reads an open transaction unless it is read_committed, and its lag counts that transaction", async () => {
     const config = await createTopic("open", ["before"]);

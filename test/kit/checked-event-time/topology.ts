@@ -13,7 +13,7 @@ import {
 import type { Event, Query } from "../event-time/model.ts";
 import { addQuery, eventFields, toRowStream } from "../event-time/queries.ts";
 
-const watermark = { latenessMs: 1, idleMs: 100 };
+const watermark = { latenessMs: 1 };
 const queries: readonly Query[] = [
   { ...watermark, kind: "windows", lengthMs: 10, slideMs: 5 },
   { ...watermark, kind: "sessions", gapMs: 5 },

@@ -10,12 +10,20 @@ const unitMs = 250;
 
 export function drawQuery(random: Random, kind: Query["kind"]): Query {
   const draw = (lowest: number, highest: number) => (lowest + random.below(highest - lowest + 1)) * unitMs;
-  const watermark = { latenessMs: draw(0, 8), idleMs: draw(0, 40) };
+  const watermark = { latenessMs: draw(0, 8) };
   const lengthMs = draw(1, random.below(4) === 0 ? 100 : 12);
   if (kind === "sessions") return { ...watermark, kind, gapMs: lengthMs };
   if (kind === "interval-join") return { ...watermark, kind, timeToLiveMs: lengthMs };
-  if (kind !== "windows") return { ...watermark, kind, lengthMs };
-  return { ...watermark, kind, lengthMs, slideMs: random.below(3) === 0 ? lengthMs : draw(1, lengthMs / unitMs) };
+  const offsetMs = random.below(2) * draw(0, 20);
+  if (kind === "endless-join") return { ...watermark, kind };
+  if (kind === "window-join") return { ...watermark, kind, lengthMs, offsetMs };
+  return {
+    ...watermark,
+    kind,
+    lengthMs,
+    offsetMs,
+    slideMs: random.below(3) === 0 ? lengthMs : draw(1, lengthMs / unitMs),
+  };
 }
 
 /**

@@ -6,10 +6,11 @@
 /** `side` is 0 unless there is a join. `id` is unique. */
 export type Event = readonly [key: unknown, time: number, partition: number, side: number, id: number];
 
-export type Query = { readonly latenessMs: number; readonly idleMs: number } & (
-  | { readonly kind: "windows"; readonly lengthMs: number; readonly slideMs: number }
+/** The model knows no idle partitions. The default of `idleMs` is a day. */
+export type Query = { readonly latenessMs: number; readonly idleMs?: number; readonly rewindTo?: string } & (
+  | { readonly kind: "windows"; readonly lengthMs: number; readonly offsetMs?: number; readonly slideMs: number }
   | { readonly kind: "sessions"; readonly gapMs: number }
-  | { readonly kind: "window-join"; readonly lengthMs: number }
+  | { readonly kind: "window-join"; readonly lengthMs: number; readonly offsetMs?: number }
   | { readonly kind: "interval-join"; readonly timeToLiveMs: number }
   | { readonly kind: "endless-join" }
 );
@@ -51,7 +52,7 @@ function listRowsOfKey(query: Query, events: readonly Event[], watermarkMs: numb
   };
   const times = [...new Set(events.map(([, time]) => time))].sort((a, b) => a - b);
   if (query.kind === "windows") {
-    const starts = new Set(times.flatMap((time) => listWindowStarts(time, query.lengthMs, query.slideMs)));
+    const starts = new Set(times.flatMap((time) => listWindowStarts(time, query)));
     const closed = [...starts].filter((startMs) => startMs + query.lengthMs <= watermarkMs);
     return closed.map((startMs) => toRow(startMs, startMs + query.lengthMs));
   }
@@ -70,20 +71,25 @@ function listRowsOfKey(query: Query, events: readonly Event[], watermarkMs: numb
 
 function areJoined(query: Query, leftMs: number, rightMs: number): boolean {
   if (query.kind === "interval-join") return Math.abs(leftMs - rightMs) <= query.timeToLiveMs;
-  return query.kind !== "window-join" || Math.floor(leftMs / query.lengthMs) === Math.floor(rightMs / query.lengthMs);
+  return query.kind !== "window-join" || listWindowStarts(leftMs, query)[0] === listWindowStarts(rightMs, query)[0];
 }
 
 function isLate(query: Query, time: number, watermarkMs: number): boolean {
   if (query.kind === "endless-join") return false;
   if (query.kind === "interval-join") return time < watermarkMs;
   if (query.kind === "sessions") return time < roundToStep(watermarkMs, query.gapMs);
-  const starts = listWindowStarts(time, query.lengthMs, query.kind === "windows" ? query.slideMs : query.lengthMs);
+  const starts = listWindowStarts(time, query);
   return starts.some((startMs) => startMs + query.lengthMs <= watermarkMs);
 }
 
-function listWindowStarts(time: number, lengthMs: number, slideMs: number): number[] {
+function listWindowStarts(time: number, windows: { lengthMs: number; slideMs?: number; offsetMs?: number }): number[] {
+  const { lengthMs, slideMs = lengthMs, offsetMs = 0 } = windows;
   const starts: number[] = [];
-  for (let startMs = Math.floor(time / slideMs) * slideMs; startMs + lengthMs > time; startMs -= slideMs)
+  for (
+    let startMs = time - ((((time - offsetMs) % slideMs) + slideMs) % slideMs);
+    startMs + lengthMs > time;
+    startMs -= slideMs
+  )
     starts.push(startMs);
   return starts;
 }
@@ -93,25 +99,11 @@ function roundToStep(watermarkMs: number, gapMs: number): number {
   return Math.floor(watermarkMs / stepMs) * stepMs;
 }
 
-/** Looks at the whole history of each partition. One that has been idle begins anew. */
-function findWatermarkMs(query: Query, all: readonly (readonly Event[])[]): number {
-  const batches = all.filter((batch) => batch.length > 0);
-  const latest = batches.map((_, index) => Math.max(...batches.slice(0, index + 1).flatMap(listTimes)));
-  const isIdle = (heard: number, now: number) => (latest[now] as number) - (latest[heard] as number) > query.idleMs;
-  const held: number[] = [];
-  for (const own of Map.groupBy(batches.flat(), ([, , partition, side]) => `${side} ${partition}`).values()) {
-    let times: number[] = [];
-    let heard = 0;
-    for (const [index, batch] of batches.entries()) {
-      const brought = listTimes(batch.filter((event) => own.includes(event)));
-      if (brought.length > 0) heard = index;
-      times = isIdle(heard, index) ? [] : [...times, ...brought];
-    }
-    if (times.length > 0) held.push(Math.max(...times));
-  }
-  const lacksSide = isJoin(query) && new Set(batches.flat().map(([, , , side]) => side)).size < 2;
-  if (batches.length === 0 || (lacksSide && !isIdle(0, batches.length - 1))) return Number.NEGATIVE_INFINITY;
-  return Math.min(...held) - query.latenessMs;
+function findWatermarkMs(query: Query, batches: readonly (readonly Event[])[]): number {
+  const events = batches.flat();
+  if (new Set(events.map(([, , , side]) => side)).size < (isJoin(query) ? 2 : 1)) return Number.NEGATIVE_INFINITY;
+  const partitions = [...Map.groupBy(events, ([, , partition, side]) => `${side} ${partition}`).values()];
+  return Math.min(...partitions.map((own) => Math.max(...listTimes(own)))) - query.latenessMs;
 }
 
 function listTimes(events: readonly Event[]): number[] {

@@ -33,12 +33,18 @@ export function addQuery(
     timeField: "time",
     partitionFields: ["partition"],
     allowedLateness: Duration.of(query.latenessMs),
-    idleTimeout: Duration.of(query.idleMs),
+    idleTimeout: Duration.of(query.idleMs ?? 86_400_000),
+    ...(query.rewindTo !== undefined && { rewindTo: query.rewindTo }),
   };
   if (query.kind === "windows" || query.kind === "sessions") {
     const windows =
       query.kind === "windows"
-        ? { ...time, length: Duration.of(query.lengthMs), slide: Duration.of(query.slideMs) }
+        ? {
+            ...time,
+            offset: Duration.of(query.offsetMs ?? 0),
+            length: Duration.of(query.lengthMs),
+            slide: Duration.of(query.slideMs),
+          }
         : { ...time, sessionGap: Duration.of(query.gapMs) };
     return events.groupBy(["key"]).windowAggregate(windows, state, ["id"], collectIds, ["ids"]);
   }
@@ -50,7 +56,8 @@ export function addQuery(
   const join = (limit: Parameters<TridentTopology["persistentJoin"]>[1]) =>
     topology.persistentJoin([getSide(0), getSide(1)], limit, state, fields);
   if (query.kind === "endless-join") return join(null);
-  if (query.kind === "window-join") return join({ ...time, length: Duration.of(query.lengthMs) });
+  if (query.kind === "window-join")
+    return join({ ...time, offset: Duration.of(query.offsetMs ?? 0), length: Duration.of(query.lengthMs) });
   return join({ ...time, timeToLive: Duration.of(query.timeToLiveMs) });
 }
 

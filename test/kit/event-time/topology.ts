@@ -15,7 +15,7 @@ import type { Event, Query } from "./model.ts";
 import { addQuery, eventFields, toRowStream } from "./queries.ts";
 
 export const latenessMs = 300;
-const watermark = { latenessMs, idleMs: 5000 };
+const watermark = { latenessMs };
 
 export const queries: readonly Query[] = [
   { ...watermark, kind: "windows", lengthMs: 2000, slideMs: 500 },

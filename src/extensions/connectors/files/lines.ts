@@ -50,6 +50,19 @@ export async function readLines(file: FileHandle, from: number, to: number): Pro
   return splitLines(await readBytes(file, from, to - from), from);
 }
 
+/** Counts the lines between two such positions, but at most `linesMax`. `to` is the end of the last counted one. */
+export async function countLines(
+  file: FileHandle,
+  range: { readonly from: number; readonly to: number },
+  linesMax: number,
+): Promise<{ readonly lines: number; readonly to: number }> {
+  const bytes = await readBytes(file, range.from, range.to - range.from);
+  let lines = 0;
+  let end = 0;
+  for (; end < bytes.length && lines < linesMax; lines++) end = bytes.indexOf(lineFeed, end) + 1 || bytes.length;
+  return { lines, to: range.from + end };
+}
+
 /** Returns a short text for what stands before a position. If it differs later, the file was replaced or emptied. */
 export async function markAt(file: FileHandle, position: number): Promise<string> {
   const from = Math.max(0, position - markBytes);

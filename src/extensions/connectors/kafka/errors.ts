@@ -126,6 +126,25 @@ export const offsetOutOfRangeError = defineError({
   },
 });
 
+export const topicRecreatedError = defineError({
+  code: "SL-KAFKA-NEW-TOPIC",
+  meaning: {
+    en: "A spout's position belongs to an earlier topic of the same name. The spout reads the new topic from its start.",
+    zh: "spout 的位置属于之前的同名 topic。spout 会从头读取新的 topic。",
+  },
+  hint: {
+    en: "Check your results. They lack the old topic's unread records, and count a record twice if both topics have it.",
+    zh: "请检查结果。结果里没有旧 topic 中未读的记录；两个 topic 里都有的记录会被统计两次。",
+  },
+  describe: (partition: string) => ({
+    what: {
+      en: `The topic of the partition ${partition} was created anew, so the spout reads it from its start`,
+      zh: `分区 ${partition} 的 topic 被重新创建了，所以 spout 从头读取它`,
+    },
+    why: { en: "The topic's id has changed.", zh: "这个 topic 的 id 变了。" },
+  }),
+});
+
 export const notWrittenError = defineError({
   code: "SL-KAFKA-WRITE",
   meaning: {

@@ -8,12 +8,21 @@ import { LateTuples, toSystemContext, type Values } from "../../../storm/topolog
 import { KeyedMapState } from "../state/map-state.ts";
 import type { MapState } from "../state/state.ts";
 import { type Batch, type StateNode, Step, type StepContext } from "../steps/step.ts";
-import { type Cells, keepCellsFrom, keyGroups, type Operator, type SentCells } from "./cells.ts";
+import { type Cells, keepCellsFrom, keyGroups, type Operator, type SentCells, SnapshotWriter } from "./cells.ts";
 import { missingEntryError, otherShapeError } from "./errors.ts";
+import { type InputSources, listInputPartitions } from "./input-partitions.ts";
 import { Journal, type JournalChanges, type JournalHead, type JournalValue, toHeadKey } from "./journal.ts";
 import { findClosedMs, findExpiredMs, findFinalWatermarkMs, type TimeRule, type WatermarkRule } from "./options.ts";
 import { allGroups } from "./send-steps.ts";
-import { advanceWatermark, noWatermark, type PartitionTime, raiseWatermark, type Watermark } from "./watermark.ts";
+import {
+  advanceWatermark,
+  noWatermark,
+  type PartitionTime,
+  raiseWatermark,
+  rewindWatermark,
+  type Watermark,
+} from "./watermark.ts";
+import { diagnoseJump } from "./watermark-jump.ts";
 
 export interface CommitOptions {
   readonly state: StateNode;
@@ -22,6 +31,7 @@ export interface CommitOptions {
   /** Describes all that the stored cells depend on. */
   readonly shape: string;
   readonly createOperator: () => Operator;
+  readonly sources: readonly InputSources[];
   /** There is one for each input. */
   readonly late: readonly LateOutput[];
 }
@@ -45,6 +55,7 @@ interface Received {
 const createReceived = (): Received => ({ times: [], cellsByGroup: new Map() });
 /** A task reads so many entries at a time while it restores a group. */
 const readEntriesMax = 64;
+const jumpReportMs = 60_000;
 
 export class CommitStep extends Step {
   private readonly options: CommitOptions;
@@ -54,6 +65,7 @@ export class CommitStep extends Step {
   private watermark = noWatermark;
   /** The operators have all batches before this one, and no other. Null means that they must be restored. */
   private nextTxid: number | null = null;
+  private jumpReportedMs = Number.NEGATIVE_INFINITY;
   private countedTxid = 0;
   private dropped!: LateTuples;
 
@@ -89,6 +101,8 @@ export class CommitStep extends Step {
     this.nextTxid = null;
     await this.state.beginCommit(batch.txid);
     if (!isCurrent) await this.restore();
+    this.rewind();
+    this.reportJump(times);
     // The watermark of the batch before decides, so the order within a batch does not matter.
     const lateBeforeMs = findClosedMs(rule, this.watermark.atMs);
     const inTime = new Map<number, readonly Cells[]>();
@@ -96,7 +110,7 @@ export class CommitStep extends Step {
       const kept = keepCellsFrom(cellsByGroup.get(number) ?? [], lateBeforeMs);
       inTime.set(number, operator.merge?.(kept) ?? kept);
     }
-    this.watermark = this.computeWatermark(times, batch.isLast);
+    this.watermark = this.computeWatermark(times, batch);
     const closedMs = findClosedMs(rule, this.watermark.atMs);
     await this.write(inTime, findExpiredMs(rule, closedMs));
     await this.state.commit(batch.txid);
@@ -109,9 +123,40 @@ export class CommitStep extends Step {
     this.nextTxid = batch.txid + 1;
   }
 
-  private computeWatermark(times: readonly PartitionTime[], isLast: boolean): Watermark {
-    const { rule, watermarkRule, late } = this.options;
-    const watermark = advanceWatermark(this.watermark, times, watermarkRule, late.length);
+  /** Applies a new `rewindTo`. An operator never goes back, so a new one takes over what is open. */
+  private rewind(): void {
+    const { rule, watermarkRule, createOperator } = this.options;
+    const { rewindToMs } = watermarkRule;
+    if (rewindToMs === null || rewindToMs === this.watermark.rewoundToMs) return;
+    this.watermark = rewindWatermark(this.watermark, rewindToMs);
+    for (const [number, group] of this.groups) {
+      const writer = new SnapshotWriter();
+      group.operator.snapshot(writer);
+      const operator = createOperator();
+      for (const cells of writer.parts) operator.add(cells, null);
+      operator.advance(findClosedMs(rule, this.watermark.atMs), null);
+      this.groups.set(number, { ...group, operator });
+    }
+  }
+
+  /** All tasks see the same times, so the first one reports for them. */
+  private reportJump(times: readonly PartitionTime[]): void {
+    const { thisTaskIndex, runtime } = toSystemContext(this.step.context);
+    const error = thisTaskIndex === 0 ? diagnoseJump(this.watermark, times, this.options) : null;
+    if (error === null || runtime.clock.monotonicMs() - this.jumpReportedMs < jumpReportMs) return;
+    this.jumpReportedMs = runtime.clock.monotonicMs();
+    this.step.report(error);
+  }
+
+  private computeWatermark(times: readonly PartitionTime[], batch: Batch): Watermark {
+    const { rule, watermarkRule, sources } = this.options;
+    const { isLast, plan } = batch;
+    const inputs = sources.map((own, index) => {
+      const arrived = times.filter(([input]) => input === index).map(([, name]) => name);
+      return listInputPartitions(own, batch, new Set(arrived));
+    });
+    const { processingMs } = plan;
+    const watermark = advanceWatermark(this.watermark, { times, inputs, processingMs }, watermarkRule);
     const { latestMs } = watermark;
     return isLast && latestMs !== null ? raiseWatermark(watermark, findFinalWatermarkMs(rule, latestMs)) : watermark;
   }

@@ -28,8 +28,8 @@ export function mixedOptionsError(
       zh: `${operation} 不能使用选项 { ${given.join(", ")} }`,
     },
     why: {
-      en: `it takes ${listed.join(" or ")}; allowedLateness, partitionFields and idleTimeout may be added`,
-      zh: `它接受 ${listed.join(" 或 ")}；还可以加上 allowedLateness、partitionFields 和 idleTimeout`,
+      en: `it takes ${listed.join(" or ")}; allowedLateness, partitionFields, idleTimeout and rewindTo may be added`,
+      zh: `它接受 ${listed.join(" 或 ")}；还可以加上 allowedLateness、partitionFields、idleTimeout 和 rewindTo`,
     },
   });
 }
@@ -41,6 +41,14 @@ export function badOptionError(option: string, shown: string): StormLabError {
       en: "it must be a Duration; a length, slide, session gap or time to live is above 0, and the slide is at most the length",
       zh: "它必须是 Duration；长度、滑动间隔、会话间隔和存活时间必须大于 0，滑动间隔不能超过长度",
     },
+  });
+}
+
+export function badDateError(shown: string): StormLabError {
+  return tridentWindowError({
+    what: { en: `the option rewindTo cannot be ${shown}`, zh: `选项 rewindTo 不能是 ${shown}` },
+    why: { en: "it must be a date, as a text", zh: "它必须是写成字符串的日期" },
+    hint: { en: 'write it like "2026-03-02T08:01:00Z"', zh: '请写成 "2026-03-02T08:01:00Z" 这样的形式' },
   });
 }
 

@@ -6,7 +6,7 @@
 import type { MapKey } from "../../../storm/topology/index.ts";
 import { fromTableKey } from "../state/state-key.ts";
 import type { Cells, Emit, Operator, SnapshotWriter } from "./cells.ts";
-import { findExpiredMs, type TimeRule } from "./options.ts";
+import { findExpiredMs, getOffsetMs, type TimeRule } from "./options.ts";
 
 /** Describes the values of one side, without those of the key. */
 export interface SideLayout {
@@ -34,7 +34,7 @@ export class JoinOperator implements Operator {
   readonly #layouts: readonly SideLayout[];
   /** The length of a window, or the time to live. In a join without a limit, all tuples have the time 0. */
   readonly #bucketMs: number;
-  /** The buckets by their starts, divided by `#bucketMs`. */
+  /** The buckets by their starts without the offset, divided by `#bucketMs`. */
   readonly #buckets = new Map<number, Bucket>();
 
   constructor(rule: TimeRule, layouts: readonly SideLayout[]) {
@@ -48,10 +48,11 @@ export class JoinOperator implements Operator {
   add({ input, baseMs, keys, times, values }: Cells, emit: Emit | null): void {
     // With a time to live, a partner may also lie in the bucket before or after.
     const reach = this.#rule.kind === "interval" ? 1 : 0;
+    const offsetMs = getOffsetMs(this.#rule);
     for (let i = 0; i < keys.length; i++) {
       const key = keys[i] as MapKey;
       const atMs = baseMs + (times[i] as number);
-      const number = Math.floor(atMs / this.#bucketMs);
+      const number = Math.floor((atMs - offsetMs) / this.#bucketMs);
       const bucket = this.#buckets.get(number) ?? this.#addBucket(number);
       const own = bucket[input] as Side;
       const row = own.times.push(atMs) - 1;
@@ -73,7 +74,7 @@ export class JoinOperator implements Operator {
   advance(closedMs: number): void {
     const expiredMs = findExpiredMs(this.#rule, closedMs);
     for (const [number, bucket] of this.#buckets) {
-      if ((number + 1) * this.#bucketMs > expiredMs) continue;
+      if ((number + 1) * this.#bucketMs + getOffsetMs(this.#rule) > expiredMs) continue;
       this.#buckets.delete(number);
       for (const { times } of bucket) this.size -= times.length;
     }

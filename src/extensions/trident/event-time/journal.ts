@@ -105,7 +105,9 @@ export class Journal {
     const kept = this.#entries.findIndex(({ latestMs }) => latestMs >= expiredMs);
     this.#dropEntries(kept < 0 ? this.#entries.length : kept);
     const added: (readonly Cells[])[] = [];
-    if (this.#cells > 2 * operator.size + journalCellsMin && changes.snapshotCells < snapshotCellsMax) {
+    const isLarge = this.#cells > 2 * operator.size + journalCellsMin && changes.snapshotCells < snapshotCellsMax;
+    // With a lower watermark, old entries would bring closed windows back.
+    if (isLarge || watermark.rewoundToMs !== before.watermark.rewoundToMs) {
       const writer = new SnapshotWriter();
       operator.snapshot(writer);
       for (const part of writer.parts) added.push([part]);

@@ -1,12 +1,12 @@
 /** The options of windows and joins in event time, and the rules of time that follow from them. This code is pure. */
 import type { Duration } from "../../../storm/stateful/index.ts";
 import type { FieldList } from "../../../storm/topology/index.ts";
-import { badOptionError, mixedOptionsError } from "./errors.ts";
+import { badDateError, badOptionError, mixedOptionsError } from "./errors.ts";
 
 /**
  * Says where a tuple has its own time, and how the watermark follows it.
  * After each batch, the watermark is the latest time of the slowest partition, minus `allowedLateness`.
- * It never goes back, and no clock takes part. Source of the idea: Spark's Structured Streaming.
+ * If each partition is in order and none is idle, no tuple is late. Source of the idea: Spark's Structured Streaming.
  */
 export interface EventTime {
   /**
@@ -20,20 +20,26 @@ export interface EventTime {
    */
   readonly allowedLateness?: Duration;
   /**
-   * The fields that name a tuple's partition in its source. Each partition has its own time, from its first tuple on.
+   * The fields that name a tuple's partition in its source. Each partition has its own time.
    * `[]` gives the whole stream one time. Default: `topic` and `partition` behind a `KafkaTridentSpoutOpaque`,
-   * and `[]` behind a spout without partitions.
+   * and `file` behind a `FileBatchSpout`.
    */
   readonly partitionFields?: FieldList;
   /**
-   * How long a partition without tuples holds the watermark back; then it is an idle source. This is event time, too:
-   * the latest time of the whole input must have advanced by more than this. Default: 1 minute.
+   * How long a partition that is read to its end may bring no tuple; then it is idle, and holds no window back.
+   * This is processing time. Default: 1 minute; for windows, 15 seconds if the partition has never brought a tuple.
    */
   readonly idleTimeout?: Duration;
+  /**
+   * Sets a stored watermark back to this date, once, after a wrong time has pushed it into the future. All results
+   * stay. A window after this date that was emitted comes again if it gets new tuples, with only those.
+   * Example: `"2026-03-02T08:01:00Z"`. Default: the watermark never goes back.
+   */
+  readonly rewindTo?: string;
 }
 
 /**
- * Tumbling or sliding windows. They begin at multiples of the slide since 1970.
+ * Tumbling or sliding windows. They begin at multiples of the slide since 1970 in UTC, plus the offset.
  * A window includes its start, and not its end.
  */
 export interface TimeWindows extends EventTime {
@@ -44,6 +50,8 @@ export interface TimeWindows extends EventTime {
    * Default: `length`, so the windows tumble.
    */
   readonly slide?: Duration;
+  /** Shifts the starts of the windows. A day in China (UTC+8) has `Duration.hours(16)`. Default: 0. */
+  readonly offset?: Duration;
 }
 
 /** Session windows. A session begins with its first tuple, and ends one session gap after its last. */
@@ -56,6 +64,8 @@ export interface SessionWindows extends EventTime {
 export interface WindowJoin extends EventTime {
   /** The length of a window. Windows begin at its multiples since 1970. */
   readonly length: Duration;
+  /** Shifts the starts of the windows, as in `TimeWindows`. Default: 0. */
+  readonly offset?: Duration;
 }
 
 /** Joins the tuples whose times are close to each other. Flink calls it an interval join. */
@@ -75,6 +85,8 @@ export interface WindowRule {
   readonly kind: "windows";
   readonly lengthMs: number;
   readonly slideMs: number;
+  /** It is absent for 0, since stored states name their rule. */
+  readonly offsetMs?: number;
 }
 
 export interface SessionRule {
@@ -85,41 +97,58 @@ export interface SessionRule {
 export interface WatermarkRule {
   readonly latenessMs: number;
   readonly idleMs: number;
+  /** The idle timeout of a partition that has never brought a tuple. */
+  readonly firstTupleMs: number;
+  /** Of two neighbouring times that are further apart, one may be wrong. */
+  readonly jumpMs: number;
+  readonly rewindToMs: number | null;
 }
 
 const idleMsDefault = 60_000;
+/** Many topics have a partition that no key reaches. It should not delay the first result by a minute. */
+const firstTupleMsDefault = 15_000;
+/** It is below the hour of a wrong time zone. */
+const jumpMsMin = 1_800_000;
 /**
  * A session is emitted up to one slice later than the watermark would allow. Shorter slices make more cells.
  * See `getSliceMs`.
  */
 const slicesPerGap = 4;
 const sessionSliceMsMax = 5000;
-const sharedOptions = ["timeField", "allowedLateness", "partitionFields", "idleTimeout"];
+const sharedOptions = ["timeField", "allowedLateness", "partitionFields", "idleTimeout", "rewindTo"];
 
 /** Throws SL-TRIDENT-WINDOW. */
 export function readWindowRule(options: TimeWindows | SessionWindows): WindowRule | SessionRule {
-  requireOneForm("windowAggregate", options, [["length", "slide"], ["sessionGap"]]);
+  requireOneForm("windowAggregate", options, [["length", "slide", "offset"], ["sessionGap"]]);
   if ("sessionGap" in options) return { kind: "sessions", gapMs: readMs("sessionGap", options.sessionGap, 1) };
-  const lengthMs = readMs("length", options.length, 1);
-  return { kind: "windows", lengthMs, slideMs: readMs("slide", options.slide ?? options.length, 1, lengthMs) };
+  return readTimeWindows(options);
 }
 
 /** Throws SL-TRIDENT-WINDOW. */
 export function readJoinRule(options: WindowJoin | IntervalJoin | null): TimeRule {
   if (options === null) return { kind: "unbounded" };
-  requireOneForm("persistentJoin", options, [["length"], ["timeToLive"]]);
+  requireOneForm("persistentJoin", options, [["length", "offset"], ["timeToLive"]]);
   if ("timeToLive" in options) return { kind: "interval", timeToLiveMs: readMs("timeToLive", options.timeToLive, 1) };
-  const lengthMs = readMs("length", options.length, 1);
-  return { kind: "windows", lengthMs, slideMs: lengthMs };
+  return readTimeWindows(options);
+}
+
+function readTimeWindows({ length, slide, offset }: TimeWindows): WindowRule {
+  const lengthMs = readMs("length", length, 1);
+  const slideMs = readMs("slide", slide ?? length, 1, lengthMs);
+  const offsetMs = offset === undefined ? 0 : readMs("offset", offset, 0) % slideMs;
+  return { kind: "windows", lengthMs, slideMs, ...(offsetMs > 0 && { offsetMs }) };
 }
 
 /** Throws SL-TRIDENT-WINDOW. */
-export function readWatermarkRule(options: EventTime | null): WatermarkRule {
-  const { allowedLateness, idleTimeout } = options ?? {};
-  return {
-    latenessMs: allowedLateness === undefined ? 0 : readMs("allowedLateness", allowedLateness, 0),
-    idleMs: idleTimeout === undefined ? idleMsDefault : readMs("idleTimeout", idleTimeout, 0),
-  };
+export function readWatermarkRule(options: EventTime | null, isJoin: boolean): WatermarkRule {
+  const { allowedLateness, idleTimeout, rewindTo } = options ?? {};
+  const latenessMs = allowedLateness === undefined ? 0 : readMs("allowedLateness", allowedLateness, 0);
+  const idleMs = idleTimeout === undefined ? idleMsDefault : readMs("idleTimeout", idleTimeout, 0);
+  // No result of a join waits for the watermark.
+  const firstTupleMs = idleTimeout === undefined && !isJoin ? firstTupleMsDefault : idleMs;
+  const rewindToMs = rewindTo === undefined ? null : Date.parse(rewindTo);
+  if (Number.isNaN(rewindToMs)) throw badDateError(String(rewindTo));
+  return { latenessMs, idleMs, firstTupleMs, jumpMs: jumpMsMin + latenessMs, rewindToMs };
 }
 
 /**
@@ -153,12 +182,16 @@ export function findFinalWatermarkMs(rule: TimeRule, latestMs: number): number {
 }
 
 /** Returns the earliest end of a window after this time. */
-export function findFirstEndMs({ lengthMs, slideMs }: WindowRule, atMs: number): number {
-  return floorTo(atMs - lengthMs, slideMs) + slideMs + lengthMs;
+export function findFirstEndMs({ lengthMs, slideMs, offsetMs }: WindowRule, atMs: number): number {
+  return floorTo(atMs - lengthMs, slideMs, offsetMs) + slideMs + lengthMs;
 }
 
-export function floorTo(atMs: number, stepMs: number): number {
-  return Math.floor(atMs / stepMs) * stepMs;
+export function getOffsetMs(rule: TimeRule): number {
+  return rule.kind === "windows" ? (rule.offsetMs ?? 0) : 0;
+}
+
+export function floorTo(atMs: number, stepMs: number, offsetMs = 0): number {
+  return Math.floor((atMs - offsetMs) / stepMs) * stepMs + offsetMs;
 }
 
 /**

@@ -1,59 +1,140 @@
 /**
- * Moves the watermark from batch to batch. It depends only on the latest time of each partition in each batch.
- * So a replay, a faster machine and another number of tasks all close the same windows. This code is pure.
+ * Moves the watermark from batch to batch: it is the time of the slowest partition that is not idle. A partition is
+ * idle if its source has nothing unread, and it has brought no tuple for a while of processing time. Both facts are
+ * recorded with the batch, so a replay closes the same windows. This code is pure.
+ *
+ * Two partitions, with an idle timeout of 60 s. A filter drops all of b, apart from one tuple:
+ *
+ * | processing time | a brings | b brings | b has a backlog | watermark |                                        |
+ * |-----------------|----------|----------|-----------------|-----------|----------------------------------------|
+ * | 0 s             | 09:00    |          | yes             | none      | b may still bring any time             |
+ * | 1 s             | 10:00    | 08:00    | yes             | 08:00     |                                        |
+ * | 90 s            | 11:00    |          | yes             | 08:00     | b is never idle with unread records    |
+ * | 91 s            |          |          | no              | 11:00     | b is idle                              |
+ * | 150 s           |          |          | no              | 11:00     | the stream pauses                      |
+ * | 900 s           | 12:00    |          | no              | 11:00     | after a pause, b gets its 60 s again   |
+ * | 960 s           |          |          | no              | 12:00     | all are idle, so the fastest one counts |
  */
-import { findMax, findMin } from "../../../platform/base/index.ts";
+import { isDeepStrictEqual } from "node:util";
+import { findMax } from "../../../platform/base/index.ts";
+import type { InputPartitions } from "./input-partitions.ts";
 import type { WatermarkRule } from "./options.ts";
 
-/** The latest time that a batch has brought from a partition. `input`: the side of a join. */
-export type PartitionTime = readonly [input: number, partition: string, latestMs: number];
+/**
+ * What a batch has brought from a partition. `input`: the side of a join. `atMs`: the partition's time, see
+ * `followTime`. `latestMs`: the latest time of any of its tuples.
+ */
+export type PartitionTime = readonly [input: number, partition: string, atMs: number, latestMs: number];
 
 /**
- * `latestMs` is null for an input that has had no tuple yet.
- * `lastActiveMs` is the latest time of the whole input after the last batch with a tuple of the partition.
+ * `atMs` is null before the first tuple. `activeMs`: the processing time at which the idle timeout began. It is null
+ * during a pause of the whole stream.
  */
-type ActivePartition = readonly [input: number, partition: string, latestMs: number | null, lastActiveMs: number];
+type Partition = readonly [input: number, name: string, atMs: number | null, activeMs: number | null];
 
 export interface Watermark {
   /** Null means that there is none yet. */
   readonly atMs: number | null;
   /** The latest time of all tuples so far. */
   readonly latestMs: number | null;
-  /** The partitions that hold the watermark back. Idle ones are forgotten. */
-  readonly partitions: readonly ActivePartition[];
+  readonly partitions: readonly Partition[];
+  /** The processing time of the last batch with a tuple. */
+  readonly activeMs?: number;
+  /** Its last step of more than `jumpMs`, and the partition whose time it took then. */
+  readonly jump?: { readonly fromMs: number | null; readonly toMs: number; readonly partition: string };
+  /** The `rewindTo` that was applied last. */
+  readonly rewoundToMs?: number;
+}
+
+export interface BatchTimes {
+  /** It may name a partition several times. */
+  readonly times: readonly PartitionTime[];
+  readonly inputs: readonly InputPartitions[];
+  readonly processingMs: number;
 }
 
 export const noWatermark: Watermark = { atMs: null, latestMs: null, partitions: [] };
 
+/** Stands for the partitions of an input whose names no tuple has told yet. */
+const unseen = "";
+
 /**
- * `times` may name a partition several times. `inputs`: the number of streams.
- * Returns `before` itself for an empty batch.
+ * Returns a partition's time after a tuple. That is its latest time, unless the tuple is far behind it. One of the two
+ * is wrong then, and the earlier one loses nothing.
  */
-export function advanceWatermark(
-  before: Watermark,
-  times: readonly PartitionTime[],
-  { latenessMs, idleMs }: WatermarkRule,
-  inputs: number,
-): Watermark {
-  if (times.length === 0) return before;
+export function followTime(partitionMs: number, tupleMs: number, jumpMs: number): number {
+  return tupleMs > partitionMs || tupleMs < partitionMs - jumpMs ? tupleMs : partitionMs;
+}
+
+/** Returns `before` itself if nothing changes. */
+export function advanceWatermark(before: Watermark, batch: BatchTimes, rule: WatermarkRule): Watermark {
+  const { times, inputs, processingMs } = batch;
+  if (times.length === 0 && before.latestMs === null) return before;
+  const activeMs = times.length > 0 ? processingMs : (before.activeMs ?? 0);
+  const getTimeoutMs = ([, , atMs]: Partition) => (atMs === null ? rule.firstTupleMs : rule.idleMs);
+  const findBacklog = ([input, name]: Partition) => inputs[input]?.named.get(name);
+  const isIdle = (partition: Partition) => {
+    const [input, , , sinceMs] = partition;
+    if (findBacklog(partition) ?? inputs[input]?.hasBacklog) return false;
+    return sinceMs === null || processingMs - sinceMs >= getTimeoutMs(partition);
+  };
+  const all = updatePartitions(before.partitions, batch, rule);
+  const isListed = (partition: Partition) => partition[1] === unseen || findBacklog(partition) !== undefined;
+  const lacksNames = (input: number) =>
+    all.filter((each) => each[0] === input && !isListed(each)).length < (inputs[input]?.unnamed ?? 0);
+  const sorted = all.filter(([input, name]) => name !== unseen || lacksNames(input)).sort(compareTimes);
+  const deciding = sorted.find((partition) => !isIdle(partition)) ?? sorted.at(-1);
+  const partitions = all.flatMap((partition): Partition[] => {
+    const [input, name, atMs] = partition;
+    if (times.length === 0 && processingMs - activeMs >= getTimeoutMs(partition)) return [[input, name, atMs, null]];
+    // The user's fields may name ever new partitions, so an idle one is forgotten.
+    return times.length > 0 && isIdle(partition) && !isListed(partition) ? [] : [partition];
+  });
   const latestMs = findMax(
-    times.map(([, , atMs]) => atMs),
+    times.map(([, , , each]) => each),
     before.latestMs ?? undefined,
   );
-  const awaited = Array.from({ length: inputs }, (_, input): ActivePartition => [input, "", null, latestMs]);
-  const known = (before.latestMs === null ? awaited : before.partitions).filter(
-    ([input, , atMs]) => atMs !== null || times.every(([other]) => other !== input),
-  );
-  const byName = new Map(known.map((each) => [`${each[0]} ${each[1]}`, each]));
-  for (const [input, partition, atMs] of times) {
-    const name = `${input} ${partition}`;
-    byName.set(name, [input, partition, Math.max(atMs, byName.get(name)?.[2] ?? atMs), latestMs]);
-  }
-  const partitions = [...byName.values()].filter(([, , , lastActiveMs]) => latestMs - lastActiveMs <= idleMs);
-  const slowestMs = findMin(partitions.map(([, , atMs]) => atMs ?? Number.NEGATIVE_INFINITY));
-  return raiseWatermark({ atMs: before.atMs, latestMs, partitions }, slowestMs - latenessMs);
+  const after = moveTo({ ...before, latestMs, partitions, activeMs }, deciding, rule);
+  return times.length === 0 && isDeepStrictEqual(after, before) ? before : after;
 }
 
 export function raiseWatermark(watermark: Watermark, atMs: number): Watermark {
   return atMs > (watermark.atMs ?? Number.NEGATIVE_INFINITY) ? { ...watermark, atMs } : watermark;
+}
+
+/** Sets the watermark and all partitions back to a time, if they are beyond it. */
+export function rewindWatermark({ jump: _jump, ...watermark }: Watermark, toMs: number): Watermark {
+  const rewind = (atMs: number | null) => (atMs === null ? null : Math.min(atMs, toMs));
+  const partitions = watermark.partitions.map(([input, name, atMs]): Partition => [input, name, rewind(atMs), null]);
+  return { ...watermark, atMs: rewind(watermark.atMs), partitions, rewoundToMs: toMs };
+}
+
+function updatePartitions(known: readonly Partition[], batch: BatchTimes, { jumpMs }: WatermarkRule): Partition[] {
+  const { times, inputs, processingMs } = batch;
+  const byKey = new Map<string, Partition>();
+  const set = (...partition: Partition) => byKey.set(`${partition[0]} ${partition[1]}`, partition);
+  for (const [input, { named }] of inputs.entries())
+    for (const name of [unseen, ...named.keys()]) set(input, name, null, processingMs);
+  for (const [input, name, atMs, activeMs] of known) {
+    const isPaused = activeMs === null && times.length === 0;
+    set(input, name, atMs, isPaused ? null : Math.min(activeMs ?? processingMs, processingMs));
+  }
+  for (const [key, own] of Map.groupBy(times, ([input, name]) => `${input} ${name}`)) {
+    const [input, name] = own[0] as PartitionTime;
+    const atMs = findMax(own.map(([, , each]) => each));
+    set(input, name, followTime(byKey.get(key)?.[2] ?? atMs, atMs, jumpMs), processingMs);
+  }
+  return [...byKey.values()];
+}
+
+function compareTimes([, , firstMs]: Partition, [, , secondMs]: Partition): number {
+  return (firstMs ?? Number.MIN_SAFE_INTEGER) - (secondMs ?? Number.MIN_SAFE_INTEGER);
+}
+
+function moveTo(watermark: Watermark, deciding: Partition | undefined, rule: WatermarkRule): Watermark {
+  const [, partition = unseen, atMs = null] = deciding ?? [];
+  if (atMs === null) return watermark;
+  const jump = { fromMs: watermark.atMs, toMs: atMs - rule.latenessMs, partition };
+  const isJump = jump.fromMs === null || jump.toMs - jump.fromMs > rule.jumpMs;
+  return raiseWatermark(isJump ? { ...watermark, jump } : watermark, jump.toMs);
 }

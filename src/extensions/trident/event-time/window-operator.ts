@@ -48,7 +48,7 @@ export class WindowOperator implements Operator {
     let startMs = Number.NaN;
     let slice!: Slice;
     for (let i = 0; i < keys.length; i++) {
-      const ownStartMs = floorTo(baseMs + (times[i] as number), this.#sliceMs);
+      const ownStartMs = floorTo(baseMs + (times[i] as number), this.#sliceMs, this.#rule.offsetMs);
       if (ownStartMs !== startMs) {
         startMs = ownStartMs;
         slice = this.#slices.get(startMs) ?? new Map();

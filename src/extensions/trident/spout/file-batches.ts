@@ -2,6 +2,9 @@
 import type { Runtime } from "../../../runtime/index.ts";
 import type { RestoredContent, SavedEntries, SystemContext } from "../../../storm/topology/index.ts";
 import {
+  type BatchDescription,
+  type BatchLimit,
+  countLines,
   endOfLines,
   type FileOffsets,
   type FoundFile,
@@ -25,18 +28,15 @@ export interface FileRange {
   readonly path: string;
   readonly from: number;
   readonly to: number;
+  readonly lines: number;
   /** A mark of the text before `to`, made by `markAt`. */
   readonly mark: string;
   /** The host that has found the file. It is absent in a local run. */
   readonly host?: string;
 }
 
-/**
- * A batch has at most this many ranges. Batches begin twice a second, and a laptop reads this much in that time,
- * even from many small files.
- */
+/** A batch has at most this many ranges, and names at most this many files: ZooKeeper keeps both in one node. */
 const rangesMax = 256;
-const batchBytes = 16 * 1024 * 1024;
 /** When there was nothing to read, the files are looked for again after this time. */
 const pollIntervalMs = 200;
 
@@ -51,6 +51,8 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   /** The ranges of the next batch. An empty list means that the last look found nothing. */
   #next: readonly FileRange[] = [];
   #isAllRead = false;
+  /** The files of the last look, by their paths. True means that the limit has left lines unread. */
+  #backlogs = new Map<string, boolean>();
   #nextPollMs = 0;
 
   constructor(context: SystemContext, pattern: string, offsets: FileOffsets) {
@@ -61,12 +63,12 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     this.#offsets = offsets;
   }
 
-  async isReady(_txid: number, previous: readonly FileRange[] | null): Promise<boolean> {
+  async isReady(_txid: number, previous: readonly FileRange[] | null, limit: BatchLimit): Promise<boolean> {
     if (this.#next.length > 0) return true;
     const nowMs = this.#runtime.clock.monotonicMs();
     if (nowMs < this.#nextPollMs) return false;
     this.#positions ??= await this.#restorePositions(previous ?? []);
-    this.#next = await this.#take(this.#positions);
+    this.#next = await this.#take(this.#positions, limit);
     if (this.#next.length === 0) this.#nextPollMs = nowMs + pollIntervalMs;
     return this.#next.length > 0;
   }
@@ -82,6 +84,15 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     const ranges = this.#next;
     this.#next = [];
     return ranges;
+  }
+
+  describeBatch(ranges: readonly FileRange[]): BatchDescription {
+    const partitions = Array.from(this.#backlogs, ([file, hasBacklog]) => ({ fields: { file }, hasBacklog }));
+    return {
+      records: ranges.reduce((sum, { lines }) => sum + lines, 0),
+      hasBacklog: partitions.some(({ hasBacklog }) => hasBacklog),
+      partitions: partitions.length > rangesMax ? partitions.length : partitions,
+    };
   }
 
   /** Lists for a savepoint how far the files are read. `previous`: the last committed batch. */
@@ -105,21 +116,26 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     return positions;
   }
 
-  async #take(positions: Map<string, Offset>): Promise<readonly FileRange[]> {
+  async #take(positions: Map<string, Offset>, limit: BatchLimit): Promise<readonly FileRange[]> {
     const ranges: FileRange[] = [];
     this.#isAllRead = true;
-    let left = batchBytes;
+    this.#backlogs = new Map();
+    const left = { ...limit };
     for (const found of await this.#find(positions)) {
+      this.#backlogs.set(found.path, false);
       let offset = positions.get(found.inode);
       if (found.size === (offset?.position ?? 0)) continue;
       do {
-        const range = left > 0 && ranges.length < rangesMax ? await this.#findRange(found, offset) : null;
+        const isFull = Math.min(left.records, left.bytes, rangesMax - ranges.length) <= 0;
+        const range = isFull ? null : await this.#findRange(found, offset, left.records);
         if (range === null) {
+          this.#backlogs.set(found.path, isFull);
           this.#isAllRead = false;
           break;
         }
         ranges.push(range);
-        left -= range.to - range.from;
+        left.records -= range.lines;
+        left.bytes -= range.to - range.from;
         offset = toEndOffset(range);
         positions.set(found.inode, offset);
       } while (offset.position < found.size);
@@ -147,14 +163,15 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   }
 
   /** Returns null when the file has no further whole line. */
-  async #findRange(found: FoundFile, offset: Offset | undefined): Promise<FileRange | null> {
+  async #findRange(found: FoundFile, offset: Offset | undefined, linesMax: number): Promise<FileRange | null> {
     const { fs, clock } = this.#runtime;
     const file = await openFound(fs, found);
     if (file === null) return null;
     try {
       const isSame = offset !== undefined && (await markAt(file, offset.position)) === offset.mark;
       const from = isSame ? offset.position : 0;
-      const to = await endOfLines(file, from, { takesRest: clock.nowMs() - found.modifiedMs >= quietMs });
+      const end = await endOfLines(file, from, { takesRest: clock.nowMs() - found.modifiedMs >= quietMs });
+      const { lines, to } = await countLines(file, { from, to: end }, linesMax);
       if (to === from) return null;
       const { host } = this.#context;
       return {
@@ -162,6 +179,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
         path: found.path,
         from,
         to,
+        lines,
         mark: await markAt(file, to),
         ...(host === null ? {} : { host }),
       };

@@ -49,6 +49,7 @@ export class FixedBatchSpout implements ITridentSpout<null> {
       },
       isExhausted: () => latest > batches,
       initializeTransaction: () => null,
+      describeBatch: (_metadata, txid) => ({ hasBacklog: !this.isCycle && txid < batches }),
     };
   }
 

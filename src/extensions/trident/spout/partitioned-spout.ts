@@ -89,6 +89,7 @@ export class PartitionedSpoutExecutor<M> implements ITridentSpout<PartitionSlots
   getCoordinator(): BatchCoordinator<PartitionSlots> {
     return {
       initializeTransaction: async (_txid, previous) => assignSlots(await this.spout.getPartitions(), previous ?? []),
+      describeBatch: (slots) => ({ partitions: slots.filter((name) => name !== null).length }),
     };
   }
 
@@ -101,7 +102,9 @@ export class PartitionedSpoutExecutor<M> implements ITridentSpout<PartitionSlots
 /** A partition's metadata for each transaction. Null means that the batch had nothing of this partition. */
 type MetadataByTxid<M> = Map<number, M | null>;
 
-class PartitionEmitter<M> implements Emitter<PartitionSlots> {
+export class PartitionEmitter<M> implements Emitter<PartitionSlots> {
+  /** The partition that is being emitted. */
+  partition = "";
   private readonly spout: AnyPartitionedSpout<M>;
   private readonly path: string;
   private readonly context: TopologyContext;
@@ -123,6 +126,7 @@ class PartitionEmitter<M> implements Emitter<PartitionSlots> {
     const emitted = new Map<string, M>();
     for (const [slot, partition] of slots.entries()) {
       if (partition === null || slot % tasks !== thisTaskIndex) continue;
+      this.partition = partition;
       const known = await this.loadMetadata(partition);
       if (this.spout.componentKind === "partitioned-trident-spout")
         await this.emitTransactional(this.spout, transaction, collector, partition, known);

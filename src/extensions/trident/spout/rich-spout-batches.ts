@@ -13,6 +13,7 @@ import {
   type TopologyContext,
   type Values,
 } from "../../../storm/topology/index.ts";
+import { batchSizeKey } from "../batch-sizer.ts";
 import type { TridentCollector } from "../operations.ts";
 import type { BatchCoordinator, Emitter, ITridentSpout, TransactionAttempt } from "./spout.ts";
 
@@ -44,7 +45,7 @@ export class RichSpoutBatchExecutor implements ITridentSpout<null> {
   }
 
   async getEmitter(_streamId: string, conf: Conf, context: TopologyContext): Promise<Emitter<null>> {
-    const emitter = new SpoutEmitter(this.spout(), (conf["topology.spout.max.batch.size"] as number) ?? batchSize);
+    const emitter = new SpoutEmitter(this.spout(), (conf[batchSizeKey] as number) ?? batchSize);
     await emitter.open(conf, context);
     return emitter;
   }

@@ -1,10 +1,17 @@
 /** Begins a stream: emits this task's part of each batch, as the coordinator has decided. */
 import { type MaybeAsync, must } from "../../../platform/base/index.ts";
+import { FailedException, toSystemContext, type Values } from "../../../storm/topology/index.ts";
+import { getBatchTimeoutMs } from "../batch-sizer.ts";
+import type { TridentCollector } from "../operations.ts";
+import { PartitionEmitter } from "../spout/partitioned-spout.ts";
 import type { Emitter, ITridentSpout } from "../spout/spout.ts";
 import { type Batch, Step, type StepContext } from "./step.ts";
 
 /** The coordinator's decision for each stream. */
 export type BatchMetadata = Readonly<Record<string, unknown>>;
+
+/** The clock is read once for so many tuples. */
+const tuplesPerLook = 64;
 
 export class SourceStep extends Step {
   readonly streamId: string;
@@ -25,6 +32,28 @@ export class SourceStep extends Step {
   begin(batch: Batch, metadata: BatchMetadata): MaybeAsync {
     batch.memory[this.step.index] = true;
     return this.emitter.emitBatch(batch, metadata[this.streamId], this.createCollector(batch));
+  }
+
+  /** Notes the partitions that emit. An opaque source stops when the batch has timed out, so its replay can begin. */
+  protected override createCollector(batch: Batch): TridentCollector {
+    const { next, report, conf, context } = this.step;
+    const { clock } = toSystemContext(context).runtime;
+    const timeoutMs = this.spout.guarantee === "opaque" ? getBatchTimeoutMs(conf) : Number.POSITIVE_INFINITY;
+    // The tree of a batch may live for two message timeouts.
+    const deadlineMs = clock.monotonicMs() + 2 * timeoutMs;
+    const source = this.emitter instanceof PartitionEmitter ? this.emitter : { partition: "" };
+    let noted: string | null = null;
+    let tuples = 0;
+    const emit = (values: Values) => {
+      if (noted !== source.partition) {
+        noted = source.partition;
+        batch.emitters.add(`${this.streamId}/${noted}`);
+      }
+      if (++tuples % tuplesPerLook === 0 && clock.monotonicMs() > deadlineMs)
+        throw new FailedException("the batch takes longer than topology.message.timeout.secs");
+      next(batch, values);
+    };
+    return { emit, reportError: report };
   }
 
   override execute(): void {

@@ -88,8 +88,8 @@ export const topologyMeanings: Readonly<Record<string, Text>> = {
     zh: "multilang 进程这么多秒没有应答，就算出了故障；null：取 supervisor.worker.timeout.secs",
   },
   "topology.trident.batch.emit.interval.millis": {
-    en: "the least ms between the starts of two Trident batches",
-    zh: "Trident 的两个批次开始的时间至少相隔多少毫秒",
+    en: "the least ms between the starts of two Trident batches; unless you set it, Kafka and files set the pace in TypeScript",
+    zh: "Trident 的两个批次开始的时间至少相隔多少毫秒；不设置时，TypeScript 的 Kafka 和文件数据源自己决定节奏",
   },
   "topology.state.checkpoint.interval.ms": {
     en: "the ms between the checkpoints of stateful bolts",

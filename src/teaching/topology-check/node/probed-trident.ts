@@ -1,5 +1,10 @@
 /** Prepares the components of Trident for a check: it shows their tuples, takes their answers, and fails a commit. */
-import { BatchBolt, type MasterBatchCoordinator, ReturnStep } from "../../../extensions/trident/components.ts";
+import {
+  BatchBolt,
+  batchSizeKey,
+  type MasterBatchCoordinator,
+  ReturnStep,
+} from "../../../extensions/trident/components.ts";
 import { must } from "../../../platform/base/index.ts";
 import type { BatchRef, DrpcCall } from "../runner.ts";
 import type { TaskProbe } from "./task-probe.ts";
@@ -24,6 +29,9 @@ export function probeBatchBolt({ plan }: BatchBolt, probe: TaskProbe, calls: rea
 
 /** Turns the ack of a commit into its failure when a fault says so. */
 export function probeCoordinator(coordinator: MasterBatchCoordinator, probe: TaskProbe): MasterBatchCoordinator {
+  const open = coordinator.open.bind(coordinator);
+  // Runs are compared, so the size of their batches must not follow the clock.
+  coordinator.open = (conf, ...rest) => open({ [batchSizeKey]: Number.MAX_SAFE_INTEGER, ...conf }, ...rest);
   const ack = coordinator.ack.bind(coordinator);
   const faults = new Set(probe.faults.filter((each) => each.kind === "commit-failure"));
   coordinator.ack = (messageId) => {

@@ -23,6 +23,7 @@ export class Topic {
   readonly committed = new Map<string, number>();
   /** The first offset that was not removed. */
   firstOffset = 0;
+  topicId = "first";
   isAway = false;
   /** A broker that has just started knows no topic. */
   isUnknown = false;
@@ -49,7 +50,7 @@ export class Topic {
     const listPartitions = (): readonly PartitionInfo[] =>
       (this.isUnknown ? [] : this.partitions).map((_, partition) => {
         const { [partition]: leader = 1 } = this.leaders;
-        return { topic: "t", partition, leader };
+        return { topic: "t", partition, leader, topicId: this.topicId };
       });
     const mapOffsets = (getOffset: (partition: number) => number) =>
       new Map(listPartitions().map((each) => [formatPartition(each), getOffset(each.partition)]));

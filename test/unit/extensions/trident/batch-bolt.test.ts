@@ -32,6 +32,7 @@ async function createTask() {
       getSourceStreamId: () => stream,
       getSourceComponent: () => "spout",
       getNumber: (index: number) => values[index],
+      getValue: (index: number) => values[index] ?? [],
       getValues: () => values,
     } as unknown as Tuple;
     await bolt.execute(tuple);

@@ -13,7 +13,7 @@ import { computeRows, type Event, type Query } from "../../../kit/event-time/mod
 import { EventTimeTasks } from "./event-time-tasks.ts";
 
 const numRuns = Number(process.env.STORM_LAB_SEEDS ?? 25);
-const watermark = { latenessMs: 0, idleMs: 0 };
+const watermark = { latenessMs: 0 };
 const isLateRow = (row: string) => row.startsWith('["late"');
 
 function forAllInputs(

@@ -3,6 +3,7 @@
  * and how many there are.
  */
 import assert from "node:assert/strict";
+import { noPlan } from "../../../../src/extensions/trident/batch-plan.ts";
 import { allGroups } from "../../../../src/extensions/trident/event-time/send-steps.ts";
 import {
   ChangelogMapStateFactory,
@@ -64,7 +65,7 @@ export class EventTimeTasks {
   /** Returns the sorted rows. */
   async run(txid: number, events: readonly Event[], attempt: Attempt = {}): Promise<string[]> {
     const { senders = 1, commits = () => true, isLast = false } = attempt;
-    const createBatch = (): Batch => ({ txid, attempt: 0, isLast, memory: [] });
+    const createBatch = (): Batch => ({ txid, attempt: 0, isLast, plan: noPlan, emitters: new Set(), memory: [] });
     const batches = this.#tasks.map(createBatch);
     for (const [input, { from }] of this.#node.inputs.entries()) {
       const send: Next = (_batch, values) => {

@@ -6,6 +6,7 @@ import {
   Count,
   DatabaseMapStateFactory,
   Duration,
+  FileBatchSpout,
   FixedBatchSpout,
   KafkaTridentSpoutOpaque,
   MemoryMapStateFactory,
@@ -21,7 +22,6 @@ import { drawBatches, drawQuery, queryKinds } from "../../../kit/event-time/inpu
 import { computeRows } from "../../../kit/event-time/model.ts";
 import { addQuery, eventFields, toRowStream } from "../../../kit/event-time/queries.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
-import { Topic } from "../connectors/fake-topic.ts";
 import { collectOutput, quick } from "./harness.ts";
 
 const tens = { timeField: "time", length: Duration.of(10) };
@@ -61,6 +61,47 @@ describe("a local run in event time", () => {
       );
     });
   }
+
+  it("counts the days of China with an offset", async () => {
+    const midnightMs = Date.parse("2026-03-02T00:00:00+08:00");
+    const hours = Array.from({ length: 48 }, (_, hour) => midnightMs + hour * 3_600_000);
+    const days = { timeField: "time", length: Duration.days(1), offset: Duration.hours(16) };
+    const rows = await collectOutput((topology) =>
+      count(addTimes(topology, ...hours), days).project(["start", "count"]),
+    );
+    assert.deepEqual(rows, [
+      [hours[0], 24],
+      [hours[24], 24],
+    ]);
+  });
+
+  for (const size of [1, 2, 3, 50])
+    it(`loses nothing by one time from the future, in batches of ${size}`, async () => {
+      const readings = Array.from({ length: 120 }, (_, at) => [at % 3, at * 1000 + (at === 31 ? 86_400_000 : 0)]);
+      const windows = { timeField: "time", length: Duration.seconds(10), partitionFields: ["meter"] };
+      const rows = await collectOutput((topology) =>
+        count(topology.newStream("meters", new FixedBatchSpout(["meter", "time"], size, ...readings)), windows),
+      );
+      assert.equal(
+        rows.reduce((sum, row) => sum + Number(row[2]), 0),
+        120,
+      );
+    });
+
+  for (const fields of [["time", "file"], ["time"]] as const)
+    it(`loses nothing of two files that cover the same time, with the fields ${fields}`, async () => {
+      const cluster = new VirtualCluster();
+      const text = Array.from({ length: 3000 }, (_, at) => `${at}\n`).join("");
+      for (const path of ["/a.log", "/b.log"]) await cluster.finish(cluster.runtime.fs.writeFile(path, Buffer.from(text)), path);
+      const topology = new TridentTopology();
+      const times = topology
+        .newStream("lines", new FileBatchSpout("/*.log"))
+        .each(["line"], (tuple, collector) => collector.emit([Number(tuple.getString(0))]), ["time"]);
+      const counts: unknown[] = [];
+      count(times.project(fields)).peek(({ values }) => counts.push(values[2]));
+      await cluster.complete(topology.build());
+      assert.deepEqual(counts, Array(300).fill(20));
+    });
 
   it("closes windows of windows at its end", async () => {
     const hundreds = { timeField: "start", length: Duration.of(100) };
@@ -158,30 +199,6 @@ describe("windows behind Kafka", () => {
       .newStream("records", new KafkaTridentSpoutOpaque({ bootstrapServers: "none", topics: ["t"], maxPollRecords: 1 }))
       .each(["value"], (tuple, collector) => collector.emit([Number(tuple.getString(0))]), ["time"]);
 
-  it("wait for the slowest partition, until it is idle", async () => {
-    const toRecords = (...times: number[]) => times.map((time, offset): [number, string] => [offset, String(time)]);
-    const topic = new Topic(toRecords(5, 105, 125, 145), toRecords(1, 2, 3));
-    const cluster = new VirtualCluster();
-    topic.serve(cluster.runtime);
-    const topology = new TridentTopology();
-    const seen: Values[] = [];
-    const counts = count(addRecords(topology), { ...tens, idleTimeout: Duration.of(50) });
-    counts.peek(({ values }) => seen.push(values));
-    counts.lateStream().peek((tuple) => seen.push(["late", tuple.getValueByField("time")]));
-    // A spout that never ends keeps the run from closing the windows.
-    const endless = new FixedBatchSpout(["none"], 1, [0]).setCycle(true);
-    topology.newStream("endless", endless);
-    await cluster.submit(topology.build());
-    await cluster.world.run({ forMs: 8000 });
-    assert.deepEqual(seen.splice(0), []);
-    topic.partitions[0]?.push([4, "176"]);
-    await cluster.world.run({ forMs: 8000 });
-    assert.deepEqual(seen.splice(0).map(String), ["0,10,4", "100,110,1", "120,130,1", "140,150,1"]);
-    topic.partitions[1]?.push([3, "4"]);
-    await cluster.world.run({ forMs: 8000 });
-    assert.deepEqual(seen, [["late", 4]]);
-  });
-
   it("are refused without the fields of the partition, unless the user wants one time", () => {
     const times = addRecords(new TridentTopology()).project(["time"]);
     assert.throws(() => count(times), { code: "SL-TRIDENT-WINDOW", message: /"records" has partitions/ });
@@ -199,6 +216,7 @@ describe("an operation in event time refuses", () => {
     "options without a time field": { length: tens.length },
     "a number in place of a duration": { ...tens, allowedLateness: 5 },
     "a slide above the length": { ...tens, slide: Duration.of(11) },
+    "a rewindTo that is no date": { ...tens, rewindTo: "yesterday" },
     "a gap of 0": { timeField: "time", sessionGap: Duration.of(0) },
   };
   for (const [name, windows] of Object.entries(wrongWindows))

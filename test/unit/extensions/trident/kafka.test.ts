@@ -103,6 +103,22 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
     assert.match(listErrors(), /t-0 ends before offset 2/);
   });
 
+  for (const offsets of [
+    [0, 1],
+    [0, 1, 2],
+  ])
+    it(`knows a new topic with ${offsets.length} records by its id`, async () => {
+      const topic = new Topic(createRecords([0, 1], "a"));
+      const { counts, wait, listErrors } = await startCount(topic);
+      await wait();
+      topic.isUnknown = true;
+      await wait();
+      Object.assign(topic, { isUnknown: false, topicId: "second", partitions: [createRecords(offsets, "b")] });
+      await wait();
+      assert.deepEqual(counts, { a0: 1, a1: 1, ...Object.fromEntries(offsets.map((offset) => [`b${offset}`, 1])) });
+      assert.match(listErrors(), /t-0 was created anew/);
+    });
+
   it("refuses batches without records", () => {
     assert.throws(() => new KafkaTridentSpoutOpaque({ ...source, maxPollRecords: 0 }), withCode("SL-KAFKA-CONFIG"));
   });

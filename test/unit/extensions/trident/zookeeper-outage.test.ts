@@ -23,9 +23,9 @@ function runBatches(onBatch: (state: TransactionalState, txid: number) => unknow
     getCoordinator: async (streamId, conf, context) => {
       const coordinator = await plain.getCoordinator(streamId, conf, context);
       const initialize = coordinator.initializeTransaction.bind(coordinator);
-      coordinator.initializeTransaction = async (txid, previous) => {
+      coordinator.initializeTransaction = async (txid, previous, limit) => {
         await onBatch(toSystemContext(context).transactional, txid);
-        return initialize(txid, previous);
+        return initialize(txid, previous, limit);
       };
       return coordinator;
     },

@@ -1,0 +1,94 @@
+/** Sends one fetch to a broker. @platformatic/kafka writes the request and carries the response, and we parse it. */
+import {
+  compressionsAlgorithmsByBitmask,
+  createAPI,
+  type FetchRequestTopic,
+  fetchV10,
+  type Reader,
+} from "@platformatic/kafka";
+import { batchAt, type FetchedPartition, parsePartition } from "./fetch-response.ts";
+import { type Fetched, formatPartition, type KafkaReaderOptions, type PartitionOffset } from "./kafka-reader.ts";
+
+export const isolationLevels = { read_uncommitted: 0, read_committed: 1 };
+
+const waitMs = 500;
+const bytesMin = 1;
+const partitionBytes = 1024 * 1024;
+const fetchBytes = 16 * 1024 * 1024;
+const fetchKey = 1;
+/** Version 10 names its topics, allows zstd, and is served from Kafka 2.1 on. */
+const fetchApi = createAPI(fetchKey, 10, fetchV10.createRequest, readFetchResponse, false, false);
+/** The id and the epoch of a fetch that needs no session. */
+const noSession = [0, -1] as const;
+
+/** See `KafkaReader.fetch`. Throws the client's errors. */
+export async function sendFetch(
+  connection: object,
+  positions: readonly PartitionOffset[],
+  { isolationLevel: level, encoding = "utf8" }: KafkaReaderOptions,
+): Promise<Fetched[]> {
+  const topics = [...Map.groupBy(positions, ({ topic }) => topic)].map(toRequestTopic);
+  const limits = [waitMs, bytesMin, fetchBytes];
+  const responses = await fetchApi.async(connection, ...limits, isolationLevels[level], ...noSession, topics, []);
+  return positions.flatMap((position) => {
+    const response = responses.get(formatPartition(position));
+    if (response === undefined) return [];
+    return [{ ...position, ...parsePartition(response, position.offset, { level, encoding, decompress }) }];
+  });
+}
+
+/** For this version, the package takes the topic's name as its id. */
+function toRequestTopic([topicId, positions]: readonly [string, readonly PartitionOffset[]]): FetchRequestTopic {
+  return {
+    topicId,
+    partitions: positions.map(({ partition, offset }) => ({
+      partition,
+      fetchOffset: BigInt(offset),
+      currentLeaderEpoch: -1,
+      lastFetchedEpoch: -1,
+      partitionMaxBytes: partitionBytes,
+    })),
+  };
+}
+
+/** Returns the partitions by `formatPartition`. The package's own parser makes a dozen objects for each record. */
+function readFetchResponse(_id: number, _key: number, _version: number, reader: Reader): Map<string, FetchedPartition> {
+  const readList = <T>(read: () => T) => reader.readArray(read, false, false);
+  const readOffset = () => Number(reader.readInt64());
+  // The throttle time comes before it, and the session after it.
+  const errorCode = reader.skip(4).readInt16();
+  if (errorCode !== 0) throw new Error(`Kafka answers with the error code ${errorCode}`);
+  reader.skip(4);
+  const partitions = new Map<string, FetchedPartition>();
+  readList(() => {
+    const topic = reader.readString(false);
+    readList(() => {
+      const name = formatPartition({ topic, partition: reader.readInt32() });
+      const head = { errorCode: reader.readInt16(), highWatermark: readOffset(), lastStableOffset: readOffset() };
+      // The start of the log.
+      reader.skip(8);
+      const aborted = readList(() => ({ producerId: reader.readInt64(), firstOffset: readOffset() }));
+      partitions.set(name, { ...head, aborted, batches: readBatches(reader) });
+    });
+  });
+  return partitions;
+}
+
+/** Kafka may cut off the last batch. */
+function readBatches(reader: Reader): Buffer[] {
+  const end = Math.max(0, reader.readInt32()) + reader.position;
+  const batches: Buffer[] = [];
+  for (let from = reader.position; from + batchAt.counted <= end; ) {
+    const to = from + batchAt.counted + Math.max(0, reader.peekInt32(from + batchAt.length));
+    if (to <= end) batches.push(reader.buffer.slice(from, to));
+    from = to;
+  }
+  reader.position = end;
+  return batches;
+}
+
+function decompress(codec: number, bytes: Buffer): Buffer {
+  const algorithm = compressionsAlgorithmsByBitmask[codec];
+  if (algorithm === undefined) throw new Error(`a record batch of Kafka has the unknown compression ${codec}`);
+  return algorithm.decompressSync(bytes);
+}

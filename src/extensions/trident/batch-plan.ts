@@ -1,0 +1,51 @@
+/** What the coordinator records about a batch besides its metadata, and the pace that follows. This code is pure. */
+import { findMax } from "../../platform/base/index.ts";
+import { type Conf, emitIntervalKey, isEmitIntervalSet } from "../../storm/topology/index.ts";
+import type { BatchDescription } from "../connectors/index.ts";
+
+/** A replay has the same plan, so it closes the same windows. */
+export interface BatchPlan {
+  /** See `ProcessingTime`. */
+  readonly processingMs: number;
+  /** The limit that the sources were given. */
+  readonly recordsMax: number;
+  /** By the ids of their streams. */
+  readonly sources: Readonly<Record<string, BatchDescription>>;
+}
+
+/** Stands in for the plan of a DRPC call, and of a batch that an earlier version has recorded. */
+export const noPlan: BatchPlan = { processingMs: 0, recordsMax: 0, sources: {} };
+
+/** While the stream keeps up, a batch begins at most this often. A result waits half of it. */
+const intervalMs = 100;
+
+/** Returns the records of the largest source, since each has the whole limit. */
+export function countRecords({ sources }: BatchPlan): number {
+  return findMax(
+    Object.values(sources).map(({ records = 0 }) => records),
+    0,
+  );
+}
+
+/** Returns true if the limit has cut the batch off. */
+export function isFull({ sources }: BatchPlan): boolean {
+  return Object.values(sources).some(({ records = 0, hasBacklog }) => records > 0 && hasBacklog === true);
+}
+
+/** Returns the least time from the start of this batch to that of the next. */
+export function getIntervalMs(plan: BatchPlan, conf: Conf): number {
+  const configuredMs = conf[emitIntervalKey] as number;
+  if (isEmitIntervalSet(conf)) return configuredMs;
+  if (isFull(plan)) return 0;
+  return Object.values(plan.sources).every(({ records }) => records !== undefined) ? intervalMs : configuredMs;
+}
+
+/** Returns the plan of a batch that follows `before` while all sources are exhausted. */
+export function planEmptyBatch(before: BatchPlan, processingMs: number): BatchPlan {
+  const sources = Object.entries(before.sources).map(([streamId, { records, partitions = 1 }]) => {
+    const read =
+      typeof partitions === "number" ? partitions : partitions.map((each) => ({ ...each, hasBacklog: false }));
+    return [streamId, { ...(records !== undefined && { records: 0 }), hasBacklog: false, partitions: read }];
+  });
+  return { ...before, processingMs, sources: Object.fromEntries(sources) };
+}

@@ -1,0 +1,64 @@
+/**
+ * Translates what the sources say of a batch into the partitions of one input of an operation in event time.
+ * This code is pure.
+ */
+import { encodeKey } from "../../../storm/topology/index.ts";
+import type { BatchDescription } from "../../connectors/index.ts";
+import type { Batch } from "../steps/step.ts";
+
+/** Where the tuples of an input come from. */
+export interface InputSources {
+  /** The streams that reach the input directly. */
+  readonly direct: readonly string[];
+  /** For each operation in event time that feeds the input, its streams. Its results count as one partition. */
+  readonly indirect: readonly (readonly string[])[];
+  readonly partitionFields: readonly string[];
+  /** True means that the user has given all partitions one time. */
+  readonly hasOneTime: boolean;
+}
+
+export interface InputPartitions {
+  /** The partitions whose names follow from the sources' own fields. True means that one has unread records. */
+  readonly named: ReadonlyMap<string, boolean>;
+  /** The number of further partitions. Only their tuples tell their names. */
+  readonly unnamed: number;
+  /** True means that one of those may have unread records. */
+  readonly hasBacklog: boolean;
+}
+
+/** `arrived`: the partitions of which the batch has brought tuples to the operation. */
+export function listInputPartitions(
+  { direct, indirect, partitionFields, hasOneTime }: InputSources,
+  { plan, emitters }: Pick<Batch, "plan" | "emitters">,
+  arrived: ReadonlySet<string>,
+): InputPartitions {
+  const named = new Map<string, boolean>();
+  let unnamed = indirect.length;
+  for (const streamId of direct) {
+    const { partitions = 1 } = plan.sources[streamId] ?? {};
+    const own = namePartitions(partitions, partitionFields);
+    if (own === null) unnamed += typeof partitions === "number" ? partitions : partitions.length;
+    for (const [name, hasBacklog] of own ?? []) named.set(name, hasBacklog || named.get(name) === true);
+  }
+  const streams = [...direct, ...indirect.flat()];
+  // A source that does not tell may have a backlog wherever it has emitted tuples that did not arrive.
+  const undescribed = streams.filter((streamId) => plan.sources[streamId]?.hasBacklog === undefined);
+  const emitting = [...emitters].filter((name) => undescribed.some((streamId) => name.startsWith(`${streamId}/`)));
+  const limit = hasOneTime ? 1 : Number.POSITIVE_INFINITY;
+  const isFiltered = Math.min(emitting.length, limit) > [...arrived].filter((name) => !named.has(name)).length;
+  const hasBacklog = isFiltered || streams.some((streamId) => plan.sources[streamId]?.hasBacklog === true);
+  return { named, unnamed: Math.min(unnamed, limit), hasBacklog };
+}
+
+/** Returns null if the fields do not tell the source's partitions apart. */
+function namePartitions(
+  partitions: NonNullable<BatchDescription["partitions"]>,
+  partitionFields: readonly string[],
+): Map<string, boolean> | null {
+  if (typeof partitions === "number" || partitionFields.length === 0) return null;
+  if (!partitions.every(({ fields }) => partitionFields.every((field) => field in fields))) return null;
+  const named = new Map(
+    partitions.map(({ fields, hasBacklog }) => [encodeKey(partitionFields.map((field) => fields[field])), hasBacklog]),
+  );
+  return named.size === partitions.length ? named : null;
+}

@@ -1,0 +1,52 @@
+/** Recognizes a watermark that a wrong time has pushed into the future. This code is pure. */
+import { defineError, findMax, type StormLabError } from "../../../platform/base/index.ts";
+import { decodeKey } from "../../../storm/topology/index.ts";
+import { findClosedMs, findFinalWatermarkMs, type TimeRule, type WatermarkRule } from "./options.ts";
+import type { PartitionTime, Watermark } from "./watermark.ts";
+
+/** Returns SL-TRIDENT-WATERMARK if a partition goes on with times that the watermark has jumped over, or null. */
+export function diagnoseJump(
+  { atMs, jump }: Watermark,
+  times: readonly PartitionTime[],
+  { rule, watermarkRule }: { readonly rule: TimeRule; readonly watermarkRule: WatermarkRule },
+): StormLabError | null {
+  if (atMs === null || jump === undefined) return null;
+  const beforeMs = Math.min(jump.toMs - watermarkRule.jumpMs, findClosedMs(rule, atMs));
+  const skipped = times.map(([, , each]) => each).filter((each) => each >= (jump.fromMs ?? each) && each < beforeMs);
+  if (skipped.length === 0) return null;
+  const tuplesMs = findMax(skipped);
+  // The windows of these tuples may have been emitted, and should not come again.
+  const rewindToMs = findClosedMs(rule, findFinalWatermarkMs(rule, tuplesMs));
+  const partition = (decodeKey(jump.partition) as unknown[]).join("-");
+  return watermarkAheadError(partition, formatDate(atMs), formatDate(tuplesMs), formatDate(rewindToMs));
+}
+
+function formatDate(atMs: number): string {
+  return new Date(atMs).toISOString().replace(".000", "");
+}
+
+const watermarkAheadError = defineError({
+  code: "SL-TRIDENT-WATERMARK",
+  meaning: {
+    en: "The watermark has jumped far ahead of the tuples that come now, so they are late. One wrong time can do that.",
+    zh: "水位线跳到了远远超前于当前 tuple 的位置，所以这些 tuple 都迟到了。一个错误的时间就可能造成这种情况。",
+  },
+  hint: {
+    en: "Filter out wrong times. Give the window the option rewindTo with a date, and submit it with --replace.",
+    zh: "请过滤掉错误的时间。给窗口加上选项 rewindTo 和一个日期，再用 --replace 提交。",
+  },
+  describe: (partition: string, watermark: string, tuples: string, rewindTo: string) => ({
+    what: {
+      en: `a time${partition && ` of the partition ${partition}`} has moved the watermark to ${watermark}, but tuples of ${tuples} still come`,
+      zh: `${partition && `分区 ${partition} 的`}一个时间把水位线推到了 ${watermark}，但 ${tuples} 的 tuple 还在到来`,
+    },
+    why: {
+      en: "that time was wrong, or an idle partition has come back with old tuples",
+      zh: "那个时间是错的，或者空闲的分区又带来了旧的 tuple",
+    },
+    hint: {
+      en: `filter out wrong times, add rewindTo: "${rewindTo}" beside timeField, and submit with --replace; the results stay`,
+      zh: `请过滤掉错误的时间，在 timeField 旁边加上 rewindTo: "${rewindTo}"，再用 --replace 提交；已有的结果会保留`,
+    },
+  }),
+});

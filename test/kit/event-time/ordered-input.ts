@@ -1,0 +1,36 @@
+/** Draws partitions that are each in order, and says which rows they must give. It knows nothing of watermarks. */
+import type { SeededRandom } from "../../../src/runtime/index.ts";
+import { type Event, isJoin, listCompleteRows, type Query } from "./model.ts";
+
+const startMs = 1_700_000_000_000;
+const droppedKey = "dropped";
+/** Events with this id lie so far behind all others that they close their windows. */
+const endId = -1;
+
+/** The filter before the query. */
+export function isKept([key]: readonly unknown[]): boolean {
+  return key !== droppedKey;
+}
+
+/** The partitions differ in density and span. The filter drops none, some, the beginning, the end, or all of one. */
+export function drawPartitions(random: SeededRandom, query: Query): Event[][] {
+  let id = 0;
+  return Array.from({ length: 2 + random.below(3) }, (_, partition) => {
+    const length = random.below(random.chance(0.5) ? 8 : 100);
+    const stepMs = Math.ceil((20_000 + random.below(200_000)) / (length + 1));
+    const cut = random.below(length + 1);
+    const filter = random.below(5);
+    let time = startMs;
+    const events = Array.from({ length }, (_, at): Event => {
+      time += random.below(2 * stepMs);
+      const isDropped = [false, random.chance(0.8), at < cut, at >= cut, true][filter];
+      return [isDropped ? droppedKey : random.below(2), time, partition, isJoin(query) ? random.below(2) : 0, id++];
+    });
+    return partition === 0 || random.chance(0.5) ? [...events, ["end", startMs + 1e6, partition, 0, endId]] : events;
+  });
+}
+
+export function listExpectedRows(query: Query, partitions: readonly (readonly Event[])[]): string[] {
+  const events = partitions.flat().filter((event) => isKept(event) && event[4] !== endId);
+  return listCompleteRows(query, events, Number.POSITIVE_INFINITY).sort();
+}

@@ -1,0 +1,120 @@
+/** When a partition of Kafka holds windows back, and how a watermark comes back from the future. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import {
+  Count,
+  Duration,
+  FixedBatchSpout,
+  KafkaTridentSpoutOpaque,
+  MemoryMapStateFactory,
+  TridentTopology,
+} from "../../../../src/extensions/trident/index.ts";
+import type { Event, Query } from "../../../kit/event-time/model.ts";
+import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
+import { Topic } from "../connectors/fake-topic.ts";
+import { EventTimeTasks } from "./event-time-tasks.ts";
+
+const dayMs = 86_400_000;
+
+/** Counts the times of two partitions in windows of 10 ms, with default settings. A filter drops negative times. */
+async function startWindows() {
+  const topic = new Topic([], []);
+  const cluster = new VirtualCluster();
+  topic.serve(cluster.runtime);
+  const topology = new TridentTopology();
+  const seen: string[] = [];
+  const counts = topology
+    .newStream("records", new KafkaTridentSpoutOpaque({ bootstrapServers: "none", topics: ["t"] }))
+    .each(["value"], (tuple, collector) => collector.emit([Number(tuple.getString(0))]), ["time"])
+    .filter((tuple) => tuple.getNumberByField("time") >= 0)
+    .groupBy([])
+    .windowAggregate(
+      { timeField: "time", length: Duration.of(10) },
+      new MemoryMapStateFactory("open"),
+      [],
+      new Count(),
+      ["count"],
+    );
+  counts.peek(({ values }) => seen.push(`${values[0]}: ${values[2]}`));
+  counts.lateStream().peek((tuple) => seen.push(`late ${tuple.getValueByField("time")}`));
+  // A spout that never ends keeps the run from closing the windows.
+  topology.newStream("endless", new FixedBatchSpout(["none"], 1, [0]).setCycle(true));
+  await cluster.submit(topology.build(), { "topology.sleep.spout.wait.strategy.time.ms": 100 });
+  /** Returns what has come within so many seconds after the records. */
+  const send = async (seconds: number, ...partitions: readonly number[][]) => {
+    for (const [index, records] of topic.partitions.entries())
+      for (const time of partitions[index] ?? []) records.push([records.length, String(time)]);
+    await cluster.world.run({ forMs: seconds * 1000 });
+    return seen.splice(0);
+  };
+  return { topic, cluster, send };
+}
+
+describe("a partition of Kafka", () => {
+  it("holds the windows for a minute after its last tuple, whatever times the others have", async () => {
+    const { send } = await startWindows();
+    assert.deepEqual(await send(5, [5, 105], [1]), []);
+    assert.deepEqual(await send(50, [600_000]), []);
+    assert.deepEqual(await send(15), ["0: 2", "100: 1"]);
+    assert.deepEqual(await send(2, [], [4]), ["late 4"]);
+  });
+
+  it("is waited for again after a pause of the whole stream", async () => {
+    const { send } = await startWindows();
+    assert.deepEqual(await send(70, [5], [1]), []);
+    assert.deepEqual(await send(20, [105]), []);
+    assert.deepEqual(await send(2, [], [7, 15]), ["0: 3"]);
+  });
+
+  it("holds the windows only for a while if all of its records are filtered out", async () => {
+    const { send } = await startWindows();
+    assert.deepEqual(await send(10, [5, 15], [-1]), []);
+    const rows: string[] = [];
+    for (let second = 0; second < 8; second++) rows.push(...(await send(1, [], [-1])));
+    assert.deepEqual(rows, ["0: 1"]);
+  });
+
+  it("does not become idle while the broker is away", async () => {
+    const { topic, send } = await startWindows();
+    await send(2, [5, 105], [1]);
+    topic.isAway = true;
+    assert.deepEqual(await send(90), []);
+    topic.isAway = false;
+    assert.deepEqual(await send(10), []);
+    assert.deepEqual(await send(2, [], [2, 15]), ["0: 3"]);
+  });
+
+  it("holds the windows again once a right time follows a wrong one", async () => {
+    const { send } = await startWindows();
+    assert.deepEqual(await send(2, [1, dayMs, 2], [105]), []);
+    assert.deepEqual(await send(2, [3, 15]), ["0: 3"]);
+  });
+
+  it("is named if its time has pushed the watermark into the future", async () => {
+    const { cluster, send } = await startWindows();
+    await send(2, [1], [2]);
+    assert.deepEqual(await send(70, [], [dayMs]), ["0: 2"]);
+    assert.deepEqual(await send(2, [3]), ["late 3"]);
+    const [error] = cluster.errors;
+    assert.match(error?.message ?? "", /partition t-1 has moved the watermark to 1970-01-02T00:00:00Z/);
+    assert.match(error?.hint ?? "", /rewindTo: "1970-01-01T00:00:00.010Z"/);
+  });
+});
+
+for (const query of [
+  { latenessMs: 0, kind: "windows", lengthMs: 10, slideMs: 10 },
+  { latenessMs: 0, kind: "sessions", gapMs: 10 },
+] satisfies Query[])
+  it(`rewindTo takes effect once, and emits no tuple of ${query.kind} again`, async () => {
+    const toEvents = (...times: number[]) => times.map((time): Event => ["a", time, 0, 0, time]);
+    const first = new EventTimeTasks(query, true);
+    await first.start(1);
+    assert.deepEqual(await first.run(1, toEvents(20, dayMs)), ['["a",20,30,[20]]']);
+    const tasks = new EventTimeTasks({ ...query, rewindTo: "1970-01-01T00:00:00Z" }, true, first.database);
+    await tasks.start(2);
+    for (const _attempt of [0, 1]) assert.deepEqual(await tasks.run(2, toEvents(0)), []);
+    await tasks.start(3);
+    assert.deepEqual(await tasks.run(3, toEvents(100)), ['["a",0,10,[0]]']);
+    await tasks.start();
+    assert.deepEqual(await tasks.run(4, toEvents(50)), ['["late",50]']);
+  });
