@@ -1,5 +1,5 @@
 /** Measures what processes cost, as Linux reports it. */
-import { readFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 
 /** Returns the proportional and resident memory of one process. */
 export async function readMemoryMb(pid: number): Promise<{ pss: number; rss: number }> {
@@ -20,8 +20,15 @@ export async function listProcessTree(pid: number): Promise<number[]> {
 }
 
 /** Returns the processor time that the process has used on all cores since its start. */
-export function readCpuSeconds(pid: number): Promise<number> {
+export function readCpuSeconds(pid: number | string): Promise<number> {
   return readTimes(pid, 11);
+}
+
+/** Returns a JVM's compiler threads as paths below /proc, for `readCpuSeconds`. Another program has none. */
+export async function listCompilerThreads(pid: number): Promise<string[]> {
+  const threads = (await readdir(`/proc/${pid}/task`)).map((id) => `${pid}/task/${id}`);
+  const names = await Promise.all(threads.map((thread) => readFile(`/proc/${thread}/comm`, "utf8").catch(() => "")));
+  return threads.filter((_, index) => names[index]?.includes("CompilerThre"));
 }
 
 /** Returns the processor time of this process's children that have ended. */
@@ -33,7 +40,7 @@ export function readChildrenCpuSeconds(): Promise<number> {
  * Adds the user time in this field and the system time behind it.
  * Fields are counted from the one behind the program's name.
  */
-async function readTimes(pid: number, field: number): Promise<number> {
+async function readTimes(pid: number | string, field: number): Promise<number> {
   const fields = (await readFile(`/proc/${pid}/stat`, "utf8")).split(") ").at(-1)?.split(" ") ?? [];
   return (Number(fields[field]) + Number(fields[field + 1])) / ticksPerSecond;
 }

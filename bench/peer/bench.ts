@@ -2,6 +2,7 @@
  * `npm run bench -- --peer apache-storm|flink [--suite NAME] [--rounds N] [--only PATTERN] [--quick] [--resume
  * FILE]` compares storm-lab and a peer on this machine, case by case in turns.
  * A complete run of a suite writes its output into bench/RESULTS.md. `--only` selects cases by name.
+ * `--side storm-lab` measures only that column. `--before CHECKOUT` saves building the pipeline's earlier commit.
  * Each measurement is a line of a file, and `--resume` continues with such a file.
  */
 import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -15,6 +16,7 @@ import { describeMachine, print } from "../kit.ts";
 import type { OtherCase, TopologyCase } from "./cases.ts";
 import type { ComparedCluster } from "./compared-cluster.ts";
 import { type Contestant, measureInterleaved } from "./interleaved.ts";
+import type { Arena } from "./measure.ts";
 import { type Peer, peers, type Suite } from "./peers.ts";
 import { type Column, type Entry, formatCosts, formatGuarantees, formatTable, withOutput } from "./report.ts";
 import { StormLab } from "./storm-lab.ts";
@@ -28,6 +30,8 @@ const { values } = parseArgs({
     rounds: { type: "string", default: "3" },
     only: { type: "string", default: "" },
     quick: { type: "boolean", default: false },
+    side: { type: "string" },
+    before: { type: "string" },
     resume: { type: "string" },
   },
 });
@@ -37,6 +41,8 @@ const [, peerColumn, tunedColumn] = columns;
 const suites = peer.suites.filter(({ name }) => name === (values.suite ?? name));
 if (suites.length === 0)
   throw new Error(`no suite is called ${values.suite}: ${peer.suites.map(({ name }) => name).join(", ")}`);
+const isMeasured = (column: Column) => column === (values.side ?? column);
+if (!columns.some(isMeasured)) throw new Error(`no side is called ${values.side}: ${columns.join("; ")}`);
 const rounds = Number(values.rounds);
 const isSelected = ({ name }: { readonly name: string }) => new RegExp(values.only).test(name);
 const topologies = suites.flatMap((suite) => suite.topologyCases).filter(isSelected);
@@ -61,6 +67,7 @@ const entries = (await readFile(file, "utf8").catch(() => ""))
   .split("\n")
   .flatMap((text) => (text === "" ? [] : [JSON.parse(text) as Entry]));
 const sides: ComparedCluster[] = [];
+const resources = new AsyncDisposableStack();
 const title = `${describeMachine()}, ${peerColumn} ${peer.version}`;
 const ended = new Promise<string>((resolve) => {
   for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => resolve(name));
@@ -68,15 +75,16 @@ const ended = new Promise<string>((resolve) => {
 const givenUp: string[] = [];
 try {
   const reason = await Promise.race([compare().catch((error: unknown) => inspect(error)), ended]);
-  for (const suite of suites) print(`\n${formatResults(suite)}`);
+  for (const suite of suites.filter(hasSelectedCase)) print(`\n${formatResults(suite)}`);
   if (reason !== undefined) print(`ended before all was measured, by ${reason}`);
   for (const name of givenUp) print(`not measured, because a worker ended in each attempt: ${name}`);
   if (reason !== undefined || givenUp.length > 0) {
     print(`to go on: npm run bench -- ${resumeArgs().join(" ")}`);
     process.exitCode = 1;
-  } else if (values.only === "" && !values.quick && rounds > 2) for (const suite of suites) await writeResults(suite);
+  } else if (values.only === "" && values.side === undefined && !values.quick && rounds > 2)
+    for (const suite of suites) await writeResults(suite);
 } finally {
-  await Promise.allSettled(sides.map((side) => side.stop()));
+  await Promise.allSettled([resources.disposeAsync(), ...sides.map((side) => side.stop())]);
   await rm(work, { recursive: true, force: true, maxRetries: 5 });
 }
 process.exit();
@@ -84,22 +92,41 @@ process.exit();
 async function compare(): Promise<void> {
   const warmedUp = groupByPeer(topologies).flatMap((group) => [...new Set(group.flatMap(listColumns))]);
   const warmUpSeconds = warmedUp.reduce((sum, column) => sum + getWarmUpMs(column) / 1000, 0);
-  const seconds =
-    warmUpSeconds + topologies.length * peer.caseSeconds.topology + rounds * others.length * peer.caseSeconds.other;
+  const roundSeconds = suites.reduce(
+    (sum, suite) => sum + suite.otherCases.filter(isSelected).length * suite.roundSeconds,
+    0,
+  );
+  const seconds = warmUpSeconds + topologies.length * peer.topologySeconds + rounds * roundSeconds;
   print(title);
   print(`${topologies.length + others.length} cases, ${rounds} rounds: about ${Math.ceil(seconds / 60)} minutes`);
   print(`each measurement goes to ${file}, from which --resume goes on\n`);
   // storm-lab gets Storm's timeouts, since its workers stand still between their turns.
   const clusters = { ours: await prepare("storm-lab", true), theirs: await prepare(peerColumn) };
+  const getCluster = (column: Column) => (column === "storm-lab" ? clusters.ours : clusters.theirs);
+  const selected = suites.filter(hasSelectedCase);
+  // Local suites come first, so that no daemons run beside them.
+  for (const suite of selected.filter(({ isLocal }) => isLocal)) await measureSuite(suite, getCluster);
+  if (selected.every(({ isLocal }) => isLocal)) return;
   await clusters.ours.start();
   await clusters.theirs.start();
-  const getCluster = (column: Column) => (column === "storm-lab" ? clusters.ours : clusters.theirs);
-  const open = topologies.filter(({ name }) => !entries.some((entry) => entry.name === name));
+  for (const suite of selected.filter(({ isLocal }) => !isLocal)) await measureSuite(suite, getCluster);
+}
+
+async function measureSuite(suite: Suite, getCluster: (column: Column) => ComparedCluster): Promise<void> {
+  await using own = resources.use(new AsyncDisposableStack());
+  const shared = { peer: getCluster(peerColumn), resources: own };
+  const open = suite.topologyCases.filter(
+    (each) => isSelected(each) && !entries.some(({ name }) => name === each.name),
+  );
   for (const group of groupByPeer(open)) await measureTopologies(group, getCluster);
   for (let round = 0; round < rounds; round++)
-    for (const each of others.filter(({ roundsMax = rounds }) => round < roundsMax))
-      for (const column of each.sides ?? columns.slice(0, 2))
-        await measureOther(getCluster(column), each, round, column);
+    for (const each of suite.otherCases.filter(isSelected).filter(({ roundsMax = rounds }) => round < roundsMax))
+      for (const column of (each.sides ?? columns.slice(0, 2)).filter(isMeasured))
+        await measureOther({ ...shared, side: getCluster(column) }, each, round, column);
+}
+
+function hasSelectedCase({ topologyCases, otherCases }: Suite): boolean {
+  return [...topologyCases, ...otherCases].some(isSelected);
 }
 
 function findPeer(name: string): Peer {
@@ -111,11 +138,14 @@ function findPeer(name: string): Peer {
 function resumeArgs(): string[] {
   const only = values.only === "" ? [] : ["--only", quoteShellArg(values.only)];
   const quick = values.quick ? ["--quick"] : [];
-  const suite = values.suite === undefined ? [] : ["--suite", values.suite];
+  const given = (["suite", "side", "before"] as const).flatMap((name) => {
+    const value = values[name];
+    return value === undefined ? [] : [`--${name}`, quoteShellArg(value)];
+  });
   return [
     "--peer",
     values.peer,
-    ...suite,
+    ...given,
     "--rounds",
     values.rounds,
     ...only,
@@ -160,7 +190,7 @@ async function startClassroom(): Promise<ComparedCluster> {
 }
 
 function listColumns({ tuned }: TopologyCase): Column[] {
-  return columns.filter((column) => column !== tunedColumn || tuned !== undefined);
+  return columns.filter((column) => isMeasured(column) && (column !== tunedColumn || tuned !== undefined));
 }
 
 function listContestants(each: TopologyCase, getCluster: (column: Column) => ComparedCluster): Contestant[] {
@@ -204,7 +234,7 @@ async function measureTopologies(
 }
 
 async function measureOther(
-  side: ComparedCluster,
+  place: Pick<Arena, "side" | "peer" | "resources">,
   { name, measure }: OtherCase,
   round: number,
   column: Column,
@@ -212,7 +242,8 @@ async function measureOther(
   if (entries.some((entry) => entry.round === round && entry.name === name && entry.column === column)) return;
   const measured = await measure({
     column,
-    side,
+    ...place,
+    before: values.before,
     work,
     createCluster: (stormsPace) => prepare(column, stormsPace),
     conf: {},

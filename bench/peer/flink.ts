@@ -24,6 +24,8 @@ const kafkaConnector = { group: "org.apache.flink", artifact: "flink-connector-k
  * Without a limit, the heap would grow with the machine's memory.
  */
 export const flinkJvmOptions = ["-XX:+UseParallelGC", "-Xmx1g"];
+/** The settings of the queries with windows. A generic type would make Flink fall back to a slow serializer. */
+export const flinkQueryConf = { "execution.checkpointing.interval": "1 s", "pipeline.generic-types": false };
 /** The time of a compiler thread that has ended could not be told from that of the job. */
 const keepsCompilers = "-XX:-UseDynamicNumberOfCompilerThreads";
 

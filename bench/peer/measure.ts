@@ -15,8 +15,14 @@ import { signalProcesses } from "./worker-processes.ts";
 /** Where to measure, and for how long. */
 export interface Arena {
   readonly column: Column;
-  /** A running cluster without a topology. */
+  /** A cluster without a topology. It runs, unless the suite is local. */
   readonly side: ComparedCluster;
+  /** The peer's cluster, whichever side is measured. */
+  readonly peer: ComparedCluster;
+  /** Is disposed of when the suite ends, also by a signal. */
+  readonly resources: AsyncDisposableStack;
+  /** The value of `--before`: a built checkout of the earlier commit that a case compares with. */
+  readonly before: string | undefined;
   /**
    * Returns another cluster of the same kind that does not run yet.
    * `stormsPace`: with Storm's timeouts where its own are shorter.

@@ -6,6 +6,7 @@ import { type OtherCase, otherCases, type TopologyCase, topologyCases } from "./
 import type { ComparedCluster } from "./compared-cluster.ts";
 import { Flink, flinkVersion } from "./flink.ts";
 import { flinkNotes, flinkOtherCases, flinkTopologyCases } from "./flink-cases.ts";
+import { pipelineCases, pipelineNotes } from "./pipeline/cases.ts";
 import { type Columns, flinkColumns, stormColumns } from "./report.ts";
 import { windowCases, windowNotes } from "./windows/cases.ts";
 import { yardsticks } from "./yardsticks.ts";
@@ -15,6 +16,10 @@ export interface Suite {
   /** The value of `--suite`. */
   readonly name: string;
   readonly title: string;
+  /** True: its cases start their own programs, and need no daemons. */
+  readonly isLocal?: true;
+  /** For the estimate: the time of one round of each of its other cases. */
+  readonly roundSeconds: number;
   readonly topologyCases: readonly TopologyCase[];
   readonly otherCases: readonly OtherCase[];
   /** Paragraphs below the tables, which say how the sides differ. */
@@ -29,11 +34,8 @@ export interface Peer {
   readonly warmUpMs: number;
   /** The length of a measured turn. */
   readonly measureMs: number;
-  /**
-   * For the estimate: the time of a topology besides warming up, with submission and kill,
-   * and of one round of another case.
-   */
-  readonly caseSeconds: { readonly topology: number; readonly other: number };
+  /** For the estimate: the time of a topology besides warming up, with submission and kill. */
+  readonly topologySeconds: number;
   /** Prepares everything, but starts no process. */
   prepare(): Promise<ComparedCluster>;
 }
@@ -48,6 +50,7 @@ export const peers: Readonly<Record<string, Peer>> = {
         title: "Beside Apache Storm",
         topologyCases,
         otherCases: [...yardsticks, ...otherCases],
+        roundSeconds: 45,
         notes: [
           "In \"our Trident on Apache Storm\" both columns run in Apache's worker. Our costs there leave out the components' processes.",
         ],
@@ -56,7 +59,7 @@ export const peers: Readonly<Record<string, Peer>> = {
     // Seen on two quiet cores: the JVM has compiled Storm's hot code after half a minute.
     warmUpMs: 30_000,
     measureMs: 4000,
-    caseSeconds: { topology: 40, other: 45 },
+    topologySeconds: 40,
     prepare: () => ApacheStorm.prepare(),
   },
   flink: {
@@ -64,24 +67,36 @@ export const peers: Readonly<Record<string, Peer>> = {
     version: flinkVersion,
     suites: [
       {
+        name: "pipeline",
+        title: "From Kafka to Redis beside Flink",
+        isLocal: true,
+        topologyCases: [],
+        otherCases: pipelineCases,
+        notes: pipelineNotes,
+        roundSeconds: 40,
+      },
+      {
         name: "words",
         title: "Beside Flink",
         topologyCases: flinkTopologyCases,
         otherCases: flinkOtherCases,
         notes: flinkNotes,
+        roundSeconds: 12,
       },
       {
         name: "windows",
         title: "Windows and joins beside Flink",
+        isLocal: true,
         topologyCases: [],
         otherCases: windowCases,
         notes: windowNotes,
+        roundSeconds: 16,
       },
     ],
     // These keep the word counts at about ten minutes. A turn still spans three checkpoints.
     warmUpMs: 20_000,
     measureMs: 3000,
-    caseSeconds: { topology: 40, other: 12 },
+    topologySeconds: 40,
     prepare: () => Flink.prepare(),
   },
 };

@@ -1,7 +1,7 @@
 /*
  * The word count for Flink, with its JobManager and TaskManager in this process. The arguments are pairs of a key and
  * its value: Flink's own settings, and those of the benchmark, which begin with "peer.". ../flink.ts gives them.
- * With "peer.role", the process is only one of the two, or it runs a query with windows to its end.
+ * With "peer.role", the process is only one of the two, or it runs a query with windows, the pipeline or its producer.
  */
 import java.util.Map;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
@@ -25,7 +25,8 @@ class PeerJob {
         try {
             switch (conf.getString("peer.role", "both")) {
                 case "windows" -> WindowJob.run(conf);
-                case "producer" -> WindowSources.produce(Query.read(conf));
+                case "pipeline" -> PipelineJob.run(conf);
+                case "producer" -> PipelineProducer.run(conf.toMap());
                 case "taskmanager" -> runTaskManager(conf);
                 case "jobmanager" -> run(conf, startJobManager(conf));
                 default -> run(conf, StreamExecutionEnvironment.createLocalEnvironment(conf));

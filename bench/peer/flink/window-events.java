@@ -62,7 +62,7 @@ final class Events {
         return event;
     }
 
-    static Ad createAd(int index) {
+    static Ad createAd(int index, int rate) {
         int first = hash(index, 1), second = hash(index, 2);
         Ad event = new Ad();
         event.user = USERS[second % 100];
@@ -70,7 +70,7 @@ final class Events {
         event.ad = ADS[hash(index, 3) % 1000];
         event.adType = AD_TYPES[(second >> 16) % 5];
         event.eventType = EVENT_TYPES[(first >> 12) % 3];
-        event.time = computeTime(index, AD_RATE, first);
+        event.time = computeTime(index, rate, first);
         event.ip = "127.0.0.1";
         return event;
     }

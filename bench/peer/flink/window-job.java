@@ -24,12 +24,12 @@ import org.apache.flink.streaming.api.windowing.assigners.*;
 import org.apache.flink.streaming.api.windowing.windows.TimeWindow;
 import org.apache.flink.util.Collector;
 
-/** `startMs` is 0, and `broker` is null, if the query has none. `isTuned` adds a combiner before each shuffle. */
-record Query(String name, int events, Duration length, Duration slide, long startMs, String broker, boolean isTuned) implements Serializable {
+/** `startMs` is 0 if the query has none. `isTuned` adds a combiner before each shuffle. */
+record Query(String name, int events, Duration length, Duration slide, long startMs, boolean isTuned) implements Serializable {
     static Query read(Configuration conf) {
         return new Query(conf.getString("peer.query.name", null), (int) readNumber(conf, "events"),
             Duration.ofMillis(readNumber(conf, "lengthMs")), Duration.ofMillis(readNumber(conf, "slideMs")), readNumber(conf, "startMs"),
-            conf.getString("peer.query.broker", null), Boolean.parseBoolean(conf.getString("peer.tuned", "")));
+            Boolean.parseBoolean(conf.getString("peer.tuned", "")));
     }
 
     private static long readNumber(Configuration conf, String key) {

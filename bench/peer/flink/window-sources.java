@@ -1,5 +1,5 @@
 /*
- * The events of a query as a stream of Flink: from the generators, or from Kafka.
+ * The events of a query as a stream of Flink.
  * It also measures the second half of the run.
  */
 import java.io.File;
@@ -7,27 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
-import org.apache.flink.api.common.serialization.AbstractDeserializationSchema;
-import org.apache.flink.connector.kafka.source.KafkaSource;
-import org.apache.flink.connector.kafka.source.enumerator.initializer.OffsetsInitializer;
-import org.apache.flink.shaded.jackson2.com.fasterxml.jackson.databind.ObjectMapper;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 final class WindowSources {
-    private static final String TOPIC = "ads";
     private static final int STEP = 1000, AHEAD_MAX = 100_000, TICKS_PER_SECOND = 100;
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final AtomicLong PROGRESS = new AtomicLong();
     private static volatile long halfTicks, endTicks;
 
@@ -38,33 +25,15 @@ final class WindowSources {
 
     static DataStream<Events.Ad> addAds(StreamExecutionEnvironment env, Query query) {
         var watermarks = WindowSources.<Events.Ad>createWatermarks().withTimestampAssigner((event, old) -> event.time);
-        if (query.broker() == null)
-            return env.fromSequence(0, query.events() - 1).map(number -> Events.createAd(toIndex(number, query)))
-                .assignTimestampsAndWatermarks(watermarks);
-        var source = KafkaSource.<Events.Ad>builder().setBootstrapServers(query.broker()).setTopics(TOPIC).setGroupId("peer")
-            .setStartingOffsets(OffsetsInitializer.earliest()).setBounded(OffsetsInitializer.latest())
-            .setValueOnlyDeserializer(new AdParser(query.events())).build();
-        return env.fromSource(source, watermarks, TOPIC);
-    }
-
-    /** Writes the events to two partitions, which take turns as the spout tasks do. */
-    static void produce(Query query) throws Exception {
-        Map<String, Object> conf = Map.of("bootstrap.servers", query.broker(), "batch.size", 1 << 19, "linger.ms", 50);
-        try (Admin admin = Admin.create(conf)) {
-            admin.createTopics(List.of(new NewTopic(TOPIC, 2, (short) 1).configs(Map.of("segment.bytes", "1073741824")))).all().get();
-        }
-        try (var producer = new KafkaProducer<>(conf, new ByteArraySerializer(), new ByteArraySerializer())) {
-            for (int index = 0; index < query.events(); index++)
-                producer.send(new ProducerRecord<>(TOPIC, index / Events.BLOCK_SIZE % 2, null, JSON.writeValueAsBytes(Events.createAd(index))));
-        }
-        System.out.println("{}");
+        return env.fromSequence(0, query.events() - 1).map(number -> Events.createAd(toIndex(number, query), Events.AD_RATE))
+            .assignTimestampsAndWatermarks(watermarks);
     }
 
     static double getSecondHalfCpuSeconds() {
         return (endTicks - halfTicks) / (double) TICKS_PER_SECOND;
     }
 
-    private static <T> WatermarkStrategy<T> createWatermarks() {
+    static <T> WatermarkStrategy<T> createWatermarks() {
         return WatermarkStrategy.forBoundedOutOfOrderness(Duration.ofMillis(Events.LAG_MS));
     }
 
@@ -107,19 +76,5 @@ final class WindowSources {
     private static long parseTicks(String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(") ") + 2).split(" ");
         return Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
-    }
-
-    private static class AdParser extends AbstractDeserializationSchema<Events.Ad> {
-        private final int events;
-        private int parsed;
-
-        AdParser(int events) {
-            this.events = events;
-        }
-
-        public Events.Ad deserialize(byte[] value) throws IOException {
-            if (++parsed % STEP == 0) advance(events);
-            return JSON.readValue(value, Events.Ad.class);
-        }
     }
 }

@@ -1,18 +1,15 @@
 /** The cases with windows and joins beside Flink, and the notes that say how the two sides differ in them. */
 import assert from "node:assert/strict";
-import { mkdtemp, rm } from "node:fs/promises";
-import { join } from "node:path";
-import { KafkaBroker } from "../../../test/interop/kafka/kafka-broker.ts";
 import type { OtherCase } from "../cases.ts";
-import { Flink } from "../flink.ts";
+import { flinkJvmOptions } from "../flink.ts";
 import type { Arena } from "../measure.ts";
 import { flinkColumns, type Measurement } from "../report.ts";
 import type { Query, QueryName } from "./query.ts";
-import { runFlink, runLocally, runQuery } from "./run-query.ts";
+import { runLocally, runQuery } from "./run-query.ts";
 
 const rate = "million/cpu s";
 const peak = "peak, MB";
-const defaults = { lengthMs: 10_000, slideMs: 2000, batchSize: 50_000 };
+const defaults = { lengthMs: 10_000, slideMs: 2000 };
 /** The time from the start of a process until its job takes events, with room to spare. */
 const startMs = { ours: 1000, flink: 5000 };
 
@@ -21,11 +18,9 @@ export const windowCases: readonly OtherCase[] = [
   createQueryCase("q7: the highest bid", "q7", 24e6, 2.5),
   createQueryCase("q5: hot items, sliding", "q5", 12e6, 3),
   createQueryCase("q11: sessions", "q11", 12e6, 3.5),
-  { ...createQueryCase("q3: a join over all time", "q3", 24e6, 0.5), sides: ["storm-lab", "Flink"] },
-  { ...createQueryCase("q8: a join in windows", "q8", 24e6, 0.5), sides: ["storm-lab", "Flink"] },
-  { name: "Yahoo from Kafka", lines: [{ figure: rate }, { figure: peak }], roundsMax: 1, measure: measureKafka },
-  createWaitCase(50_000),
-  createWaitCase(5000),
+  { ...createQueryCase("q3: a join over all time", "q3", 24e6, 1), sides: ["storm-lab", "Flink"] },
+  { ...createQueryCase("q8: a join in windows", "q8", 24e6, 1), sides: ["storm-lab", "Flink"] },
+  { name: "Yahoo, 100,000/s", lines: [{ figure: "wait, ms" }], roundsMax: 1, measure: measureWait },
   {
     name: "q7, 300 s beside 10 s",
     sides: ["storm-lab"],
@@ -41,17 +36,19 @@ export const windowCases: readonly OtherCase[] = [
 ];
 
 export const windowNotes: readonly string[] = [
+  `"Yahoo" is the query of the Yahoo Streaming Benchmark. q3 to q11 are queries of Nexmark, which models an auction site.`,
   `"million/cpu s" is events for each processor second, in the second half of a run. Flink's figure leaves out Java's compiler threads.
 Ours includes V8's, and the end of the run. "peak" adds up the highest resident memory of each process.
 Every result was compared with that of plain loops.`,
-  `Both sides count exactly once, on disk. storm-lab is a local run on 2 workers, with batches of 50,000 events a task, and SQLite.
-Flink is one JVM with parallelism 2, object reuse, chaining and its state on the heap, and begins a checkpoint each second.
+  `Both sides count exactly once, on disk. storm-lab is a local run on 2 workers, with two tasks and SQLite. It sets no conf.
+Flink is one JVM (${flinkJvmOptions.join(" ")}) with parallelism 2, object reuse, no generic types and its state on the heap.
+It begins a checkpoint each second.
 "Flink, tuned" adds a hand-written combiner before each shuffle, as Trident has one. Windows are 10 s long; those of q5 slide by 2 s.`,
-  `Both sides make their events themselves, up to 200 ms out of order. In "from Kafka" they parse JSON from two partitions of a real
-broker instead, whose processor time is left out.`,
+  `Both sides make their events themselves, up to 200 ms out of order.`,
   `"wait" is the mean time from the event that lets a window close until its result reaches the next operation, at 100,000 events a second.
-Ours waits until its batch is full, and for the disk. Flink emits a result before its checkpoint.`,
-  `The last two cases are storm-lab alone, on one worker. "bolt" is a windowed bolt of Storm's, with acks and windows of 100,000 tuples.`,
+Ours waits for its batch, and for the disk. Flink emits a result before its checkpoint.`,
+  `The last two cases are storm-lab alone, on one worker. "bolt" is a windowed bolt of Storm's, with acks and windows of 100,000 tuples.
+It alone has settings: topology.max.spout.pending 200000, and a watermark every 50 ms.`,
 ];
 
 function createQueryCase(title: string, name: QueryName, events: number, goal: number): OtherCase {
@@ -63,35 +60,17 @@ function createQueryCase(title: string, name: QueryName, events: number, goal: n
   };
 }
 
-function createWaitCase(batchSize: number): OtherCase {
-  return {
-    name: `Yahoo, batches of ${batchSize.toLocaleString("en-US")}`,
-    lines: [{ figure: "wait, ms" }],
-    roundsMax: 1,
-    measure: async (arena) => {
-      const start = Date.now() + (arena.column === "storm-lab" ? startMs.ours : startMs.flink);
-      // The windows end at all places of a batch, since 700 ms are no multiple of its time.
-      const query = { ...defaults, name: "yahoo", events: 1.2e6, lengthMs: 700, batchSize, startMs: start } as const;
-      const { waitMs, timedRows } = await runQuery(arena, query);
-      return toMeasurement({ "wait, ms": waitMs / timedRows });
-    },
-  };
+async function measureWait(arena: Arena): Promise<Measurement> {
+  const start = Date.now() + (arena.column === "storm-lab" ? startMs.ours : startMs.flink);
+  // With this length, windows end at all places of a batch, and of Flink's watermark interval of 200 ms.
+  const query = { ...defaults, name: "yahoo", events: 1.2e6, lengthMs: 430, startMs: start } as const;
+  const { waitMs, timedRows } = await runQuery(arena, query);
+  return toMeasurement({ "wait, ms": waitMs / timedRows });
 }
 
 async function measureRate(arena: Arena, query: Query): Promise<Measurement> {
   const run = await runQuery(arena, query);
   return toMeasurement({ [rate]: run.rate, [peak]: run.peakMb });
-}
-
-async function measureKafka(arena: Arena): Promise<Measurement> {
-  await using stack = new AsyncDisposableStack();
-  const folder = stack.adopt(await mkdtemp(join(arena.work, "kafka-")), (path) => rm(path, { recursive: true }));
-  const broker = stack.use(await KafkaBroker.start(folder));
-  const query = { ...defaults, name: "yahoo", events: scale(arena, 4e6), broker: broker.address } as const;
-  // The producer is Kafka's own client, which comes with Flink's connector.
-  const side = stack.adopt(await Flink.prepare(), (flink) => flink.stop());
-  await runFlink({ ...arena, side }, query, "producer");
-  return await measureRate(arena, query);
 }
 
 async function measureLongWindow(arena: Arena): Promise<Measurement> {

@@ -81,8 +81,8 @@ export function createNexmarkEvent(index: number): NexmarkEvent {
   return [bidKind, time, 1000 + auction, person, amount, 0, "", "", ""];
 }
 
-/** There are 100 campaigns of 10 ads. A third of the events are views. */
-export function createAdEvent(index: number): AdEvent {
+/** There are 100 campaigns of 10 ads. A third of the events are views. `rate`: events in a second. */
+export function createAdEvent(index: number, rate = adRate): AdEvent {
   const first = hash(index, 1);
   const second = hash(index, 2);
   return [
@@ -91,7 +91,7 @@ export function createAdEvent(index: number): AdEvent {
     ads[hash(index, 3) % 1000]!,
     adTypes[(second >> 16) % 5]!,
     eventTypes[(first >> 12) % 3]!,
-    computeTime(index, adRate, first),
+    computeTime(index, rate, first),
     "127.0.0.1",
   ];
 }

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { sum } from "../../kit.ts";
 import { listProcessTree, readChildrenCpuSeconds, readCpuSeconds, readPeakMemoryMb } from "../../processes.ts";
 import { timeoutMs } from "../compared-cluster.ts";
 import { halfFile } from "./query.ts";
@@ -52,8 +53,4 @@ export async function measureRun([program = "", ...args]: readonly string[], fol
     secondHalfCpuSeconds: cpuSeconds - halfSeconds,
     peakMb: sum([...peaks.values()]),
   };
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, each) => total + each, 0);
 }

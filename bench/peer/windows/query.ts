@@ -17,15 +17,11 @@ export interface Query {
   readonly events: number;
   readonly lengthMs: number;
   readonly slideMs: number;
-  /** Only for storm-lab: the events that each of the two spout tasks emits in one batch. */
-  readonly batchSize: number;
   /**
    * Only for `yahoo`: the events come at their own pace, from this time of the wall clock on.
    * Default: as fast as they are taken.
    */
   readonly startMs?: number;
-  /** Only for `yahoo`: the events are JSON in the topic `ads` of this broker. Default: each side makes them itself. */
-  readonly broker?: string;
 }
 
 export interface QueryResult {

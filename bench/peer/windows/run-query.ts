@@ -4,6 +4,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { checkout } from "../../kit.ts";
+import { flinkQueryConf } from "../flink.ts";
 import { type Arena, plainWords } from "../measure.ts";
 import { type MeasuredRun, measureRun } from "./measure-run.ts";
 import type { Query, QueryResult } from "./query.ts";
@@ -30,7 +31,7 @@ export async function runQuery(arena: Arena, query: Query, workers = 2): Promise
         JSON.stringify(query),
         folder,
       ])
-    : runFlink(arena, query, "windows"));
+    : runFlink(arena, query));
   const result = (isOurs ? Object.values(output.result as object)[0] : output) as QueryResult;
   const key = JSON.stringify([query.name, query.events, query.lengthMs, query.slideMs]);
   if (!rightResults.has(key)) rightResults.set(key, computeResult(query));
@@ -57,18 +58,12 @@ export function runLocally(
   ]);
 }
 
-/** `role`: `windows` runs the query, and `producer` writes its events to its broker. */
-export function runFlink(
-  arena: Pick<Arena, "side" | "work" | "column">,
-  query: Query,
-  role: "windows" | "producer",
-): Promise<MeasuredRun> {
+function runFlink(arena: Arena, query: Query): Promise<MeasuredRun> {
   const conf = {
     ...Object.fromEntries(Object.entries(query).map(([key, value]) => [`peer.query.${key}`, value])),
-    "peer.role": role,
+    "peer.role": "windows",
     "peer.tuned": arena.column === "Flink, tuned",
-    "execution.checkpointing.interval": "1 s",
-    "pipeline.generic-types": false,
+    ...flinkQueryConf,
   };
   return runInFolder(arena, (folder) => arena.side.getLocalCommand({ ...plainWords, name: query.name, folder, conf }));
 }

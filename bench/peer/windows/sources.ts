@@ -1,68 +1,65 @@
-/** The events of a query as a stream of Trident: from the generators, or from Kafka. */
+/** The events of a query as a stream of Trident, in batches that size themselves. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type ITridentSpout, KafkaTridentSpoutOpaque, type Stream, type TridentTopology } from "storm-lab/trident";
+import type { BatchCoordinator, ITridentSpout, Stream, TridentTopology } from "storm-lab/trident";
 import { adFields, adRate, blockSize, createAdEvent, createNexmarkEvent, nexmarkFields } from "./events.ts";
 import { halfFile, type Query } from "./query.ts";
 
-/** As many as Flink's parallelism, and as the topic's partitions. */
+/** As many as Flink's parallelism. */
 export const tasks = 2;
 
-/** The stream has the fields of the events. Behind Kafka it also has `partition`. */
-export function addEvents(topology: TridentTopology, query: Query, folder: string): Stream<string> {
-  const markHalf = () => writeFileSync(join(folder, halfFile), "");
-  if (query.broker === undefined)
-    return topology.newStream("events", createSpout(query, markHalf)).parallelismHint(tasks);
-  const spout = new KafkaTridentSpoutOpaque({
-    bootstrapServers: query.broker,
-    topics: ["ads"],
-    maxPollRecords: query.batchSize,
-  });
-  const halfOffset = query.events / tasks / 2;
-  return topology
-    .newStream("events", spout)
-    .parallelismHint(tasks)
-    .map(
-      (record) => {
-        const partition = record.getNumber(1);
-        if (partition === 0 && Number(record.getValue(2)) === halfOffset) markHalf();
-        const { user, page, ad, adType, eventType, time, ip } = JSON.parse(record.getString(4)) as Record<
-          string,
-          unknown
-        >;
-        return [user, page, ad, adType, eventType, time, ip, partition];
-      },
-      [...adFields, "partition"],
-    );
+/** The indexes of a batch's events, without `to`. */
+interface Range {
+  readonly from: number;
+  readonly to: number;
+  readonly hasBacklog: boolean;
 }
 
-function createSpout({ name, events, batchSize, startMs }: Query, markHalf: () => void): ITridentSpout<null> {
-  const size = batchSize * tasks;
-  const batches = Math.ceil(events / size);
-  const createEvent = name === "yahoo" ? createAdEvent : createNexmarkEvent;
-  let isExhausted = false;
-  return {
+/** A batch has the same number of blocks for each task. */
+const step = blockSize * tasks;
+
+/** The stream has the fields of the events. */
+export function addEvents(topology: TridentTopology, query: Query, folder: string): Stream<string> {
+  const createEvent = query.name === "yahoo" ? createAdEvent : createNexmarkEvent;
+  const half = query.events / 2;
+  const spout: ITridentSpout<Range> = {
     componentKind: "trident-spout",
     guarantee: "transactional",
-    getOutputFields: () => (name === "yahoo" ? adFields : nexmarkFields),
-    getCoordinator: () => ({
-      isReady: (txid) => {
-        isExhausted = txid > batches;
-        // A batch can begin when its last event exists.
-        return !isExhausted && (startMs === undefined || Date.now() >= startMs + (txid * size * 1000) / adRate);
-      },
-      isExhausted: () => isExhausted,
-      initializeTransaction: () => null,
-      success: (txid) => {
-        if (txid === batches >> 1) markHalf();
-      },
-    }),
+    getOutputFields: () => (query.name === "yahoo" ? adFields : nexmarkFields),
+    getCoordinator: () => createCoordinator(query),
     getEmitter: (_streamId, _conf, { thisTaskIndex }) => ({
-      emitBatch: ({ txid }, _metadata, collector) => {
-        const end = Math.min(events, txid * size);
-        for (let first = (txid - 1) * size + blockSize * thisTaskIndex; first < end; first += blockSize * tasks)
-          for (let index = first; index < first + blockSize; index++) collector.emit(createEvent(index));
+      emitBatch: (_batch, { from, to }, collector) => {
+        const emit = (start: number, end: number) => {
+          for (let first = start + blockSize * thisTaskIndex; first < end; first += step)
+            for (let index = first; index < first + blockSize; index++) collector.emit(createEvent(index));
+        };
+        emit(from, Math.min(to, half));
+        if (from < half && half <= to) writeFileSync(join(folder, halfFile), "");
+        emit(Math.max(from, half), to);
       },
     }),
+  };
+  return topology.newStream("events", spout).parallelismHint(tasks);
+}
+
+/** Each batch has the events that exist, up to the limit that Trident gives. */
+function createCoordinator({ events, startMs }: Query): BatchCoordinator<Range> {
+  const roundDown = (count: number) => Math.floor(count / step) * step;
+  const countExisting = () =>
+    startMs === undefined ? events : Math.min(events, roundDown(((Date.now() - startMs) * adRate) / 1000));
+  let isExhausted = false;
+  return {
+    isReady: (_txid, previous) => {
+      isExhausted = previous?.to === events;
+      return (previous?.to ?? 0) < countExisting();
+    },
+    isExhausted: () => isExhausted,
+    initializeTransaction: (_txid, previous, limit) => {
+      const from = previous?.to ?? 0;
+      const existing = countExisting();
+      const to = Math.min(existing, from + Math.max(step, roundDown(limit.records)));
+      return { from, to, hasBacklog: to < existing };
+    },
+    describeBatch: ({ from, to, hasBacklog }) => ({ records: to - from, hasBacklog }),
   };
 }

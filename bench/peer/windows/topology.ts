@@ -1,5 +1,5 @@
 /**
- * The six queries in Trident, exactly once on disk. The arguments are a `Query` as JSON, and a folder.
+ * The six queries in Trident, exactly once on disk, with no conf. The arguments are a `Query` as JSON, and a folder.
  * ../flink/window-job.java has the same for Flink.
  */
 import { join } from "node:path";
@@ -32,11 +32,6 @@ interface Parts {
   readonly state: ChangelogMapStateFactory<unknown>;
 }
 
-const conf = {
-  "topology.trident.batch.emit.interval.millis": 1,
-  "topology.max.spout.pending": 4,
-  "topology.message.timeout.secs": 120,
-};
 const eventTime = { timeField: "time", allowedLateness: Duration.of(lagMs) };
 const best: CombinerAggregator<Ranked | null> = {
   init: (tuple) => tuple.getValues() as Ranked,
@@ -59,24 +54,16 @@ export default ([text = "", folder = ""]: readonly string[]) => {
   const events = addEvents(topology, query, folder);
   const rows = queries[query.name]({ query, topology, events, state: createState("query") });
   rows.persistentAggregate(createState<QueryResult>("result"), rows.getOutputFields(), sumUp(query), ["result"]);
-  return { name: query.name, conf, topology: topology.build() };
+  return { name: query.name, topology: topology.build() };
 };
 
 function countViews({ query, events, state }: Parts): Stream<string> {
   const views = events.filter((event) => event.getString(4) === "view");
   const windows = { ...eventTime, length: Duration.of(query.lengthMs) };
-  const isFromKafka = query.broker !== undefined;
-  const campaigns: Stream<string> = isFromKafka
-    ? views.map(
-        (view) => [campaignOfAd.get(view.getString(2)), view.getNumber(5), view.getNumber(7)],
-        ["campaign", "time", "partition"],
-      )
-    : views.map((view) => [campaignOfAd.get(view.getString(2)), view.getNumber(5)], ["campaign", "time"]);
-  return campaigns
+  return views
+    .map((view) => [campaignOfAd.get(view.getString(2)), view.getNumber(5)], ["campaign", "time"])
     .groupBy(["campaign"])
-    .windowAggregate({ ...windows, partitionFields: isFromKafka ? ["partition"] : [] }, state, [], new Count(), [
-      "count",
-    ])
+    .windowAggregate(windows, state, [], new Count(), ["count"])
     .parallelismHint(tasks)
     .project(["campaign", "end", "count"]);
 }

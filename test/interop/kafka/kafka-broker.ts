@@ -16,6 +16,7 @@ export class KafkaBroker implements AsyncDisposable {
   readonly address: string;
   readonly #folder: string;
   readonly #classPath: string;
+  #jvmOptions: readonly string[] = [];
   #process: RunningProcess | null = null;
 
   private constructor(folder: string, classPath: string, port: number) {
@@ -24,9 +25,10 @@ export class KafkaBroker implements AsyncDisposable {
     this.address = `127.0.0.1:${port}`;
   }
 
-  static async start(folder: string): Promise<KafkaBroker> {
+  static async start(folder: string, jvmOptions: readonly string[] = []): Promise<KafkaBroker> {
     const [port = 0, controllerPort = 0] = await findFreePorts(2);
     const broker = new KafkaBroker(folder, await fetchClassPath(), port);
+    broker.#jvmOptions = jvmOptions;
     await broker.#writeConfig(`
 process.roles=broker,controller
 node.id=1
@@ -100,7 +102,7 @@ log.segment.delete.delay.ms=100
   }
 
   #startJava(...args: string[]): RunningProcess {
-    return startProcess("java", ["-Xmx512m", "-cp", this.#classPath, ...args]);
+    return startProcess("java", ["-Xmx512m", ...this.#jvmOptions, "-cp", this.#classPath, ...args]);
   }
 }
 

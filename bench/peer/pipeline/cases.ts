@@ -1,0 +1,49 @@
+/** The cases from Kafka to Redis beside Flink, and the notes that say what they measure. */
+import type { OtherCase } from "../cases.ts";
+import { flinkJvmOptions } from "../flink.ts";
+import { backlogFigures, measureBacklog } from "./backlog.ts";
+import { earlierCommit, listUsageFigures, measureSlowAndIdle, measureWait, waitFigure } from "./live.ts";
+
+export const pipelineCases: readonly OtherCase[] = [
+  {
+    name: "Kafka to Redis, backlog",
+    lines: [
+      { figure: backlogFigures.rate, goal: { sign: "≥", ratio: 1.05 } },
+      { figure: backlogFigures.cpuRate, goal: { sign: "≥", ratio: 1 } },
+      { figure: backlogFigures.wholeRate },
+      { figure: backlogFigures.wholeCpuRate, goal: { sign: "≥", ratio: 1.7 } },
+      { figure: backlogFigures.peak, goal: { sign: "≤", ratio: 0.7 } },
+    ],
+    measure: measureBacklog,
+  },
+  createWaitCase(10_000),
+  createWaitCase(50_000),
+  {
+    name: "Kafka to Redis, slow and idle",
+    sides: ["storm-lab"],
+    lines: [...listUsageFigures("slow"), ...listUsageFigures("idle")].map((figure) => ({ figure })),
+    measure: measureSlowAndIdle,
+  },
+];
+
+export const pipelineNotes: readonly string[] = [
+  `The query is that of the Yahoo Streaming Benchmark: parse JSON from two partitions of Kafka, keep the views, count them for each of
+100 campaigns in windows of event time, and write the rows to Redis. Every row was compared with that of a plain loop.
+The broker, the producer and Redis share the cores with the measured side, but their processor time and memory are left out.`,
+  `storm-lab sets no conf. It is a local run on one worker, with parallelismHint(2) at the source, and keeps its open windows in Redis.
+Flink is one JVM (${flinkJvmOptions.join(" ")}) with parallelism 2, object reuse, no generic types and its state on the heap.
+It begins a checkpoint each second, and writes a row before its checkpoint. Redis has appendfsync always, and keyspace notifications.`,
+  `"backlog" is 12 million records, in windows of 1 s. The first two rates are those of the second half, by the clock and by processor time.
+There, Flink's processor time leaves out Java's compiler threads, and ours includes V8's.
+"whole" counts everything from the start of the process. "peak" is the highest resident memory.`,
+  `"wait" is the mean time from when the event is due that lets a window close, until the window's last row is in Redis.
+"slow" is 1,000 records a second, and "idle" follows it. Commit ${earlierCommit} reads the same topic at the same time. Windows are 430 ms long.`,
+];
+
+function createWaitCase(rate: number): OtherCase {
+  return {
+    name: `Kafka to Redis, ${rate.toLocaleString("en-US")}/s`,
+    lines: [{ figure: waitFigure, goal: { sign: "≤", ratio: 0.6 } }],
+    measure: (arena) => measureWait(arena, rate),
+  };
+}
