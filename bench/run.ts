@@ -1,6 +1,8 @@
 /** `npm run bench [-- NAME …]` runs one benchmark; without a name, the word count. `--NAME` works, too. */
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { print } from "./kit.ts";
+import { describeSettings } from "./settings.ts";
 
 const folder = fileURLToPath(new URL(".", import.meta.url));
 const names = readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
@@ -11,4 +13,6 @@ const first = process.argv[2] === "--check" ? "regression" : (process.argv[2] ??
 const isOption = first.startsWith("-") && !names.includes(first.slice(2));
 const name = isOption ? "word-count" : first.replace(/^--/, "");
 if (!names.includes(name)) throw new Error(`no benchmark is called ${name}: ${names.join(", ")}`);
+// Each suite beside a peer has its own settings.
+if (name !== "peer") print(`${describeSettings(name)}\n`);
 await import(`./${name}/bench.ts`);

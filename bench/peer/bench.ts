@@ -13,6 +13,7 @@ import { inspect, parseArgs } from "node:util";
 import { unpackStormAdapters } from "../../scripts/interop/multilang.ts";
 import { quoteShellArg } from "../../src/platform/base/index.ts";
 import { describeMachine, print } from "../kit.ts";
+import { describeSettings } from "../settings.ts";
 import type { OtherCase, TopologyCase } from "./cases.ts";
 import type { ComparedCluster } from "./compared-cluster.ts";
 import { type Contestant, measureInterleaved } from "./interleaved.ts";
@@ -155,15 +156,21 @@ function resumeArgs(): string[] {
   ];
 }
 
+function formatSuiteArgs({ name }: Suite): string {
+  return `--peer ${values.peer}${peer.suites.length > 1 ? ` --suite ${name}` : ""}`;
+}
+
 async function writeResults(suite: Suite): Promise<void> {
-  const command = `npm run bench -- --peer ${values.peer}${peer.suites.length > 1 ? ` --suite ${suite.name}` : ""}`;
+  const command = `npm run bench -- ${formatSuiteArgs(suite)}`;
   await writeFile(
     resultsFile,
     withOutput(await readFile(resultsFile, "utf8"), suite.title, command, formatResults(suite)),
   );
 }
 
-function formatResults({ topologyCases, otherCases, notes }: Suite): string {
+function formatResults(suite: Suite): string {
+  const { topologyCases, otherCases } = suite;
+  const notes = [...suite.notes, describeSettings(formatSuiteArgs(suite))];
   const cases = [...topologyCases, ...otherCases].filter(({ name }) => entries.some((entry) => entry.name === name));
   const lines = cases.flatMap(({ name, lines }) => lines.map((line) => ({ name, ...line })));
   const names = cases.map(({ name }) => name);

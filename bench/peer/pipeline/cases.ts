@@ -1,6 +1,5 @@
 /** The cases from Kafka to Redis beside Flink, and the notes that say what they measure. */
 import type { OtherCase } from "../cases.ts";
-import { flinkJvmOptions } from "../flink.ts";
 import { backlogFigures, measureBacklog } from "./backlog.ts";
 import { earlierCommit, listUsageFigures, measureSlowAndIdle, measureWait, waitFigure } from "./live.ts";
 
@@ -30,9 +29,8 @@ export const pipelineNotes: readonly string[] = [
   `The query is that of the Yahoo Streaming Benchmark: parse JSON from two partitions of Kafka, keep the views, count them for each of
 100 campaigns in windows of event time, and write the rows to Redis. Every row was compared with that of a plain loop.
 The broker, the producer and Redis share the cores with the measured side, but their processor time and memory are left out.`,
-  `storm-lab sets no conf. It is a local run on one worker, with parallelismHint(2) at the source, and keeps its open windows in Redis.
-Flink is one JVM (${flinkJvmOptions.join(" ")}) with parallelism 2, object reuse, no generic types and its state on the heap.
-It begins a checkpoint each second, and writes a row before its checkpoint. Redis has appendfsync always, and keyspace notifications.`,
+  `storm-lab is a local run on one worker. It keeps its open windows in Redis, and writes rows when it commits a batch.
+Flink is one JVM with its state on the heap. It writes a row before its checkpoint, and a replay would write the same value.`,
   `"backlog" is 12 million records, in windows of 1 s. The first two rates are those of the second half, by the clock and by processor time.
 There, Flink's processor time leaves out Java's compiler threads, and ours includes V8's.
 "whole" counts everything from the start of the process. "peak" is the highest resident memory.`,

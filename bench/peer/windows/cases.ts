@@ -1,7 +1,6 @@
 /** The cases with windows and joins beside Flink, and the notes that say how the two sides differ in them. */
 import assert from "node:assert/strict";
 import type { OtherCase } from "../cases.ts";
-import { flinkJvmOptions } from "../flink.ts";
 import type { Arena } from "../measure.ts";
 import { flinkColumns, type Measurement } from "../report.ts";
 import type { Query, QueryName } from "./query.ts";
@@ -40,15 +39,13 @@ export const windowNotes: readonly string[] = [
   `"million/cpu s" is events for each processor second, in the second half of a run. Flink's figure leaves out Java's compiler threads.
 Ours includes V8's, and the end of the run. "peak" adds up the highest resident memory of each process.
 Every result was compared with that of plain loops.`,
-  `Both sides count exactly once, on disk. storm-lab is a local run on 2 workers, with two tasks and SQLite. It sets no conf.
-Flink is one JVM (${flinkJvmOptions.join(" ")}) with parallelism 2, object reuse, no generic types and its state on the heap.
-It begins a checkpoint each second.
+  `Both sides count exactly once, on disk. storm-lab is a local run on 2 workers, with SQLite, and batches that size themselves.
+Flink is one JVM with parallelism 2, object reuse, chaining and its state on the heap, and begins a checkpoint each second.
 "Flink, tuned" adds a hand-written combiner before each shuffle, as Trident has one. Windows are 10 s long; those of q5 slide by 2 s.`,
   `Both sides make their events themselves, up to 200 ms out of order.`,
   `"wait" is the mean time from the event that lets a window close until its result reaches the next operation, at 100,000 events a second.
 Ours waits for its batch, and for the disk. Flink emits a result before its checkpoint.`,
-  `The last two cases are storm-lab alone, on one worker. "bolt" is a windowed bolt of Storm's, with acks and windows of 100,000 tuples.
-It alone has settings: topology.max.spout.pending 200000, and a watermark every 50 ms.`,
+  `The last two cases are storm-lab alone, on one worker. "bolt" is a windowed bolt of Storm's, with acks and windows of 100,000 tuples.`,
 ];
 
 function createQueryCase(title: string, name: QueryName, events: number, goal: number): OtherCase {

@@ -1,0 +1,90 @@
+/**
+ * Names what each benchmark sets that is not a default, apart from addresses, ports and folders.
+ * The benchmark prints it, and bench/RESULTS.md has the same words.
+ */
+
+const acked = "topology.max.spout.pending 1000 with acks";
+const unacked = "topology.acker.executors 0 without acks";
+const fixedRate = "topology.stats.sample.rate 1 at a fixed rate";
+const workers = "topology.workers as the case says";
+const trident =
+  "for Trident, topology.max.spout.pending 3, topology.trident.batch.emit.interval.millis 1, and 10,000 sentences a task in a batch";
+const recorded = [
+  "to time a submit or a kill, topology.workers 3, topology.max.spout.pending 200 and topology.message.timeout.secs 5",
+  "there also storm-lab.task.execute.max.in.flight 100",
+];
+const comparedCluster = [
+  "one ZooKeeper server, one nimbus, one supervisor with 4 slots, and no UI",
+  "--pace storm, unless the case starts a cluster of its own",
+];
+const ensemble = [
+  "on both sides, tickTime 2000, initLimit 10, syncLimit 5, maxClientCnxns 0, all four-letter words, and no admin server",
+  "for ours, the log level warn; for Apache's, -Xmx1000m and extendedTypesEnabled",
+];
+const flink = [
+  "for Flink, -XX:+UseParallelGC, -Xmx1g, a fixed number of compiler threads, parallelism.default 2 and pipeline.object-reuse",
+  "for Flink, execution.checkpointing.interval 1 s to files, no restarts, and heartbeat.timeout and pekko.ask.timeout 180 s",
+];
+const flinkQueries = [...flink, "for Flink, pipeline.generic-types false"];
+
+/** By the arguments that select the benchmark. A benchmark that is not here changes no setting. */
+const settings: Readonly<Record<string, readonly string[]>> = {
+  "--peer apache-storm": [
+    ...[workers, acked, unacked, trident, ...comparedCluster],
+    "for Storm tuned for throughput, topology.producer.batch.size 100 and topology.transfer.batch.size 100",
+    "there also topology.batch.flush.interval.millis 1 and topology.stats.sample.rate 0.001",
+    "for Storm tuned for a fixed rate, WaitStrategyPark as topology.bolt.wait.strategy and topology.spout.wait.strategy",
+    "there also topology.bolt.wait.park.microsec 100 and topology.spout.wait.park.microsec 100",
+  ],
+  "--peer flink --suite pipeline": [
+    "for storm-lab, no conf, and two tasks at the source",
+    ...flinkQueries,
+    "for Redis, appendonly yes, appendfsync always, no snapshots, and keyspace notifications",
+    "for the broker, -Xmx512m and -XX:TieredStopAtLevel=1; for the producer, linger.ms 1, or 50 for the backlog",
+  ],
+  "--peer flink --suite words": [
+    ...[workers, acked, unacked, `${trident}, or as named`, ...comparedCluster],
+    'in "classroom pace", storm.zookeeper.session.timeout 20000, nimbus.task.timeout.secs 30 and supervisor.worker.timeout.secs 30',
+    ...flink,
+    'in "killed worker", topology.message.timeout.secs 5; for Flink, heartbeats every 1 s with a timeout of 5 s, and retries after 200 ms',
+  ],
+  "--peer flink --suite windows": [
+    "for storm-lab's queries, no conf, and two tasks on 2 workers",
+    'in "bolt", topology.max.spout.pending 200000, and a watermark every 50 ms',
+    ...flinkQueries,
+  ],
+  cluster: [workers, acked, unacked, ...recorded],
+  dashboard: ["for the word count, topology.workers 2", acked, fixedRate, "enough slots for all topologies"],
+  drpc: ["no HTTP port"],
+  "drpc-topology": [workers],
+  felt: ["for the nearly idle topology, topology.workers 2", ...recorded],
+  growth: [
+    "in local runs, topology.max.spout.pending 1000",
+    "for the simulated nimbus, nimbus.monitor.freq.secs 3600, one ZooKeeper server, and the timeouts of the simulations",
+    "for the real cluster, --pace storm, and a slot for each topology",
+  ],
+  hosts: ["topology.workers 2", unacked, "one ZooKeeper server, one supervisor a host, no DRPC server and no UI"],
+  "keyed-state": [
+    "storm-lab.worker.threads 1 and topology.message.timeout.secs 600",
+    trident,
+    "for stateful bolts, topology.max.spout.pending 100000 and topology.state.checkpoint.interval.ms 100",
+    "there also SQLite in topology.state.provider and topology.state.provider.config, and storm-lab.state.changelog where named",
+  ],
+  regression: [workers, acked, unacked, trident],
+  ui: ["topology.workers 2", acked, fixedRate],
+  watching: [
+    acked,
+    "one ZooKeeper server, and storm-lab.worker.metrics.port.offset -1",
+    'in "metrics", Prometheus in topology.metrics.reporters',
+    'in "traces", OpenTelemetry as topology.tracing.tracer, and a sampling ratio of 0.001 in topology.environment',
+  ],
+  "word-count": [workers, acked, unacked, fixedRate],
+  zookeeper: ensemble,
+  "zookeeper-snapshot": ensemble,
+};
+
+/** Returns a paragraph of Markdown. `benchmark`: the name of its folder, or its `--peer` and `--suite`. */
+export function describeSettings(benchmark: string): string {
+  const lines = settings[benchmark]?.map((line) => `- ${line}`);
+  return lines === undefined ? "All settings are defaults." : ["Settings that are not defaults:", ...lines].join("\n");
+}
