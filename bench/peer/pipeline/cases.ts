@@ -1,7 +1,7 @@
 /** The cases from Kafka to Redis beside Flink, and the notes that say what they measure. */
 import type { OtherCase } from "../cases.ts";
 import { backlogFigures, measureBacklog } from "./backlog.ts";
-import { earlierCommit, listUsageFigures, measureSlowAndIdle, measureWait, waitFigure } from "./live.ts";
+import { earlierCommit, listUsageFigures, measureSlowAndIdle, measureWait, waitFigures } from "./live.ts";
 
 export const pipelineCases: readonly OtherCase[] = [
   {
@@ -41,7 +41,7 @@ There, Flink's processor time leaves out Java's compiler threads, and ours inclu
 function createWaitCase(rate: number): OtherCase {
   return {
     name: `Kafka to Redis, ${rate.toLocaleString("en-US")}/s`,
-    lines: [{ figure: waitFigure, goal: { sign: "≤", ratio: 0.6 } }],
+    lines: [{ figure: waitFigures.mean, goal: { sign: "≤", ratio: 0.6 } }, { figure: waitFigures.longest }],
     measure: (arena) => measureWait(arena, rate),
   };
 }

@@ -2,24 +2,30 @@
 import { resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import { sum } from "../../kit.ts";
 import { buildCommit } from "../../regression/baseline.ts";
 import type { Arena } from "../measure.ts";
 import type { Measurement } from "../report.ts";
+import { baseMs } from "../windows/events.ts";
 import { PipelineRun } from "./pipeline-run.ts";
 import { computeReference } from "./reference.ts";
-import { startLiveTopic } from "./topics.ts";
+import { type LiveTopic, startLiveTopic } from "./topics.ts";
 
 /** A commit whose Kafka sources begin a batch every 500 ms. */
 export const earlierCommit = "34fcf12c";
-export const waitFigure = "wait, ms";
+export const waitFigures = { mean: "wait, ms", longest: "longest wait, ms" } as const;
 /** Events a second. */
 const slowRate = 1000;
 
 /** With this length, windows end at all places of a batch, and of Flink's watermark interval of 200 ms. */
 const lengthMs = 430;
 const timedWindows = 14;
-/** After its first row, a side has this long to catch up and to compile its code. */
-const warmUpMs = { ours: 3000, flink: 8000, slow: 8000, idle: 3000 };
+/** A side has caught up with what came during its start when its latest window is no older than this. */
+const caughtUpMs = 1000;
+/** A side that needs longer is measured all the same, and its waits show that it is behind. */
+const catchUpMsMax = 20_000;
+/** A side then has this long to compile its code. */
+const warmUpMs = { ours: 3000, flink: 7000, slow: 8000, idle: 3000 };
 /** Linux counts processor time in steps of 10 ms, which is 0.1 % of this. */
 const usageMs = 10_000;
 
@@ -30,7 +36,7 @@ export async function measureWait(arena: Arena, rate: number): Promise<Measureme
   const topic = await startLiveTopic(arena, rate);
   await using _producer = topic.producer;
   await using run = await PipelineRun.start(arena, topic, lengthMs);
-  await run.waitForWindow();
+  await waitUntilCaughtUp(run, topic);
   await pause((arena.column === "storm-lab" ? warmUpMs.ours : warmUpMs.flink) * arena.scale);
   const count = Math.ceil(timedWindows * arena.scale);
   const ends = Array.from({ length: count }, (_, index) => run.lastEndMs + (index + 1) * lengthMs);
@@ -39,8 +45,9 @@ export async function measureWait(arena: Arena, rate: number): Promise<Measureme
   const reference = computeReference(rate, lengthMs, lastEndMs);
   await run.checkRows(reference, lastEndMs);
   const getDueMs = (endMs: number) => topic.startMs + (reference.closingEvents.get(endMs)! * 1000) / rate;
-  const waitedMs = ends.reduce((sum, endMs) => sum + run.windows.get(endMs)!.arrivedMs - getDueMs(endMs), 0);
-  return { figures: { [waitFigure]: waitedMs / count }, processes: [] };
+  const waitsMs = ends.map((endMs) => run.windows.get(endMs)!.arrivedMs - getDueMs(endMs));
+  const figures = { [waitFigures.mean]: sum(waitsMs) / count, [waitFigures.longest]: Math.max(...waitsMs) };
+  return { figures, processes: [] };
 }
 
 /** Returns the names of a phase's figures: for this build, for the earlier one, and for their ratio. */
@@ -61,14 +68,20 @@ export async function measureSlowAndIdle(arena: Arena): Promise<Measurement> {
     const [presentName, earlierName, ratioName] = listUsageFigures(phase);
     return { [presentName]: now, [earlierName]: before, [ratioName]: now / before };
   };
-  await Promise.all([present.waitForWindow(), earlier.waitForWindow()]);
+  await Promise.all([present, earlier].map((run) => waitUntilCaughtUp(run, topic)));
   const slow = await measurePhase("slow");
-  // A build that has fallen behind would look cheap, so both must have the rows of the faster one.
   const lastEndMs = Math.max(present.lastEndMs, earlier.lastEndMs);
   const reference = computeReference(slowRate, lengthMs, lastEndMs);
   for (const run of [present, earlier]) await run.checkRows(reference, lastEndMs);
   await topic.producer.kill();
   return { figures: { ...slow, ...(await measurePhase("idle")) }, processes: [] };
+}
+
+async function waitUntilCaughtUp(run: PipelineRun, { startMs }: LiveTopic): Promise<void> {
+  await run.waitForWindow();
+  const deadlineMs = Date.now() + catchUpMsMax;
+  const isBehind = () => Date.now() - startMs - (run.lastEndMs - baseMs) > caughtUpMs;
+  while (isBehind() && Date.now() < deadlineMs) await run.waitForWindow();
 }
 
 async function measureCorePercent(run: PipelineRun, forMs: number): Promise<number> {

@@ -69,7 +69,10 @@ export class PipelineRun implements AsyncDisposable {
 
   /** Resolves with `lastEndMs` once it is at least `endMs`. By default it waits for the next window. */
   async waitForWindow(endMs = this.lastEndMs + 1): Promise<number> {
-    await this.#waitUntil("the rows of a window", () => this.lastEndMs >= endMs);
+    while (this.lastEndMs < endMs) {
+      const seenMs = this.lastEndMs;
+      await this.#waitUntil("the rows of the next window", () => this.lastEndMs > seenMs);
+    }
     return this.lastEndMs;
   }
 
