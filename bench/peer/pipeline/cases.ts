@@ -35,7 +35,8 @@ Flink is one JVM with its state on the heap. It writes a row before its checkpoi
 There, Flink's processor time leaves out Java's compiler threads, and ours includes V8's.
 "whole" counts everything from the start of the process. "peak" is the highest resident memory.`,
   `"wait" is the mean time from when the event is due that lets a window close, until the window's last row is in Redis.
-"slow" is 1,000 records a second, and "idle" follows it. Commit ${earlierCommit} reads the same topic at the same time. Windows are 430 ms long.`,
+"slow" is 1,000 records a second, and "idle" follows it. Commit ${earlierCommit} reads the same topic at the same time.
+In these cases, windows are 430 ms long.`,
 ];
 
 function createWaitCase(rate: number): OtherCase {
