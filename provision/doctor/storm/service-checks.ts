@@ -109,6 +109,10 @@ function checkTopology(topology: TopologyFacts, free: number, reach: ClusterAcce
   }
   for (const key of topology.missingBlobs ?? [])
     found.push(warning("SL-DOCTOR-BLOB-LOST", { topology: name, key }, on(reach, "blobstore list")));
+  for (const { kind, component = "Java", count } of topology.losses ?? []) {
+    const code = kind === "late-tuples" ? "SL-DOCTOR-TUPLES-DROPPED" : "SL-DOCTOR-RECORDS-DELETED";
+    found.push(error(code, { topology: name, component, count }, on(reach, `get-errors ${quoteTypedArg(name)}`)));
+  }
   for (const { component, worker, secondsAgo, text, memory, isOver } of errors) {
     if (memory !== undefined) {
       const values = { topology: name, host: worker, error: text, seconds: secondsAgo };

@@ -4,7 +4,7 @@ import type { Calls } from "../../../src/network/rpc/index.ts";
 import type { Nimbus, TopologyInfo, TopologySummary } from "../../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { listMappedBlobs } from "../../../src/storm/conf/index.ts";
-import { topologyHostKey } from "../../../src/storm/topology/index.ts";
+import { type Loss, topologyHostKey } from "../../../src/storm/topology/index.ts";
 import { type ComponentError, listRecentErrors } from "../../index.ts";
 
 export interface TopologyFacts {
@@ -19,6 +19,8 @@ export interface TopologyFacts {
   /** True means that at least one executor has reported its numbers. */
   readonly hasStarted: boolean;
   readonly errors: readonly ComponentError[];
+  /** Default: none. */
+  readonly losses?: readonly Loss[];
   /** The keys of `topology.blobstore.map` that nimbus does not have. Default: none. */
   readonly missingBlobs?: readonly string[];
   /** The numbers of the last ten minutes. */
@@ -55,6 +57,7 @@ export async function gatherTopologyFacts(
     messageSecs,
     hasStarted,
     errors,
+    losses: info.losses ?? [],
     missingBlobs,
     spouts: summarizeSpouts(info),
   };

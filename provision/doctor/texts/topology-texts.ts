@@ -140,6 +140,31 @@ export const topologyTexts = {
       zh: "storm-lab get-errors TOPOLOGY 或 storm-lab logs TOPOLOGY 会显示完整的错误",
     },
   },
+  "SL-DOCTOR-TUPLES-DROPPED": {
+    what: {
+      en: "the windows of {topology} ({component}) have dropped {count|late tuple}, so the results are incomplete",
+      zh: "{topology}（{component}）的窗口丢弃了 {count} 个迟到的 tuple，所以结果不完整",
+    },
+    why: { en: "tuples came after the watermark had passed their time", zh: "tuple 到达时，水位线已经越过了它们的时间" },
+    hint: {
+      en: "raise the lag (in Trident: allowedLateness), or read the stream of late tuples; a submit with --replace clears the count",
+      zh: "调大 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream；用 --replace 重新提交会清零这个计数",
+    },
+  },
+  "SL-DOCTOR-RECORDS-DELETED": {
+    what: {
+      en: "Kafka has deleted {count|record} that {component} of {topology} had not read, so the results are incomplete",
+      zh: "Kafka 删除了 {topology} 的 {component} 还没读取的 {count} 条记录，所以结果不完整",
+    },
+    why: {
+      en: "the topic's retention has run out, or somebody has deleted records",
+      zh: "超过了 topic 的保留期限，或者有人删除了记录",
+    },
+    hint: {
+      en: "raise the topic's retention.ms and retention.bytes; a submit with --replace clears the count",
+      zh: "调大 topic 的 retention.ms 和 retention.bytes；用 --replace 重新提交会清零这个计数",
+    },
+  },
   "SL-DOCTOR-TUPLES-FAILED": {
     what: {
       en: "{failed} tuples of {component} in {topology} failed within ten minutes",

@@ -1,5 +1,5 @@
 /**
- * `storm-lab get-errors NAME` prints the newest error of each component:
+ * `storm-lab get-errors NAME` prints the newest error of each component, and the data that the topology has lost:
  * readable on a terminal, and otherwise as Storm's JSON.
  */
 import { escapeControls } from "../../platform/base/index.ts";
@@ -38,12 +38,14 @@ export const getErrorsCommand = defineCommand({
       // This is Storm's answer, and the command still succeeds.
       stdout.write(`${JSON.stringify({ Failure: `No topologies running with name ${name}` })}\n`);
     } else if (isForPerson) {
-      const { formatComponentErrors } = await import("./component-errors.ts");
+      const { formatComponentErrors, formatLosses } = await import("./component-errors.ts");
       const none = getCommandTranslator(context)("noComponentErrors", { name: escapeControls(name) });
-      stdout.write(formatComponentErrors(context, info.errors, Date.now()) || `${none}\n`);
+      const errors = formatComponentErrors(context, info.errors, Date.now());
+      stdout.write(`${errors}${formatLosses(context, info.losses ?? [])}` || `${none}\n`);
     } else {
       const errors = [...info.errors].flatMap(([id, [newest]]) => (newest === undefined ? [] : [[id, newest.error]]));
-      stdout.write(`${JSON.stringify({ "Comp-Errors": Object.fromEntries(errors), "Topology Name": info.name })}\n`);
+      const answer = { "Comp-Errors": Object.fromEntries(errors), "Topology Name": info.name, Losses: info.losses };
+      stdout.write(`${JSON.stringify(answer)}\n`);
     }
   },
 });

@@ -10,6 +10,7 @@ import {
   detectCompression,
   ErrorInfo,
   LogConfig,
+  LossInfo,
   NimbusSummary,
   ProfileRequest,
   StormBase,
@@ -236,10 +237,35 @@ export class ClusterState implements AsyncDisposable {
    * Most components have no error, and one cached listing says so for all of them.
    */
   async pollLastError(id: string, component: string): Promise<ErrorInfo | null> {
-    const folder = this.#paths.topologyErrors(id);
     const path = this.#paths.lastError(id, component);
+    return (await this.#hasErrorNode(id, path)) ? this.#structs.get(ErrorInfo, path, cacheOnly) : null;
+  }
+
+  /** Returns the total of each component and kind that has lost data. */
+  async listLosses(id: string): Promise<LossInfo[]> {
+    const folder = this.#paths.losses(id);
+    if (!(await this.#hasErrorNode(id, folder))) return [];
     const names = await this.#cache.listChildren(folder, cacheOnly);
-    return names.includes(path.slice(folder.length + 1)) ? this.#structs.get(ErrorInfo, path, cacheOnly) : null;
+    const found = await this.#filterReadable(LossInfo, names, (name) => `${folder}/${name}`, cacheOnly);
+    const totals = new Map<string, LossInfo>();
+    for (const { batch: _batch, ranges: _ranges, ...loss } of found.values()) {
+      const key = `${loss.kind} ${loss.component ?? ""}`;
+      const total = totals.get(key);
+      const time_secs = Math.max(loss.time_secs ?? 0, total?.time_secs ?? 0);
+      if (loss.count > 0) totals.set(key, { ...loss, count: loss.count + (total?.count ?? 0), time_secs });
+    }
+    return [...totals.values()];
+  }
+
+  /** Reads and writes the counts that `listLosses` adds up. They are removed with the topology's errors. */
+  getLossStore(id: string) {
+    return {
+      getLoss: (key: string) => this.#structs.get(LossInfo, this.#paths.loss(id, key)),
+      setLoss: (key: string, loss: LossInfo) => {
+        const time_secs = Math.floor(this.#runtime.clock.nowMs() / 1000);
+        return this.#znodes.put(this.#paths.loss(id, key), encodeValue(LossInfo, { ...loss, time_secs }));
+      },
+    };
   }
 
   getCredentials(id: string, watch?: () => void): Promise<Credentials | null> {
@@ -359,6 +385,11 @@ export class ClusterState implements AsyncDisposable {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  async #hasErrorNode(id: string, path: string): Promise<boolean> {
+    const folder = this.#paths.topologyErrors(id);
+    return (await this.#cache.listChildren(folder, cacheOnly)).includes(path.slice(folder.length + 1));
   }
 
   async #filterReadable<T>(

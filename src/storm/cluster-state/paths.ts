@@ -77,6 +77,15 @@ export class Paths {
     return `${this.errors(topologyId, component)}-last-error`;
   }
 
+  /** storm-lab only. No component of a user has a name that begins with two underscores. */
+  losses(topologyId: string): string {
+    return this.errors(topologyId, "__losses");
+  }
+
+  loss(topologyId: string, key: string): string {
+    return `${this.losses(topologyId)}/${urlEncode(key)}`;
+  }
+
   nimbus(nimbusId: string): string {
     return `${this.base("nimbuses")}/${nimbusId}`;
   }

@@ -2,20 +2,7 @@
 import { componentUnknownError, exitCodes, must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { TaskAgent, takesPart } from "../savepoint/index.ts";
-import type {
-  Conf,
-  Counter,
-  Fields,
-  GroupingSpec,
-  Published,
-  PublishedEntries,
-  PublishedState,
-  RegisteredState,
-  SystemContext,
-  TaskHook,
-  TransactionalState,
-  TupleHolder,
-} from "../topology/index.ts";
+import { type Conf, type Counter, type Fields, type GroupingSpec, type Published, type PublishedEntries, type PublishedState, type RegisteredState, type SystemContext, type TaskHook, type TransactionalState, type TupleHolder, type LossStore } from "../topology/index.ts";
 import { savepointKeys, stateKeys } from "../topology/index.ts";
 import { getComponent, isSystemKind, type PlannedComponent, type TopologyPlan } from "./plan.ts";
 import { type PublishedPart, type PublishedSource, readPublished } from "./published-values.ts";
@@ -36,6 +23,7 @@ export interface WorkerIdentity {
   readonly resourcesDirectory: string;
   readonly pidDirectory: string | null;
   readonly transactional: TransactionalState;
+  readonly losses: LossStore;
   /** For a component that is a process, whose plan knows only its neighbours. Default: the components of the plan. */
   readonly components?: SystemContext["components"];
 }
@@ -85,6 +73,7 @@ export class TaskContext implements SystemContext {
   readonly resourcesDirectory: string;
   readonly pidDirectory: string | null;
   readonly transactional: TransactionalState;
+  readonly losses: LossStore;
   readonly components: SystemContext["components"];
   readonly savepoints: TaskAgent;
   readonly #plan: TopologyPlan;
@@ -106,6 +95,7 @@ export class TaskContext implements SystemContext {
     this.resourcesDirectory = worker.resourcesDirectory;
     this.pidDirectory = worker.pidDirectory;
     this.transactional = worker.transactional;
+    this.losses = worker.losses;
     this.components = worker.components ?? [...plan.components.values()];
     this.topologyId = worker.topologyId;
     this.topologyName = worker.topologyName;

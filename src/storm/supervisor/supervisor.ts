@@ -350,11 +350,9 @@ class SupervisorDaemon {
     const workers = [...this.#slots.values()].flatMap(({ worker }) => worker ?? []);
     this.#javaRoutes?.update(workers, this.#assignments);
     this.#javaLateTuples.keepOnly(workers.map(({ workerId }) => workerId));
-    for (const { port, worker } of this.#slots.values()) {
-      if (worker === null) continue;
-      // Log4j may roll the file over just now. The next look finds the new one.
-      const report = await this.#javaLateTuples.takeReport(worker.workerId).catch(() => null);
-      if (report !== null) this.#reportError(worker.assignment.topology_id, port, report);
+    for (const { workerId, assignment } of workers) {
+      // Best effort: Log4j may roll the file over just now, or ZooKeeper may be away. The next look makes up for it.
+      await this.#javaLateTuples.store(workerId, this.#state.getLossStore(assignment.topology_id)).catch(() => {});
     }
   }
 

@@ -1,4 +1,5 @@
 /** The further methods that storm-lab's own components may use in their context. */
+import { type LossStore } from "./loss-counter.ts";
 import { must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { TopologyContext } from "./context.ts";
@@ -42,6 +43,7 @@ export interface SystemContext extends TopologyContext {
   /** All components of the topology. The conf of each has at least the keys that the component has set itself. */
   readonly components: readonly Pick<ComponentSpec, "id" | "conf" | "inputs">[];
   readonly transactional: TransactionalState;
+  readonly losses: LossStore;
   readonly savepoints: TaskSavepoints;
   /** Set by a component that holds tuples while it waits for more. */
   holder: TupleHolder | null;
@@ -82,4 +84,9 @@ export function toSystemContext(context: TopologyContext): SystemContext {
  */
 export function isLocalRun({ host, defersTaskIds }: Pick<SystemContext, "host" | "defersTaskIds">): boolean {
   return host === null && !defersTaskIds;
+}
+
+/** Returns true if the task's worker belongs to a cluster of storm-lab, whose nimbus shows the counts of losses. */
+export function hasDurableLosses({ host, defersTaskIds }: Pick<SystemContext, "host" | "defersTaskIds">): boolean {
+  return host !== null && !defersTaskIds;
 }

@@ -12,13 +12,7 @@ import {
   TaskRunner,
   type TopologyPlan,
 } from "../executor/index.ts";
-import {
-  type Conf,
-  MemoryTransactionalState,
-  type StormTopology,
-  type TaskHook,
-  type TransactionalState,
-} from "../topology/index.ts";
+import { type Conf, MemoryTransactionalState, type StormTopology, type TaskHook, type TransactionalState, type LossStore, MemoryLossStore } from "../topology/index.ts";
 import type { Endpoint, Transport } from "../transport/index.ts";
 import type { Hang } from "./hangs.ts";
 import { explainFullMap, type ThreadMemory } from "./memory-watch.ts";
@@ -50,6 +44,8 @@ export interface WorkerOptions {
   readonly pidDirectory?: string | null;
   /** Trident's state. Default: in memory. */
   readonly transactional?: TransactionalState;
+  /** The counts of lost data. Default: in memory. */
+  readonly losses?: LossStore;
   readonly transport: Transport;
   readonly listener: WorkerListener;
   /** Hooks that every task gets. Default: none. */
@@ -135,6 +131,7 @@ export class Worker {
       resourcesDirectory: options.resourcesDirectory ?? `${options.codeDirectory}/resources`,
       pidDirectory: options.pidDirectory ?? null,
       transactional: options.transactional ?? new MemoryTransactionalState(),
+ losses: options.losses ?? new MemoryLossStore(),
     };
     this.runner = new TaskRunner({
       runtime,

@@ -17,7 +17,7 @@ import { prepareJavaProgram } from "../java-build.ts";
 import { printBuildEvent } from "../java-output.ts";
 import { listRequestWords } from "../service-options.ts";
 import { warn } from "../texts.ts";
-import { warnOfLateTuples } from "./late-tuples.ts";
+import { warnOfLoss } from "./losses.ts";
 import { ProgramServices } from "./program-services.ts";
 import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
 import { printStayEvent } from "./waiting.ts";
@@ -95,7 +95,7 @@ export async function runLocalJar(
   };
   try {
     await runLocal(context, { ...localArgs, isJava: true }, load);
-    warnOfLateTuples(context, null, (program as JavaProgram | null)?.lateTuples ?? 0);
+    warnOfLoss(context, { kind: "late-tuples", count: (program as JavaProgram | null)?.lateTuples ?? 0 });
     // The first warning may have scrolled away.
     const problem = await (program as JavaProgram | null)?.describeFirstProblem();
     if (problem) warn(context, escapeControls(problem[context.globals.language]));

@@ -12,7 +12,7 @@ import {
   runToCompletion,
   type Until,
 } from "../../../storm/local/index.ts";
-import { lateTuplesCounter } from "../../../storm/topology/index.ts";
+import { lossKinds } from "../../../storm/topology/index.ts";
 import { createZeromqLinks } from "../../../storm/transport/index.ts";
 import { waitForLocalRun } from "../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -22,7 +22,7 @@ import { listOwnTopics } from "../kafka-sources.ts";
 import type { ServiceRequest } from "../service-options.ts";
 import type { CommandTranslator } from "../texts.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
-import { warnOfLateTuples } from "./late-tuples.ts";
+import { warnOfLoss } from "./losses.ts";
 import { renderProgress } from "./report-text.ts";
 import { endRun, Screen } from "./screen.ts";
 import { UserCodeGuard } from "./user-code-guard.ts";
@@ -169,8 +169,8 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
     else {
       const last = renderSummary(localArgs, seconds, interrupted.aborted, screen.t);
       endRun(context, { live: screen.live, flow: run.flow }, report, seconds, last);
-      for (const [id, { counters }] of Object.entries(report.components))
-        warnOfLateTuples(context, id, counters[lateTuplesCounter] ?? 0);
+      for (const [component, { counters }] of Object.entries(report.components))
+        for (const kind of lossKinds) warnOfLoss(context, { kind, component, count: counters[kind] ?? 0 });
     }
     if (closeError === null) return;
     // After an interruption, errors of the command are not shown. This one is the user's, so it is shown here.

@@ -3,6 +3,7 @@
  * It knows what Storm tells such a process, and throws a clear error for everything else.
  */
 
+import { ReportingLossStore } from "./reporting-loss-store.ts";
 import { defineError, exitCodes, type StormLabError, suggest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { HandshakeContext } from "../../../platform/wire/multilang/index.ts";
@@ -36,9 +37,10 @@ export class ChildContext extends TaskContext {
     const topologyName = String(plan.conf["topology.name"] ?? "");
     const topologyId = String(plan.conf["storm.id"] ?? topologyName);
     const transactional = new MemoryTransactionalState();
+    const losses = new ReportingLossStore(system);
     super(
       plan,
-      { topologyId, topologyName, host: null, port: 0, tasks: [], transactional, ...worker },
+      { topologyId, topologyName, host: null, port: 0, tasks: [], transactional, losses, ...worker },
       handshakeContext.taskid,
       system,
     );

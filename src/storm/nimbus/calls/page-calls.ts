@@ -7,13 +7,15 @@ import { writeJson } from "../../../platform/base/index.ts";
 import {
   type ComponentAggregateStats,
   type ComponentPageInfo,
+  type ErrorInfo,
+  type LossInfo,
   NotAliveException,
   type SupervisorPageInfo,
   type TopologyPageInfo,
   type WorkerSummary,
 } from "../../../platform/wire/thrift/index.ts";
 import { redactConf } from "../../conf/index.ts";
-import { chooseFieldsTask, isSystemId } from "../../topology/index.ts";
+import { chooseFieldsTask, describeLoss, isSystemId } from "../../topology/index.ts";
 import { getConfNumber } from "../conf-values.ts";
 import type { NimbusContext } from "../nimbus-context.ts";
 import type { NimbusCalls } from "../readiness.ts";
@@ -93,13 +95,15 @@ async function completeComponents(
   includeSys: boolean,
 ) {
   const requests = getComponentRequests(conf, topology);
+  const losses = await state.listLosses(id);
   const complete = async (componentId: string, found: ComponentAggregateStats): Promise<ComponentAggregateStats> => {
     const request = requests.get(componentId);
     const last = await state.getLastError(id, componentId);
+    const [newest] = addLosses(last === null ? [] : [last], losses, componentId);
     return {
       ...found,
       common_stats: { ...found.common_stats, ...optionalField("resources_map", request && toResourcesMap(request)) },
-      ...(last === null ? {} : { last_error: last }),
+      ...optionalField("last_error", newest),
     };
   };
   const spouts = new Map<string, ComponentAggregateStats>();
@@ -114,6 +118,14 @@ async function completeComponents(
     bolts.set(componentId, await complete(componentId, found));
   }
   return { spouts, bolts };
+}
+
+/** Storm's pages know only errors, so a component's losses stand among them. The newest comes first. */
+function addLosses(errors: readonly ErrorInfo[], losses: readonly LossInfo[], componentId: string): ErrorInfo[] {
+  const own = losses
+    .filter(({ component }) => component === componentId)
+    .map((loss) => ({ error: describeLoss(loss).en, error_time_secs: loss.time_secs ?? 0 }));
+  return [...errors, ...own].sort((a, b) => b.error_time_secs - a.error_time_secs);
 }
 
 function getDeclaredTotals(component: Parameters<typeof getParallelismHint>[0]) {
@@ -177,7 +189,7 @@ async function buildComponentPage(
     // Executors without a heartbeat count, too.
     num_executors: executors,
     num_tasks: tasks,
-    errors: await state.listErrors(id, componentId),
+    errors: addLosses(await state.listErrors(id, componentId), await state.listLosses(id), componentId),
     topology_status: base.status,
     ...findEventLog(view, componentId),
     ...optionalField("debug_options", base.component_debug?.get(componentId)),

@@ -115,6 +115,7 @@ async function buildTopologyInfo(
 ): Promise<TopologyInfo> {
   const { base, topology, locations, beats } = view;
   const beatByExecutor = new Map(beats.map((beat) => [formatExecutor(beat.executor), beat]));
+  const losses = choice === "NONE" ? [] : await context.state.listLosses(view.id);
   return {
     id: view.id,
     name: view.name,
@@ -132,6 +133,7 @@ async function buildTopologyInfo(
       };
     }),
     errors: await readErrors(context, view, choice),
+    ...(losses.length > 0 ? { losses } : {}),
     replication_count: view.replication,
     ...optionalField("component_debug", base.component_debug),
     ...optionalField("storm_version", topology.storm_version),

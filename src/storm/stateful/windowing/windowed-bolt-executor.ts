@@ -3,12 +3,12 @@
  * window needs. Source: WindowedBoltExecutor of Storm 2.8.
  */
 
+import { LateTuples } from "./late-tuples.ts";
 import type { Timer } from "../../../runtime/index.ts";
 import { WrappingBolt } from "../../coordination/index.ts";
 import {
   type Conf,
   isTick,
-  LateTuples,
   type OutputCollector,
   type OutputFieldsDeclarer,
   type SystemContext,
@@ -63,7 +63,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     this.settings = { ...this.getComponentConfiguration(), ...conf };
     this.context = toSystemContext(context);
     this.collector = new WindowedCollector(collector, this.context);
-    this.late = new LateTuples(this.context);
+    this.late = new LateTuples(this.context, (tuple) => this.collector.ack(tuple));
     const { clock } = this.context.runtime;
     this.epochMs = Math.round(clock.nowMs() - clock.monotonicMs());
     this.timestampExtractor = this.bolt.getTimestampExtractor();
@@ -72,7 +72,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     if (this.eventTime !== null) {
       const { watermarkMs } = readEventTimeConf(this.settings);
       this.watermarks = this.context.runtime.timers.every(watermarkMs, () => {
-        this.late.report();
+        void this.late.store();
         this.take(this.eventTime?.advance() ?? []);
       });
     }
@@ -221,13 +221,13 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
 
   private handleLateTuple(tuple: Tuple): void {
     const { lateStream } = this;
-    if (lateStream === null) this.late.add(1);
+    if (lateStream === null) this.late.add(tuple);
     else {
       const names = tuple.getFields().names;
       const late = Object.fromEntries(names.map((name, index) => [name, tuple.getValue(index)]));
       this.collector.emit(lateStream, tuple, [late]);
-    }
     this.collector.ack(tuple);
+}
   }
 
   private stop(): void {

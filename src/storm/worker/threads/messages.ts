@@ -3,7 +3,7 @@ import type { ErrorData } from "../../../platform/base/index.ts";
 import type { StormTopology as ThriftTopology } from "../../../platform/wire/thrift/index.ts";
 import type { LogLevel, Thrown } from "../../../runtime/index.ts";
 import type { ExecutorRange, TaskCounters, WorkerIdentity } from "../../executor/index.ts";
-import type { Conf, TransactionalState, TupleStep } from "../../topology/index.ts";
+import type { Conf, LossStore, TransactionalState, TupleStep } from "../../topology/index.ts";
 import type { RingMemory } from "../../transport/index.ts";
 import type { Hang } from "../hangs.ts";
 import type { ThreadMemory } from "../memory-watch.ts";
@@ -18,7 +18,7 @@ export type ThreadCode = { readonly conf: Conf } & (
 
 export interface ThreadSpec {
   readonly code: ThreadCode;
-  readonly identity: Omit<WorkerIdentity, "transactional">;
+  readonly identity: Omit<WorkerIdentity, "transactional" | "losses">;
   readonly executors: readonly ExecutorRange[];
   /** The tasks of each thread. Thread 0 stands for the other workers, too. */
   readonly assignment: TasksByWorker;
@@ -71,7 +71,7 @@ export interface FurtherThread {
   stop(): Promise<void>;
 }
 
-export interface FirstThread extends TransactionalState {
+export interface FirstThread extends TransactionalState, LossStore {
   onStuck(isStuck: boolean): void;
   /** `taskId` is null when no task is to blame. */
   onFailure(taskId: number | null, thrown: Thrown): void;

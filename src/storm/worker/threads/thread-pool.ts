@@ -14,7 +14,7 @@ import {
   withTimeout,
 } from "../../../runtime/index.ts";
 import type { DebugSink } from "../../executor/index.ts";
-import type { TransactionalState } from "../../topology/index.ts";
+import type { LossStore, TransactionalState } from "../../topology/index.ts";
 import type { Hang } from "../hangs.ts";
 import type { ThreadMemory } from "../memory-watch.ts";
 import { threadEndedError, threadTimeoutError } from "./errors.ts";
@@ -24,6 +24,7 @@ export interface PoolOptions {
   readonly runtime: Runtime;
   readonly heapMbMax: number;
   readonly transactional: TransactionalState;
+  readonly losses: LossStore;
   readonly sightings: DebugSink | undefined;
   /** A thread's error that no task is to blame for comes with the thread's first task. */
   onFailure(taskId: number, thrown: unknown): void;
@@ -183,7 +184,7 @@ export class ThreadPool {
 
   #createHandlers(plan: ThreadPlan, onStuck: FirstThread["onStuck"]): FirstThread {
     const options = this.#options;
-    const { runtime, transactional, sightings } = options;
+    const { runtime, transactional, losses, sightings } = options;
     return {
       onStuck,
       onFailure: (taskId, thrown) => this.#fail(plan, taskId, thrownFromData(thrown)),
@@ -203,6 +204,8 @@ export class ThreadPool {
       replace: (path, before, after) => transactional.replace(path, before, after),
       remove: (path) => transactional.remove(path),
       list: (path) => transactional.list(path),
+getLoss: (key) => losses.getLoss(key),
+setLoss: (key, loss) => losses.setLoss(key, loss),
     };
   }
 

@@ -215,6 +215,7 @@ export class WorkerThreads {
         runtime,
         heapMbMax: plan.conf["storm-lab.worker.thread.memory.max.mb"] as number,
         transactional: identity.transactional,
+losses: identity.losses,
         sightings,
         onFailure: (taskId, thrown) => {
           if (this.pool === pool || this.#configuredThreads !== null) this.#fail(taskId, thrown);
@@ -283,7 +284,7 @@ export class WorkerThreads {
 
   #createPlans(dealt: readonly (readonly Executor[])[]): ThreadPlan[] {
     const { plan, runner, threads, sightings } = this.#options;
-    const { transactional: _, ...identity } = this.#options.identity;
+    const { transactional: _, losses: _losses, ...identity } = this.#options.identity;
     const tasksByThread = dealt.map((executors) => executors.flatMap(({ taskIds }) => taskIds));
     const given = new Set(tasksByThread.flat());
     const others = plan.componentOfTask.map((_, index) => index + 1).filter((taskId) => !given.has(taskId));

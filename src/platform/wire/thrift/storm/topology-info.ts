@@ -1,7 +1,7 @@
 /** A topology as its executors report it: getTopologyInfo and its variants. */
 import { list, map } from "../containers.ts";
 import { optional, required, struct } from "../struct.ts";
-import { bool, double, enumeration, i32, string, type TypeOf } from "../types.ts";
+import { bool, double, enumeration, i32, i64, string, type TypeOf } from "../types.ts";
 import { ExecutorInfo, ExecutorStats } from "./executor-stats.ts";
 import { memoryAndCpu, scheduling } from "./resources.ts";
 
@@ -12,6 +12,18 @@ export const ErrorInfo = struct("ErrorInfo", {
   port: optional(4, i32),
 });
 export type ErrorInfo = TypeOf<typeof ErrorInfo>;
+
+/** storm-lab only: a count of lost data. `Loss` of the module `topology` explains the fields. */
+export const LossInfo = struct("LossInfo", {
+  kind: required(1, enumeration({ "late-tuples": 1, "deleted-records": 2 })),
+  count: required(2, i64),
+  component: optional(3, string),
+  batch: optional(4, struct("BatchLoss", { txid: required(1, i64), count: required(2, i64) })),
+  ranges: optional(5, list(struct("LostRange", { from: required(1, i64), to: required(2, i64) }))),
+  /** When the count last changed, since 1970. */
+  time_secs: optional(6, i32),
+});
+export type LossInfo = TypeOf<typeof LossInfo>;
 
 export const ExecutorSummary = struct("ExecutorSummary", {
   executor_info: required(1, ExecutorInfo),
@@ -40,6 +52,8 @@ export const TopologyInfo = struct("TopologyInfo", {
   storm_version: optional(8, string),
   ...scheduling,
   ...memoryAndCpu,
+  /** storm-lab only: the total of each component and kind. Absent means that there is none. */
+  losses: optional(1001, list(LossInfo)),
 });
 export type TopologyInfo = TypeOf<typeof TopologyInfo>;
 

@@ -1,0 +1,53 @@
+/** Counts the records that Kafka has deleted before a spout read them. Each offset counts once. */
+import { hasDurableLosses, type LossCount, LossCounter, type SystemContext } from "../../../storm/topology/index.ts";
+import { offsetOutOfRangeError } from "./errors.ts";
+import { formatPartition, type Partition } from "./kafka-reader.ts";
+
+/** The offsets from `from` to before `to`. A topic that is created anew has another id, and the same offsets. */
+export interface DeletedRange extends Partition {
+  readonly topicId?: string | null | undefined;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** A replay goes back only over the batches under way, so it meets no older range. */
+const rangesMax = 256;
+
+export class DeletedRecords {
+  readonly #context: SystemContext;
+  readonly #streamId: string | null;
+  readonly #counters = new Map<string, LossCounter>();
+
+  /** `streamId`: that of a Trident stream. Null means an ordinary spout. */
+  constructor(context: SystemContext, streamId: string | null) {
+    this.#context = context;
+    this.#streamId = streamId;
+  }
+
+  /** The spout may pass the range once this has resolved. Rejects with ZooKeeper's errors, and may be repeated. */
+  async add(range: DeletedRange): Promise<void> {
+    const context = this.#context;
+    const name = [this.#streamId, formatPartition(range), range.topicId].filter(Boolean).join(":");
+    const counter = this.#counters.get(name) ?? new LossCounter(context, "deleted-records", name);
+    this.#counters.set(name, counter);
+    await counter.update((before) => {
+      // An ordinary spout has emitted all records before its last gap. Trident discards what a failed batch has read.
+      const emittedTo = this.#streamId === null ? (before.ranges?.at(-1)?.to ?? 0) : 0;
+      return countRange(before, Math.max(range.from, emittedTo), range.to);
+    });
+    const error = offsetOutOfRangeError(formatPartition(range), range.from, range.to);
+    // `status` would call an error recovered after a while.
+    if (hasDurableLosses(context)) context.runtime.log.error(error.message);
+    else context.reportError(error);
+  }
+}
+
+function countRange(before: LossCount, from: number, to: number): LossCount {
+  const { ranges = [] } = before;
+  const touched = ranges.filter((range) => range.from <= to && range.to >= from);
+  const counted = touched.reduce((sum, range) => sum + Math.min(to, range.to) - Math.max(from, range.from), 0);
+  if (to - from <= counted) return before;
+  const merged = { from: Math.min(from, touched[0]?.from ?? from), to: Math.max(to, touched.at(-1)?.to ?? to) };
+  const all = [...ranges.filter((range) => range.to < from), merged, ...ranges.filter((range) => range.from > to)];
+  return { count: before.count + to - from - counted, ranges: all.slice(-rangesMax) };
+}

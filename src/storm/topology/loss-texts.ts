@@ -1,0 +1,63 @@
+/** Tells the user what a topology has lost. */
+import { defineError, escapeControls, type Hint, suggest } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { Loss, LossKind } from "./loss-counter.ts";
+
+/** Says that the results are incomplete. The text is safe for a terminal. */
+export function describeLoss({ kind, component, count }: Loss): Text {
+  const number = count.toLocaleString("en-US");
+  const plural = count === 1 ? "" : "s";
+  const id = escapeControls(component ?? "");
+  const who = component === undefined ? { en: "a window", zh: "有窗口" } : { en: `"${id}"`, zh: `“${id}”` };
+  if (kind === "deleted-records")
+    return {
+      en: `Kafka has deleted ${number} record${plural} that ${who.en} had not read, so the results are incomplete`,
+      zh: `Kafka 删除了${who.zh}还没读取的 ${number} 条记录，所以结果不完整`,
+    };
+  return {
+    en: `${who.en} has dropped ${number} late tuple${plural}, so its results are incomplete`,
+    zh: `${who.zh}丢弃了 ${number} 个迟到的 tuple，所以它的结果不完整`,
+  };
+}
+
+/** `storm-lab explain` has the causes of a loss under these codes. */
+export const lossCodes = {
+  "late-tuples": "SL-WINDOW-LATE",
+  "deleted-records": "SL-KAFKA-OFFSET",
+} as const satisfies Record<LossKind, string>;
+
+/** Says how to prevent a loss on a cluster, and how to clear its count. */
+export function suggestLossRepair(kind: LossKind): Hint {
+  return suggest(
+    {
+      en: "{0}   says what helps. The count stays until you submit the topology again, with --replace",
+      zh: "{0}   说明该怎么办。这个计数会一直保留，直到你用 --replace 重新提交 topology",
+    },
+    `storm-lab explain ${lossCodes[kind]}`,
+  );
+}
+
+export const lateTuplesError = defineError({
+  code: "SL-WINDOW-LATE",
+  meaning: {
+    en:
+      "A window in event time has dropped tuples, because they came after the watermark had passed their time. A windowed bolt keeps one " +
+      "time for each input stream, as in Storm. So with several spout tasks, the faster task makes the tuples of the slower one late.",
+    zh:
+      "事件时间窗口丢弃了一些 tuple，因为它们到达时，水位线已经越过了它们的时间。" +
+      "和 Storm 一样，窗口 bolt 为每个输入 stream 只记一个时间。所以 spout 有多个 task 时，快的 task 会让慢的 task 的 tuple 迟到。",
+  },
+  hint: {
+    en:
+      "Give the window a longer lag (in Trident: allowedLateness), or read the stream of late tuples. " +
+      "Before a windowed bolt, one spout task also helps. " +
+      "Filter out times that lie far in the future: one of them makes all later tuples late.",
+    zh:
+      "给窗口设置更长的 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream。" +
+      "对窗口 bolt 来说，只用一个 spout task 也有帮助。请过滤掉远在未来的时间：只要有一个，之后的 tuple 就全部迟到。",
+  },
+  describe: (loss: Loss) => ({
+    what: describeLoss(loss),
+    why: { en: "the watermark had passed their time when they came", zh: "它们到达时，水位线已经越过了它们的时间" },
+  }),
+});
