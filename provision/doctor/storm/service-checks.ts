@@ -113,7 +113,7 @@ function checkTopology(topology: TopologyFacts, free: number, reach: ClusterAcce
     const code = kind === "late-tuples" ? "SL-DOCTOR-TUPLES-DROPPED" : "SL-DOCTOR-RECORDS-DELETED";
     found.push(error(code, { topology: name, component, count }, on(reach, `get-errors ${quoteTypedArg(name)}`)));
   }
-  for (const { component, worker, secondsAgo, text, memory, isOver } of errors) {
+  for (const { component, worker, secondsAgo, text, memory, isOver, isOfBatch } of errors) {
     if (memory !== undefined) {
       const values = { topology: name, host: worker, error: text, seconds: secondsAgo };
       const fix = memory.suggestedMb === null ? null : on(reach, formatRaiseArgs(name, memory.suggestedMb));
@@ -129,13 +129,15 @@ function checkTopology(topology: TopologyFacts, free: number, reach: ClusterAcce
     if (component === "__system" && reach.isOurs) continue;
     const isFile = /ENOENT|no such file|FileNotFoundException/i.test(text);
     const values = { component, topology: name, host: worker, error: text, seconds: secondsAgo };
-    const code = isFile ? "SL-DOCTOR-FILE-MISSING" : "SL-DOCTOR-COMPONENT-ERROR";
+    const general = isOfBatch ? "SL-DOCTOR-BATCH-ERROR" : "SL-DOCTOR-COMPONENT-ERROR";
+    const code = isFile ? "SL-DOCTOR-FILE-MISSING" : general;
     const report = isOver === true ? warning : error;
     found.push(report(code, values, worker, isFile ? null : on(reach, `get-errors ${quoteTypedArg(name)}`)));
   }
   for (const { id: component, failed, completeMs } of spouts) {
     const where = on(reach, `monitor ${quoteTypedArg(name)}`);
-    if (failed > 0) found.push(warning("SL-DOCTOR-TUPLES-FAILED", { component, topology: name, failed }, where));
+    const code = component.startsWith("$mastercoord-") ? "SL-DOCTOR-BATCHES-FAILED" : "SL-DOCTOR-TUPLES-FAILED";
+    if (failed > 0) found.push(warning(code, { component, topology: name, failed }, where));
     // If the mean is above half of the timeout, some tuples take longer than the timeout.
     else if (completeMs > messageSecs * 500)
       found.push(warning("SL-DOCTOR-TUPLES-LATE", { component, topology: name, completeMs, messageSecs }, where));

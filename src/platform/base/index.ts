@@ -93,3 +93,4 @@ export {
   textPrograms,
 } from "./shell.ts";
 export { readTaggedJson } from "./tagged-json.ts";
+export { failedInputHint, getFailedInput, setFailedInput } from "./failed-input.ts";

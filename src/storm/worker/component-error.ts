@@ -2,16 +2,7 @@
  * Turns what user code threw into the error that the user reads: which component, and which line of the user's file.
  */
 
-import {
-  bugError,
-  defineError,
-  type ErrorFactory,
-  type ErrorOccurrence,
-  exitCodes,
-  getErrorMessage,
-  isStormLabError,
-  StormLabError,
-} from "../../platform/base/index.ts";
+import { bugError, defineError, type ErrorFactory, type ErrorOccurrence, exitCodes, getErrorMessage, isStormLabError, StormLabError, failedInputHint, getFailedInput } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { toShortageError } from "../../runtime/index.ts";
 import { type ComponentFailure, getUserCodeScope, type UserCodeScope } from "../executor/index.ts";
@@ -25,7 +16,7 @@ export function componentError({ componentId, taskId, thrown }: ComponentFailure
     thrown,
     (where, kind, message, trace) => ({
       ...describeFailure(where, kind, message, trace),
-      hint: findMistakeHint(thrown) ?? {
+      hint: findMistakeHint(thrown) ?? findBatchHint(thrown) ?? {
         en: "correct the component; to fail only the tuple, throw FailedException in a basic bolt or call collector.fail",
         zh: "改正这个组件；只想让 tuple 失败时，在 basic bolt 里抛出 FailedException，或调用 collector.fail",
       },
@@ -84,7 +75,7 @@ export function reportedError({ componentId, taskId, thrown }: ComponentFailure)
         en: trace.length > 0 ? `it was made ${trace[0]}` : "the component called reportError",
         zh: trace.length > 0 ? `产生的位置：${trace[0]}` : "组件调用了 reportError",
       },
-      hint: {
+      hint: findBatchHint(thrown) ?? {
         en: "the run goes on; look for the cause in the component",
         zh: "运行会继续；请到组件的代码里找原因",
       },
@@ -117,11 +108,21 @@ function userCodeError(
   if (isStormLabError(thrown)) {
     const { code, messages, exitCode } = thrown;
     const what = { en: `${where.en}: ${thrown.message}`, zh: `${where.zh}：${messages.what.zh}` };
-    return new StormLabError({ code, ...messages, what, exitCode, trace, details, cause: thrown });
+    return new StormLabError({ code, ...messages, what: addFailedInput(what, thrown), exitCode, trace, details, cause: thrown });
   }
   const kind = thrown instanceof Error ? thrown.name : typeof thrown;
   const parts = describe(where, kind, getErrorMessage(thrown), trace);
-  return create({ ...parts, exitCode: exitCodes.refused, trace, details, cause: thrown });
+  const what = addFailedInput(parts.what, thrown);
+  return create({ ...parts, what, exitCode: exitCodes.refused, trace, details, cause: thrown });
+}
+
+function addFailedInput(what: Text, thrown: unknown): Text {
+  const input = getFailedInput(thrown);
+  return input === undefined ? what : { en: `${what.en} (${input.en})`, zh: `${what.zh}（${input.zh}）` };
+}
+
+function findBatchHint(thrown: unknown): Text | null {
+  return getFailedInput(thrown) === undefined ? null : failedInputHint;
 }
 
 export function describeScope(scope: UserCodeScope): Text {
@@ -140,8 +141,10 @@ const componentFailedError = defineError({
     zh: "spout 或 bolt 抛出了错误，或它的 promise 被拒绝。在 Storm 里 worker 会因此退出；在本地模式下运行会停止。",
   },
   hint: {
-    en: "Correct the component. To fail only the tuple, throw FailedException in a basic bolt or call collector.fail.",
-    zh: "修好这个组件；如果只想让 tuple 失败，在 basic bolt 里抛出 FailedException，或调用 collector.fail。",
+    en: "Correct the component. To fail only the tuple, throw FailedException in a basic bolt or call collector.fail. " +
+"To skip a record in Trident, catch the error and emit nothing.",
+    zh: "修好这个组件；如果只想让 tuple 失败，在 basic bolt 里抛出 FailedException，或调用 collector.fail。" +
+"要在 Trident 里跳过一条记录，请捕获错误，并且不发出任何 tuple。",
   },
 });
 

@@ -1,7 +1,7 @@
 /**
  * Reports the errors of a user's components: to the worker's log, with the user's lines, and to ZooKeeper for the UI.
  */
-import { getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
+import { getErrorMessage, isStormLabError, failedInputHint, getFailedInput } from "../../../platform/base/index.ts";
 import type { ErrorInfo } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
 import type { ClusterState } from "../../cluster-state/index.ts";
@@ -62,7 +62,16 @@ export async function writeError(
 }
 
 /** The UI shows the first line, and the last cause. The causes follow as in Java. */
-export function formatError(thrown: unknown, depth = 0): string {
+export function formatError(thrown: unknown): string {
+  const text = formatWithCauses(thrown, 0);
+  const input = getFailedInput(thrown);
+  if (input === undefined) return text;
+  const [first, ...others] = text.split("\n");
+  // An error of storm-lab has advice of its own.
+  return [`${first} (${input.en})`, ...others, ...(isStormLabError(thrown) ? [] : [failedInputHint.en])].join("\n");
+}
+
+function formatWithCauses(thrown: unknown, depth: number): string {
   const frames = listUserFrames(thrown).map((frame) => `\n    ${frame}`);
   // Only the conf helps against this error, and nothing else on a cluster shows the command that changes it.
   if (isStormLabError(thrown, "SL-MULTILANG-SILENT")) return `${thrown.message}: ${thrown.why}; ${thrown.hint}`;
@@ -72,5 +81,5 @@ export function formatError(thrown: unknown, depth = 0): string {
   if (isStormLabError(thrown)) return `${thrown.message}: ${thrown.why}${frames.join("")}`;
   const head = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
   const cause = thrown instanceof Error && depth < causesMax ? thrown.cause : undefined;
-  return `${head}${frames.join("")}${cause === undefined ? "" : `\nCaused by: ${formatError(cause, depth + 1)}`}`;
+  return `${head}${frames.join("")}${cause === undefined ? "" : `\nCaused by: ${formatWithCauses(cause, depth + 1)}`}`;
 }

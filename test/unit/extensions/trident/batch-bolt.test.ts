@@ -17,6 +17,7 @@ async function createTask() {
   const { runtime } = new VirtualCluster();
   const group = {
     ...{ name: "bg0", coordinator: "coordinator", isSource: false, isCommitting: true, targets: [], steps: [0] },
+    sources: [],
     reporters: [{ id: "spout", isAlone: false, isLate: true }],
     inputs: [{ streamId: "data", step: 0, input: 0 }],
   };

@@ -1,0 +1,103 @@
+/**
+ * Tells the user why a batch fails, and at which input: the record of Kafka, or else the tuple and the batch's offsets.
+ * All of it runs only after an error.
+ */
+import { inspect } from "node:util";
+import { escapeControls, getErrorMessage, isStormLabError, setFailedInput, truncateText } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { withTimeout } from "../../runtime/index.ts";
+import { isFailedException, isLocalRun, type SystemContext } from "../../storm/topology/index.ts";
+import type { BatchRanges } from "../connectors/index.ts";
+import { readBatchMetadata } from "./coordinator.ts";
+import type { GroupPlan } from "./plan/segment-plan.ts";
+import { KafkaTridentSpoutOpaque } from "./spout/kafka-trident-spout.ts";
+import type { FailedTuple } from "./steps/step.ts";
+
+/** A FailedException asks for a replay. It becomes an error when it has failed one batch so often in a task. */
+const failuresMin = 5;
+/** `status` calls an error recovered if it does not come again. */
+const reportMs = 5000;
+/** The failures of so many batches are counted. */
+const batchesMax = 1024;
+/** An error waits this long for the offsets of its batch. */
+const readMsMax = 2000;
+const textLengthMax = 240;
+
+export class BatchFailures {
+  readonly #context: SystemContext;
+  readonly #plan: GroupPlan;
+  readonly #failuresByTxid = new Map<number, number>();
+  #reportDueMs = 0;
+
+  constructor(context: SystemContext, plan: GroupPlan) {
+    this.#context = context;
+    this.#plan = plan;
+  }
+
+  /** Rejects with anything but a FailedException, which ends the worker. */
+  async handle(txid: number, thrown: unknown, tuple: FailedTuple | null): Promise<void> {
+    // Nobody replays a call of DRPC.
+    const isReplayed = this.#plan.coordinator !== null;
+    if (!isFailedException(thrown)) {
+      if (!isReplayed || (tuple === null && isStormLabError(thrown))) throw thrown;
+      const error = thrown instanceof Error ? thrown : new Error(getErrorMessage(thrown));
+      throw setFailedInput(error, await this.#describe({ en: `batch ${txid}`, zh: `batch ${txid}` }, txid, tuple));
+    }
+    const { runtime, reportError } = this.#context;
+    const isReported = thrown.name === "ReportedFailedException";
+    // Sources and states report their outages in this way, and no record is to blame for those.
+    const failures = !isReplayed || (isReported && tuple === null) ? 0 : this.#count(txid);
+    if (failures < failuresMin) {
+      if (isReported) reportError(thrown);
+      else runtime.log.debug(`batch ${txid} failed: ${thrown.message}`);
+      return;
+    }
+    const nowMs = runtime.clock.monotonicMs();
+    if (isLocalRun(this.#context) ? failures > failuresMin : nowMs < this.#reportDueMs) return;
+    this.#reportDueMs = nowMs + reportMs;
+    const batch = { en: `batch ${txid} keeps failing`, zh: `batch ${txid} 一再失败` };
+    reportError(setFailedInput(thrown, await this.#describe(batch, txid, tuple)));
+  }
+
+  #count(txid: number): number {
+    const counts = this.#failuresByTxid;
+    const failures = (counts.get(txid) ?? 0) + 1;
+    counts.set(txid, failures);
+    if (counts.size > batchesMax) counts.delete(counts.keys().next().value as number);
+    return failures;
+  }
+
+  async #describe(batch: Text, txid: number, tuple: FailedTuple | null): Promise<Text> {
+    const all = Object.fromEntries(tuple?.fields.map((field, index) => [field, tuple.values[index]]) ?? []);
+    const { topic, partition, offset, ...others } = all;
+    const isRecord = typeof topic === "string" && typeof partition === "number" && typeof offset === "number";
+    const places = isRecord ? [describeOffsets(topic, partition, offset, offset)] : await this.#listOffsets(txid);
+    const values = inspect(isRecord ? others : all, { breakLength: Number.POSITIVE_INFINITY, compact: true });
+    const format = (language: keyof Text, separator: string) =>
+      [batch[language], places.map((place) => place[language]).join(separator), tuple === null ? "" : `tuple ${values}`]
+        .filter((part) => part !== "")
+        .map((part) => escapeControls(truncateText(part, textLengthMax)))
+        .join(separator);
+    return { en: format("en", "; "), zh: format("zh", "；") };
+  }
+
+  async #listOffsets(txid: number): Promise<Text[]> {
+    const { sources } = this.#plan;
+    const ofKafka = sources.filter(({ spout }) => spout instanceof KafkaTridentSpoutOpaque);
+    if (ofKafka.length === 0) return [];
+    // Best effort: the user's error matters more than its offsets.
+    const reading = readBatchMetadata(this.#context, sources, txid).catch(() => undefined);
+    const metadata = await withTimeout(this.#context.runtime.timers, readMsMax, reading, () => undefined);
+    return ofKafka
+      .flatMap(({ streamId }) => (metadata?.[streamId] as BatchRanges | undefined) ?? [])
+      .filter(({ from, to }) => from < to)
+      .map(({ topic, partition, from, to }) => describeOffsets(topic, partition, from, to - 1));
+  }
+}
+
+function describeOffsets(topic: string, partition: number, first: number, last: number): Text {
+  return {
+    en: `topic ${topic}, partition ${partition}, ${first === last ? `offset ${first}` : `offsets ${first} to ${last}`}`,
+    zh: `topic ${topic}，分区 ${partition}，offset ${first === last ? first : `${first} 到 ${last}`}`,
+  };
+}

@@ -1,0 +1,23 @@
+/**
+ * Notes on an error which input of a Trident batch has caused it. The error itself stays as the user's code threw it,
+ * since its name, message and stack decide how it is handled.
+ */
+import type { Text } from "../i18n/index.ts";
+
+/** A topology may load a second copy of this module. */
+const inputKey = Symbol.for("storm-lab.failedInput");
+
+/** An error with such a note ends with this line in a worker's log and in ZooKeeper. */
+export const failedInputHint: Text = {
+  en: "Trident replays a batch until it succeeds, also after a FailedException. To skip a bad record, catch the error and emit nothing",
+  zh: "Trident 会一直重发这个 batch，直到它成功，抛出 FailedException 也一样。要跳过有问题的记录，请捕获错误，并且不发出任何 tuple",
+};
+
+export function setFailedInput(error: Error, input: Text | undefined): Error {
+  if (input !== undefined) Reflect.defineProperty(error, inputKey, { value: input, configurable: true });
+  return error;
+}
+
+export function getFailedInput(thrown: unknown): Text | undefined {
+  return thrown instanceof Error ? (Reflect.get(thrown, inputKey) as Text | undefined) : undefined;
+}
