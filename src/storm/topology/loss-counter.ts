@@ -12,15 +12,15 @@ export type LossKind = (typeof lossKinds)[number];
 export interface LossCount {
   readonly count: number;
   /** The newest batch that has changed the count, and its share of it. */
-  readonly batch?: { readonly txid: number; readonly count: number };
+  readonly batch?: { readonly txid: number; readonly count: number } | undefined;
   /** The newest ranges of offsets that are counted, ascending and disjoint. `to` is exclusive. */
-  readonly ranges?: readonly { readonly from: number; readonly to: number }[];
+  readonly ranges?: readonly { readonly from: number; readonly to: number }[] | undefined;
 }
 
 export interface Loss extends LossCount {
   readonly kind: LossKind;
   /** Absent means that it is unknown. */
-  readonly component?: string;
+  readonly component?: string | undefined;
 }
 
 /** The losses of one topology. Each key has one writer at a time. On a cluster, calls throw ZooKeeper's errors. */

@@ -125,7 +125,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
 
     it("has the number of tuples that its window has dropped as late in get-errors", async () => {
       await lab.run(["submit", "LateTimes.java"]);
-      await lab.runUntilMatch(["get-errors", "late-times"], /close.*a window has dropped [12] late tuple/s);
+      await lab.runUntilMatch(["get-errors", "late-times"], /"kind":"late-tuples","count":2\b/);
       const log = await lab.run(["logs", "late-times", "--grep", "late tuple|CGroup"]);
       assert.match(log, /Received a late tuple/);
       assert.doesNotMatch(log, /CGroup/);

@@ -1,6 +1,9 @@
 /**
  * Tests what the commands do with a cluster of processes that is up: its daemons, its file, its status and its logs.
  */
+import { formatError } from "../../../src/storm/worker/cluster/error-reporter.ts";
+import { thrownFromData, thrownToData } from "../../../src/runtime/index.ts";
+import { setFailedInput } from "../../../src/platform/base/index.ts";
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { applyFix, examineAll } from "../../../provision/doctor/index.ts";
@@ -296,6 +299,8 @@ describe("status", () => {
       [{ executors: [{ ...executor, stats: buildStats(5) }] }, false, /tuples of words fail or time out/],
       [{ errors: buildError("words", 2) }, false, /^wc: words failed \d s ago: boom$/],
       [{ errors: buildError("words", 90) }, true, /^wc: words has recovered/],
+      [{ losses: [{ kind: "late-tuples", component: "n", count: 5390, time_secs: 0 }] }, false, /^wc: "n" has dropped 5,390 late/],
+      [{ losses: [{ kind: "deleted-records", component: "in", count: 1 }] }, false, /^wc: Kafka has deleted 1 record that "in"/],
       [{ errors: buildError("__system", 2) }, true, /^$/],
       [{ errors: buildError("__system", 90, "boom", 6701), executors: dead }, false, /6701 died \d+ s ago: boom$/],
       [{ errors: buildError("__system", 90, "SL-MEMORY-LOW 80 %") }, false, /6700 warned/],
@@ -313,6 +318,16 @@ describe("status", () => {
       );
       assert.equal(well, expectedWell, String(expected));
     }
+  });
+
+  it("advises on the error of a Trident batch, also from another thread", async () => {
+    const { machine, context, layout, finish, info, buildError } = await setUpTopology();
+    const thrown = setFailedInput(new Error("no JSON"), { en: "batch 3", zh: "batch 3" });
+    const text = formatError(thrownFromData(structuredClone(thrownToData(thrown))));
+    machine.topologies = [{ ...info, errors: buildError("words", 2, text) }];
+    const part = (await finish(fetchClusterStatus(context, layout))).parts.at(-1);
+    assert.match(part?.text.en ?? "", /Error: no JSON \(batch 3\)$/);
+    assert.match(part?.hints?.[0]?.en ?? "", /emit nothing/);
   });
 
   it("finds the newest error of the named topologies", async () => {

@@ -144,7 +144,7 @@ function renderErrorList(t: Translate, { componentErrors }: UiComponent): View {
         h(
           "p",
           { class: "note" },
-          `${t.formatAddress(errorHost, errorPort)} · ${t("secondsAgo", { secs: errorLapsedSecs })}`,
+          `${errorHost ? `${t.formatAddress(errorHost, errorPort)} · ` : ""}${t("secondsAgo", { secs: errorLapsedSecs })}`,
         ),
         h(
           "pre",

@@ -373,6 +373,23 @@ describe("a query", () => {
     }
   });
 
+  it("adds up the losses of each component and kind, and shows them on the pages", async () => {
+    const { fixture, call, submit } = await setUp();
+    const id = await submit("wc");
+    const store = (key: string, count: number, component = "count") =>
+      fixture.finish(fixture.state.getLossStore(id).setLoss(key, { kind: "late-tuples", component, count }));
+    const read = async () => (await call((calls) => calls.getTopologyInfo({ id }))).losses?.map(({ count }) => count);
+    assert.equal(await read(), undefined);
+    await store("a/0", 2);
+    await store("a/1", 3);
+    await store("b/0", 0, "split");
+    assert.deepEqual(await read(), [5]);
+    await store("a/1", 4);
+    assert.deepEqual(await read(), [6]);
+    const page = await call((calls) => calls.getTopologyPageInfo({ id, window: "600", is_include_sys: false }));
+    assert.match(page.id_to_bolt_agg_stats?.get("count")?.last_error?.error ?? "", /dropped 6 late tuples/);
+  });
+
   it("names the event logger's worker, and the resources of one owner", async () => {
     const { call, submit } = await setUp();
     const id = await submit("wc", {

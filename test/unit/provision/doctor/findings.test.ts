@@ -218,6 +218,10 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles>,
   "SL-DOCTOR-FILE-MISSING": () =>
     onTopology({ errors: [{ ...failure, text: "ENOENT: no such file, open 'words.txt'" }] }),
   "SL-DOCTOR-COMPONENT-ERROR": () => onTopology({ errors: [{ ...failure, text: "TypeError: x" }] }),
+  "SL-DOCTOR-BATCH-ERROR": () => onTopology({ errors: [{ ...failure, text: "TypeError: x", isOfBatch: true }] }),
+  "SL-DOCTOR-BATCHES-FAILED": () => onTopology({ spouts: [{ id: "$mastercoord-bg0", failed: 12, completeMs: 0 }] }),
+  "SL-DOCTOR-TUPLES-DROPPED": () => onTopology({ losses: [{ kind: "late-tuples", component: "count", count: 2 }] }),
+  "SL-DOCTOR-RECORDS-DELETED": () => onTopology({ losses: [{ kind: "deleted-records", component: "in", count: 2 }] }),
   "SL-DOCTOR-TUPLES-FAILED": () => onTopology({ spouts: [{ id: "spout", failed: 12, completeMs: 20_000 }] }),
   "SL-DOCTOR-TUPLES-LATE": () => onTopology({ spouts: [{ id: "spout", failed: 0, completeMs: 20_000 }] }),
   "SL-DOCTOR-WORKER-START": () =>
