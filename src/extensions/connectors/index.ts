@@ -9,6 +9,7 @@ export { MissingFiles } from "./files/missing-files.ts";
 export { reopenFile } from "./files/reopen-file.ts";
 export { restoreFiles, saveFiles } from "./files/saved-files.ts";
 export { getKafkaClients, type KafkaClients, replaceKafkaClients } from "./kafka/clients.ts";
+export { DeletedRecords } from "./kafka/deleted-records.ts";
 export { invalidOptionError, kafkaUnreachableError, notWrittenError } from "./kafka/errors.ts";
 export { type KafkaAdmin, loadKafkaAdmin } from "./kafka/kafka-admin.ts";
 export {

@@ -1,4 +1,5 @@
 /** Emits records of Kafka, each at least once. Source: KafkaSpout of storm-kafka-client 2.8. */
+
 import { isStormLabError } from "../../platform/base/index.ts";
 import {
   BaseRichSpout,
@@ -14,6 +15,7 @@ import {
   toSystemContext,
 } from "../../storm/topology/index.ts";
 import { getKafkaClients } from "./kafka/clients.ts";
+import { DeletedRecords } from "./kafka/deleted-records.ts";
 import { kafkaUnreachableError } from "./kafka/errors.ts";
 import { formatPartition } from "./kafka/kafka-reader.ts";
 import { createLagConf } from "./kafka/offset-lag.ts";
@@ -107,6 +109,7 @@ export class KafkaSpout extends BaseRichSpout {
       commitMs: offsetCommitPeriodMs ?? commitMsDefault,
       restored: await readOffsets(this.context.savepoints.findRestored("kafka")),
       isMine: (index) => index % tasks === thisTaskIndex,
+      deleted: new DeletedRecords(this.context, null),
       onRecords: () => this.context.wakeUp(),
       onError: (error) => collector.reportError(error),
     });

@@ -1,4 +1,4 @@
-/** Lets the coordinator wait for ZooKeeper. An error would end its worker, and with it each state in memory. */
+/** Lets a task of Trident wait for ZooKeeper. An error would end its worker, and with it each state in memory. */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
 

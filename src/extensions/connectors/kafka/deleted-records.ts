@@ -1,14 +1,9 @@
 /** Counts the records that Kafka has deleted before a spout read them. Each offset counts once. */
+
 import { hasDurableLosses, type LossCount, LossCounter, type SystemContext } from "../../../storm/topology/index.ts";
 import { offsetOutOfRangeError } from "./errors.ts";
-import { formatPartition, type Partition } from "./kafka-reader.ts";
-
-/** The offsets from `from` to before `to`. A topic that is created anew has another id, and the same offsets. */
-export interface DeletedRange extends Partition {
-  readonly topicId?: string | null | undefined;
-  readonly from: number;
-  readonly to: number;
-}
+import { formatPartition } from "./kafka-reader.ts";
+import type { OffsetRange } from "./offset-range.ts";
 
 /** A replay goes back only over the batches under way, so it meets no older range. */
 const rangesMax = 256;
@@ -25,7 +20,7 @@ export class DeletedRecords {
   }
 
   /** The spout may pass the range once this has resolved. Rejects with ZooKeeper's errors, and may be repeated. */
-  async add(range: DeletedRange): Promise<void> {
+  async add(range: OffsetRange): Promise<void> {
     const context = this.#context;
     const name = [this.#streamId, formatPartition(range), range.topicId].filter(Boolean).join(":");
     const counter = this.#counters.get(name) ?? new LossCounter(context, "deleted-records", name);

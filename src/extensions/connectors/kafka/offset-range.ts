@@ -5,6 +5,8 @@ import type { Partition } from "./kafka-reader.ts";
 export interface OffsetRange extends Partition {
   /** See `PartitionInfo`. */
   readonly topicId?: string | undefined;
+  /** Kafka has deleted the offsets from here to before `from` unread. Absent means that there is no such gap. */
+  readonly deletedFrom?: number;
   readonly from: number;
   /** The first offset of the next batch. */
   readonly to: number;

@@ -2,9 +2,11 @@
  * Reads the partitions of one task: fetches records ahead, takes acks in any order, and commits up to the first
  * record that is not acked.
  */
+
 import { isStormLabError } from "../../../platform/base/index.ts";
 import { pause, type Runtime, type Timer } from "../../../runtime/index.ts";
 import { AckedRanges } from "../acked-ranges.ts";
+import type { DeletedRecords } from "./deleted-records.ts";
 import { offsetOutOfRangeError } from "./errors.ts";
 import {
   findRootCause,
@@ -60,6 +62,7 @@ interface TopicConsumerOptions {
   readonly restored?: ReadonlyMap<string, number>;
   /** Decides by a partition's place among all partitions whether it belongs to this task. */
   readonly isMine: (index: number) => boolean;
+  readonly deleted: DeletedRecords;
   /** Called when there are records. */
   readonly onRecords: () => void;
   /** Called once for each trouble that the user must learn of. Reading goes on. */
@@ -188,8 +191,9 @@ export class TopicConsumer {
     const edges = await this.options.reader.listOffsets("earliest", sources);
     for (const source of sources.filter((each) => this.isCurrent(each))) {
       const earliest = edges.get(formatPartition(source)) ?? 0;
-      this.options.onError(offsetOutOfRangeError(formatPartition(source), source.next, earliest));
-      this.startPartition(source, earliest, -1);
+      if (earliest > source.next) await this.options.deleted.add({ ...source, from: source.next, to: earliest });
+      else this.options.onError(offsetOutOfRangeError(formatPartition(source), source.next, earliest));
+      if (this.isCurrent(source)) this.startPartition(source, earliest, -1);
     }
   }
 

@@ -3,11 +3,13 @@
  * writes the other cells into the journals of its key groups, and emits what is complete.
  * A new worker and a replayed commit take the same path: they build the operators again from the journals.
  */
+
 import { pushAll } from "../../../platform/base/index.ts";
-import { LateTuples, toSystemContext, type Values } from "../../../storm/topology/index.ts";
+import { countBatchLoss, LossCounter, toSystemContext, type Values } from "../../../storm/topology/index.ts";
 import { KeyedMapState } from "../state/map-state.ts";
 import type { MapState } from "../state/state.ts";
 import { type Batch, type StateNode, Step, type StepContext } from "../steps/step.ts";
+import { retryDuringOutage } from "../zookeeper-outage.ts";
 import { type Cells, keepCellsFrom, keyGroups, type Operator, type SentCells, SnapshotWriter } from "./cells.ts";
 import { missingEntryError, otherShapeError } from "./errors.ts";
 import { type InputSources, listInputPartitions } from "./input-partitions.ts";
@@ -66,8 +68,7 @@ export class CommitStep extends Step {
   /** The operators have all batches before this one, and no other. Null means that they must be restored. */
   private nextTxid: number | null = null;
   private jumpReportedMs = Number.NEGATIVE_INFINITY;
-  private countedTxid = 0;
-  private dropped!: LateTuples;
+  private dropped!: LossCounter;
 
   constructor(options: CommitOptions) {
     super();
@@ -77,8 +78,8 @@ export class CommitStep extends Step {
   /** Throws SL-TRIDENT-JOURNAL. */
   override async open(step: StepContext): Promise<void> {
     await super.open(step);
-    this.dropped = new LateTuples(toSystemContext(step.context));
     const { thisTaskIndex, thisComponentId } = step.context;
+    this.dropped = new LossCounter(toSystemContext(step.context), "late-tuples", `${thisTaskIndex}-${step.index}`);
     const tasks = step.context.getComponentTasks(thisComponentId).length;
     const all = Array.from({ length: keyGroups }, (_, group) => group);
     this.groupNumbers = all.filter((group) => group % tasks === thisTaskIndex);
@@ -119,7 +120,7 @@ export class CommitStep extends Step {
       for (const cells of inTime.get(number) ?? []) operator.add(cells, emit);
       operator.advance(closedMs, emit);
     }
-    this.handleLateTuples(batch, [...cellsByGroup.values()].flat(), lateBeforeMs);
+    await this.handleLateTuples(batch, [...cellsByGroup.values()].flat(), lateBeforeMs);
     this.nextTxid = batch.txid + 1;
   }
 
@@ -179,7 +180,7 @@ export class CommitStep extends Step {
       );
   }
 
-  private handleLateTuples(batch: Batch, received: readonly SentCells[], lateBeforeMs: number): void {
+  private async handleLateTuples(batch: Batch, received: readonly SentCells[], lateBeforeMs: number): Promise<void> {
     let dropped = 0;
     for (const { input, earliestMs, baseMs, times, counts, tuples } of received) {
       if (earliestMs >= lateBeforeMs) continue;
@@ -192,9 +193,10 @@ export class CommitStep extends Step {
         else dropped += counts[i] ?? 1;
       }
     }
-    if (dropped > 0 && batch.txid > this.countedTxid) this.dropped.add(dropped);
-    this.countedTxid = batch.txid;
-    this.dropped.report();
+    const { runtime } = toSystemContext(this.step.context);
+    await retryDuringOutage(runtime, () =>
+      this.dropped.update((before) => countBatchLoss(before, batch.txid, dropped)),
+    );
   }
 
   /** Only an update sees the heads from before an earlier attempt at this commit. Throws SL-TRIDENT-JOURNAL. */

@@ -83,6 +83,7 @@ describe("KafkaSpout, with a fake Kafka", () => {
     topic.firstOffset = 50;
     topic.isAway = false;
     await cluster.runUntil(() => values.length === 5, "the others");
+    assert.match(JSON.stringify(running.report()), /"deleted-records":47\b/);
     await cluster.finish(running.waitForCompletion(), "the end of the topic");
     await cluster.finish(running.kill(), "the end");
     assert.deepEqual(values, ["a0", "a1", "a2", "a50", "a51"]);

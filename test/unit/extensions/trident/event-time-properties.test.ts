@@ -46,23 +46,28 @@ for (const kind of queryKinds) {
           assert.deepEqual(rows, expected, `batch ${index + 1} of ${JSON.stringify(query)}`);
           if (random.chance(0.05)) await tasks.start(drawTasks());
         }
-        assert.equal(tasks.dropped, 0);
+        assert.equal(tasks.losses.total, 0);
       }));
 
-    it("if nobody reads the late tuples, and each of those is counted once", () =>
+    it("if nobody reads the late tuples, and each of those is counted once, across kills and other replays", () =>
       forAllInputs(kind, async (query, batches, random) => {
         const tasks = new EventTimeTasks(query, false);
         await tasks.start(1 + random.below(3));
         const all = computeRows(query, batches);
         for (const [index, expected] of all.entries()) {
           const attempt = { senders: 1 + random.below(3), isLast: index === batches.length };
+          if (random.chance(0.2)) {
+            const others = batches[random.below(batches.length)] as Event[];
+            await tasks.run(index + 1, others, { commits: () => random.chance(0.6) });
+          }
+          if (random.chance(0.2)) await tasks.start();
           for (let attempts = random.chance(0.1) ? 2 : 1; attempts > 0; attempts--)
             assert.deepEqual(
               await tasks.run(index + 1, batches[index] ?? [], attempt),
               expected.filter((row) => !isLateRow(row)),
             );
         }
-        assert.equal(tasks.dropped, all.flat().filter(isLateRow).length);
+        assert.equal(tasks.losses.total, all.flat().filter(isLateRow).length);
       }));
   });
 }

@@ -2,6 +2,7 @@
  * Drives the steps of one operation in event time by hand, so that a test decides which tasks commit,
  * and how many there are.
  */
+
 import assert from "node:assert/strict";
 import { noPlan } from "../../../../src/extensions/trident/batch-plan.ts";
 import { allGroups } from "../../../../src/extensions/trident/event-time/send-steps.ts";
@@ -17,6 +18,7 @@ import { MemoryStore } from "../../../../src/storm/stateful/index.ts";
 import type { TopologyContext } from "../../../../src/storm/topology/index.ts";
 import { type Event, isJoin, type Query } from "../../../kit/event-time/model.ts";
 import { addQuery, eventFields, formatLate, formatResult } from "../../../kit/event-time/queries.ts";
+import { SummingLossStore } from "../../../kit/summing-loss-store.ts";
 
 export interface Attempt {
   /** The number of tasks that share the events. Default: 1. */
@@ -30,7 +32,7 @@ const ignore = (): void => {};
 
 export class EventTimeTasks {
   /** What the tasks have counted as late. */
-  dropped = 0;
+  readonly losses = new SummingLossStore();
   readonly database: MemoryStore;
   readonly #query: Query;
   readonly #node: Node;
@@ -96,8 +98,9 @@ export class EventTimeTasks {
       getComponentTasks: () => Array.from({ length: tasks }, (_, index) => index + 1),
       conf: {},
       addFailureCleanup: ignore,
-      registerCounter: () => ({ increment: (count: number) => (this.dropped += count) }),
-      reportError: (error: { code: string }) => assert.equal(error.code, "SL-WINDOW-LATE"),
+      registerCounter: () => ({ increment: ignore }),
+      losses: this.losses,
+      reportError: assert.ifError,
     };
     return context as unknown as TopologyContext;
   }

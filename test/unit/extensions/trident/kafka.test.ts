@@ -83,7 +83,7 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
 
   it("reports the records that Kafka deletes before a replay, and counts the others", async () => {
     const topic = new Topic(createRecords([0, 1, 2], "a"));
-    const { counts, wait, listErrors } = await startCount(topic, {}, () => {
+    const { counts, running, wait, listErrors } = await startCount(topic, {}, () => {
       if (topic.firstOffset > 0) return;
       topic.firstOffset = 2;
       throw new FailedException("once");
@@ -91,6 +91,19 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
     await wait();
     assert.deepEqual(counts, { a2: 1 });
     assert.match(listErrors(), /deleted the offsets 0 to 1 of t-0/);
+    assert.match(JSON.stringify(running.report()), /"deleted-records":2\b/);
+  });
+
+  it("counts the records that Kafka deletes between two batches, although none follows", async () => {
+    const topic = new Topic(createRecords([0], "a"));
+    const { running, wait } = await startCount(topic);
+    await wait();
+    topic.isAway = true;
+    await wait();
+    topic.partitions[0]?.push(...createRecords([1, 2, 3], "a"));
+    Object.assign(topic, { firstOffset: 4, isAway: false });
+    await wait();
+    assert.match(JSON.stringify(running.report()), /"deleted-records":3\b/);
   });
 
   it("reports a topic that was created anew, and reads it from its start", async () => {
