@@ -171,7 +171,10 @@ export const topologyTexts = {
       en: "the windows of {topology} ({component}) have dropped {count|late tuple}, so the results are incomplete",
       zh: "{topology}（{component}）的窗口丢弃了 {count} 个迟到的 tuple，所以结果不完整",
     },
-    why: { en: "tuples came after the watermark had passed their time", zh: "tuple 到达时，水位线已经越过了它们的时间" },
+    why: {
+      en: "tuples came after the watermark had passed their time",
+      zh: "tuple 到达时，水位线已经越过了它们的时间",
+    },
     hint: {
       en: "raise the lag (in Trident: allowedLateness), or read the stream of late tuples; a submit with --replace clears the count",
       zh: "调大 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream；用 --replace 重新提交会清零这个计数",

@@ -1,8 +1,9 @@
 /** Shows the errors of a topology's components to a person. `get-errors` and `dev` share it. */
-import { describeLoss, type Loss, suggestLossRepair } from "../../storm/topology/index.ts";
-import { escapeControls, splitLines, rewriteCommands } from "../../platform/base/index.ts";
+
+import { escapeControls, rewriteCommands, splitLines } from "../../platform/base/index.ts";
 import { createTranslator } from "../../platform/i18n/index.ts";
 import type { ErrorInfo } from "../../platform/wire/thrift/index.ts";
+import { describeLoss, type Loss, suggestLossRepair } from "../../storm/topology/index.ts";
 import type { CommandContext } from "../command.ts";
 
 const texts = {

@@ -16,7 +16,7 @@ import {
 } from "../../storm/topology/index.ts";
 import { getKafkaClients } from "./kafka/clients.ts";
 import { DeletedRecords } from "./kafka/deleted-records.ts";
-import { kafkaUnreachableError } from "./kafka/errors.ts";
+import { failingRecordError, kafkaUnreachableError } from "./kafka/errors.ts";
 import { formatPartition } from "./kafka/kafka-reader.ts";
 import { createLagConf } from "./kafka/offset-lag.ts";
 import { checkSourceConfig, type KafkaSourceConfig } from "./kafka/source-config.ts";
@@ -33,6 +33,10 @@ export interface KafkaSpoutConfig extends KafkaSourceConfig {
 }
 
 const commitMsDefault = 30_000;
+/** A record is reported from this failure on. Its replays have waited for four seconds by then. */
+const failuresMin = 12;
+/** Many records may fail for one reason, so a task names one in this time. */
+const failureReportMs = 5000;
 
 /** An emitted record. It is the message id, which debugging shows as `words-0@42`. */
 class EmittedRecord {
@@ -68,6 +72,7 @@ export class KafkaSpout extends BaseRichSpout {
   private collector!: SpoutOutputCollector;
   private topics: TopicConsumer | null = null;
   private backoff!: RetryBackoff;
+  private failureReportDueMs = 0;
   private readonly unacked = new Unacked<EmittedRecord>();
 
   /** `config` names the brokers, the topics and the consumer group. The spout connects in `open`. */
@@ -142,13 +147,14 @@ export class KafkaSpout extends BaseRichSpout {
     source.acked.add(from, to);
   }
 
-  /** Emits the record again after a delay. */
+  /** Emits the record again after a delay. Reports SL-KAFKA-RECORD-FAILS if it keeps failing. */
   override fail(messageId: unknown): void {
     const emitted = messageId as EmittedRecord;
     this.backoff.schedule(++emitted.failures, () => {
       this.unacked.fail(emitted);
       this.context.wakeUp();
     });
+    if (emitted.failures >= failuresMin) this.reportFailing(emitted.fetched);
   }
 
   /** Stops reading from Kafka. */
@@ -160,6 +166,13 @@ export class KafkaSpout extends BaseRichSpout {
     if (this.topics === null) return;
     this.backoff.cancel();
     await this.topics.close();
+  }
+
+  private reportFailing({ source, record }: FetchedRecord): void {
+    const nowMs = this.context.runtime.clock.monotonicMs();
+    if (nowMs < this.failureReportDueMs) return;
+    this.failureReportDueMs = nowMs + failureReportMs;
+    this.collector.reportError(failingRecordError(source.topic, source.partition, record.offset));
   }
 
   private emit(emitted: EmittedRecord): void {

@@ -3,7 +3,7 @@
  * All of it runs only after an error.
  */
 import { inspect } from "node:util";
-import { escapeControls, getErrorMessage, isStormLabError, setFailedInput, truncateText } from "../../platform/base/index.ts";
+import { escapeControls, isStormLabError, setFailedInput, truncateText } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { withTimeout } from "../../runtime/index.ts";
 import { isFailedException, isLocalRun, type SystemContext } from "../../storm/topology/index.ts";
@@ -35,13 +35,12 @@ export class BatchFailures {
   }
 
   /** Rejects with anything but a FailedException, which ends the worker. */
-  async handle(txid: number, thrown: unknown, tuple: FailedTuple | null): Promise<void> {
+  async handle(txid: number, thrown: Error, tuple: FailedTuple | null): Promise<void> {
     // Nobody replays a call of DRPC.
     const isReplayed = this.#plan.coordinator !== null;
     if (!isFailedException(thrown)) {
       if (!isReplayed || (tuple === null && isStormLabError(thrown))) throw thrown;
-      const error = thrown instanceof Error ? thrown : new Error(getErrorMessage(thrown));
-      throw setFailedInput(error, await this.#describe({ en: `batch ${txid}`, zh: `batch ${txid}` }, txid, tuple));
+      throw setFailedInput(thrown, await this.#describe({ en: `batch ${txid}`, zh: `batch ${txid}` }, txid, tuple));
     }
     const { runtime, reportError } = this.#context;
     const isReported = thrown.name === "ReportedFailedException";

@@ -43,6 +43,7 @@ export {
 } from "./errors.ts";
 export { escapeControls, escapeMarkup, sanitizeOutputLine, truncateText } from "./escape-text.ts";
 export { isRecord, readJson, readPythonJson, writeJson, writePythonJson } from "./exact-json.ts";
+export { failedInputHint, getFailedInput, setFailedInput } from "./failed-input.ts";
 export { FrameDecoder } from "./frame-decoder.ts";
 export { type Hint, rewriteCommands, suggest, suggestCommand, toHint } from "./hint.ts";
 export { splitLines } from "./lines.ts";
@@ -93,4 +94,3 @@ export {
   textPrograms,
 } from "./shell.ts";
 export { readTaggedJson } from "./tagged-json.ts";
-export { failedInputHint, getFailedInput, setFailedInput } from "./failed-input.ts";

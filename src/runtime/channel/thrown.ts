@@ -1,6 +1,15 @@
 /** Carries whatever was thrown to another process or thread. */
-import { type Text } from "../../platform/i18n/index.ts";
-import { type ErrorData, fromErrorData, getErrorMessage, isStormLabError, toErrorData, getFailedInput, setFailedInput } from "../../platform/base/index.ts";
+
+import {
+  type ErrorData,
+  fromErrorData,
+  getErrorMessage,
+  getFailedInput,
+  isStormLabError,
+  setFailedInput,
+  toErrorData,
+} from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 
 /** A thrown value as plain data. A structured copy would lose an error's name, and refuse some values. */
 export type Thrown =
@@ -19,8 +28,7 @@ export function thrownToData(thrown: unknown): Thrown {
 
 export function thrownFromData(data: Thrown): unknown {
   if ("value" in data) return data.value;
-  const error = "own" in data
-    ? Object.assign(fromErrorData(data.own), { stack: data.stack })
-    : Object.assign(new Error(), data);
-return setFailedInput(error, data.input);
+  const error =
+    "own" in data ? Object.assign(fromErrorData(data.own), { stack: data.stack }) : Object.assign(new Error(), data);
+  return setFailedInput(error, data.input);
 }

@@ -2,8 +2,23 @@
 import { componentUnknownError, exitCodes, must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { TaskAgent, takesPart } from "../savepoint/index.ts";
-import { type Conf, type Counter, type Fields, type GroupingSpec, type Published, type PublishedEntries, type PublishedState, type RegisteredState, type SystemContext, type TaskHook, type TransactionalState, type TupleHolder, type LossStore } from "../topology/index.ts";
-import { savepointKeys, stateKeys } from "../topology/index.ts";
+import {
+  type Conf,
+  type Counter,
+  type Fields,
+  type GroupingSpec,
+  type LossStore,
+  type Published,
+  type PublishedEntries,
+  type PublishedState,
+  type RegisteredState,
+  type SystemContext,
+  savepointKeys,
+  stateKeys,
+  type TaskHook,
+  type TransactionalState,
+  type TupleHolder,
+} from "../topology/index.ts";
 import { getComponent, isSystemKind, type PlannedComponent, type TopologyPlan } from "./plan.ts";
 import { type PublishedPart, type PublishedSource, readPublished } from "./published-values.ts";
 

@@ -65,7 +65,15 @@ export type {
 export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
 export { createKafkaSourceConf, type KafkaSource, kafkaSourcesKey, listKafkaSources } from "./kafka-sources.ts";
 export { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "./keys.ts";
-export { countBatchLoss, type Loss, type LossCount, LossCounter, type LossStore, lossKinds, MemoryLossStore } from "./loss-counter.ts";
+export {
+  countBatchLoss,
+  type Loss,
+  type LossCount,
+  LossCounter,
+  type LossStore,
+  lossKinds,
+  MemoryLossStore,
+} from "./loss-counter.ts";
 export { describeLoss, lateTuplesError, lossCodes, suggestLossRepair } from "./loss-texts.ts";
 export { NamedValues } from "./named-values.ts";
 export type {
@@ -109,7 +117,13 @@ export {
   subprocessKeys,
   toSubprocessDescription,
 } from "./subprocess-streams.ts";
-export { hasDurableLosses, isLocalRun, type SystemContext, type TupleHolder, toSystemContext } from "./system-context.ts";
+export {
+  hasDurableLosses,
+  isLocalRun,
+  type SystemContext,
+  type TupleHolder,
+  toSystemContext,
+} from "./system-context.ts";
 export { countTasks, partitionFixed } from "./tasks.ts";
 export {
   type ComponentSpec,

@@ -1,8 +1,9 @@
 /** The further methods that storm-lab's own components may use in their context. */
-import { type LossStore } from "./loss-counter.ts";
+
 import { must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { TopologyContext } from "./context.ts";
+import type { LossStore } from "./loss-counter.ts";
 import type { TaskSavepoints } from "./savepoint-parts.ts";
 import type { PublishedEntries, RegisteredState } from "./state-reports.ts";
 import type { ComponentSpec } from "./topology.ts";

@@ -2,7 +2,18 @@
  * Turns what user code threw into the error that the user reads: which component, and which line of the user's file.
  */
 
-import { bugError, defineError, type ErrorFactory, type ErrorOccurrence, exitCodes, getErrorMessage, isStormLabError, StormLabError, failedInputHint, getFailedInput } from "../../platform/base/index.ts";
+import {
+  bugError,
+  defineError,
+  type ErrorFactory,
+  type ErrorOccurrence,
+  exitCodes,
+  failedInputHint,
+  getErrorMessage,
+  getFailedInput,
+  isStormLabError,
+  StormLabError,
+} from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { toShortageError } from "../../runtime/index.ts";
 import { type ComponentFailure, getUserCodeScope, type UserCodeScope } from "../executor/index.ts";
@@ -16,10 +27,11 @@ export function componentError({ componentId, taskId, thrown }: ComponentFailure
     thrown,
     (where, kind, message, trace) => ({
       ...describeFailure(where, kind, message, trace),
-      hint: findMistakeHint(thrown) ?? findBatchHint(thrown) ?? {
-        en: "correct the component; to fail only the tuple, throw FailedException in a basic bolt or call collector.fail",
-        zh: "改正这个组件；只想让 tuple 失败时，在 basic bolt 里抛出 FailedException，或调用 collector.fail",
-      },
+      hint: findMistakeHint(thrown) ??
+        findBatchHint(thrown) ?? {
+          en: "correct the component; to fail only the tuple, throw FailedException in a basic bolt or call collector.fail",
+          zh: "改正这个组件；只想让 tuple 失败时，在 basic bolt 里抛出 FailedException，或调用 collector.fail",
+        },
     }),
   );
 }
@@ -108,7 +120,15 @@ function userCodeError(
   if (isStormLabError(thrown)) {
     const { code, messages, exitCode } = thrown;
     const what = { en: `${where.en}: ${thrown.message}`, zh: `${where.zh}：${messages.what.zh}` };
-    return new StormLabError({ code, ...messages, what: addFailedInput(what, thrown), exitCode, trace, details, cause: thrown });
+    return new StormLabError({
+      code,
+      ...messages,
+      what: addFailedInput(what, thrown),
+      exitCode,
+      trace,
+      details,
+      cause: thrown,
+    });
   }
   const kind = thrown instanceof Error ? thrown.name : typeof thrown;
   const parts = describe(where, kind, getErrorMessage(thrown), trace);
@@ -141,10 +161,12 @@ const componentFailedError = defineError({
     zh: "spout 或 bolt 抛出了错误，或它的 promise 被拒绝。在 Storm 里 worker 会因此退出；在本地模式下运行会停止。",
   },
   hint: {
-    en: "Correct the component. To fail only the tuple, throw FailedException in a basic bolt or call collector.fail. " +
-"To skip a record in Trident, catch the error and emit nothing.",
-    zh: "修好这个组件；如果只想让 tuple 失败，在 basic bolt 里抛出 FailedException，或调用 collector.fail。" +
-"要在 Trident 里跳过一条记录，请捕获错误，并且不发出任何 tuple。",
+    en:
+      "Correct the component. To fail only the tuple, throw FailedException in a basic bolt or call collector.fail. " +
+      "To skip a record in Trident, catch the error and emit nothing.",
+    zh:
+      "修好这个组件；如果只想让 tuple 失败，在 basic bolt 里抛出 FailedException，或调用 collector.fail。" +
+      "要在 Trident 里跳过一条记录，请捕获错误，并且不发出任何 tuple。",
   },
 });
 

@@ -12,7 +12,15 @@ import {
   TaskRunner,
   type TopologyPlan,
 } from "../executor/index.ts";
-import { type Conf, MemoryTransactionalState, type StormTopology, type TaskHook, type TransactionalState, type LossStore, MemoryLossStore } from "../topology/index.ts";
+import {
+  type Conf,
+  type LossStore,
+  MemoryLossStore,
+  MemoryTransactionalState,
+  type StormTopology,
+  type TaskHook,
+  type TransactionalState,
+} from "../topology/index.ts";
 import type { Endpoint, Transport } from "../transport/index.ts";
 import type { Hang } from "./hangs.ts";
 import { explainFullMap, type ThreadMemory } from "./memory-watch.ts";
@@ -131,7 +139,7 @@ export class Worker {
       resourcesDirectory: options.resourcesDirectory ?? `${options.codeDirectory}/resources`,
       pidDirectory: options.pidDirectory ?? null,
       transactional: options.transactional ?? new MemoryTransactionalState(),
- losses: options.losses ?? new MemoryLossStore(),
+      losses: options.losses ?? new MemoryLossStore(),
     };
     this.runner = new TaskRunner({
       runtime,

@@ -1,9 +1,7 @@
 /**
  * Tests what the commands do with a cluster of processes that is up: its daemons, its file, its status and its logs.
  */
-import { formatError } from "../../../src/storm/worker/cluster/error-reporter.ts";
-import { thrownFromData, thrownToData } from "../../../src/runtime/index.ts";
-import { setFailedInput } from "../../../src/platform/base/index.ts";
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { applyFix, examineAll } from "../../../provision/doctor/index.ts";
@@ -27,7 +25,10 @@ import {
   withClusterLock,
 } from "../../../provision/index.ts";
 import type { LogQuery } from "../../../provision/operations/read-logs.ts";
+import { setFailedInput } from "../../../src/platform/base/index.ts";
 import type { ExecutorStats, TopologyInfo } from "../../../src/platform/wire/thrift/index.ts";
+import { thrownFromData, thrownToData } from "../../../src/runtime/index.ts";
+import { formatError } from "../../../src/storm/worker/cluster/error-reporter.ts";
 // A plan loads this module when it needs it, and virtual time would not wait for that.
 import "../../../src/storm/cluster-state/index.ts";
 import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
@@ -299,8 +300,16 @@ describe("status", () => {
       [{ executors: [{ ...executor, stats: buildStats(5) }] }, false, /tuples of words fail or time out/],
       [{ errors: buildError("words", 2) }, false, /^wc: words failed \d s ago: boom$/],
       [{ errors: buildError("words", 90) }, true, /^wc: words has recovered/],
-      [{ losses: [{ kind: "late-tuples", component: "n", count: 5390, time_secs: 0 }] }, false, /^wc: "n" has dropped 5,390 late/],
-      [{ losses: [{ kind: "deleted-records", component: "in", count: 1 }] }, false, /^wc: Kafka has deleted 1 record that "in"/],
+      [
+        { losses: [{ kind: "late-tuples", component: "n", count: 5390, time_secs: 0 }] },
+        false,
+        /^wc: "n" has dropped 5,390 late/,
+      ],
+      [
+        { losses: [{ kind: "deleted-records", component: "in", count: 1 }] },
+        false,
+        /^wc: Kafka has deleted 1 record that "in"/,
+      ],
       [{ errors: buildError("__system", 2) }, true, /^$/],
       [{ errors: buildError("__system", 90, "boom", 6701), executors: dead }, false, /6701 died \d+ s ago: boom$/],
       [{ errors: buildError("__system", 90, "SL-MEMORY-LOW 80 %") }, false, /6700 warned/],

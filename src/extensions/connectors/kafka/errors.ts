@@ -82,6 +82,25 @@ export const groupInUse = defineError({
   }),
 });
 
+export const failingRecordError = defineError({
+  code: "SL-KAFKA-RECORD-FAILS",
+  meaning: {
+    en: "A record of a KafkaSpout fails again and again. The spout replays it, and commits no offset beyond it.",
+    zh: "KafkaSpout 的一条记录一再失败。spout 会继续重发它，并且不会提交它之后的 offset。",
+  },
+  hint: {
+    en: "To skip a bad record, ack it in the bolt. To see a FailedException's message, throw ReportedFailedException.",
+    zh: "要跳过有问题的记录，请在 bolt 里 ack 它。想看到 FailedException 的信息，请改为抛出 ReportedFailedException。",
+  },
+  describe: (topic: string, partition: number, offset: number) => ({
+    what: {
+      en: `a record keeps failing (topic ${topic}, partition ${partition}, offset ${offset})`,
+      zh: `一条记录一再失败（topic ${topic}，分区 ${partition}，offset ${offset}）`,
+    },
+    why: { en: "a bolt fails it, or does not ack it in time", zh: "有 bolt 让它失败，或者没有及时 ack" },
+  }),
+});
+
 /** `partition`: its name. The spout wanted to read at `offset`, and continues at `earliest`. */
 export const offsetOutOfRangeError = defineError({
   code: "SL-KAFKA-OFFSET",

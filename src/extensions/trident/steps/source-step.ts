@@ -17,6 +17,7 @@ export class SourceStep extends Step {
   readonly streamId: string;
   private readonly spout: ITridentSpout<unknown>;
   private emitter!: Emitter<unknown>;
+  private lastFailure: { readonly thrown: unknown; readonly values: Values } | null = null;
 
   constructor(streamId: string, spout: ITridentSpout<unknown>) {
     super();
@@ -32,6 +33,11 @@ export class SourceStep extends Step {
   begin(batch: Batch, metadata: BatchMetadata): MaybeAsync {
     batch.memory[this.step.index] = true;
     return this.emitter.emitBatch(batch, metadata[this.streamId], this.createCollector(batch));
+  }
+
+  /** Returns the values at which a later step has thrown this. Null means that the source itself has failed. */
+  findFailedValues(thrown: unknown): Values | null {
+    return this.lastFailure !== null && this.lastFailure.thrown === thrown ? this.lastFailure.values : null;
   }
 
   /** Notes the partitions that emit. An opaque source stops when the batch has timed out, so its replay can begin. */
@@ -51,7 +57,12 @@ export class SourceStep extends Step {
       }
       if (++tuples % tuplesPerLook === 0 && clock.monotonicMs() > deadlineMs)
         throw new FailedException("the batch takes longer than topology.message.timeout.secs");
-      next(batch, values);
+      try {
+        next(batch, values);
+      } catch (thrown) {
+        this.lastFailure = { thrown, values };
+        throw thrown;
+      }
     };
     return { emit, reportError: report };
   }

@@ -3,12 +3,12 @@
  * It knows what Storm tells such a process, and throws a clear error for everything else.
  */
 
-import { ReportingLossStore } from "./reporting-loss-store.ts";
 import { defineError, exitCodes, type StormLabError, suggest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { HandshakeContext } from "../../../platform/wire/multilang/index.ts";
 import { TaskContext, type TaskSystem, type TopologyPlan, type WorkerIdentity } from "../../executor/index.ts";
 import { type Fields, type GroupingSpec, MemoryTransactionalState } from "../../topology/index.ts";
+import { ReportingLossStore } from "./reporting-loss-store.ts";
 
 type Groupings = ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>>;
 

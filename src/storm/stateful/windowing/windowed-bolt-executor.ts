@@ -3,7 +3,6 @@
  * window needs. Source: WindowedBoltExecutor of Storm 2.8.
  */
 
-import { LateTuples } from "./late-tuples.ts";
 import type { Timer } from "../../../runtime/index.ts";
 import { WrappingBolt } from "../../coordination/index.ts";
 import {
@@ -19,6 +18,7 @@ import {
 import { checkpointStreamId } from "../checkpoint-markers.ts";
 import { invalidTimestampError, lateWithoutTimeError } from "../errors.ts";
 import { EventTime, type Timed } from "./event-time.ts";
+import { LateTuples } from "./late-tuples.ts";
 import { readEventTimeConf, readWindowShape, windowKeys } from "./window-conf.ts";
 import type { IWindowedBolt, TimestampExtractor, TupleWindow } from "./windowed-bolt.ts";
 import { WindowedCollector } from "./windowed-collector.ts";
@@ -226,8 +226,8 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
       const names = tuple.getFields().names;
       const late = Object.fromEntries(names.map((name, index) => [name, tuple.getValue(index)]));
       this.collector.emit(lateStream, tuple, [late]);
-    this.collector.ack(tuple);
-}
+      this.collector.ack(tuple);
+    }
   }
 
   private stop(): void {

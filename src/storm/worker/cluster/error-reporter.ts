@@ -1,7 +1,7 @@
 /**
  * Reports the errors of a user's components: to the worker's log, with the user's lines, and to ZooKeeper for the UI.
  */
-import { getErrorMessage, isStormLabError, failedInputHint, getFailedInput } from "../../../platform/base/index.ts";
+import { failedInputHint, getErrorMessage, getFailedInput, isStormLabError } from "../../../platform/base/index.ts";
 import type { ErrorInfo } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
 import type { ClusterState } from "../../cluster-state/index.ts";

@@ -131,7 +131,7 @@ export class ExecutorThread {
       worker: thread,
       workerTasks: identity.tasks,
       transactional: { get: call.get, set: call.set, replace: call.replace, remove: call.remove, list: call.list },
-losses: { getLoss: call.getLoss, setLoss: call.setLoss },
+      losses: { getLoss: call.getLoss, setLoss: call.setLoss },
       transport: createRingTransport(runtime, { memory, thread }),
       listener: {
         onFailure: ({ taskId, thrown }) => notify.onFailure(taskId, thrownToData(thrown)),

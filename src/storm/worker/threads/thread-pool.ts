@@ -204,8 +204,8 @@ export class ThreadPool {
       replace: (path, before, after) => transactional.replace(path, before, after),
       remove: (path) => transactional.remove(path),
       list: (path) => transactional.list(path),
-getLoss: (key) => losses.getLoss(key),
-setLoss: (key, loss) => losses.setLoss(key, loss),
+      getLoss: (key) => losses.getLoss(key),
+      setLoss: (key, loss) => losses.setLoss(key, loss),
     };
   }
 

@@ -215,7 +215,7 @@ export class WorkerThreads {
         runtime,
         heapMbMax: plan.conf["storm-lab.worker.thread.memory.max.mb"] as number,
         transactional: identity.transactional,
-losses: identity.losses,
+        losses: identity.losses,
         sightings,
         onFailure: (taskId, thrown) => {
           if (this.pool === pool || this.#configuredThreads !== null) this.#fail(taskId, thrown);

@@ -73,6 +73,12 @@ describe("KafkaSpout, with a fake Kafka", () => {
     assert.match(cluster.errors[0]?.message ?? "", /Kafka has no topic t/);
   });
 
+  it("names a record that keeps failing", async () => {
+    const { cluster } = await begin(new Topic(createRecords([7], "a")), 1, () => false);
+    await cluster.runUntil(() => cluster.errors.length > 0, "the report");
+    assert.match(cluster.errors[0]?.message ?? "", /keeps failing \(topic t, partition 0, offset 7\)/);
+  });
+
   it("resumes after a Kafka outage, and skips and reports deleted offsets", async () => {
     const topic = new Topic(createRecords([0, 1, 2], "a"));
     const { cluster, values, running } = await begin(topic, 1, () => true);

@@ -1,7 +1,11 @@
 /** Tests what a user learns of a record that always fails. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { KafkaTridentSpoutOpaque, TridentTopology, type TridentTuple } from "../../../../src/extensions/trident/index.ts";
+import {
+  KafkaTridentSpoutOpaque,
+  TridentTopology,
+  type TridentTuple,
+} from "../../../../src/extensions/trident/index.ts";
 import { FailedException } from "../../../../src/index.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 import { createRecords, Topic } from "../connectors/fake-topic.ts";
@@ -40,7 +44,10 @@ describe("a record that always fails is named once, with advice for Trident", ()
         const errors = await listErrors(place, () => {
           throw new Thrown("no JSON");
         });
-        assert.deepEqual(errors.map(({ message }) => message.replace(/^.*?\) /, "")), [`${start}; ${input})`]);
+        assert.deepEqual(
+          errors.map(({ message }) => message.replace(/^.*?\) /, "")),
+          [`${start}; ${input})`],
+        );
         assert.match(errors[0]?.hint ?? "", /catch the error and emit nothing/);
       });
 });

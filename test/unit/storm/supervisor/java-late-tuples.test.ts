@@ -1,9 +1,9 @@
 /** Tests how a supervisor counts the late tuples of a Java worker. test/interop has a real worker's. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { MemoryLossStore } from "../../../../src/storm/topology/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { JavaLateTuples } from "../../../../src/storm/supervisor/java-late-tuples.ts";
+import { MemoryLossStore } from "../../../../src/storm/topology/index.ts";
 
 const formatLine = (number: number, bolt = "close") => `${number} Thread-14-${bolt}-executor[2, 2]\n`;
 
@@ -14,23 +14,23 @@ function listCounts(logs: readonly string[]): Promise<(number | undefined)[]> {
   const lateTuples = new JavaLateTuples(runtime, { getHome: () => "/worker" });
   const read = async () => {
     await runtime.fs.makeDirectory("/worker");
-const losses = new MemoryLossStore();
-await lateTuples.store("w", losses);
-const counts: (number | undefined)[] = [];
-for (const log of logs) {
-await runtime.fs.writeFile("/worker/late-tuples.log", Buffer.from(log));
-await lateTuples.store("w", losses);
-counts.push((await losses.getLoss("w"))?.count);
-}
-return counts;
+    const losses = new MemoryLossStore();
+    await lateTuples.store("w", losses);
+    const counts: (number | undefined)[] = [];
+    for (const log of logs) {
+      await runtime.fs.writeFile("/worker/late-tuples.log", Buffer.from(log));
+      await lateTuples.store("w", losses);
+      counts.push((await losses.getLoss("w"))?.count);
+    }
+    return counts;
   };
   return world.finish(read(), { what: "the logs are read", deadlineMs: 200_000 });
 }
 
 describe("the late tuples of a Java worker", () => {
-it("are stored at each look, and stay when the log is rolled over", async () => {
-assert.deepEqual(await listCounts(["", formatLine(1), formatLine(2), "3 Thr"]), [undefined, 1, 2, 2]);
-});
+  it("are stored at each look, and stay when the log is rolled over", async () => {
+    assert.deepEqual(await listCounts(["", formatLine(1), formatLine(2), "3 Thr"]), [undefined, 1, 2, 2]);
+  });
 
   it("are counted by the last whole line of a long log", async () => {
     const log = Array.from({ length: 30_000 }, (_, at) => formatLine(at + 1, "by-minute")).join("");

@@ -28,7 +28,14 @@ function createTask() {
 
 it("the last attempt at a batch decides its share, in whichever worker", async () => {
   const { losses, context } = createTask();
-  for (const [txid, count, total] of [[1, 5, 5], [2, 7, 12], [2, 7, 12], [2, 0, 5], [3, 1, 6], [2, 7, 6]] as const) {
+  for (const [txid, count, total] of [
+    [1, 5, 5],
+    [2, 7, 12],
+    [2, 7, 12],
+    [2, 0, 5],
+    [3, 1, 6],
+    [2, 7, 6],
+  ] as const) {
     await new LossCounter(context, "late-tuples", "0").update((before) => countBatchLoss(before, txid, count));
     assert.equal(losses.total, total);
   }
@@ -49,7 +56,14 @@ it("batches without a loss ask the store only once, and again after a write with
 
 it("each deleted offset of a Trident stream counts once, in any order, and again in a topic that is new", async () => {
   const { losses, context } = createTask();
-  for (const [topicId, from, to, total] of [["a", 4, 6, 2], ["a", 10, 12, 4], ["a", 0, 2, 6], ["a", 1, 11, 12], ["a", 0, 12, 12], ["b", 0, 3, 15]] as const) {
+  for (const [topicId, from, to, total] of [
+    ["a", 4, 6, 2],
+    ["a", 10, 12, 4],
+    ["a", 0, 2, 6],
+    ["a", 1, 11, 12],
+    ["a", 0, 12, 12],
+    ["b", 0, 3, 15],
+  ] as const) {
     await new DeletedRecords(context, "in").add({ topic: "t", partition: 0, topicId, from, to });
     assert.equal(losses.total, total);
   }
@@ -57,7 +71,11 @@ it("each deleted offset of a Trident stream counts once, in any order, and again
 
 it("an ordinary spout that restarts at an old commit does not count what it had read before the gap", async () => {
   const { losses, context } = createTask();
-  for (const [from, to] of [[3, 50], [0, 50], [0, 52]] as const)
+  for (const [from, to] of [
+    [3, 50],
+    [0, 50],
+    [0, 52],
+  ] as const)
     await new DeletedRecords(context, null).add({ topic: "t", partition: 0, from, to });
   assert.equal(losses.total, 49);
 });
