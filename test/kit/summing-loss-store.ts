@@ -1,5 +1,6 @@
 /** Keeps the counts of losses for tasks that a test replaces, as ZooKeeper would. */
-import { type Loss, MemoryLossStore } from "../../src/storm/topology/index.ts";
+import assert from "node:assert/strict";
+import { type Loss, MemoryLossStore, type SystemContext } from "../../src/storm/topology/index.ts";
 
 export class SummingLossStore extends MemoryLossStore {
   /** True means that the next write arrives, and rejects. */
@@ -15,4 +16,22 @@ export class SummingLossStore extends MemoryLossStore {
     this.losesNextAnswer = false;
     throw new Error("the connection is lost");
   }
+}
+
+const ignore = (): void => {};
+
+/** A task on a cluster. It must report no error, since an error heals. */
+export function createClusterTask() {
+  const losses = new SummingLossStore();
+  const context = {
+    losses,
+    host: "node1",
+    defersTaskIds: false,
+    thisComponentId: "count",
+    thisTaskIndex: 0,
+    runtime: { log: { warn: ignore, error: ignore } },
+    registerCounter: () => ({ increment: ignore }),
+    reportError: assert.ifError,
+  } as unknown as SystemContext;
+  return { losses, context };
 }

@@ -1,6 +1,9 @@
 /** Tests the text that a worker stores for an error of a component. */
+
 import assert from "node:assert/strict";
 import { it } from "node:test";
+import { failedInputHint, setFailedInput } from "../../../../src/platform/base/index.ts";
+import { thrownFromData, thrownToData } from "../../../../src/runtime/index.ts";
 import { formatError } from "../../../../src/storm/worker/cluster/error-reporter.ts";
 
 const listHeads = (text: string) => text.split("\n").filter((line) => !line.startsWith(" "));
@@ -14,4 +17,10 @@ it("keeps the causes of an error, and ends a circle of causes", () => {
   ]);
   error.cause = error;
   assert.equal(listHeads(formatError(error)).length, 6);
+});
+
+it("the error of a Trident batch has its input and advice, also from another thread", () => {
+  const thrown = setFailedInput(new Error("no JSON"), { en: "batch 3", zh: "batch 3" });
+  const lines = formatError(thrownFromData(structuredClone(thrownToData(thrown)))).split("\n");
+  assert.deepEqual([lines[0], lines.at(-1)], ["Error: no JSON (batch 3)", failedInputHint.en]);
 });

@@ -1,0 +1,33 @@
+/** Tests the count of a loss across replays, new workers, and writes whose answers are lost. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { countBatchLoss, LossCounter } from "../../../../src/storm/topology/index.ts";
+import { createClusterTask } from "../../../kit/summing-loss-store.ts";
+
+it("the last attempt at a batch decides its share, in whichever worker", async () => {
+  const { losses, context } = createClusterTask();
+  for (const [txid, count, total] of [
+    [1, 5, 5],
+    [2, 7, 12],
+    [2, 7, 12],
+    [2, 0, 5],
+    [3, 1, 6],
+    [2, 7, 6],
+  ] as const) {
+    await new LossCounter(context, "late-tuples", "0").update((before) => countBatchLoss(before, txid, count));
+    assert.equal(losses.total, total);
+  }
+});
+
+it("batches without a loss ask the store only once, and again after a write without an answer", async (t) => {
+  const { losses, context } = createClusterTask();
+  const counter = new LossCounter(context, "late-tuples", "0");
+  const commit = (txid: number, count: number) => counter.update((before) => countBatchLoss(before, txid, count));
+  const reads = t.mock.method(losses, "getLoss");
+  for (const txid of [1, 2, 3]) await commit(txid, 0);
+  assert.equal(reads.mock.callCount(), 1);
+  losses.losesNextAnswer = true;
+  await assert.rejects(commit(4, 9));
+  await commit(4, 0);
+  assert.equal(losses.total, 0);
+});
