@@ -33,6 +33,6 @@ export interface BatchDescription {
 export interface SourcePartition {
   /** The values by which its tuples name it, such as `{ topic: "orders", partition: 0 }`. They must be JSON data. */
   readonly fields: Readonly<Record<string, unknown>>;
-  /** True means that it has unread records after this batch. */
+  /** True means that it has unread records after this batch, also ones that cannot be read yet. */
   readonly hasBacklog: boolean;
 }

@@ -40,12 +40,7 @@ export function getIntervalMs(plan: BatchPlan, conf: Conf): number {
   return Object.values(plan.sources).every(({ records }) => records !== undefined) ? intervalMs : configuredMs;
 }
 
-/** Returns the plan of a batch that follows `before` while all sources are exhausted. */
-export function planEmptyBatch(before: BatchPlan, processingMs: number): BatchPlan {
-  const sources = Object.entries(before.sources).map(([streamId, { records, partitions = 1 }]) => {
-    const read =
-      typeof partitions === "number" ? partitions : partitions.map((each) => ({ ...each, hasBacklog: false }));
-    return [streamId, { ...(records !== undefined && { records: 0 }), hasBacklog: false, partitions: read }];
-  });
-  return { ...before, processingMs, sources: Object.fromEntries(sources) };
+/** Describes an exhausted source's part of an empty batch. `last`: what it says of its last batch now. */
+export function describeEmptyBatch(last: BatchDescription = {}): BatchDescription {
+  return { ...last, ...(last.records !== undefined && { records: 0 }), hasBacklog: false };
 }

@@ -44,10 +44,14 @@ export function listInputPartitions(
   // A source that does not tell may have a backlog wherever it has emitted tuples that did not arrive.
   const undescribed = streams.filter((streamId) => plan.sources[streamId]?.hasBacklog === undefined);
   const emitting = [...emitters].filter((name) => undescribed.some((streamId) => name.startsWith(`${streamId}/`)));
-  const limit = hasOneTime ? 1 : Number.POSITIVE_INFINITY;
-  const isFiltered = Math.min(emitting.length, limit) > [...arrived].filter((name) => !named.has(name)).length;
-  const hasBacklog = isFiltered || streams.some((streamId) => plan.sources[streamId]?.hasBacklog === true);
-  return { named, unnamed: Math.min(unnamed, limit), hasBacklog };
+  const expected = partitionFields.length === 0 ? Math.min(emitting.length, 1) : emitting.length;
+  const isFiltered = expected > [...arrived].filter((name) => !named.has(name)).length;
+  const hasBacklog = isFiltered || streams.some((id) => emitters.has(id) || hasUnread(plan.sources[id] ?? {}));
+  return { named, unnamed: hasOneTime ? 1 : unnamed, hasBacklog };
+}
+
+function hasUnread({ hasBacklog = false, partitions = 1 }: BatchDescription): boolean {
+  return hasBacklog || (typeof partitions !== "number" && partitions.some((each) => each.hasBacklog));
 }
 
 /** Returns null if the fields do not tell the source's partitions apart. */

@@ -4,7 +4,10 @@ import { decodeKey } from "../../../storm/topology/index.ts";
 import { findClosedMs, findFinalWatermarkMs, type TimeRule, type WatermarkRule } from "./options.ts";
 import type { PartitionTime, Watermark } from "./watermark.ts";
 
-/** Returns SL-TRIDENT-WATERMARK if a partition goes on with times that the watermark has jumped over, or null. */
+/** The first watermark counts as a jump over a year. A tuple that is even older has a wrong time itself, such as 0. */
+const firstJumpMs = 366 * 86_400_000;
+
+/** Returns SL-TRIDENT-WATERMARK if a whole batch lies in the time that the watermark has jumped over, or null. */
 export function diagnoseJump(
   { atMs, jump }: Watermark,
   times: readonly PartitionTime[],
@@ -12,9 +15,8 @@ export function diagnoseJump(
 ): StormLabError | null {
   if (atMs === null || jump === undefined) return null;
   const beforeMs = Math.min(jump.toMs - watermarkRule.jumpMs, findClosedMs(rule, atMs));
-  const skipped = times.map(([, , each]) => each).filter((each) => each >= (jump.fromMs ?? each) && each < beforeMs);
-  if (skipped.length === 0) return null;
-  const tuplesMs = findMax(skipped);
+  const tuplesMs = findMax(times.map(([, , , latestMs]) => latestMs));
+  if (times.length === 0 || tuplesMs >= beforeMs || tuplesMs < (jump.fromMs ?? jump.toMs - firstJumpMs)) return null;
   // The windows of these tuples may have been emitted, and should not come again.
   const rewindToMs = findClosedMs(rule, findFinalWatermarkMs(rule, tuplesMs));
   const partition = (decodeKey(jump.partition) as unknown[]).join("-");
@@ -41,12 +43,12 @@ const watermarkAheadError = defineError({
       zh: `${partition && `分区 ${partition} 的`}一个时间把水位线推到了 ${watermark}，但 ${tuples} 的 tuple 还在到来`,
     },
     why: {
-      en: "that time was wrong, or an idle partition has come back with old tuples",
-      zh: "那个时间是错的，或者空闲的分区又带来了旧的 tuple",
+      en: "one of these times is wrong, or an idle partition has come back with old tuples",
+      zh: "这两个时间里有一个是错的，或者空闲的分区又带来了旧的 tuple",
     },
     hint: {
-      en: `filter out wrong times, add rewindTo: "${rewindTo}" beside timeField, and submit with --replace; the results stay`,
-      zh: `请过滤掉错误的时间，在 timeField 旁边加上 rewindTo: "${rewindTo}"，再用 --replace 提交；已有的结果会保留`,
+      en: `filter out wrong times; if the watermark is wrong, add rewindTo: "${rewindTo}" beside timeField, and submit with --replace`,
+      zh: `请过滤掉错误的时间；如果错的是水位线，请在 timeField 旁边加上 rewindTo: "${rewindTo}"，再用 --replace 提交`,
     },
   }),
 });

@@ -80,8 +80,11 @@ export function advanceWatermark(before: Watermark, batch: BatchTimes, rule: Wat
   };
   const all = updatePartitions(before.partitions, batch, rule);
   const isListed = (partition: Partition) => partition[1] === unseen || findBacklog(partition) !== undefined;
-  const lacksNames = (input: number) =>
-    all.filter((each) => each[0] === input && !isListed(each)).length < (inputs[input]?.unnamed ?? 0);
+  // Names of the user's do not tell which of several partitions of the source have brought a tuple.
+  const lacksNames = (input: number) => {
+    const { unnamed, hasBacklog } = inputs[input] as InputPartitions;
+    return (unnamed > 1 && hasBacklog) || all.filter((each) => each[0] === input && !isListed(each)).length < unnamed;
+  };
   const sorted = all.filter(([input, name]) => name !== unseen || lacksNames(input)).sort(compareTimes);
   const deciding = sorted.find((partition) => !isIdle(partition)) ?? sorted.at(-1);
   const partitions = all.flatMap((partition): Partition[] => {

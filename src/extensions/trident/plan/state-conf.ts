@@ -69,3 +69,13 @@ function describeFactory(factory: unknown): Omit<TridentStateSpec, "stream" | "i
     return { name: factory.name, address: factory.database, form: "rows", isShared: factory.guarantee === "none" };
   return null;
 }
+
+/** Returns false if the node writes a state of the user's own, which may keep a part of a failed attempt. */
+export function canUndo(node: Node): boolean {
+  return (
+    node.isPersisting !== true ||
+    [MemoryMapStateFactory, DatabaseMapStateFactory, ChangelogMapStateFactory].some(
+      (type) => node.state?.factory instanceof type,
+    )
+  );
+}

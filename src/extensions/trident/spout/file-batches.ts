@@ -37,6 +37,8 @@ export interface FileRange {
 
 /** A batch has at most this many ranges, and names at most this many files: ZooKeeper keeps both in one node. */
 const rangesMax = 256;
+/** A replay of files cannot shrink, so their batches stay smaller than others. */
+const bytesMax = 16 * 1024 * 1024;
 /** When there was nothing to read, the files are looked for again after this time. */
 const pollIntervalMs = 200;
 
@@ -120,7 +122,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     const ranges: FileRange[] = [];
     this.#isAllRead = true;
     this.#backlogs = new Map();
-    const left = { ...limit };
+    const left = { records: limit.records, bytes: Math.min(limit.bytes, bytesMax) };
     for (const found of await this.#find(positions)) {
       this.#backlogs.set(found.path, false);
       let offset = positions.get(found.inode);

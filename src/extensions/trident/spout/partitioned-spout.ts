@@ -20,6 +20,11 @@ interface Partitioned {
   getOutputFields(): FieldList;
   /** Returns the names of all current partitions. New ones may appear later. */
   getPartitions(): MaybeAsync<readonly string[]>;
+  /**
+   * Returns true if a partition has unread records. Its task calls it after each of the partition's batches. Windows in
+   * event time wait for such a partition, whatever a filter lets through. Default: it may have some while it emits any.
+   */
+  hasBacklog?(partition: string): MaybeAsync<boolean>;
   /** Prepares a task that emits, once, before its first batch. */
   open?(conf: Conf, context: TopologyContext): MaybeAsync;
   /** Releases what `open` has opened. A killed worker never calls it. */
@@ -103,8 +108,10 @@ export class PartitionedSpoutExecutor<M> implements ITridentSpout<PartitionSlots
 type MetadataByTxid<M> = Map<number, M | null>;
 
 export class PartitionEmitter<M> implements Emitter<PartitionSlots> {
-  /** The partition that is being emitted. */
-  partition = "";
+  /** The partition that is being emitted. It stays null if the spout tells its backlog itself. */
+  partition: string | null = null;
+  /** What such a spout has told after the last batch. */
+  hasBacklog = false;
   private readonly spout: AnyPartitionedSpout<M>;
   private readonly path: string;
   private readonly context: TopologyContext;
@@ -124,9 +131,10 @@ export class PartitionEmitter<M> implements Emitter<PartitionSlots> {
     const { thisTaskIndex, thisComponentId } = this.context;
     const tasks = this.context.getComponentTasks(thisComponentId).length;
     const emitted = new Map<string, M>();
+    this.hasBacklog = false;
     for (const [slot, partition] of slots.entries()) {
       if (partition === null || slot % tasks !== thisTaskIndex) continue;
-      this.partition = partition;
+      if (this.spout.hasBacklog === undefined) this.partition = partition;
       const known = await this.loadMetadata(partition);
       if (this.spout.componentKind === "partitioned-trident-spout")
         await this.emitTransactional(this.spout, transaction, collector, partition, known);
@@ -134,6 +142,7 @@ export class PartitionEmitter<M> implements Emitter<PartitionSlots> {
         const previous = this.findPrevious(transaction.txid, partition, known);
         emitted.set(partition, await this.spout.emitPartitionBatch(transaction, collector, partition, previous));
       }
+      if (await this.spout.hasBacklog?.(partition)) this.hasBacklog = true;
     }
     this.emitted.set(transaction.txid, emitted);
     // A replayed batch takes all later ones with it.

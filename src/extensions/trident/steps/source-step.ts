@@ -30,9 +30,10 @@ export class SourceStep extends Step {
     this.emitter = await this.spout.getEmitter(this.streamId, step.conf, step.context);
   }
 
-  begin(batch: Batch, metadata: BatchMetadata): MaybeAsync {
+  async begin(batch: Batch, metadata: BatchMetadata): Promise<void> {
     batch.memory[this.step.index] = true;
-    return this.emitter.emitBatch(batch, metadata[this.streamId], this.createCollector(batch));
+    await this.emitter.emitBatch(batch, metadata[this.streamId], this.createCollector(batch));
+    if (this.emitter instanceof PartitionEmitter && this.emitter.hasBacklog) batch.emitters.add(this.streamId);
   }
 
   /** Returns the values at which a later step has thrown this. Null means that the source itself has failed. */

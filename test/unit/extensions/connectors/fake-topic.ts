@@ -57,10 +57,15 @@ export class Topic {
     return {
       listPartitions: () => respond(listPartitions),
       fetchCommitted: () => respond(() => new Map(this.committed)),
-      listOffsets: (which) =>
-        respond(() => mapOffsets(which === "earliest" ? () => this.firstOffset : (each) => this.#getEndOffset(each))),
+      listOffsets: (which, _partitions, level) => {
+        const stable = level === "read_uncommitted" ? Number.POSITIVE_INFINITY : this.stableOffset;
+        const getEnd = (partition: number) => Math.min(stable, this.#getEndOffset(partition));
+        return respond(() => mapOffsets(which === "earliest" ? () => this.firstOffset : getEnd));
+      },
       fetch: async (leader, offsets) => {
-        if (offsets.every(({ partition, offset }) => offset >= this.#getEndOffset(partition)))
+        if (
+          offsets.every(({ partition, offset }) => offset >= Math.min(this.stableOffset, this.#getEndOffset(partition)))
+        )
           await pause(runtime.timers, idleFetchMs);
         const isLeader = ({ partition }: PartitionOffset) => listPartitions()[partition]?.leader === leader;
         return respond(() =>

@@ -88,17 +88,22 @@ describe("a local run in event time", () => {
       );
     });
 
-  for (const fields of [["time", "file"], ["time"]] as const)
+  for (const fields of [["time", "file"], ["time"], ["time", "meter"]] as const)
     it(`loses nothing of two files that cover the same time, with the fields ${fields}`, async () => {
       const cluster = new VirtualCluster();
       const text = Array.from({ length: 3000 }, (_, at) => `${at}\n`).join("");
-      for (const path of ["/a.log", "/b.log"]) await cluster.finish(cluster.runtime.fs.writeFile(path, Buffer.from(text)), path);
+      for (const path of ["/a.log", "/b.log"])
+        await cluster.finish(cluster.runtime.fs.writeFile(path, Buffer.from(text)), path);
       const topology = new TridentTopology();
       const times = topology
         .newStream("lines", new FileBatchSpout("/*.log"))
-        .each(["line"], (tuple, collector) => collector.emit([Number(tuple.getString(0))]), ["time"]);
+        .each(["line"], (tuple, collector) => collector.emit([Number(tuple.getString(0))]), ["time"])
+        .each(["time", "file"], ({ values }, collector) => collector.emit([`${Number(values[0]) % 2}${values[1]}`]), [
+          "meter",
+        ]);
+      const windows = fields[1] === "meter" ? { ...tens, partitionFields: ["meter"] } : tens;
       const counts: unknown[] = [];
-      count(times.project(fields)).peek(({ values }) => counts.push(values[2]));
+      count(times.project(fields), windows).peek(({ values }) => counts.push(values[2]));
       await cluster.complete(topology.build());
       assert.deepEqual(counts, Array(300).fill(20));
     });

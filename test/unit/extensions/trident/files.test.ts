@@ -26,7 +26,7 @@ describe("a FileBatchSpout", () => {
     const cluster = new VirtualCluster();
     const { fs } = cluster.runtime;
     await cluster.finish(fs.makeDirectory("/logs"), "a folder");
-    // The file has more than one batch of 16 slices, and its last line has no end.
+    // The file has more than one batch, and its last line has no end.
     await cluster.finish(fs.writeFile("/logs/a.log", Buffer.from(createLines(0, 30_000))), "a file");
     await cluster.finish(fs.writeFile("/logs/b.log", Buffer.from("one\r\ntwo")), "a file");
     const topology = new TridentTopology();

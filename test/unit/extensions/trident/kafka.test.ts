@@ -9,6 +9,7 @@ import {
   TridentTopology,
 } from "../../../../src/extensions/trident/index.ts";
 import { FailedException, KafkaSpout } from "../../../../src/index.ts";
+import { pause } from "../../../../src/runtime/index.ts";
 import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
 import { createRecords, Topic } from "../connectors/fake-topic.ts";
 
@@ -131,6 +132,24 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
       assert.deepEqual(counts, { a0: 1, a1: 1, ...Object.fromEntries(offsets.map((offset) => [`b${offset}`, 1])) });
       assert.match(listErrors(), /t-0 was created anew/);
     });
+
+  it("replays a batch unchanged that has timed out in a state of the user's", async () => {
+    const cluster = new VirtualCluster();
+    new Topic(createRecords([0, 1, 2, 3, 4, 5, 6, 7], "a")).serve(cluster.runtime);
+    const sizes: number[] = [];
+    const state = {
+      beginCommit: () => {},
+      commit: async () => void (await pause(cluster.runtime.timers, sizes.length === 1 ? 2500 : 1)),
+    };
+    const topology = new TridentTopology();
+    topology
+      .newStream("records", new KafkaTridentSpoutOpaque(source))
+      .partitionPersist({ guarantee: "opaque", makeState: () => state }, ["value"], {
+        updateState: (_state, tuples) => void sizes.push(tuples.length),
+      });
+    await cluster.complete(topology.build(), { "topology.message.timeout.secs": 1 });
+    assert.deepEqual(sizes, [8, 8]);
+  });
 
   it("refuses batches without records", () => {
     assert.throws(() => new KafkaTridentSpoutOpaque({ ...source, maxPollRecords: 0 }), withCode("SL-KAFKA-CONFIG"));

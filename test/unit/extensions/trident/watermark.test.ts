@@ -5,8 +5,11 @@ import {
   Count,
   Duration,
   FixedBatchSpout,
+  type IOpaquePartitionedTridentSpout,
+  type ITridentSpout,
   KafkaTridentSpoutOpaque,
   MemoryMapStateFactory,
+  type Stream,
   TridentTopology,
 } from "../../../../src/extensions/trident/index.ts";
 import type { Event, Query } from "../../../kit/event-time/model.ts";
@@ -17,14 +20,14 @@ import { EventTimeTasks } from "./event-time-tasks.ts";
 const dayMs = 86_400_000;
 
 /** Counts the times of two partitions in windows of 10 ms, with default settings. A filter drops negative times. */
-async function startWindows() {
+async function startWindows(config = {}) {
   const topic = new Topic([], []);
   const cluster = new VirtualCluster();
   topic.serve(cluster.runtime);
   const topology = new TridentTopology();
   const seen: string[] = [];
   const counts = topology
-    .newStream("records", new KafkaTridentSpoutOpaque({ bootstrapServers: "none", topics: ["t"] }))
+    .newStream("records", new KafkaTridentSpoutOpaque({ bootstrapServers: "none", topics: ["t"], ...config }))
     .each(["value"], (tuple, collector) => collector.emit([Number(tuple.getString(0))]), ["time"])
     .filter((tuple) => tuple.getNumberByField("time") >= 0)
     .groupBy([])
@@ -84,6 +87,14 @@ describe("a partition of Kafka", () => {
     assert.deepEqual(await send(2, [], [2, 15]), ["0: 3"]);
   });
 
+  it("does not become idle behind an open transaction", async () => {
+    const { topic, send } = await startWindows({ isolationLevel: "read_committed" });
+    topic.stableOffset = 2;
+    assert.deepEqual(await send(70, [5, 105], [1, 2, 3, 15]), []);
+    topic.stableOffset = 4;
+    assert.deepEqual(await send(2), ["0: 4"]);
+  });
+
   it("holds the windows again once a right time follows a wrong one", async () => {
     const { send } = await startWindows();
     assert.deepEqual(await send(2, [1, dayMs, 2], [105]), []);
@@ -118,3 +129,52 @@ for (const query of [
     await tasks.start();
     assert.deepEqual(await tasks.run(4, toEvents(50)), ['["late",50]']);
   });
+
+describe("live sources of the user's own close their windows", () => {
+  const createSpout = (more = {}): IOpaquePartitionedTridentSpout<null> => ({
+    componentKind: "opaque-partitioned-trident-spout",
+    getOutputFields: () => ["shard", "time"],
+    getPartitions: () => ["a", "b"],
+    emitPartitionBatch: ({ txid }, collector, shard) => {
+      collector.emit([shard, txid]);
+      return null;
+    },
+    ...more,
+  });
+  const countRows = async (addTimes: (topology: TridentTopology) => Stream, options = {}) => {
+    const topology = new TridentTopology();
+    const windows = { timeField: "time", length: Duration.of(1), idleTimeout: Duration.seconds(1), ...options };
+    let rows = 0;
+    addTimes(topology)
+      .groupBy([])
+      .windowAggregate(windows, new MemoryMapStateFactory("open"), [], new Count(), ["count"])
+      .peek(() => void rows++);
+    const cluster = new VirtualCluster();
+    await cluster.submit(topology.build());
+    await cluster.world.run({ forMs: 4000 });
+    return rows;
+  };
+
+  it("if they are merged", async () => {
+    const spout: ITridentSpout<null> = {
+      componentKind: "trident-spout",
+      guarantee: "transactional",
+      getOutputFields: () => ["time"],
+      getCoordinator: () => ({ initializeTransaction: () => null }),
+      getEmitter: () => ({ emitBatch: ({ txid }, _metadata, collector) => collector.emit([txid]) }),
+    };
+    assert.ok(
+      (await countRows((topology) => topology.merge(topology.newStream("a", spout), topology.newStream("b", spout)))) >
+        0,
+    );
+  });
+
+  it("beside a partition that is filtered out, only if it has no backlog", async () => {
+    for (const hasBacklog of [false, true]) {
+      const spout = createSpout({ hasBacklog: (shard: string) => hasBacklog && shard === "b" });
+      const addTimes = (topology: TridentTopology) =>
+        topology.newStream("shards", spout).filter(({ values }) => values[0] === "a");
+      assert.equal((await countRows(addTimes, { partitionFields: ["shard"] })) === 0, hasBacklog);
+    }
+  });
+});
