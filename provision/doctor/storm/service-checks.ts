@@ -132,7 +132,9 @@ function checkTopology(topology: TopologyFacts, free: number, reach: ClusterAcce
     const general = isOfBatch ? "SL-DOCTOR-BATCH-ERROR" : "SL-DOCTOR-COMPONENT-ERROR";
     const code = isFile ? "SL-DOCTOR-FILE-MISSING" : general;
     const report = isOver === true ? warning : error;
-    found.push(report(code, values, worker, isFile ? null : on(reach, `get-errors ${quoteTypedArg(name)}`)));
+    found.push(
+      report(code, values, worker, isFile || isOfBatch ? null : on(reach, `get-errors ${quoteTypedArg(name)}`)),
+    );
   }
   for (const { id: component, failed, completeMs } of spouts) {
     const where = on(reach, `monitor ${quoteTypedArg(name)}`);

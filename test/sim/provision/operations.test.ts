@@ -333,7 +333,7 @@ describe("status", () => {
     machine.topologies = [{ ...info, errors: buildError("words", 2, text) }];
     const part = (await finish(fetchClusterStatus(context, layout))).parts.at(-1);
     assert.match(part?.text.en ?? "", /Error: no JSON \(batch 3\)$/);
-    assert.match(part?.hints?.[0]?.en ?? "", /emit nothing/);
+    assert.deepEqual(part?.hints, [{ ...failedInputHint, commands: [] }]);
   });
 
   it("finds the newest error of the named topologies", async () => {
