@@ -27,7 +27,7 @@ export const workersExecutorsTasks: Lab = {
   topologies: [topology, second, primes],
   edits: [
     { edit: "topology.ts", from: "setNumTasks(4)", to: "setNumTasks(8)" },
-    { edit: "topology.ts", from: "4 tasks. 2", to: "8 tasks. 2" },
+    { edit: "topology.ts", from: "4 tasks.", to: "8 tasks." },
     { edit: "topology.ts", from: "4 个 task", to: "8 个 task" },
   ],
   mistakes,

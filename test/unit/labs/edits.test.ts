@@ -1,0 +1,38 @@
+/** Applies the edits of each lab's solution and proof without a cluster. A changed starter may no longer fit them. */
+import { it } from "node:test";
+import { labTable } from "../../../labs/lab-table.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { applyEdit } from "../../../src/teaching/lab-engine/apply-edit.ts";
+import type { Action, Lab } from "../../../src/teaching/lab-engine/lab.ts";
+import { readLabFiles } from "../../../src/teaching/lab-engine/lab-files.ts";
+import { repositoryRoot } from "../../kit/index.ts";
+
+const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+
+/** A file that a command writes is unknown here, so its edits are left out. */
+async function applyActions(lab: Lab, files: Map<string, string>, actions: readonly Action[] = []): Promise<void> {
+  for (const action of actions) {
+    if (typeof action === "string")
+      for (const [name, bytes] of await readLabFiles(runtime, `${repositoryRoot}/labs`, lab, action, 0))
+        files.set(name, Buffer.from(bytes).toString());
+    else if ("write" in action) files.set(action.write, action.text);
+    else if ("edit" in action && files.has(action.edit))
+      files.set(action.edit, applyEdit(files.get(action.edit) ?? "", action));
+  }
+}
+
+for (const lab of labTable.flatMap((each) => (each.java === undefined ? [each] : [each, each.java])))
+  it(`each edit of lab ${lab.number} in ${lab.in ?? "typescript"} finds its text`, async () => {
+    const files = new Map<string, string>();
+    await applyActions(lab, new Map(), ["solution"]);
+    await applyActions(lab, files, ["starter"]);
+    for (const { id, proof } of lab.steps) {
+      await applyActions(lab, files, proof?.starter);
+      const mistakes = lab.mistakes[id] ?? [];
+      for (const { actions, undo } of "none" in mistakes ? [] : mistakes) {
+        await applyActions(lab, new Map(files), actions);
+        await applyActions(lab, files, undo);
+      }
+      await applyActions(lab, files, proof?.solution);
+    }
+  });
