@@ -8,7 +8,7 @@ import type { ScanPage, Statement } from "../runtime.ts";
 /** One SCAN looks at about so many keys, which takes Redis a few milliseconds. */
 const scanPageKeys = 2000;
 /** Redis 6 takes at most 1,048,576 arguments in one command. */
-const mgetKeysMax = 10_000;
+const commandKeysMax = 10_000;
 
 /** The outcome of one command of a transaction that Redis has executed. */
 export type CommandResult = readonly [error: Error | null, reply: unknown];
@@ -35,6 +35,24 @@ export function executeTransaction(redis: Redis, commands: readonly Statement[])
     // Redis itself only says EXECABORT. ioredis 6.2 keeps the command's own error beside that.
     throw (error as { readonly previousErrors?: readonly unknown[] }).previousErrors?.[0] ?? error;
   });
+}
+
+/** Undefined removes a key. A command for each key would cost the client more than the values do. */
+export function toWriteCommands(changes: ReadonlyMap<string, string | undefined>): Statement[] {
+  const commands: Statement[] = [];
+  const open = new Map<string, [string, ...string[]]>();
+  for (const [key, value] of changes) {
+    const name = value === undefined ? "DEL" : "MSET";
+    let command = open.get(name);
+    if (command === undefined || command.length > commandKeysMax) {
+      command = [name];
+      open.set(name, command);
+      commands.push(command);
+    }
+    command.push(key);
+    if (value !== undefined) command.push(value);
+  }
+  return commands;
 }
 
 /**
@@ -74,8 +92,8 @@ export async function scanPrefix(redis: Redis, prefix: string, onPage: () => voi
   } while (cursor !== "0");
   const keys = [...found];
   const reads: Statement[] = [];
-  for (let start = 0; start < keys.length; start += mgetKeysMax)
-    reads.push(["MGET", ...keys.slice(start, start + mgetKeysMax)]);
+  for (let start = 0; start < keys.length; start += commandKeysMax)
+    reads.push(["MGET", ...keys.slice(start, start + commandKeysMax)]);
   const results = reads.length === 0 ? [] : await executeTransaction(redis, reads);
   if (results === null) throw new Error("Redis discarded the transaction");
   const values = results.flatMap(([error, reply]) => {

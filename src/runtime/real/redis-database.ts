@@ -26,6 +26,7 @@ import {
   readEvictionPolicy,
   scanPrefix,
   scanPrefixPage,
+  toWriteCommands,
   watchValues,
 } from "./redis-commands.ts";
 import { realClock, realTimers } from "./time.ts";
@@ -78,11 +79,7 @@ export class RedisDatabase implements Database {
     changes: ReadonlyMap<string, string | undefined>,
   ): Promise<boolean> {
     this.#refuseEviction();
-    const commands = Array.from(
-      changes,
-      ([key, value]): Statement => (value === undefined ? ["DEL", key] : ["SET", key, value]),
-    );
-    return (await this.#execute(commands, expected)) !== null;
+    return (await this.#execute(toWriteCommands(changes), expected)) !== null;
   }
 
   async scan(prefix: string): Promise<ReadonlyMap<string, string>> {
