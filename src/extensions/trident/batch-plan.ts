@@ -18,6 +18,8 @@ export const noPlan: BatchPlan = { processingMs: 0, recordsMax: 0, sources: {} }
 
 /** While the stream keeps up, a batch begins at most this often. A result waits half of it. */
 const intervalMs = 100;
+/** A smaller batch costs mostly its commit, so a longer interval follows it. */
+const smallBatch = { records: 400, intervalMs: 300 };
 
 /** Returns the records of the largest source, since each has the whole limit. */
 export function countRecords({ sources }: BatchPlan): number {
@@ -37,7 +39,8 @@ export function getIntervalMs(plan: BatchPlan, conf: Conf): number {
   const configuredMs = conf[emitIntervalKey] as number;
   if (isEmitIntervalSet(conf)) return configuredMs;
   if (isFull(plan)) return 0;
-  return Object.values(plan.sources).every(({ records }) => records !== undefined) ? intervalMs : configuredMs;
+  if (Object.values(plan.sources).some(({ records }) => records === undefined)) return configuredMs;
+  return countRecords(plan) < smallBatch.records ? smallBatch.intervalMs : intervalMs;
 }
 
 /** Describes an exhausted source's part of an empty batch. `last`: what it says of its last batch now. */

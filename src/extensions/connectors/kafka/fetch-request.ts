@@ -1,35 +1,45 @@
 /** Sends one fetch to a broker. @platformatic/kafka writes the request and carries the response, and we parse it. */
-import {
-  compressionsAlgorithmsByBitmask,
-  createAPI,
-  type FetchRequestTopic,
-  fetchV10,
-  type Reader,
-} from "@platformatic/kafka";
-import { batchAt, type FetchedPartition, parsePartition } from "./fetch-response.ts";
+import { batchAt, type Decoding, type FetchedPartition, parsePartition } from "./fetch-response.ts";
 import { type Fetched, formatPartition, type KafkaReaderOptions, type PartitionOffset } from "./kafka-reader.ts";
 
+/** The part of the package's reader of responses that we use. */
+export interface Reader {
+  readonly buffer: { slice(from: number, to: number): Buffer };
+  position: number;
+  skip(bytes: number): this;
+  peekInt32(position: number): number;
+  readInt16(): number;
+  readInt32(): number;
+  readInt64(): bigint;
+  readString(isCompact: boolean): string;
+  readArray<T>(read: () => T, isCompact: boolean, hasTags: boolean): T[];
+}
+
+/** What the package does for a fetch. */
+export interface FetchClient extends Pick<Decoding, "decompress"> {
+  /** Takes the fields of the request in their order, and returns what `readFetchResponse` makes of the response. */
+  send(...fields: unknown[]): Promise<ReadonlyMap<string, FetchedPartition>>;
+}
+
+/** Version 10 names its topics, allows zstd, and is served from Kafka 2.1 on. */
+export const fetchApi = { key: 1, version: 10 };
 export const isolationLevels = { read_uncommitted: 0, read_committed: 1 };
 
 const waitMs = 500;
 const bytesMin = 1;
 const partitionBytes = 1024 * 1024;
 const fetchBytes = 16 * 1024 * 1024;
-const fetchKey = 1;
-/** Version 10 names its topics, allows zstd, and is served from Kafka 2.1 on. */
-const fetchApi = createAPI(fetchKey, 10, fetchV10.createRequest, readFetchResponse, false, false);
 /** The id and the epoch of a fetch that needs no session. */
 const noSession = [0, -1] as const;
 
 /** See `KafkaReader.fetch`. Throws the client's errors. */
 export async function sendFetch(
-  connection: object,
+  { send, decompress }: FetchClient,
   positions: readonly PartitionOffset[],
   { isolationLevel: level, encoding = "utf8" }: KafkaReaderOptions,
 ): Promise<Fetched[]> {
   const topics = [...Map.groupBy(positions, ({ topic }) => topic)].map(toRequestTopic);
-  const limits = [waitMs, bytesMin, fetchBytes];
-  const responses = await fetchApi.async(connection, ...limits, isolationLevels[level], ...noSession, topics, []);
+  const responses = await send(waitMs, bytesMin, fetchBytes, isolationLevels[level], ...noSession, topics, []);
   return positions.flatMap((position) => {
     const response = responses.get(formatPartition(position));
     if (response === undefined) return [];
@@ -38,7 +48,7 @@ export async function sendFetch(
 }
 
 /** For this version, the package takes the topic's name as its id. */
-function toRequestTopic([topicId, positions]: readonly [string, readonly PartitionOffset[]]): FetchRequestTopic {
+function toRequestTopic([topicId, positions]: readonly [string, readonly PartitionOffset[]]): object {
   return {
     topicId,
     partitions: positions.map(({ partition, offset }) => ({
@@ -52,7 +62,12 @@ function toRequestTopic([topicId, positions]: readonly [string, readonly Partiti
 }
 
 /** Returns the partitions by `formatPartition`. The package's own parser makes a dozen objects for each record. */
-function readFetchResponse(_id: number, _key: number, _version: number, reader: Reader): Map<string, FetchedPartition> {
+export function readFetchResponse(
+  _id: number,
+  _key: number,
+  _version: number,
+  reader: Reader,
+): Map<string, FetchedPartition> {
   const readList = <T>(read: () => T) => reader.readArray(read, false, false);
   const readOffset = () => Number(reader.readInt64());
   // The throttle time comes before it, and the session after it.
@@ -85,10 +100,4 @@ function readBatches(reader: Reader): Buffer[] {
   }
   reader.position = end;
   return batches;
-}
-
-function decompress(codec: number, bytes: Buffer): Buffer {
-  const algorithm = compressionsAlgorithmsByBitmask[codec];
-  if (algorithm === undefined) throw new Error(`a record batch of Kafka has the unknown compression ${codec}`);
-  return algorithm.decompressSync(bytes);
 }

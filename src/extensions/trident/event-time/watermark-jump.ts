@@ -39,7 +39,7 @@ const watermarkAheadError = defineError({
   },
   describe: (partition: string, watermark: string, tuples: string, rewindTo: string) => ({
     what: {
-      en: `a time${partition && ` of the partition ${partition}`} has moved the watermark to ${watermark}, but tuples of ${tuples} still come`,
+      en: `${partition ? `partition ${partition}` : "a tuple"} has moved the watermark to ${watermark}, but tuples of ${tuples} still come`,
       zh: `${partition && `分区 ${partition} 的`}一个时间把水位线推到了 ${watermark}，但 ${tuples} 的 tuple 还在到来`,
     },
     why: {
