@@ -142,8 +142,8 @@ export function databaseFenceRefusedError(shown: string, cause: unknown): StormL
       zh: "这个用户缺少权限。写入 KEY 时还会用到临时的 KEY:fence:…，以免丢失的写入迟到。",
     },
     hint: {
-      en: "Give the user +@transaction +set +del, and key patterns that cover its keys and end in *.",
-      zh: "给这个用户加上 +@transaction +set +del，以及覆盖它的 key 并以 * 结尾的 key 模式。",
+      en: "Give the user +@transaction +set +del +mset, and key patterns that cover its keys and end in *.",
+      zh: "给这个用户加上 +@transaction +set +del +mset，以及覆盖它的 key 并以 * 结尾的 key 模式。",
     },
   });
 }
