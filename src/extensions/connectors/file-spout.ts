@@ -50,7 +50,7 @@ class EmittedLine {
  *
  * The spout's tasks share the files, so each task must see all of them: on one machine, or in a folder that all
  * machines have. Renamed files are read to their end, and new ones are found within a second. A failed line is emitted
- * again, ever less often. ZooKeeper keeps how far all lines are acked, under the names of topology and spout.
+ * again, ever less often. ZooKeeper keeps which lines are acked, under the names of topology and spout.
  * A restarted worker, or a topology that is submitted again, continues there; `submit --fresh` starts anew.
  * `storm-lab local` ends when every file is read.
  * If a task comes to a host without these files, the whole topology moves back.
@@ -113,7 +113,7 @@ export class FileSpout extends BaseRichSpout {
       isAtRest: () => this.files.isStored,
       save: async () => {
         const own = [...(await offsets.load())].filter(([inode]) => isMine(inode));
-        return { kind: "files", entries: saveFiles(runtime.fs, this.pattern, own) };
+        return this.files.findRefusal() ?? { kind: "files", entries: saveFiles(runtime.fs, this.pattern, own) };
       },
     });
   }

@@ -17,6 +17,7 @@ import {
 import { getKafkaClients } from "./kafka/clients.ts";
 import { DeletedRecords } from "./kafka/deleted-records.ts";
 import { failingRecordError, kafkaUnreachableError } from "./kafka/errors.ts";
+import { GroupPositions, type KafkaPosition, type KafkaPositions } from "./kafka/group-positions.ts";
 import { formatPartition } from "./kafka/kafka-reader.ts";
 import { createLagConf } from "./kafka/offset-lag.ts";
 import { checkSourceConfig, type KafkaSourceConfig } from "./kafka/source-config.ts";
@@ -61,7 +62,8 @@ class EmittedRecord {
  * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, the last two as texts, or null.
  * Like Storm's spout, it deals the partitions to its tasks, emits failed records again with growing delays,
  * and commits to Kafka how far all are acked. `storm-lab local` stays until Ctrl-C. The spout reports a missing topic
- * and records that Kafka has deleted, and reads on. The constructor throws SL-KAFKA-CONFIG.
+ * and records that Kafka has deleted, and reads on. A topic that was created anew is read from its start.
+ * `submit --fresh` begins as if the group had committed nothing. The constructor throws SL-KAFKA-CONFIG.
  *
  * @example
  * new KafkaSpout({ bootstrapServers: "localhost:9092", topics: ["words"], groupId: "word-count" });
@@ -112,14 +114,21 @@ export class KafkaSpout extends BaseRichSpout {
       topics,
       strategy: firstPollOffsetStrategy ?? "UNCOMMITTED_EARLIEST",
       commitMs: offsetCommitPeriodMs ?? commitMsDefault,
-      restored: await readOffsets(this.context.savepoints.findRestored("kafka")),
+      group: new GroupPositions(this.context, reader, groupId),
+      restored: await readPositions(this.context.savepoints.findRestored("kafka")),
       isMine: (index) => index % tasks === thisTaskIndex,
       deleted: new DeletedRecords(this.context, null),
       onRecords: () => this.context.wakeUp(),
       onError: (error) => collector.reportError(error),
     });
     this.topics = consumer;
-    this.context.savepoints.add({ save: async () => ({ kind: "kafka", entries: listOffsets(consumer) }) });
+    this.context.savepoints.add({
+      save: async () => {
+        // After `savepoint --kill`, a plain submit goes on from the group.
+        await consumer.tryCommit();
+        return consumer.findRefusal() ?? { kind: "kafka", entries: listPositions(consumer) };
+      },
+    });
     this.context.addFailureCleanup(() => this.stop());
     await consumer.begin().catch((error: unknown) => {
       throw isStormLabError(error) ? error : kafkaUnreachableError(bootstrapServers, error);
@@ -157,6 +166,11 @@ export class KafkaSpout extends BaseRichSpout {
     if (emitted.failures >= failuresMin) this.reportFailing(emitted.fetched);
   }
 
+  /** Commits, since a topology that replaces this one may open before this one has closed. */
+  override deactivate(): void {
+    void this.topics?.tryCommit();
+  }
+
   /** Stops reading from Kafka. */
   override close(): Promise<void> {
     return this.stop();
@@ -181,13 +195,15 @@ export class KafkaSpout extends BaseRichSpout {
   }
 }
 
-async function* listOffsets({ offsets }: TopicConsumer): SavedEntries {
-  yield Array.from(offsets, ([partition, offset]) => [JSON.stringify(partition), String(offset)]);
+async function* listPositions({ positions }: TopicConsumer): SavedEntries {
+  yield Array.from(positions, ([partition, position]) => [JSON.stringify(partition), JSON.stringify(position)]);
 }
 
-async function readOffsets(restored: RestoredContent | null): Promise<ReadonlyMap<string, number>> {
-  const offsets = new Map<string, number>();
-  for await (const entries of restored?.entries ?? [])
-    for (const [partition, offset] of entries) offsets.set(JSON.parse(partition) as string, Number(offset));
-  return offsets;
+async function readPositions(restored: RestoredContent | null): Promise<KafkaPositions | null> {
+  if (restored === null) return null;
+  const positions = new Map<string, KafkaPosition>();
+  for await (const entries of restored.entries)
+    for (const [partition, text] of entries)
+      positions.set(JSON.parse(partition) as string, JSON.parse(text) as KafkaPosition);
+  return positions;
 }

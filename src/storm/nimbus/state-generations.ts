@@ -9,6 +9,7 @@ import {
   type GenerationRecord,
   getFileOffsetsPath,
   getGenerationsPath,
+  getKafkaPositionsPath,
   getStateGeneration,
   getStateIdentitiesPath,
   getStateKind,
@@ -45,7 +46,7 @@ export async function assignStateGeneration(
     await state.set(path, JSON.stringify(record));
     if (fresh === true) {
       const old = [
-        getFileOffsetsPath(name),
+        ...(hasDatabaseStream(conf, topology) ? [] : [getFileOffsetsPath(name), getKafkaPositionsPath(name)]),
         getStateIdentitiesPath(name),
         ...(await state.list(path)).map((child) => `${path}/${child}`),
       ];
@@ -55,6 +56,13 @@ export async function assignStateGeneration(
   } finally {
     await state.close();
   }
+}
+
+/** Such a topology stays in generation 0. Its spouts' positions begin anew only with its states, by a restore. */
+function hasDatabaseStream(conf: ConfObject, topology: StormTopology): boolean {
+  return [...getAllComponents(topology)].some(
+    ([, each]) => getStateKind({ ...conf, ...getComponentConf(each) }) === "database",
+  );
 }
 
 function listStatefulComponents(topologyConf: ConfObject, topology: StormTopology): string[] {

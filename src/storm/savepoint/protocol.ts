@@ -10,6 +10,7 @@
  * To restore, the command uploads the sections, and writes a plan with a pending node for each task.
  * A task with such a node loads its sections while it opens, and then removes the node.
  */
+import type { Text } from "../../platform/i18n/index.ts";
 import {
   type Conf,
   chooseFieldsTask,
@@ -67,7 +68,7 @@ export interface TaskReport {
   /** True means that the task has a state that no savepoint can hold. */
   readonly hasForeignState?: boolean;
   /** Why the upload has failed. */
-  readonly error?: string;
+  readonly error?: Text;
 }
 
 export interface RestorePlan {

@@ -2,7 +2,7 @@
  * Answers the requests for a savepoint in one task, and restores one when the task opens.
  * protocol.ts describes the exchange.
  */
-import { getErrorMessage } from "../../platform/base/index.ts";
+import { getErrorMessage, verbatim } from "../../platform/base/index.ts";
 import { Scope, withTimeout } from "../../runtime/index.ts";
 import type { RestoredContent, SavepointPart, SystemContext, TaskSavepoints } from "../topology/index.ts";
 import {
@@ -163,6 +163,10 @@ export class TaskAgent implements TaskSavepoints {
       let hasForeignState = false;
       for (const part of this.#parts) {
         const content = (await part.save?.()) ?? null;
+        if (content?.kind === "refused") {
+          session.progress = { ...session.progress, error: content.why };
+          return;
+        }
         if (content?.kind === "foreign") hasForeignState = true;
         if (content === null || content.kind === "foreign") continue;
         const blobKey = toBlobKey(this.#context.topologyName, "save", session.id, session.nonce, sections.length);
@@ -171,7 +175,7 @@ export class TaskAgent implements TaskSavepoints {
       }
       session.progress = { ...session.progress, sections, hasForeignState };
     } catch (error) {
-      session.progress = { ...session.progress, error: getErrorMessage(error) };
+      session.progress = { ...session.progress, error: verbatim(getErrorMessage(error)) };
     }
   }
 

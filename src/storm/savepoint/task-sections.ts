@@ -5,7 +5,7 @@ import { formatEntries, type StoredSection } from "./protocol.ts";
 /** `onEntries` gets the number of entries after each part, and throws to stop the upload. */
 export async function saveSection(
   context: SystemContext,
-  content: Exclude<SavedContent, { kind: "foreign" }>,
+  content: Exclude<SavedContent, { kind: "foreign" | "refused" }>,
   blobKey: string,
   onEntries: (count: number) => void,
 ): Promise<StoredSection> {

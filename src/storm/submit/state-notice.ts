@@ -10,8 +10,6 @@ import type { StateOutcome } from "./states/submit-states.ts";
 export interface StateNotice extends StateOutcome {
   /** They have run under this name before, and continue. */
   readonly resumed: readonly string[];
-  /** They continue from the offsets of their Kafka group, also after a fresh submit. */
-  readonly kafka: readonly string[];
   /** These Trident streams continue, also after a fresh submit, since they write into the user's database. */
   readonly database: readonly string[];
   /** The files of its last run that the topology cannot use. If there is one, no component counts as continuing. */
@@ -52,7 +50,7 @@ function describeState(
   { components }: TopologyDescription,
   topologyConf: Conf,
   isFresh: boolean,
-): Pick<StateNotice, "resumed" | "kafka" | "database"> {
+): Pick<StateNotice, "resumed" | "database"> {
   const earlier = (topologyConf[stateKeys.earlierComponents] ?? []) as readonly string[];
   const listNames = (kinds: readonly ReturnType<typeof getStateKind>[], includesNew: boolean) =>
     components
@@ -60,8 +58,7 @@ function describeState(
       .filter(({ id }) => includesNew || earlier.includes(id))
       .map((component) => getStreamName(component) ?? component.id);
   return {
-    resumed: listNames(["position", "keyed"], false),
-    kafka: listNames(["kafka"], isFresh),
+    resumed: listNames(["position", "keyed", "kafka"], false),
     database: listNames(["database"], isFresh),
   };
 }

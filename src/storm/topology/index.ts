@@ -90,6 +90,7 @@ export {
   type GenerationRecord,
   getFileOffsetsPath,
   getGenerationsPath,
+  getKafkaPositionsPath,
   getStateGeneration,
   getStateIdentitiesPath,
   getStateKind,

@@ -1,4 +1,5 @@
 /** How storm-lab's own components take part in a savepoint (docs/decisions/096). */
+import type { Text } from "../../platform/i18n/index.ts";
 
 export const savepointKeys = {
   /**
@@ -30,7 +31,7 @@ export type SavedContent =
   | { readonly kind: "bolt"; readonly entries: SavedEntries }
   /** Keys of a Trident state, after the transaction `txid`. */
   | { readonly kind: "trident"; readonly name: string; readonly txid: number; readonly entries: SavedEntries }
-  /** The offsets of a Kafka group, by partition. */
+  /** The positions of a KafkaSpout, by partition. */
   | { readonly kind: "kafka"; readonly entries: SavedEntries }
   /** How far files are read, by inode. `name`: the id of a Trident stream. */
   | { readonly kind: "files"; readonly name?: string; readonly entries: SavedEntries }
@@ -39,6 +40,8 @@ export type SavedContent =
    * `name`: only for Trident.
    */
   | { readonly kind: "positions"; readonly name?: string; readonly paths: readonly string[] }
+  /** The task cannot save what it has at this moment, so no savepoint is written. */
+  | { readonly kind: "refused"; readonly why: Text }
   /** A state of the user's own class, which the savepoint cannot hold. */
   | { readonly kind: "foreign" };
 

@@ -74,6 +74,11 @@ export function getFileOffsetsPath(topologyName: string): string {
   return `files/${topologyName}`;
 }
 
+/** Returns the node below which the Kafka spouts of a topology keep what their groups cannot hold. */
+export function getKafkaPositionsPath(topologyName: string): string {
+  return `__kafka/${topologyName}`;
+}
+
 /** Returns the node whose children are the identities of the states of a topology's bolts. */
 export function getStateIdentitiesPath(topologyName: string): string {
   return `__states/${topologyName}`;

@@ -22,6 +22,7 @@ class Count extends BaseStatefulBolt {
   }
   execute(tuple) {
     const value = tuple.getStringByField("value");
+    if (value === "bad") return this.collector.fail(tuple);
     this.counts.put(value, this.counts.get(value, 0) + 1);
     this.collector.ack(tuple);
   }
@@ -61,6 +62,8 @@ it("a restored KafkaSpout goes on at the savepoint's offsets, whatever its group
     assert.deepEqual(await eventually(readCounts, timeouts.cluster, `the count of ${word}`), expected);
   }
 
+  // This record waits for its replay all the time, so the group's offset never passes it.
+  await withProducer(broker.address, (producer) => producer.send(toMessages("words", 0, ["bad"])));
   await submit("first", 2);
   await sendAndCheck("before");
   assert.match(await lab.run(["savepoint", "records"]), /^ {2}records: its position$/m);
@@ -71,4 +74,6 @@ it("a restored KafkaSpout goes on at the savepoint's offsets, whatever its group
   // This group has committed nothing.
   await submit("second", 1, "--from", "records.savepoint");
   await sendAndCheck("elsewhere");
+  await submit("second", 1, "--fresh");
+  await sendAndCheck("fresh");
 });

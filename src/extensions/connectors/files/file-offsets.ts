@@ -1,10 +1,10 @@
 /** Stores how far files were read, for the process that comes after this one. */
 import type { TransactionalState } from "../../../storm/topology/index.ts";
+import type { AckedPosition } from "../acked-ranges.ts";
 
-export interface Offset {
+export interface Offset extends AckedPosition {
   /** The last known path of the file. */
   readonly path: string;
-  readonly position: number;
   /** A mark of the text before the position, made by `markAt`. */
   readonly mark: string;
   /** The host that has read the file. It is absent in a local run. */
@@ -36,9 +36,9 @@ export class FileOffsets {
   }
 
   /** Returns whether this offset was the last one written. */
-  has(inode: string, path: string, position: number): boolean {
+  has(inode: string, path: string, { position, gaps }: AckedPosition): boolean {
     const kept = this.kept.get(inode);
-    return kept?.path === path && kept.position === position;
+    return kept?.path === path && kept.position === position && String(kept.gaps) === String(gaps);
   }
 
   async keep(inode: string, offset: Offset): Promise<void> {

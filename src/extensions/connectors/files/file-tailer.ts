@@ -1,6 +1,7 @@
 /** Finds the files of a pattern for one task, follows them through renames, and stores how far they were read. */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../../runtime/index.ts";
+import type { SavedContent } from "../../../storm/topology/index.ts";
 import type { FileOffsets, Offset } from "./file-offsets.ts";
 import { type FoundFile, findFiles, findRenamed } from "./find-files.ts";
 import { type Line, markAt } from "./lines.ts";
@@ -54,8 +55,14 @@ export class FileTailer {
     const { offsets } = this.options;
     return (
       this.done.size === 0 &&
-      [...this.files.values()].every(({ inode, path, acked }) => offsets.has(inode, path, acked.position))
+      [...this.files.values()].every(({ inode, path, acked }) => offsets.has(inode, path, acked.toStored()))
     );
+  }
+
+  /** Returns null if a savepoint can hold the offsets of all files. */
+  findRefusal(): SavedContent | null {
+    const files = [...this.files.values()];
+    return files.flatMap(({ path, acked }) => acked.findRefusal(`${path}:${acked.position}`) ?? [])[0] ?? null;
   }
 
   /**
@@ -140,7 +147,7 @@ export class FileTailer {
     const { runtime, offsets } = this.options;
     const found = await findRenamed(runtime.fs, offset.path, inode);
     const file = found === undefined ? null : await this.tail(found, offset);
-    if (file?.acked.position === offset.position) {
+    if (file?.acked.toStored().position === offset.position) {
       file.isLeft = true;
       return;
     }
@@ -169,9 +176,9 @@ export class FileTailer {
       this.done.delete(inode);
     }
     for (const { inode, path, acked, handle } of this.files.values()) {
-      const { position } = acked;
-      if (!offsets.has(inode, path, position))
-        await offsets.keep(inode, { path, position, mark: await markAt(handle, position) });
+      const stored = acked.toStored();
+      if (!offsets.has(inode, path, stored))
+        await offsets.keep(inode, { path, ...stored, mark: await markAt(handle, stored.position) });
     }
   }
 }

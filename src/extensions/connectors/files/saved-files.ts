@@ -22,7 +22,7 @@ interface SavedFile extends Offset {
   readonly fingerprint: string;
   /** True means that the file was renamed, so that the pattern no longer found it. */
   readonly isLeft: boolean;
-  /** True means that it had nothing after `position`. */
+  /** True means that it had no gap, and nothing after `position`. */
   readonly isRead: boolean;
 }
 
@@ -42,7 +42,8 @@ export async function* saveFiles(fs: FileSystem, pattern: string, offsets: Itera
     if (position === 0) continue;
     const saved = await readFile(fs, { ...offset, inode }, async (file): Promise<SavedFile> => {
       const fingerprint = await fingerprintAt(file, position);
-      return { ...offset, inode, fingerprint, isLeft: !inodes.has(inode), isRead: (await file.size()) === position };
+      const isRead = offset.gaps === undefined && (await file.size()) === position;
+      return { ...offset, inode, fingerprint, isLeft: !inodes.has(inode), isRead };
     });
     if (saved !== null) yield [[JSON.stringify(inode), JSON.stringify(saved)]];
   }
@@ -65,7 +66,12 @@ export async function restoreFiles(
   if (first?.host !== undefined && matches.size === 0 && canMoveTo(first.host, context.host))
     requireDataHost(context, first.path, first.host);
   if (first !== undefined && context.thisTaskIndex === 0) context.reportError(unmatchedFilesError(pattern, unmatched));
-  return new Map(Array.from(matches, ([{ position, mark }, { inode, path }]) => [inode, { path, position, mark }]));
+  return new Map(
+    Array.from(matches, ([{ position, gaps, mark }, { inode, path }]) => [
+      inode,
+      { path, position, mark, ...(gaps && { gaps }) },
+    ]),
+  );
 }
 
 /** A cluster on one machine shares no host with another cluster. */

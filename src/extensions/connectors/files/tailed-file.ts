@@ -1,6 +1,6 @@
 /** Follows a file that may still grow, even after it was renamed. */
 import type { FileHandle, Runtime } from "../../../runtime/index.ts";
-import { AckedRanges } from "../acked-ranges.ts";
+import { type AckedPosition, AckedRanges } from "../acked-ranges.ts";
 import { type FoundFile, leftMs, openFound, quietMs } from "./find-files.ts";
 import { endOfLines, type Line, markAt, readLines } from "./lines.ts";
 
@@ -27,14 +27,14 @@ export class TailedFile {
   /** The size at the last look. Null means that there was none. */
   private size: number | null = null;
 
-  private constructor(runtime: Runtime, found: FoundFile, handle: FileHandle, position: number, mark: string) {
+  private constructor(runtime: Runtime, found: FoundFile, handle: FileHandle, acked: AckedRanges, mark: string) {
     this.runtime = runtime;
     this.inode = found.inode;
     this.path = found.path;
     this.handle = handle;
-    this.position = position;
+    this.position = acked.position;
     this.mark = mark;
-    this.acked = new AckedRanges(position);
+    this.acked = acked;
     this.changedMs = runtime.clock.monotonicMs() - Math.max(0, runtime.clock.nowMs() - found.modifiedMs);
   }
 
@@ -42,13 +42,13 @@ export class TailedFile {
   static async open(
     runtime: Runtime,
     found: FoundFile,
-    before: { readonly position: number; readonly mark: string } | null,
+    before: (AckedPosition & { readonly mark: string }) | null,
   ): Promise<TailedFile | null> {
     const handle = await openFound(runtime.fs, found);
     if (handle === null) return null;
     const isSame = before !== null && (await markAt(handle, before.position)) === before.mark;
-    const position = isSame ? before.position : 0;
-    return new TailedFile(runtime, found, handle, position, await markAt(handle, position));
+    const acked = new AckedRanges(isSame ? before : { position: 0 });
+    return new TailedFile(runtime, found, handle, acked, await markAt(handle, acked.position));
   }
 
   async poll(): Promise<PollResult> {
@@ -65,7 +65,12 @@ export class TailedFile {
     const lines = await readLines(this.handle, this.position, end);
     this.position = end;
     this.mark = await markAt(this.handle, end);
-    return { lines };
+    const unacked: Line[] = [];
+    for (const line of lines) {
+      if (this.acked.wasAcked(line.from, line.to)) this.acked.add(line.from, line.to);
+      else unacked.push(line);
+    }
+    return { lines: unacked };
   }
 
   /** True when no name leads to the file, all of it is acked, and nobody has written to it for a while. */

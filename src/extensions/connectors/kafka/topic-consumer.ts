@@ -2,19 +2,22 @@
  * Reads the partitions of one task: fetches records ahead, takes acks in any order, and commits up to the first
  * record that is not acked.
  */
-
-import { isStormLabError } from "../../../platform/base/index.ts";
+import { isStormLabError, must } from "../../../platform/base/index.ts";
 import { pause, type Runtime, type Timer } from "../../../runtime/index.ts";
-import { AckedRanges } from "../acked-ranges.ts";
+import type { SavedContent } from "../../../storm/topology/index.ts";
+import { type AckedPosition, AckedRanges } from "../acked-ranges.ts";
 import type { DeletedRecords } from "./deleted-records.ts";
-import { offsetOutOfRangeError } from "./errors.ts";
+import { offsetOutOfRangeError, topicRecreatedError } from "./errors.ts";
+import type { GroupPositions, KafkaPosition, KafkaPositions } from "./group-positions.ts";
 import {
+  type Fetched,
   findRootCause,
   formatPartition,
+  isOtherTopic,
   type KafkaReader,
   type KafkaRecord,
-  type Partition,
   type PartitionInfo,
+  type PartitionOffset,
   type RecordsResult,
 } from "./kafka-reader.ts";
 import { KnownPartitions } from "./known-partitions.ts";
@@ -23,17 +26,20 @@ import { KnownPartitions } from "./known-partitions.ts";
 const refreshMs = 2000;
 /** After an error, Kafka is asked again after this time. */
 const retryMs = 1000;
+/** Deleting a topic, creating it and filling it takes longer than this, so fetches without such a break notice it. */
+const fetchBreakMs = 50;
 /** The log names a partition that cannot be read for this long. Transactions and elections usually take much less. */
 const stalledMs = 10_000;
 
 /** Where a KafkaSpout begins. `UNCOMMITTED_…`: there only if the group has not committed anything yet. */
 export type FirstPollOffsetStrategy = "UNCOMMITTED_EARLIEST" | "UNCOMMITTED_LATEST";
 
-interface AssignedPartition extends Partition {
+interface AssignedPartition extends PartitionInfo {
   /** The offset of the next fetch. */
   next: number;
   readonly acked: AckedRanges;
-  committed: number;
+  /** The last stored position, as JSON. Null means that this task has stored none. */
+  committed: string | null;
   isAtEnd: boolean;
   /** Null means that it is not fetched until the next refresh. */
   leader: number | null;
@@ -55,11 +61,9 @@ interface TopicConsumerOptions {
   readonly topics: readonly string[];
   readonly strategy: FirstPollOffsetStrategy;
   readonly commitMs: number;
-  /**
-   * The offsets of a savepoint, by `formatPartition`. At the start they take the place of the committed ones.
-   * Default: none.
-   */
-  readonly restored?: ReadonlyMap<string, number>;
+  readonly group: GroupPositions;
+  /** The positions of a savepoint. At the start they take the place of all that the group has. */
+  readonly restored: KafkaPositions | null;
   /** Decides by a partition's place among all partitions whether it belongs to this task. */
   readonly isMine: (index: number) => boolean;
   readonly deleted: DeletedRecords;
@@ -79,6 +83,8 @@ export class TopicConsumer {
   private leaders: ReadonlySet<number> = new Set();
   /** The brokers with a fetch in flight. Each has its own, so that an idle broker does not delay a busy one. */
   private readonly fetching = new Set<number>();
+  /** When each broker last answered a fetch, on the monotonic clock. */
+  private readonly answeredMs = new Map<number, number>();
   private readonly known: KnownPartitions;
   private timers: readonly Timer[] = [];
   private readonly closed = new AbortController();
@@ -86,6 +92,7 @@ export class TopicConsumer {
   private readonly failing = new Map<string, string>();
   /** Requests that Kafka has not answered yet. */
   private readonly inFlight = new Set<Promise<unknown>>();
+  private committing: Promise<void> | null = null;
 
   constructor(options: TopicConsumerOptions) {
     this.options = options;
@@ -98,13 +105,15 @@ export class TopicConsumer {
     await this.assign(await this.known.fetchFirst(this.options.reader, this.closed.signal));
     // When reading begins at the latest records, that place must be committed: a later process must not begin after it.
     // The commit also shows at once whether the group is in use.
-    await this.commit([...this.partitions.values()]);
+    await this.commit();
     // The worker may have failed meanwhile.
     if (this.closed.signal.aborted) return;
     const { timers } = this.options.runtime;
     this.timers = [
       timers.every(refreshMs, () => void this.tryRequest("partitions", () => this.refresh())),
-      timers.every(this.options.commitMs, () => void this.tryRequest("commit", () => this.commit())),
+      timers.every(this.options.commitMs, () => {
+        if (this.committing === null) void this.tryCommit();
+      }),
     ];
   }
 
@@ -128,9 +137,19 @@ export class TopicConsumer {
     return [...this.partitions.values()].every(({ isAtEnd }) => isAtEnd);
   }
 
-  /** How far all records of each partition are acked, by `formatPartition`. */
-  get offsets(): ReadonlyMap<string, number> {
-    return new Map(Array.from(this.partitions, ([name, { acked }]) => [name, acked.position]));
+  get positions(): KafkaPositions {
+    return new Map(Array.from(this.partitions, ([name, source]) => [name, toPosition(source)]));
+  }
+
+  /** Returns null if a savepoint can hold the positions of all partitions. */
+  findRefusal(): SavedContent | null {
+    const sources = [...this.partitions];
+    return sources.flatMap(([name, { acked }]) => acked.findRefusal(`${name}@${acked.position}`) ?? [])[0] ?? null;
+  }
+
+  /** Never rejects: the next period repeats a commit that has failed. */
+  async tryCommit(): Promise<void> {
+    if (!this.closed.signal.aborted) await this.tryRequest("commit", () => this.commit());
   }
 
   async close(): Promise<void> {
@@ -156,7 +175,7 @@ export class TopicConsumer {
       positions.length > 0 &&
       (await this.tryRequest(`fetch from broker ${leader}`, async () => {
         const outOfRange: AssignedPartition[] = [];
-        for (const fetched of await this.options.reader.fetch(leader, positions)) {
+        for (const fetched of await this.fetchChecked(leader, positions)) {
           const source = sources.get(formatPartition(fetched));
           // Otherwise another task has the partition by now, or its new leader has answered first.
           if (source === undefined || !this.isCurrent(source) || source.next !== fetched.offset) continue;
@@ -174,11 +193,24 @@ export class TopicConsumer {
     this.fetching.delete(leader);
   }
 
+  /** A fetch names its topics without their ids. So these are compared if the answer may be from a new topic. */
+  private async fetchChecked(leader: number, positions: readonly PartitionOffset[]): Promise<readonly Fetched[]> {
+    const { reader, runtime } = this.options;
+    const isAfterBreak = runtime.clock.monotonicMs() - (this.answeredMs.get(leader) ?? -Infinity) > fetchBreakMs;
+    const answers = await reader.fetch(leader, positions);
+    const isDoubtful = (each: Fetched) =>
+      each.kind === "out of range" || (isAfterBreak && each.kind === "records" && each.next > each.offset);
+    if (answers.some(isDoubtful)) await this.refresh();
+    this.answeredMs.set(leader, runtime.clock.monotonicMs());
+    return answers;
+  }
+
   private add(source: AssignedPartition, fetched: RecordsResult): void {
     if (fetched.next > source.next || !fetched.isBlocked) source.stall = null;
     for (const record of fetched.records) {
       const to = record.offset + 1;
-      this.ready.push({ source, record, from: source.next, to });
+      if (source.acked.wasAcked(record.offset, to)) source.acked.add(source.next, to);
+      else this.ready.push({ source, record, from: source.next, to });
       source.next = to;
     }
     if (fetched.next > source.next) source.acked.add(source.next, fetched.next);
@@ -191,9 +223,14 @@ export class TopicConsumer {
     const edges = await this.options.reader.listOffsets("earliest", sources);
     for (const source of sources.filter((each) => this.isCurrent(each))) {
       const earliest = edges.get(formatPartition(source)) ?? 0;
-      if (earliest > source.next) await this.options.deleted.add({ ...source, from: source.next, to: earliest });
-      else this.options.onError(offsetOutOfRangeError(formatPartition(source), source.next, earliest));
-      if (this.isCurrent(source)) this.startPartition(source, earliest, -1);
+      const isDeleted = earliest > source.next;
+      if (!isDeleted) this.options.onError(offsetOutOfRangeError(formatPartition(source), source.next, earliest));
+      const { acked, next } = source;
+      for (const [from, to] of acked.listUnacked(next, earliest))
+        await this.options.deleted.add({ ...source, from, to });
+      const position = isDeleted ? Math.max(earliest, acked.toStored().position) : earliest;
+      if (this.isCurrent(source))
+        this.startPartition(source, { position, gaps: acked.listUnacked(earliest, position) });
     }
   }
 
@@ -203,45 +240,52 @@ export class TopicConsumer {
   }
 
   private async assign(all: readonly PartitionInfo[]): Promise<void> {
-    const { reader, isMine } = this.options;
+    const { group, restored, isMine } = this.options;
     const mine = new Map(
       all.filter((_, index) => isMine(index)).map((partition) => [formatPartition(partition), partition]),
     );
     this.leaders = new Set([...mine.values()].flatMap(({ leader }) => leader ?? []));
     for (const [name, source] of this.partitions) {
       const info = mine.get(name);
-      if (info === undefined) this.partitions.delete(name);
+      if (info === undefined || isOtherTopic(source.topicId, info.topicId)) this.partitions.delete(name);
       source.leader = info?.leader ?? null;
       if (source.leader === null) this.setStall(source, "no broker leads it");
     }
     const added = [...mine.values()].filter((partition) => !this.partitions.has(formatPartition(partition)));
     if (added.length === 0) return;
-    const restored = this.timers.length === 0 ? (this.options.restored ?? []) : [];
-    await this.startPartitions(added, new Map([...(await reader.fetchCommitted(added)), ...restored]));
+    const isRunning = this.timers.length > 0;
+    await this.startPartitions(added, isRunning || restored === null ? await group.load(added) : restored);
+    // The topic's id is stored at once, so that a later topic of this name is told from it.
+    if (isRunning) await this.tryCommit();
   }
 
-  /**
-   * `committed`: where the group goes on. Partitions without a commit begin as the strategy says,
-   * if they are there at the start.
-   */
-  private async startPartitions(
-    partitions: readonly PartitionInfo[],
-    committed: ReadonlyMap<string, number>,
-  ): Promise<void> {
-    const { reader, strategy } = this.options;
-    const uncommitted = partitions.filter((partition) => !committed.has(formatPartition(partition)));
-    const which = strategy === "UNCOMMITTED_LATEST" && this.timers.length === 0 ? "latest" : "earliest";
-    const edges = uncommitted.length === 0 ? null : await reader.listOffsets(which, uncommitted);
+  /** Partitions without a position begin as the strategy says, if they are there at the start. */
+  private async startPartitions(partitions: readonly PartitionInfo[], positions: KafkaPositions): Promise<void> {
+    const { reader, strategy, onError } = this.options;
+    const recreated = partitions.filter((each) =>
+      isOtherTopic(positions.get(formatPartition(each))?.topicId, each.topicId),
+    );
+    const unread = partitions.filter((each) => !positions.has(formatPartition(each)) || recreated.includes(each));
+    const skipsBacklog = strategy === "UNCOMMITTED_LATEST" && this.timers.length === 0;
+    const chooseEdge = ({ topic }: PartitionInfo) =>
+      skipsBacklog && !recreated.some((each) => each.topic === topic) ? "latest" : "earliest";
+    const starts = new Map(positions);
+    for (const [edge, own] of Map.groupBy(unread, chooseEdge)) {
+      const offsets = await reader.listOffsets(edge, own);
+      for (const name of own.map(formatPartition)) starts.set(name, { position: offsets.get(name) ?? 0 });
+    }
     // A slow refresh may be overtaken by the next one.
     for (const partition of partitions.filter((each) => !this.partitions.has(formatPartition(each)))) {
-      const known = committed.get(formatPartition(partition));
-      this.startPartition(partition, known ?? edges?.get(formatPartition(partition)) ?? 0, known ?? -1);
+      const name = formatPartition(partition);
+      if (recreated.includes(partition)) onError(topicRecreatedError(name));
+      this.startPartition(partition, must(starts.get(name), "the partition's start"));
     }
   }
 
-  private startPartition({ topic, partition, leader }: PartitionInfo, next: number, committed: number): void {
-    const source = { topic, partition, leader, next, committed, acked: new AckedRanges(next) };
-    this.partitions.set(formatPartition(source), { ...source, isAtEnd: false, stall: null });
+  private startPartition(partition: PartitionInfo, start: AckedPosition): void {
+    const acked = new AckedRanges(start);
+    const source = { ...partition, acked, next: acked.position, committed: null, isAtEnd: false, stall: null };
+    this.partitions.set(formatPartition(source), source);
   }
 
   private isCurrent(source: AssignedPartition): boolean {
@@ -262,14 +306,16 @@ export class TopicConsumer {
     }
   }
 
-  /** The default sources are the partitions that have advanced. */
-  private async commit(
-    sources = [...this.partitions.values()].filter(({ acked, committed }) => acked.position !== committed),
-  ): Promise<void> {
-    if (sources.length === 0) return;
-    const positions = sources.map(({ topic, partition, acked }) => ({ topic, partition, offset: acked.position }));
-    await this.options.reader.commit(positions);
-    for (const [index, source] of sources.entries()) source.committed = positions[index]!.offset;
+  /** Stores the positions that have changed. Commits take turns, so that an older one never arrives last. */
+  private async commit(): Promise<void> {
+    while (this.committing !== null) await Promise.allSettled([this.committing]);
+    const changed = [...this.partitions.values()]
+      .map((source) => [source, toPosition(source)] as const)
+      .filter(([source, position]) => source.committed !== JSON.stringify(position));
+    if (changed.length === 0) return;
+    this.committing = this.options.group.store(changed).finally(() => (this.committing = null));
+    await this.committing;
+    for (const [source, position] of changed) source.committed = JSON.stringify(position);
   }
 
   /** Returns false when Kafka does not answer now; the call is repeated later. */
@@ -293,4 +339,8 @@ export class TopicConsumer {
       this.inFlight.delete(settled);
     }
   }
+}
+
+function toPosition({ topicId, acked }: AssignedPartition): KafkaPosition {
+  return { topicId, ...acked.toStored() };
 }

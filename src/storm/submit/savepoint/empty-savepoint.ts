@@ -32,7 +32,7 @@ export function createEmptySavepoint(topologyName: string, components: readonly 
 }
 
 function toPositionPart({ name, path, component: { id, conf } }: Source): Part[] {
-  if (path === null) return [];
+  if (path === null) return [{ section: { kind: "kafka", component: id }, paths: [] }];
   const streams = conf[savepointKeys.streams] as string[] | undefined;
   if (streams === undefined) return [{ section: { kind: "positions", component: id }, paths: [path] }];
   return [{ section: { kind: "positions", component: id, name }, paths: listStreamPositionPaths(streams) }];

@@ -229,8 +229,8 @@ function requireStill({ name, components }: Running, reports: Reports, atRest: R
     const { error } = reports.get(task) ?? {};
     if (error !== undefined)
       throw savepointFailedError(name, {
-        en: `${component} could not save: ${error}`,
-        zh: `${component} 无法保存：${error}`,
+        en: `${component} could not save: ${error.en}`,
+        zh: `${component} 无法保存：${error.zh}`,
       });
     if (isStill(reports.get(task), atRest.get(task))) continue;
     throw savepointFailedError(name, {
