@@ -45,6 +45,11 @@ export function listServiceDaemons(daemons: readonly Daemon[]): Array<Daemon & {
   return daemons.filter((daemon): daemon is Daemon & { readonly role: Service } => isService(daemon.role));
 }
 
+/** `folder`: that of the cluster. */
+export function getServiceFolder(folder: string, service: Service): string {
+  return `${folder}/node1/${service}`;
+}
+
 /** `folder`: that of the cluster. `kafkaHome`: the folder with Kafka's `lib`. */
 export function createServiceDaemon(
   folder: string,
@@ -52,7 +57,7 @@ export function createServiceDaemon(
   kafkaHome: string,
   zooKeepers: ZooKeepers,
 ): Daemon {
-  const own = `${folder}/node1/${service}`;
+  const own = getServiceFolder(folder, service);
   const isKafka = service === "kafka";
   return {
     id: `${service}1`,

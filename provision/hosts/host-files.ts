@@ -7,7 +7,7 @@ import type { NodeFiles } from "../site/site.ts";
 /** `tempPath`: a free path on this machine, where a file waits for its upload. The methods reject with SL-HOST-FILE. */
 export function createHostFiles(runtime: Runtime, host: Host, tempPath: string): NodeFiles {
   return {
-    has: async (path) => (await host.run(["sh", "-c", '[ -f "$1" ]', "sh", path])).code === 0,
+    has: async (path) => (await host.run(["sh", "-c", '[ -e "$1" ]', "sh", path])).code === 0,
     read: async (path) => {
       // The output of a host's programs comes as lines of text.
       const lines: string[] = [];

@@ -28,6 +28,7 @@ export function createHostServices({ hosts }: ProvisionContext, cluster: Cluster
       const silent = own.length === 0 ? [] : await bind("findSilent")(own);
       return services.filter((service) => !own.includes(service) || silent.includes(service));
     },
+    listContents: bind("listContents"),
     listTopics: bind("listTopics"),
     requireTopic: bind("requireTopic"),
     createTopics: bind("createTopics"),

@@ -14,6 +14,7 @@ import { type ClusterChange, findLosses } from "../plan/losses.ts";
 import { loadCluster, type ProvisionContext, resolveClusterLayout } from "../site/provision-context.ts";
 import { ignoreBrokenCluster, loadLayoutForRemoval } from "./create-site.ts";
 import { findRemovedDatabases } from "./removed-databases.ts";
+import { fetchServiceLosses } from "./service-facts.ts";
 import { fetchStateFacts } from "./state-facts.ts";
 import { queryClusterTransactional } from "./stored-state.ts";
 
@@ -59,7 +60,7 @@ export async function recordLostFiles(
   });
 }
 
-/** Null means that ZooKeeper has told nothing, and no state is in danger. */
+/** Null means that ZooKeeper has told nothing, and no state or service is in danger. */
 async function fetchLosses(
   context: ProvisionContext,
   change: ClusterChange,
@@ -68,14 +69,15 @@ async function fetchLosses(
   const { plan, before } = change;
   const facts = isCalled ? await fetchStateFacts(context, before, plan) : { topologies: [], files: null };
   const found = findLosses(facts, change);
-  if (facts.files !== null) return found;
+  const ofServices = await fetchServiceLosses(context, change, facts);
+  if (facts.files !== null) return [...found, ...ofServices];
   const spared = getTraits(before.spec).createsMachines ? await listNodesWithoutVolume(context, before) : [];
   const paths = await findRemovedDatabases(context, plan);
   const losses = [
     ...found.filter((loss) => !(loss.kind === "unknown" && loss.place === "container" && spared.includes(loss.name))),
     ...paths.map((name): Loss => ({ kind: "unknown", place: "path", name, topology: null })),
   ];
-  return losses.some(needsConsent) ? losses : null;
+  return losses.some(needsConsent) || ofServices.length > 0 ? [...losses, ...ofServices] : null;
 }
 
 /** An `up` may have failed before it made the volumes. Without an engine, no volume can be removed either. */

@@ -84,8 +84,12 @@ export async function fetchWorkerLosses(
 }
 
 /** Null means that it has failed, or takes too long. */
-function waitForAnswer<T>({ timers }: Runtime, answer: Promise<T>): Promise<T | null> {
-  return withTimeout<T | null>(timers, stretchTimeout(timers, answerTimeoutMs), answer, () => null).catch(() => null);
+export function waitForAnswer<T>(
+  { timers }: Runtime,
+  answer: Promise<T>,
+  timeoutMs = answerTimeoutMs,
+): Promise<T | null> {
+  return withTimeout<T | null>(timers, stretchTimeout(timers, timeoutMs), answer, () => null).catch(() => null);
 }
 
 async function fetchTopologies(calls: NimbusCalls): Promise<TopologyStates[]> {

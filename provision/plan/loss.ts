@@ -1,18 +1,36 @@
 /** Defines what a plan may lose, describes it, and decides which loss needs the user's consent. This code is pure. */
 import {
   escapeControls,
+  pluralize,
   quoteTypedArg,
+  type Service,
   type StormLabError,
+  serviceTitles,
   wouldLoseStateError,
 } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import type { ServiceContents } from "../services/index.ts";
 
 export type Loss =
   | { readonly kind: "topology"; readonly topology: string }
   /** `position`: how far these spouts have read. `memory`: the states that these bolts keep in their workers. */
   | { readonly kind: "position" | "memory"; readonly topology: string; readonly components: readonly string[] }
   | FileLoss
+  | ServiceLoss
   | UnknownLoss;
+
+/** The topics of Kafka, the keys of Redis, or the tables of MySQL. */
+export interface ServiceLoss {
+  readonly kind: "service";
+  readonly service: Service;
+  /** `left`: the cluster goes on without the service, and the data stay in its folder. */
+  readonly outcome: "deleted" | "left";
+  /** Null means that the service is stopped, or does not answer. */
+  readonly contents: ServiceContents | null;
+  /** The names of running topologies. Null means that they could not be looked up. */
+  readonly usedBy: readonly string[] | null;
+  readonly topology: null;
+}
 
 /** A place that the plan empties or leaves, and of which nobody can tell whether it has a state. */
 export interface UnknownLoss {
@@ -53,6 +71,7 @@ export function describeLoss(loss: Loss): Text {
 
 function describeOtherLoss(loss: Exclude<Loss, FileLoss>): Text {
   if (loss.kind === "unknown") return describeUnknownLoss(loss);
+  if (loss.kind === "service") return describeServiceLoss(loss);
   const { topology } = loss;
   if (loss.kind === "topology") return { en: `the topology ${topology} ends`, zh: `topology ${topology} 会终止` };
   const ids = loss.components.join(", ");
@@ -62,6 +81,45 @@ function describeOtherLoss(loss: Exclude<Loss, FileLoss>): Text {
         en: `${topology} loses its position (${ids}), so a later submit cannot go on from there`,
         zh: `${topology} 会丢失读取位置（${ids}），以后再提交无法从那里继续`,
       };
+}
+
+const contentUnits: Readonly<Record<Service, Text>> = {
+  kafka: { en: "topic", zh: " topic" },
+  redis: { en: "key", zh: " key" },
+  mysql: { en: "table", zh: "表" },
+};
+
+function describeServiceLoss(loss: ServiceLoss): Text {
+  const title = serviceTitles[loss.service];
+  const verb =
+    loss.outcome === "deleted"
+      ? { en: "loses", zh: "会丢失" }
+      : { en: "ends, and leaves behind", zh: "会终止，并留下" };
+  const contents = describeContents(loss);
+  const users = describeUsers(loss);
+  return { en: `${title} ${verb.en} ${contents.en}${users.en}`, zh: `${title} ${verb.zh}${contents.zh}${users.zh}` };
+}
+
+function describeContents({ service, contents }: ServiceLoss): Text {
+  const unit = contentUnits[service];
+  if (contents === null)
+    return {
+      en: `all its ${unit.en}s (they could not be listed, since it is stopped or does not answer)`,
+      zh: `所有${unit.zh}（它已停止或没有应答，所以无法列出）`,
+    };
+  const { count, names } = contents;
+  const shown = (count > names.length ? [...names, "…"] : names).join(", ");
+  return {
+    en: `${pluralize(count, unit.en)}${shown && ` (${shown})`}`,
+    zh: ` ${count} 个${unit.zh}${shown && `（${shown}）`}`,
+  };
+}
+
+function describeUsers({ usedBy }: ServiceLoss): Text {
+  if (usedBy === null)
+    return { en: "; the topologies that use it could not be looked up", zh: "；无法查到哪些 topology 在使用它" };
+  if (usedBy.length === 0) return { en: "", zh: "" };
+  return { en: `; it is used by ${usedBy.join(", ")}`, zh: `；${usedBy.join("、")} 在使用它` };
 }
 
 function describeUnknownLoss({ place, name }: UnknownLoss): Text {

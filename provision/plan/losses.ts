@@ -2,6 +2,7 @@
  * Finds the topologies, positions and states that a plan would lose or leave behind (docs/decisions/097).
  * This code is pure.
  */
+import type { Service } from "../../src/platform/base/index.ts";
 import type { StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import {
   type Conf,
@@ -14,6 +15,7 @@ import { type ClusterLayout, listNodesWithRole, toInternalLayout } from "../clus
 import { getTraits } from "../cluster/target-traits.ts";
 import { listSteps, type Plan } from "./actions.ts";
 import type { FileLoss, Loss } from "./loss.ts";
+import { listUsedServices } from "./service-losses.ts";
 
 /** What a cluster keeps. Hosts have the names by which nimbus knows them. */
 export interface StateFacts {
@@ -36,6 +38,8 @@ export interface TopologyStates extends KeptComponents {
 interface KeptComponents {
   readonly inMemory: readonly string[];
   readonly withPosition: readonly string[];
+  /** The services that the components use. Absent if they could not be read. */
+  readonly services?: readonly Service[];
 }
 
 export interface ClusterChange {
@@ -53,6 +57,7 @@ export function listKeptComponents({ spouts, bolts }: StormTopology, conf: Conf)
   }));
   const listIds = (test: (conf: Conf) => boolean) => components.filter((each) => test(each.conf)).map(({ id }) => id);
   return {
+    services: listUsedServices(components.map((each) => each.conf)),
     inMemory: listIds(isInMemory),
     withPosition: listIds((each) => getStateKind(each) === "position" || getStateKind(each) === "database"),
   };

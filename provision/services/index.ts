@@ -9,4 +9,5 @@ export { isListening } from "./probe.ts";
 export { inventoryScript, requireInventory } from "./programs.ts";
 export { type ServiceEvent, startServices } from "./run-services.ts";
 export { createServiceClient, type ServiceCalls, type ServiceClient } from "./service-client.ts";
+export type { ServiceContents } from "./service-contents.ts";
 export { chooseDatabase, type SqlFile } from "./sql-text.ts";

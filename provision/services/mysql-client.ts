@@ -10,6 +10,7 @@ import { mysqlMark } from "./server-commands.ts";
 import { formatCreateDatabase, prepareSql, type SqlFile } from "./sql-text.ts";
 
 const clientTimeoutMs = 300_000;
+const listTimeoutMs = 10_000;
 const linesMax = 100;
 
 /** Throws SL-SERVICE-SQL. */
@@ -37,6 +38,26 @@ export async function hasDatabase(runtime: Runtime, name: string): Promise<boole
 }
 
 /**
+ * Counts the user's tables, and names the first ones as `database.table`.
+ * Throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
+ */
+export async function listTables(runtime: Runtime): Promise<{ count: number; names: string[] }> {
+  const tables = `information_schema.tables
+    WHERE table_schema NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')`;
+  const { rows, errors } = await runClient(
+    runtime,
+    `SELECT COUNT(*) FROM ${tables}; SELECT CONCAT(table_schema, '.', table_name) FROM ${tables} ORDER BY 1;`,
+    listTimeoutMs,
+  );
+  const [count, ...names] = rows;
+  if (count !== undefined && errors.length === 0) return { count: Number(count), names };
+  throw sqlError({
+    what: { en: "MySQL has not listed its tables", zh: "MySQL 没有列出它的表" },
+    why: verbatim(errors.join("; ")),
+  });
+}
+
+/**
  * Runs the file's statements, and returns MariaDB's message for each that has failed. Those before the first USE go to
  * `database`; null means one with the file's name. Throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
  */
@@ -61,7 +82,11 @@ async function isOwnServer(runtime: Runtime): Promise<boolean> {
   return (await runClient(runtime, "SELECT @@report_host;")).rows.includes(mysqlMark);
 }
 
-async function runClient(runtime: Runtime, sql: string): Promise<{ rows: string[]; errors: string[] }> {
+async function runClient(
+  runtime: Runtime,
+  sql: string,
+  timeoutMs = clientTimeoutMs,
+): Promise<{ rows: string[]; errors: string[] }> {
   const { processes, timers } = runtime;
   const args = [
     ...["--no-defaults", `--host=${serviceHost}`, `--port=${servicePorts.mysql}`, "--user=root", "--skip-ssl"],
@@ -80,7 +105,7 @@ async function runClient(runtime: Runtime, sql: string): Promise<{ rows: string[
   child.pipe?.handle({ data: (bytes) => splitter.write(bytes), close: () => {} });
   child.pipe?.write(Buffer.from(`${sql}\n`));
   child.pipe?.end();
-  const timer = timers.after(stretchTimeout(timers, clientTimeoutMs), () => child.signal("SIGKILL"));
+  const timer = timers.after(stretchTimeout(timers, timeoutMs), () => child.signal("SIGKILL"));
   const { signal } = await child.exited;
   timer.cancel();
   if (signal === null) return { rows, errors };

@@ -14,12 +14,14 @@ import {
 import { createTopics, listTopics, requireTopic } from "./kafka-topics.ts";
 import { createDatabases, hasDatabase, loadSql } from "./mysql-client.ts";
 import { isServing } from "./probe.ts";
+import { listContents, type ServiceContents } from "./service-contents.ts";
 import type { SqlFile } from "./sql-text.ts";
 
 /** The calls with one answer. The functions of the same names say what they do and throw. */
 export interface ServiceCalls {
   /** Returns those that do not serve. */
   findSilent(services: readonly Service[]): Promise<Service[]>;
+  listContents(service: Service): Promise<ServiceContents>;
   listTopics(): Promise<readonly string[]>;
   requireTopic(topic: string): Promise<void>;
   createTopics(topics: readonly string[]): Promise<string[]>;
@@ -49,6 +51,7 @@ export function createServiceClient(runtime: Runtime): ServiceClient {
       const serving = await Promise.all(services.map((service) => isServing(runtime, service)));
       return services.filter((_, index) => !serving[index]);
     },
+    listContents: (service) => listContents(runtime, service),
     listTopics: () => listTopics(runtime),
     requireTopic: (topic) => requireTopic(runtime, topic),
     createTopics: (topics) => createTopics(runtime, topics),

@@ -54,6 +54,13 @@ export function describeServicesContract(getMachine: () => ServicesMachine): voi
     );
   });
 
+  it("are named with their data by the plan of down", async () => {
+    const plan = await run("down", "--dry-run");
+    assert.match(plan, /Kafka loses 1 topic \(words\); it is used by /);
+    assert.match(plan, /Redis loses \d+ keys \(.*counts.*\); it is used by /);
+    assert.match(plan, /MySQL loses 1 table \(shop\.tea\)$/m);
+  });
+
   it("are shown by status, also after a fault", async () => {
     await run("fault", "kill", "redis");
     assert.match(await run("status"), /^✓ Kafka: .+\n✗ Redis: does not run$/m);

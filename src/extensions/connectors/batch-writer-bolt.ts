@@ -13,6 +13,9 @@ import {
   toSystemContext,
 } from "../../storm/topology/index.ts";
 
+/** In a bolt's conf: the address that it writes to. By it, a plan names the topologies that use a service. */
+export const sinkAddressKey = "storm-lab.sink.address";
+
 /** A larger batch hardly saves time. While it is written, at most as many more tuples are taken. */
 const batchMax = 1000;
 

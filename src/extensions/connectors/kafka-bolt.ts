@@ -1,6 +1,6 @@
 /** Writes tuples to Kafka. Source: KafkaBolt and FieldNameBasedTupleToKafkaMapper of storm-kafka-client 2.8. */
-import type { SystemContext, Tuple } from "../../storm/topology/index.ts";
-import { BatchWriterBolt, type Entry } from "./batch-writer-bolt.ts";
+import type { Conf, SystemContext, Tuple } from "../../storm/topology/index.ts";
+import { BatchWriterBolt, type Entry, sinkAddressKey } from "./batch-writer-bolt.ts";
 import { getKafkaClients } from "./kafka/clients.ts";
 import { notWrittenError } from "./kafka/errors.ts";
 import type { KafkaWriter, ProducerRecord } from "./kafka/kafka-writer.ts";
@@ -36,6 +36,11 @@ export class KafkaBolt extends BatchWriterBolt<ProducerRecord> {
   constructor(config: KafkaBoltConfig) {
     super();
     this.config = config;
+  }
+
+  /** Returns the conf key by which the plans of `down` and `up` know that the topology uses these brokers. */
+  getComponentConfiguration(): Conf {
+    return { [sinkAddressKey]: this.config.bootstrapServers };
   }
 
   protected override async connect({ runtime, topologyName, thisTaskId }: SystemContext): Promise<void> {

@@ -1,8 +1,8 @@
 /** A bolt that writes tuples to a database. */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { type Database, findRefusedStatements, type Statement } from "../../runtime/index.ts";
-import type { SystemContext } from "../../storm/topology/index.ts";
-import { BatchWriterBolt, type Entry } from "./batch-writer-bolt.ts";
+import { type Conf, hidePassword, type SystemContext } from "../../storm/topology/index.ts";
+import { BatchWriterBolt, type Entry, sinkAddressKey } from "./batch-writer-bolt.ts";
 
 type Batch = readonly Entry<readonly Statement[]>[];
 
@@ -18,6 +18,11 @@ export abstract class DatabaseWriterBolt extends BatchWriterBolt<readonly Statem
   constructor(address: string) {
     super();
     this.address = address;
+  }
+
+  /** Returns the conf key by which the plans of `down` and `up` know that the topology uses this database. */
+  getComponentConfiguration(): Conf {
+    return { [sinkAddressKey]: hidePassword(this.address) };
   }
 
   protected override async connect({ runtime }: SystemContext): Promise<void> {

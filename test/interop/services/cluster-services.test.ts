@@ -55,12 +55,18 @@ it("a cluster's services are shown, killed, started with their data, and removed
   assert.match(await lab.run(["status"]), /✗ Kafka: does not run\n {2}storm-lab start kafka/);
   const refusal = await lab.run(["local", "topology.mjs", "--with", "kafka"], exitCodes.conflict);
   assert.match(refusal, /SL-SERVICE-ZOOKEEPER/);
+  assert.match(await lab.run(["down", "--dry-run"]), /Redis loses all its keys \(they could not be listed/);
   await lab.run(["fault", "heal"]);
   assert.equal(await lab.run(["kafka", "read", "lines"]), "one\ntwo\n");
   assert.equal(await lab.runProgram(["redis-cli", "GET", "word"]), "kept\n");
   assert.equal(await lab.runProgram(["mariadb", "-h127.0.0.1", "-Ne", "SELECT * FROM shop.words"]), "kept\n");
 
   await lab.listProcesses();
-  await lab.run(["down", "--yes"]);
+  await lab.runProgram(["redis-cli", "-n", "2", "HSET", "counts", "a", "1"]);
+  await lab.run(["submit", "reader.mjs", "--no-wait"]);
+  const removal = await lab.run(["down", "--yes"]);
+  assert.match(removal, /Kafka loses 1 topic \(lines\); it is used by reader$/m);
+  assert.match(removal, /Redis loses 2 keys \(counts \(db2\), word\)$/m);
+  assert.match(removal, /MySQL loses 1 table \(shop\.words\)$/m);
   assert.deepEqual(await lab.listListeners(), []);
 });

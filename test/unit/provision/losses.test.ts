@@ -8,6 +8,8 @@ import type { Action } from "../../../provision/plan/actions.ts";
 import { describeLoss, type Loss, needsConsent, requireConsent } from "../../../provision/plan/loss.ts";
 import { findLosses, listKeptComponents, type StateFacts } from "../../../provision/plan/losses.ts";
 import { planDown, planUpgrade } from "../../../provision/plan/make-plan.ts";
+import { findAffectedServices, listUsedServices } from "../../../provision/plan/service-losses.ts";
+import { KafkaBolt, RedisStoreBolt, type RedisStoreMapper } from "../../../src/index.ts";
 import { StormLabError } from "../../../src/platform/base/index.ts";
 import { toConf } from "../../../src/storm/topology/index.ts";
 import { topologyToThrift } from "../../../src/storm/user-code/index.ts";
@@ -242,5 +244,54 @@ describe("requireConsent", () => {
       ],
       false,
     );
+  });
+});
+
+describe("the services in a plan", () => {
+  const services = ["kafka", "redis"] as const;
+  const stopKafka = { kind: "stop", process: { id: "kafka1" }, why: summary } as Action;
+  const removal: Action[] = [stopKafka, { kind: "remove", path: folder, what: summary }];
+  const deleted = ["kafka deleted running", "redis deleted stopped", "mysql deleted former"];
+  const list = (actions: Action[], before: ClusterLayout, after: ClusterLayout | null) =>
+    findAffectedServices({ summary, actions }, before, after).map((each) => Object.values(each).join(" "));
+
+  it("are deleted with the cluster, left when its file drops them, and kept when they only stop", () => {
+    const layout = createLayout("processes", 1, { services });
+    assert.deepEqual(list(removal, layout, null), deleted);
+    assert.deepEqual(list([stopKafka], layout, createLayout("processes", 1)), ["kafka left running"]);
+    assert.deepEqual(list([stopKafka], layout, layout), []);
+  });
+
+  it("are deleted when the cluster leaves the host of node1, and with stopped containers", () => {
+    const layout = createLayout("ssh", 2, { services });
+    const lost = listClusterParts(layout).map((part) =>
+      list([{ kind: "hosts", do: "down", parts: [{ ...part, actions: removal }] }], layout, layout),
+    );
+    assert.deepEqual(lost, [deleted, [], []]);
+    assert.deepEqual(list([], createLayout("containers", 1, { services: ["redis"] }), null), ["redis deleted stopped"]);
+  });
+
+  it("are used by states and sinks on loopback, whose conf has no password", () => {
+    const ofState = (address: string) =>
+      listKeptComponents(topologyToThrift(savedCounts(["/a", "rows", address]).topology.description, "a.ts"), {})
+        .services;
+    const addresses = ["redis://127.0.0.1:6379/0", "redis://localhost:63790/0", "redis://db:6379/0"];
+    assert.deepEqual(addresses.map(ofState), [["redis"], [], []]);
+    assert.deepEqual(listUsedServices([{ "topology.state.provider": "redis" }]), ["redis"]);
+    const sinks = [
+      new KafkaBolt({ bootstrapServers: "localhost:9092", topic: "t" }),
+      new RedisStoreBolt("redis://:sesame@localhost/0", {} as RedisStoreMapper),
+    ].map((sink) => sink.getComponentConfiguration());
+    assert.deepEqual(listUsedServices(sinks), services);
+    assert.doesNotMatch(JSON.stringify(sinks), /sesame/);
+  });
+
+  it("say what is not shown, and what could not be looked at", () => {
+    const loss = { kind: "service", service: "redis", outcome: "deleted", topology: null } as const;
+    assert.equal(
+      describeLoss({ ...loss, contents: { count: 30, names: ["a", "b"] }, usedBy: ["words"] }).en,
+      "Redis loses 30 keys (a, b, …); it is used by words",
+    );
+    assert.match(describeLoss({ ...loss, contents: null, usedBy: null }).en, /not be listed.*not be looked up/);
   });
 });

@@ -118,7 +118,8 @@ async function listKeptFiles(
   { runtime, home }: ProvisionContext,
   { losses = [], actions }: Plan,
 ): Promise<{ readonly path: string; readonly host: string | null }[]> {
-  if (losses !== null)
+  const isUnasked = losses?.some((loss) => loss.kind === "service" && loss.usedBy === null);
+  if (losses !== null && !isUnasked)
     return losses.flatMap((loss) =>
       loss.kind === "file" && loss.outcome === "kept" ? [{ path: loss.path, host: loss.host }] : [],
     );

@@ -1,0 +1,35 @@
+/** Asks the services what they hold, before a plan deletes or leaves their data (docs/decisions/144). */
+import { must } from "../../src/platform/base/index.ts";
+import { getServiceFolder } from "../cluster/service-daemons.ts";
+import type { ServiceLoss } from "../plan/loss.ts";
+import type { ClusterChange, StateFacts } from "../plan/losses.ts";
+import { findAffectedServices } from "../plan/service-losses.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
+import { createSite } from "./create-site.ts";
+import { waitForAnswer } from "./state-facts.ts";
+
+/** On a host, each question starts a process. All are asked at once. */
+const contentsTimeoutMs = 15_000;
+
+/** Leaves out a service that is known to be empty, and that no topology uses. */
+export async function fetchServiceLosses(
+  context: ProvisionContext,
+  { plan, before, after }: ClusterChange,
+  facts: StateFacts,
+): Promise<ServiceLoss[]> {
+  const ask = <T>(answer: Promise<T>) => waitForAnswer(context.runtime, answer, contentsTimeoutMs);
+  const losses = findAffectedServices(plan, before, after).map(async ({ service, outcome, status }) => {
+    const site = createSite(context, before);
+    const hasData = async () =>
+      (await site.openFiles(must(before.nodes[0], "node1"))).has(`${getServiceFolder(before.folder, service)}/data`);
+    if (status === "former" && (await ask(hasData())) === false) return [];
+    const list = async () => (await site.openServices()).listContents(service);
+    const contents = status === "running" ? await ask(list()) : null;
+    const users = facts.topologies.filter(({ services }) => services?.includes(service)).map(({ name }) => name);
+    if (contents?.count === 0 && users.length === 0) return [];
+    const isComplete = facts.files !== null && !facts.topologies.some(({ services }) => services === undefined);
+    const usedBy = users.length > 0 || isComplete ? users.sort() : null;
+    return [{ kind: "service", service, outcome, contents, usedBy, topology: null } as const];
+  });
+  return (await Promise.all(losses)).flat();
+}

@@ -1,0 +1,60 @@
+/** Finds the services whose data a plan deletes or leaves, and the topologies that use them. This code is pure. */
+import { allServices, type Service, servicePorts } from "../../src/platform/base/index.ts";
+import type { Conf } from "../../src/storm/topology/states.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
+import { getServiceFolder } from "../cluster/service-daemons.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import type { Action, Plan } from "./actions.ts";
+import type { ServiceLoss } from "./loss.ts";
+
+export interface AffectedService extends Pick<ServiceLoss, "service" | "outcome"> {
+  /** `former`: the cluster's file does not name it, so it has data only if it has run earlier. */
+  readonly status: "running" | "stopped" | "former";
+}
+
+/** `after`: null means that the cluster is removed. */
+export function findAffectedServices(
+  plan: Plan,
+  before: ClusterLayout,
+  after: ClusterLayout | null,
+): AffectedService[] {
+  const { sharesMachine, createsMachines } = getTraits(before.spec);
+  const actions = sharesMachine ? plan.actions : listActionsOnNode1(plan);
+  return allServices.flatMap((service): AffectedService[] => {
+    const folder = getServiceFolder(before.folder, service);
+    const isRemoved = actions.some((each) => each.kind === "remove" && folder.startsWith(`${each.path}/`));
+    // Only a process that the plan stops is the cluster's own. Another server may have the same port.
+    const isRunning = actions.some((each) => each.kind === "stop" && each.process.id === `${service}1`);
+    const isNamed = before.spec.services?.includes(service) === true;
+    const isDeleted = isRemoved || (isNamed && createsMachines && after === null);
+    if (!isRunning) return isDeleted ? [{ service, outcome: "deleted", status: isNamed ? "stopped" : "former" }] : [];
+    if (isDeleted) return [{ service, outcome: "deleted", status: "running" }];
+    return after?.spec.services?.includes(service) ? [] : [{ service, outcome: "left", status: "running" }];
+  });
+}
+
+/**
+ * Returns the services that these confs of components name: by an address on loopback, as the default of Redis's
+ * state provider, or in the options of the agent that leads a Java program to them.
+ */
+export function listUsedServices(confs: readonly Conf[]): Service[] {
+  const text = JSON.stringify(confs);
+  const loopback = String.raw`(?:localhost|127\.0\.0\.1)`;
+  const hasDefaultRedis = new RegExp(`redis://(?:[^"]*@)?${loopback}[/"?]`).test(text) || confs.some(usesDefaultRedis);
+  return allServices.filter(
+    (service) =>
+      new RegExp(`${loopback}:${servicePorts[service]}\\b`).test(text) ||
+      text.includes(`-Dstorm-lab.service.${service}=`) ||
+      (service === "redis" && hasDefaultRedis),
+  );
+}
+
+function usesDefaultRedis(conf: Conf): boolean {
+  return /redis/i.test(String(conf["topology.state.provider"])) && !conf["topology.state.provider.config"];
+}
+
+/** If node1 gets another host, both hosts count. */
+function listActionsOnNode1({ actions }: Plan): Action[] {
+  const parts = actions.flatMap((action) => (action.kind === "hosts" ? action.parts : []));
+  return parts.filter(({ number }) => number === 1).flatMap((part) => part.actions);
+}
