@@ -212,11 +212,11 @@ export const soaks: Readonly<Record<string, Soak>> = {
     env: { STORM_LAB_SEEDS: "3", STORM_LAB_PAUSE_SECONDS: "180" },
   },
   sequences: {
-    what: "the total after each of ten drawn commands, on processes, in containers and through Apache Storm",
+    what: "the total after each of ten drawn commands, on processes, in containers, through Apache Storm and from Kafka",
     kind: "interop",
     tests: "interop/engines/sequences",
-    measure: process.env.STORM_LAB_SEQUENCES ?? "seeds 1 to 200",
-    env: { STORM_LAB_SEEDS: "200" },
+    measure: process.env.STORM_LAB_SEQUENCES ?? "seeds 1 to 240",
+    env: { STORM_LAB_SEEDS: "240" },
   },
   outgrow: {
     what: "three word counts on three hosts move to Apache Storm and Redis, lose workers and a host there, and come back",

@@ -3,7 +3,7 @@ import { must } from "../../../src/platform/base/index.ts";
 import { repositoryRoot } from "../../kit/index.ts";
 import { applyCommand, type Command, editProgram, getTarget, type Model } from "../../kit/sequences/model.ts";
 import type { Program } from "../../kit/sequences/sequence.ts";
-import type { SequenceSite } from "./site.ts";
+import { getGroupId, type SequenceSite } from "./site.ts";
 
 export const topologyName = "rounds";
 
@@ -68,6 +68,7 @@ function buildSubmitArgs(site: SequenceSite, model: Model, command: Command): st
   return [
     ...["submit", `${repositoryRoot}/test/kit/sequences/topology.ts`],
     ...[site.folder, program.kind, getDatabase(site, program), program.form, String(program.tasks)],
+    ...(site.topic === undefined ? [] : [site.topic.bootstrapServers, site.topic.name, getGroupId(site.topic, model)]),
     ...conf.flatMap((entry) => ["--conf", entry]),
     ...(command.variants.includes("from") ? ["--from", `${site.folder}/${model.savepoints}.savepoint`] : []),
   ];

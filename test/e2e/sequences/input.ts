@@ -1,8 +1,10 @@
 /** Appends rounds of lines to a sequence's input, and reads what the tasks report. */
 import { appendFileSync, readFileSync } from "node:fs";
 import { eventually } from "../../kit/index.ts";
+import type { Model } from "../../kit/sequences/model.ts";
 import { type Counted, keys } from "../../kit/sequences/oracle.ts";
 import type { Report } from "../../kit/sequences/topology.ts";
+import { getGroupId, type SequenceSite, type SequenceTopic } from "./site.ts";
 
 /** After this many looks, about three seconds, a wait appends another round. Each further one takes twice as many. */
 const looksPerRound = 32;
@@ -12,16 +14,20 @@ export class Input {
   /** Workers from before this time are being replaced, so their reports prove nothing. */
   replacedMs = 0;
   readonly #folder: string;
+  readonly #topic: SequenceTopic | undefined;
   #bytes = 0;
 
-  constructor(folder: string) {
+  constructor({ folder, topic }: SequenceSite) {
+    this.#topic = topic;
     this.#folder = folder;
     appendFileSync(`${folder}/reports.ndjson`, "");
   }
 
-  appendRound(): void {
+  async appendRound(): Promise<void> {
     this.rounds++;
-    const text = keys.map((key) => `${key} ${this.rounds}\n`).join("");
+    const lines = keys.map((key) => `${key} ${this.rounds}`);
+    if (this.#topic !== undefined) return this.#topic.send(lines);
+    const text = `${lines.join("\n")}\n`;
     appendFileSync(`${this.#folder}/input.txt`, text);
     this.#bytes += text.length;
   }
@@ -31,14 +37,17 @@ export class Input {
    * Trident commits in order, so the last round proves that. A bolt needs the spout's position as well.
    * An ending worker may take the round with it, so further ones follow.
    */
-  async readState(needsPosition: boolean, timeoutMs: number): Promise<Counted> {
-    this.appendRound();
+  async readState(model: Model, timeoutMs: number): Promise<Counted> {
+    await this.appendRound();
+    const needsPosition = model.program.kind === "bolt";
     let looks = 0;
-    const look = () => {
+    const look = async () => {
+      // The reports are read last, so that they have all that was committed.
+      const isCommitted = needsPosition && (await this.#topic?.isCommitted(getGroupId(this.#topic, model)));
       const { counted, storedBytes } = this.#readReports();
       const hasLast = keys.every((key) => counted[key]?.includes(this.rounds));
-      if (hasLast && (!needsPosition || storedBytes === this.#bytes)) return counted;
-      if (++looks >= looksPerRound && Number.isInteger(Math.log2(looks))) this.appendRound();
+      if (hasLast && (!needsPosition || isCommitted || storedBytes === this.#bytes)) return counted;
+      if (++looks >= looksPerRound && Number.isInteger(Math.log2(looks))) await this.appendRound();
       return undefined;
     };
     return eventually(look, timeoutMs, `round ${this.rounds} to be counted`).catch((error: Error) => {

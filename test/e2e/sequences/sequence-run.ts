@@ -43,7 +43,7 @@ export class SequenceRun {
   constructor(site: SequenceSite, sequence: Sequence) {
     this.#site = site;
     this.#sequence = sequence;
-    this.#input = new Input(site.folder);
+    this.#input = new Input(site);
     this.#model = createModel(sequence);
   }
 
@@ -71,7 +71,7 @@ export class SequenceRun {
     const needsWorkers = command.name === "rebalance" || command.variants.includes("worker");
     const before = allowed.length > 0 || needsWorkers ? await this.#listProcesses() : [];
     // These lines are under way while the command works.
-    this.#input.appendRound();
+    await this.#input.appendRound();
     const startMs = runtime.clock.nowMs();
     const refusal = await this.#type(buildArgs(this.#site, model, command, listNewestWorkers(before)));
     if (refusal === null) return this.#recordSuccess(command, startMs);
@@ -111,7 +111,7 @@ export class SequenceRun {
     const model = this.#model;
     if (model.topology !== "running" || model.isFileDeleted || isStopped(model, "zookeeper")) return;
     const timeoutMs = model.engine === "storm-lab" ? timeouts.command : timeouts.largeCluster;
-    const counted = await this.#input.readState(model.program.kind === "bolt", timeoutMs);
+    const counted = await this.#input.readState(model, timeoutMs);
     const { rounds } = this.#input;
     const verdict = judgeState(model.expected, counted, rounds);
     this.#note(`  ${verdict} up to round ${rounds}`);

@@ -2,6 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { stringify } from "yaml";
 import { findFreeBlock, type RunningProcess, timeouts } from "../../kit/index.ts";
+import type { Model } from "../../kit/sequences/model.ts";
 import { createClusterHome } from "../cluster-processes.ts";
 
 export interface SequenceSite extends AsyncDisposable {
@@ -12,7 +13,22 @@ export interface SequenceSite extends AsyncDisposable {
   readonly home: string;
   /** An address without the database's number. Null: there is no Redis. */
   readonly redis: string | null;
+  /** Default: the input is a file. */
+  readonly topic?: SequenceTopic;
   start(args: readonly string[]): RunningProcess;
+}
+
+export interface SequenceTopic {
+  readonly bootstrapServers: string;
+  readonly name: string;
+  send(lines: readonly string[]): Promise<void>;
+  /** True means that the group has committed all records. */
+  isCommitted(groupId: string): Promise<boolean>;
+}
+
+/** The topic outlives the cluster, as the file does. The position must not, so each new cluster gets a new group. */
+export function getGroupId({ name }: SequenceTopic, { removals }: Model): string {
+  return `${name}-${removals}`;
 }
 
 type Settings = Readonly<Record<string, unknown>>;

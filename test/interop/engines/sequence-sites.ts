@@ -1,9 +1,11 @@
 /** The sites of sequences that need more than Node. Each has a Redis of its own. */
 import { parse } from "yaml";
+import { openKafka } from "../../../src/extensions/connectors/kafka/platformatic-client.ts";
 import { createLocalSite, type SequenceSite, writeClusterFile } from "../../e2e/sequences/site.ts";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";
-import { createTemporaryDirectory, findFreePort, timeouts, waitForOutput } from "../../kit/index.ts";
+import { createTemporaryDirectory, eventually, findFreePort, timeouts, waitForOutput } from "../../kit/index.ts";
 import { RedisServer } from "../databases/redis-server.ts";
+import { withAdmin, withProducer } from "../kafka/kafka-clients.ts";
 import { shareStorm } from "../shared-storm.ts";
 import { quickJava } from "./engine.ts";
 
@@ -16,6 +18,35 @@ export async function createRedisSite(storm: Readonly<Record<string, unknown>> =
   const redis = stack.use(new RedisServer(folder.path, await findFreePort()));
   await redis.start();
   return withCleanup(stack.use(await createLocalSite(`redis://127.0.0.1:${redis.port}`, storm)), stack.move());
+}
+
+/** The input is a new topic of this name, with three partitions. */
+export async function createKafkaSite(bootstrapServers: string, name: string): Promise<SequenceSite> {
+  const topics = [name];
+  await withAdmin(bootstrapServers, (admin) => admin.createTopics({ topics, partitions: 3, replicas: 1 }));
+  let sent = 0;
+  const send = async (lines: readonly string[]) => {
+    const messages = lines.map((value) => ({ topic: name, key: "", value, partition: sent++ % 3 }));
+    await withProducer(bootstrapServers, (producer) => producer.send({ messages }));
+  };
+  const isCommitted = async (groupId: string) => {
+    const reader = openKafka({
+      bootstrapServers,
+      topics,
+      groupId,
+      clientId: "test",
+      isolationLevel: "read_uncommitted",
+    });
+    try {
+      const offsets = await reader.fetchCommitted(await reader.listPartitions());
+      return [...offsets.values()].reduce((sum, offset) => sum + offset, 0) === sent;
+    } finally {
+      await reader.close();
+    }
+  };
+  // A new broker makes its topic of offsets at the first question.
+  await eventually(() => isCommitted(name).catch(() => undefined), timeouts.cluster, "the groups' coordinator");
+  return { ...(await createRedisSite()), topic: { bootstrapServers, name, send, isCommitted } };
 }
 
 /** The cluster begins with storm-lab's engine. */

@@ -1,18 +1,22 @@
 /**
  * The total stays right through drawn sequences of commands, with a real Redis: on processes, in containers,
- * and through Apache Storm. STORM_LAB_SEQUENCES selects seeds, or repeats a sequence that has failed (docs/hacking.md).
+ * through Apache Storm, and with Kafka as the source.
+ * STORM_LAB_SEQUENCES selects seeds, or repeats a sequence that has failed (docs/hacking.md).
  */
 import { test } from "node:test";
 import { testSequences } from "../../e2e/sequences/test-sequences.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
 import { type Part, selectSequences } from "../../kit/sequences/sequence.ts";
 import { interopSkipped } from "../interop.ts";
-import { ContainerSites, createApacheSite, createRedisSite } from "./sequence-sites.ts";
+import { KafkaBroker } from "../kafka/kafka-broker.ts";
+import { ContainerSites, createApacheSite, createKafkaSite, createRedisSite } from "./sequence-sites.ts";
 
 /** Each of these once ended with a wrong total, or with a deleted state. */
 const known = [
   "processes bolt sqlite rows 1 savepoint:kill submit:from:database submit:replace",
   "containers bolt sqlite rows 1 submit:replace:from:dead stop:nimbus1 scale:in",
   "containers trident sqlite rows 1 kill scale:in submit",
+  "kafka bolt sqlite rows 1 submit:replace:fresh savepoint:kill submit",
   "apache trident sqlite changelog 1 migrate:dead migrate:database migrate submit:replace",
 ];
 const { STORM_LAB_SEQUENCES: selection, STORM_LAB_SEEDS: seeds } = process.env;
@@ -33,4 +37,12 @@ if (listIn("containers").length > 0)
 if (listIn("apache").length > 0)
   test("through Apache Storm", { skip: interopSkipped, concurrency: 3 }, async (context) => {
     await testSequences(context, listIn("apache"), createApacheSite);
+  });
+
+if (listIn("kafka").length > 0)
+  test("from Kafka", { skip: interopSkipped, concurrency: 4 }, async (context) => {
+    await using folder = await createTemporaryDirectory();
+    await using broker = await KafkaBroker.start(folder.path);
+    let topics = 0;
+    await testSequences(context, listIn("kafka"), () => createKafkaSite(broker.address, `rounds${++topics}`));
   });

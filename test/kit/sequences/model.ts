@@ -28,6 +28,8 @@ export interface Model {
   /** What a restore of the last savepoint must bring. */
   readonly saved: Expectation | null;
   readonly savepoints: number;
+  /** How often the cluster was removed. */
+  readonly removals: number;
 }
 
 /** A step, taken apart. The variant `accept` is `--accept-state-loss`. */
@@ -53,6 +55,7 @@ export function createModel({ part, program }: Sequence): Model {
     expected: expectExact(),
     saved: null,
     savepoints: 0,
+    removals: 0,
   };
 }
 
@@ -151,6 +154,7 @@ export function applyCommand(before: Model, command: Command): Model {
       return {
         ...model,
         exists: false,
+        removals: model.removals + 1,
         stopped: [],
         topology: "removed",
         isFileDeleted: false,

@@ -1,7 +1,8 @@
 /** Draws sequences of steps with fast-check, shrinks them, and writes each as one line. */
 import fc from "fast-check";
 
-const parts = ["processes", "containers", "apache"] as const;
+/** `kafka` runs on processes, and reads a topic. The others read a file. */
+const parts = ["processes", "containers", "apache", "kafka"] as const;
 export type Part = (typeof parts)[number];
 
 export const stores = ["memory", "sqlite", "redis"] as const;
@@ -53,9 +54,10 @@ const ownSteps: Weights = {
 const migrations: Weights = { migrate: 30, "migrate:database": 30 };
 const allSteps: Weights = { ...ownSteps, ...migrations, "migrate:dead": 20 };
 
-/** The last ten of 200 seeds go through Apache Storm, and the ten before them run in containers. */
+/** Of 240 seeds, 180 run on processes, ten in containers, and ten go through Apache Storm. Forty read Kafka. */
 function getPart(seed: number): Part {
-  const index = (seed - 1) % 200;
+  const index = (seed - 1) % 240;
+  if (index >= 200) return "kafka";
   if (index < 180) return "processes";
   return index < 190 ? "containers" : "apache";
 }

@@ -10,6 +10,8 @@ import {
   type BasicOutputCollector,
   type Conf,
   FileSpout,
+  KafkaSpout,
+  type KafkaSpoutConfig,
   type KeyValueState,
   type OutputCollector,
   type OutputFieldsDeclarer,
@@ -23,6 +25,7 @@ import {
   type CombinerAggregator,
   DatabaseMapStateFactory,
   FileBatchSpout,
+  KafkaTridentSpoutOpaque,
   type MapState,
   MemoryMapStateFactory,
   type StateFactory,
@@ -42,15 +45,28 @@ type Rounds = KeyValueState<string, number[]>;
 
 const loadedMs = Date.now();
 
-/** `database`: `memory`, an address, or `sqlite` for a stateful bolt's default file. */
-export default function rounds([folder = "", kind, database = "", form, tasks]: readonly string[]): TopologyDefinition {
-  const build = kind === "bolt" ? buildWithBolt : buildWithTrident;
-  return build(folder, database, form === "changelog", Number(tasks));
+interface Options {
+  readonly folder: string;
+  /** `memory`, an address, or `sqlite` for a stateful bolt's default file. */
+  readonly database: string;
+  readonly isChangelog: boolean;
+  readonly tasks: number;
+  /** Null means that the lines are in the folder's input.txt. */
+  readonly kafka: KafkaSpoutConfig | null;
 }
 
-function buildWithBolt(folder: string, database: string, isChangelog: boolean, tasks: number): TopologyDefinition {
+export default function rounds(args: readonly string[]): TopologyDefinition {
+  const [folder = "", kind, database = "", form, tasks, bootstrapServers, topic = "", groupId = ""] = args;
+  const kafka = bootstrapServers === undefined ? null : { bootstrapServers, topics: [topic], groupId };
+  const build = kind === "bolt" ? buildWithBolt : buildWithTrident;
+  return build({ folder, database, isChangelog: form === "changelog", tasks: Number(tasks), kafka });
+}
+
+function buildWithBolt({ folder, database, isChangelog, tasks, kafka }: Options): TopologyDefinition {
   const builder = new TopologyBuilder();
-  builder.setSpout("lines", () => new ReportingSpout(folder));
+  builder.setSpout("lines", () =>
+    kafka === null ? new ReportingSpout(folder) : new KafkaSpout({ ...kafka, offsetCommitPeriodMs: 1000 }),
+  );
   builder.setBolt("parse", () => new ParseLine()).shuffleGrouping("lines");
   builder.setBolt("count", () => new CollectRounds(folder), tasks).fieldsGrouping("parse", ["key"]);
   const conf = {
@@ -62,15 +78,18 @@ function buildWithBolt(folder: string, database: string, isChangelog: boolean, t
   return { name: "rounds", conf, topology: builder.createTopology() };
 }
 
-function buildWithTrident(folder: string, database: string, isChangelog: boolean, tasks: number): TopologyDefinition {
+function buildWithTrident({ folder, database, isChangelog, tasks, kafka }: Options): TopologyDefinition {
   const collect: CombinerAggregator<number[]> = {
     init: (tuple) => [Number(tuple.values[0])],
     combine: (first, second) => [...first, ...second].sort((a, b) => a - b),
     zero: () => [],
   };
   const topology = new TridentTopology();
-  topology
-    .newStream("lines", new FileBatchSpout(`${folder}/input.txt`))
+  const lines =
+    kafka === null
+      ? topology.newStream("lines", new FileBatchSpout(`${folder}/input.txt`))
+      : topology.newStream("lines", new KafkaTridentSpoutOpaque(kafka)).project(["value"]);
+  lines
     .flatMap((tuple) => [tuple.getString(0).split(" ")], ["key", "round"])
     .groupBy(["key"])
     .persistentAggregate(createFactory(database, isChangelog), ["round"], collect, ["rounds"])
@@ -122,7 +141,7 @@ class ParseLine extends BaseBasicBolt {
   }
 
   override execute(tuple: Tuple, collector: BasicOutputCollector): void {
-    collector.emit(tuple.getString(0).split(" "));
+    collector.emit(tuple.getStringByField(tuple.contains("line") ? "line" : "value").split(" "));
   }
 }
 

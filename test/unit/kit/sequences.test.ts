@@ -81,7 +81,7 @@ describe("the refusals of sequences", () => {
 
 describe("sequences", () => {
   it("have each command, and each kind of state in each part", () => {
-    const all = selectSequences("1-200");
+    const all = selectSequences("1-240");
     assertEvery(all, ({ steps }) => steps.length === 10);
     const names = new Set(all.flatMap(({ steps }) => steps.map((step) => parseCommand(step).name)));
     assert.equal(
@@ -89,8 +89,8 @@ describe("sequences", () => {
       "down kill kill-9 migrate rebalance savepoint scale start stop submit up upgrade",
     );
     const states = new Set(all.map(({ part, program }) => [part, program.kind, program.store, program.form].join()));
-    assert.equal(states.size, 30);
-    assertEvery(all.slice(190), ({ steps }) => steps.includes("migrate") || steps.includes("migrate:database"));
+    assert.equal(states.size, 40);
+    assertEvery(all.slice(190, 200), ({ steps }) => steps.includes("migrate") || steps.includes("migrate:database"));
     assert.deepEqual(selectSequences(all.map(formatSequence).join()), all);
   });
 
