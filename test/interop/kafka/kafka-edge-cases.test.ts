@@ -232,6 +232,16 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
 
   // The spout emits no time. Whoever adds one must take maxTimestamp for such a batch:
   // the package adds a delta to firstTimestamp.
+  it("reads a topic that was created anew from its start, and reports that", async () => {
+    await using spout = await startSpout(await createTopic("anew", ["a0", "a1"]));
+    await spout.waitForValue("a1");
+    await withAdmin(servers, (admin) => admin.deleteTopics({ topics: ["anew"] }));
+    await createTopic("anew", ["b0", "b1", "b2"]);
+    await spout.waitForValue("b2");
+    assert.deepEqual(spout.values, ["a0", "a1", "b0", "b1", "b2"]);
+    assert.match(spout.errors.join(), /anew-0 was created anew/);
+  });
+
   it("finds the broker's time of a topic with LogAppendTime only in a batch's maxTimestamp", async () => {
     const configs = [{ name: "message.timestamp.type", value: "LogAppendTime" }];
     await withAdmin(servers, (admin) => admin.createTopics({ topics: ["timed"], partitions: 1, replicas: 1, configs }));
