@@ -147,7 +147,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/storm/savepoint",
     job: "a task's part in a savepoint, what it and the command tell each other, and the file",
-    mayImport: ["base", "runtime", "topology", "conf", "wire", "client"],
+    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client"],
     entryPoints: ["index.ts"],
   },
   {

@@ -1,6 +1,6 @@
 /** The sites of sequences that need more than Node. Each has a Redis of its own. */
 import { parse } from "yaml";
-import { openKafka } from "../../../src/extensions/connectors/kafka/platformatic-client.ts";
+import { loadKafkaReader } from "../../../src/extensions/connectors/index.ts";
 import { createLocalSite, type SequenceSite, writeClusterFile } from "../../e2e/sequences/site.ts";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";
 import { createTemporaryDirectory, eventually, findFreePort, timeouts, waitForOutput } from "../../kit/index.ts";
@@ -30,7 +30,7 @@ export async function createKafkaSite(bootstrapServers: string, name: string): P
     await withProducer(bootstrapServers, (producer) => producer.send({ messages }));
   };
   const isCommitted = async (groupId: string) => {
-    const reader = openKafka({
+    const reader = await loadKafkaReader({
       bootstrapServers,
       topics,
       groupId,
