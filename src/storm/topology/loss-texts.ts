@@ -51,10 +51,12 @@ export const lateTuplesError = defineError({
     en:
       "Give the window a longer lag (in Trident: allowedLateness), or read the stream of late tuples. " +
       "Before a windowed bolt, one spout task also helps. " +
-      "Filter out times that lie far in the future: one of them makes all later tuples late.",
+      "Filter out times that lie far in the future: one of them can make all later tuples late. " +
+      "In Trident, the option rewindTo then sets the watermark back; get-errors names the date.",
     zh:
       "给窗口设置更长的 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream。" +
-      "对窗口 bolt 来说，只用一个 spout task 也有帮助。请过滤掉远在未来的时间：只要有一个，之后的 tuple 就全部迟到。",
+      "对窗口 bolt 来说，只用一个 spout task 也有帮助。请过滤掉远在未来的时间：只要有一个，之后的 tuple 就可能全部迟到。" +
+      "这时在 Trident 里可以用选项 rewindTo 让水位线退回；get-errors 会给出日期。",
   },
   describe: (loss: Loss) => ({
     what: describeLoss(loss),
