@@ -28,6 +28,10 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   // These need only Node, but are too slow for `npm test`.
   ["gate", [/^tidy\//, "scenarios/teaching/scenarios/golden-runs", "differential/windows/model"]],
   ["gate", inFolder("unit/extensions/trident", "changelog event-time-properties kafka window-store windows")],
+  [
+    "gate",
+    [...inFolder("unit/extensions/trident", "kafka-pace watermark"), "sim/extensions/trident/ordered-partitions"],
+  ],
   ["gate", inFolder("unit/storm", "flux/read-flux savepoint/file scheduler/resource-aware-scheduler")],
   ["gate", inFolder("unit", "kit/sequences labs/word-count-run storm/stateful/checkpointed-states")],
   ["gate", ["unit/web/logviewer/compressed-logs", "unit/scripts/tally", "e2e/run-job"]],
