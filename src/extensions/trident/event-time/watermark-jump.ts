@@ -30,8 +30,8 @@ function formatDate(atMs: number): string {
 const watermarkAheadError = defineError({
   code: "SL-TRIDENT-WATERMARK",
   meaning: {
-    en: "The watermark has jumped far ahead of the tuples that come now, so they are late. One wrong time can do that.",
-    zh: "水位线跳到了远远超前于当前 tuple 的位置，所以这些 tuple 都迟到了。一个错误的时间就可能造成这种情况。",
+    en: "The watermark has jumped far ahead of the tuples that come now, so they are late. A time was wrong, or an idle partition has old tuples.",
+    zh: "水位线跳到了远远超前于当前 tuple 的位置，所以这些 tuple 都迟到了。可能是某个时间错了，也可能是空闲的分区又带来了旧的 tuple。",
   },
   hint: {
     en: "Filter out wrong times. Give the window the option rewindTo with a date, and submit it with --replace.",
@@ -42,13 +42,10 @@ const watermarkAheadError = defineError({
       en: `${partition ? `partition ${partition}` : "a tuple"} has moved the watermark to ${watermark}, but tuples of ${tuples} still come`,
       zh: `${partition && `分区 ${partition} 的`}一个时间把水位线推到了 ${watermark}，但 ${tuples} 的 tuple 还在到来`,
     },
+    // A cluster keeps no hint of a reported error, so the date stands here.
     why: {
-      en: "one of these times is wrong, or an idle partition has come back with old tuples",
-      zh: "这两个时间里有一个是错的，或者空闲的分区又带来了旧的 tuple",
-    },
-    hint: {
-      en: `filter out wrong times; if the watermark is wrong, add rewindTo: "${rewindTo}" beside timeField, and submit with --replace`,
-      zh: `请过滤掉错误的时间；如果错的是水位线，请在 timeField 旁边加上 rewindTo: "${rewindTo}"，再用 --replace 提交`,
+      en: `if the watermark is wrong, the option rewindTo: "${rewindTo}" sets it back; see storm-lab explain SL-TRIDENT-WATERMARK`,
+      zh: `如果错的是水位线，选项 rewindTo: "${rewindTo}" 可以让它退回；见 storm-lab explain SL-TRIDENT-WATERMARK`,
     },
   }),
 });
