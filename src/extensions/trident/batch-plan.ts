@@ -17,9 +17,9 @@ export interface BatchPlan {
 export const noPlan: BatchPlan = { processingMs: 0, recordsMax: 0, sources: {} };
 
 /** While the stream keeps up, a batch begins at most this often. A result waits half of it. */
-const intervalMs = 100;
+const intervalMs = 75;
 /** A smaller batch costs mostly its commit, so a longer interval follows it. */
-const smallBatch = { records: 400, intervalMs: 300 };
+const smallBatch = { records: 350, intervalMs: 300 };
 
 /** Returns the records of the largest source, since each has the whole limit. */
 export function countRecords({ sources }: BatchPlan): number {

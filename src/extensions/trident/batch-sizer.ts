@@ -9,9 +9,9 @@ export const batchSizeKey = "topology.spout.max.batch.size";
 
 /** Storm's `max.poll.records`. Only a timeout leads below it. */
 const recordsFirst = 500;
-const recordsMax = 512_000;
+const recordsMax = 1_024_000;
 /** A stream without a combiner holds a whole batch in memory. */
-const bytesMax = 64 * 1024 * 1024;
+const bytesMax = 128 * 1024 * 1024;
 /** A full batch should take about this long. That is far from the message timeout, and a commit costs little of it. */
 const targetMs = 1000;
 /** The size grows by at most this factor, and a timeout lowers it by at least that. */
