@@ -164,7 +164,9 @@ export class FileSpout extends BaseRichSpout {
     if (typeof next === "object") {
       this.read = next;
       this.nextLine = 0;
-      await this.nextTuple();
+      // Gigabytes may be acked already behind a gap, and acks must not wait for them.
+      if (next.lines.length === 0) this.context.wakeUp();
+      else await this.nextTuple();
       return;
     }
     this.read = null;

@@ -28,6 +28,7 @@ export class LateTuples {
     else this.#dropped++;
     if (hasDurableLosses(this.#context)) this.#unacked.push(tuple);
     else this.#ack(tuple);
+    if (this.#unacked.length === 1) void this.store();
   }
 
   /** Call it at each watermark. It never rejects: the next call tries again. */
@@ -52,5 +53,6 @@ export class LateTuples {
     }
     this.#storing = null;
     for (const tuple of tuples) this.#ack(tuple);
+    if (this.#unacked.length > 0) await this.store();
   }
 }
