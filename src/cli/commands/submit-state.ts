@@ -75,6 +75,10 @@ function printStateNotice(context: CommandContext, name: string, notice: StateNo
     en: `${name} goes on where its last run stopped (${components}). To start anew, submit it with --replace --fresh.`,
     zh: `${name} 从上次运行停下的地方继续（${components}）。要从头开始，请在提交时加上 --replace --fresh。`,
   }));
+  print(notice.kafka, (components) => ({
+    en: `${name} reads on from the offsets of its Kafka group (${components}). To start anew, submit it with --replace --fresh.`,
+    zh: `${name} 从它的 Kafka group 的 offset 继续读（${components}）。要从头开始，请在提交时加上 --replace --fresh。`,
+  }));
   print(notice.database, (components) => ({
     en:
       `${name} goes on with the Trident state in your database, also with --fresh (${components}). ` +

@@ -10,6 +10,8 @@ import type { StateOutcome } from "./states/submit-states.ts";
 export interface StateNotice extends StateOutcome {
   /** They have run under this name before, and continue. */
   readonly resumed: readonly string[];
+  /** They continue from the offsets of their Kafka group. */
+  readonly kafka: readonly string[];
   /** These Trident streams continue, also after a fresh submit, since they write into the user's database. */
   readonly database: readonly string[];
   /** The files of its last run that the topology cannot use. If there is one, no component counts as continuing. */
@@ -37,7 +39,7 @@ export async function reportState(
   onEvent({
     type: "state",
     name,
-    notice: { ...outcome, ...continuing, ...(!goesOn && { resumed: [], database: [] }) },
+    notice: { ...outcome, ...continuing, ...(!goesOn && { resumed: [], kafka: [], database: [] }) },
   });
 }
 
@@ -50,7 +52,7 @@ function describeState(
   { components }: TopologyDescription,
   topologyConf: Conf,
   isFresh: boolean,
-): Pick<StateNotice, "resumed" | "database"> {
+): Pick<StateNotice, "resumed" | "kafka" | "database"> {
   const earlier = (topologyConf[stateKeys.earlierComponents] ?? []) as readonly string[];
   const listNames = (kinds: readonly ReturnType<typeof getStateKind>[], includesNew: boolean) =>
     components
@@ -58,7 +60,8 @@ function describeState(
       .filter(({ id }) => includesNew || earlier.includes(id))
       .map((component) => getStreamName(component) ?? component.id);
   return {
-    resumed: listNames(["position", "keyed", "kafka"], false),
+    resumed: listNames(["position", "keyed"], false),
+    kafka: listNames(["kafka"], false),
     database: listNames(["database"], isFresh),
   };
 }

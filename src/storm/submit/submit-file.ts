@@ -11,6 +11,7 @@ import {
   type KafkaSource,
   listKafkaSources,
   type StormTopology,
+  stateKeys,
   toConf,
   validateConf,
   validateTopologyName,
@@ -175,7 +176,14 @@ async function submitTopology(
     );
     return async (restore) => {
       if (replaces) await killForReplacement(context, name);
-      const added = isFresh || restore !== null ? { ...createFreshConf(context, isApache), ...restore?.conf } : {};
+      const added =
+        isFresh || restore !== null
+          ? {
+              ...createFreshConf(context, isApache),
+              ...(isFresh && { [stateKeys.resetsOffsets]: true }),
+              ...restore?.conf,
+            }
+          : {};
       const jsonConf = confToJson({ ...confFromJson(sent.jsonConf, confTitle), ...added }, confTitle);
       const initial_status = isInactive || restore !== null ? "INACTIVE" : "ACTIVE";
       await client.calls.submitTopologyWithOpts({

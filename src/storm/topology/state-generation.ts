@@ -23,6 +23,8 @@ export const stateKeys = {
   tridentStates: "storm-lab.state.trident",
   /** In a component's conf: the patterns of the files that it reads. */
   files: "storm-lab.state.files",
+  /** True means that the user has asked for `--fresh`. A restore has a new generation, too, but keeps a Kafka group. */
+  resetsOffsets: "storm-lab.state.resets.offsets",
   /** Set by nimbus: the ids of the components that have run in this generation before. */
   earlierComponents: "storm-lab.state.earlier.components",
 } as const;

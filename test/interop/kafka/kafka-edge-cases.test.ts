@@ -230,8 +230,6 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
   const topology = builder.createTopology();`);
   });
 
-  // The spout emits no time. Whoever adds one must take maxTimestamp for such a batch:
-  // the package adds a delta to firstTimestamp.
   it("reads a topic that was created anew from its start, and reports that", async () => {
     await using spout = await startSpout(await createTopic("anew", ["a0", "a1"]));
     await spout.waitForValue("a1");
@@ -242,6 +240,8 @@ describe("the connectors for Kafka in edge cases", { skip: interopSkipped }, () 
     assert.match(spout.errors.join(), /anew-0 was created anew/);
   });
 
+  // The spout emits no time. Whoever adds one must take maxTimestamp for such a batch:
+  // the package adds a delta to firstTimestamp.
   it("finds the broker's time of a topic with LogAppendTime only in a batch's maxTimestamp", async () => {
     const configs = [{ name: "message.timestamp.type", value: "LogAppendTime" }];
     await withAdmin(servers, (admin) => admin.createTopics({ topics: ["timed"], partitions: 1, replicas: 1, configs }));

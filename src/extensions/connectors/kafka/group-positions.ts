@@ -7,6 +7,7 @@ import {
   getStateGeneration,
   resolveStatePath,
   type SystemContext,
+  stateKeys,
 } from "../../../storm/topology/index.ts";
 import { type AckedPosition, findFirstUnacked } from "../acked-ranges.ts";
 import { formatPartition, isOtherTopic, type KafkaReader, type Partition, type PartitionInfo } from "./kafka-reader.ts";
@@ -41,7 +42,7 @@ export class GroupPositions {
       const text = await transactional.get(`${this.#folder}/${name}`);
       const stored = text ? (JSON.parse(text) as KafkaPosition) : null;
       // The group's offset is from before `--fresh`.
-      if (stored === null && getStateGeneration(conf) > 0) continue;
+      if (stored === null && conf[stateKeys.resetsOffsets] === true && getStateGeneration(conf) > 0) continue;
       const offset = committed.get(name);
       if (stored !== null && (isOtherTopic(stored.topicId, partition.topicId) || findFirstUnacked(stored) === offset))
         positions.set(name, stored);

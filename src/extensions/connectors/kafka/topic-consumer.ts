@@ -261,12 +261,13 @@ export class TopicConsumer {
 
   /** Partitions without a position begin as the strategy says, if they are there at the start. */
   private async startPartitions(partitions: readonly PartitionInfo[], positions: KafkaPositions): Promise<void> {
-    const { reader, strategy, onError } = this.options;
+    const { reader, strategy, restored, onError } = this.options;
     const recreated = partitions.filter((each) =>
       isOtherTopic(positions.get(formatPartition(each))?.topicId, each.topicId),
     );
     const unread = partitions.filter((each) => !positions.has(formatPartition(each)) || recreated.includes(each));
-    const skipsBacklog = strategy === "UNCOMMITTED_LATEST" && this.timers.length === 0;
+    // A partition that a savepoint lacks is newer than that, so all of it is unread.
+    const skipsBacklog = strategy === "UNCOMMITTED_LATEST" && this.timers.length === 0 && !restored?.size;
     const chooseEdge = ({ topic }: PartitionInfo) =>
       skipsBacklog && !recreated.some((each) => each.topic === topic) ? "latest" : "earliest";
     const starts = new Map(positions);

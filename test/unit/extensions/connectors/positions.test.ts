@@ -137,7 +137,7 @@ for (const source of ["file", "kafka"] as const)
 
     it("begins anew once in a new generation, and with an empty savepoint", async () => {
       const { run } = await setUp(source, 2);
-      const conf = { [stateKeys.generation]: 7 };
+      const conf = { [stateKeys.generation]: 7, [stateKeys.resetsOffsets]: true };
       const counts: number[] = [];
       for (const options of [{}, {}, { conf }, { conf }, { from: [] }]) counts.push((await run(options)).acked.length);
       assert.deepEqual(counts, [2, 0, 2, 0, 2]);
@@ -145,6 +145,12 @@ for (const source of ["file", "kafka"] as const)
   });
 
 describe("a KafkaSpout", () => {
+  it("keeps its group's offset in a new generation that the user has not asked for", async () => {
+    const { topic, run } = await setUp("kafka", 3);
+    topic.committed.set("t-0", 2);
+    assert.deepEqual((await run({ conf: { [stateKeys.generation]: 7 } })).acked, ["a2"]);
+  });
+
   it("follows an offset that somebody else has committed", async () => {
     const { topic, run } = await setUp("kafka", 3);
     await run({ fails: (value) => value === "a1" });
