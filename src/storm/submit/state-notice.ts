@@ -19,11 +19,16 @@ export interface StateNotice extends StateOutcome {
 }
 
 /**
- * Returns the conf that asks for a new state.
+ * Returns the conf that asks for a new state. `resetsOffsets`: see `stateKeys`.
  * Apache's nimbus only passes the generation on; ours chooses it by its own clock.
  */
-export function createFreshConf({ runtime }: Pick<SubmitContext, "runtime">, isApache: boolean): Conf {
-  return isApache ? { [stateKeys.generation]: Math.floor(runtime.clock.nowMs()) } : { [stateKeys.fresh]: true };
+export function createFreshConf(
+  { runtime }: Pick<SubmitContext, "runtime">,
+  isApache: boolean,
+  resetsOffsets = false,
+): Conf {
+  const conf = isApache ? { [stateKeys.generation]: Math.floor(runtime.clock.nowMs()) } : { [stateKeys.fresh]: true };
+  return resetsOffsets ? { ...conf, [stateKeys.resetsOffsets]: true } : conf;
 }
 
 /** Reports a `state` event for a topology that nimbus has taken. */

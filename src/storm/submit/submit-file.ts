@@ -11,7 +11,6 @@ import {
   type KafkaSource,
   listKafkaSources,
   type StormTopology,
-  stateKeys,
   toConf,
   validateConf,
   validateTopologyName,
@@ -176,14 +175,7 @@ async function submitTopology(
     );
     return async (restore) => {
       if (replaces) await killForReplacement(context, name);
-      const added =
-        isFresh || restore !== null
-          ? {
-              ...createFreshConf(context, isApache),
-              ...(isFresh && { [stateKeys.resetsOffsets]: true }),
-              ...restore?.conf,
-            }
-          : {};
+      const added = isFresh || restore ? { ...createFreshConf(context, isApache, isFresh), ...restore?.conf } : {};
       const jsonConf = confToJson({ ...confFromJson(sent.jsonConf, confTitle), ...added }, confTitle);
       const initial_status = isInactive || restore !== null ? "INACTIVE" : "ACTIVE";
       await client.calls.submitTopologyWithOpts({

@@ -30,7 +30,7 @@ function formatDate(atMs: number): string {
 const watermarkAheadError = defineError({
   code: "SL-TRIDENT-WATERMARK",
   meaning: {
-    en: "The watermark has jumped far ahead of the tuples that come now, so they are late. A time was wrong, or an idle partition has old tuples.",
+    en: "The watermark is far ahead of the new tuples, so they are late. A time was wrong, or an idle partition has old tuples.",
     zh: "水位线跳到了远远超前于当前 tuple 的位置，所以这些 tuple 都迟到了。可能是某个时间错了，也可能是空闲的分区又带来了旧的 tuple。",
   },
   hint: {

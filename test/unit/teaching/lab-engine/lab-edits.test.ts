@@ -1,11 +1,11 @@
 /** Applies the edits of each lab's solution and proof without a cluster. A changed starter may no longer fit them. */
 import { it } from "node:test";
-import { labTable } from "../../../labs/lab-table.ts";
-import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { applyEdit } from "../../../src/teaching/lab-engine/apply-edit.ts";
-import type { Action, Lab } from "../../../src/teaching/lab-engine/lab.ts";
-import { readLabFiles } from "../../../src/teaching/lab-engine/lab-files.ts";
-import { repositoryRoot } from "../../kit/index.ts";
+import { labTable } from "../../../../labs/lab-table.ts";
+import { createRealRuntime } from "../../../../src/runtime/index.ts";
+import { applyEdit } from "../../../../src/teaching/lab-engine/apply-edit.ts";
+import type { Action, Lab } from "../../../../src/teaching/lab-engine/lab.ts";
+import { readLabFiles } from "../../../../src/teaching/lab-engine/lab-files.ts";
+import { repositoryRoot } from "../../../kit/index.ts";
 
 const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
 
