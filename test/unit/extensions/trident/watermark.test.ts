@@ -108,7 +108,7 @@ describe("a partition of Kafka", () => {
     assert.deepEqual(await send(2, [3]), ["late 3"]);
     const [error] = cluster.errors;
     assert.match(error?.message ?? "", /partition t-1 has moved the watermark to 1970-01-02T00:00:00Z/);
-    assert.match(error?.message ?? "", /rewindTo: "1970-01-01T00:00:00.010Z"/);
+    assert.match(error?.why ?? "", /rewindTo: "1970-01-01T00:00:00.010Z"/);
   });
 });
 
