@@ -144,26 +144,26 @@ export const topologyTexts = {
   "SL-DOCTOR-BATCH-ERROR": {
     what: {
       en: "{component} of {topology} failed a batch on {host} {seconds} s ago: {error}",
-      zh: "{topology} 的 {component} 在 {host} 上 {seconds} 秒前使一个 batch 失败：{error}",
+      zh: "{topology} 的 {component} 在 {host} 上 {seconds} 秒前使一个批次失败：{error}",
     },
     why: {
       en: "an operation of a Trident stream threw an error; all later batches wait for this one",
-      zh: "Trident stream 的一个操作抛出了错误；之后的 batch 都要等这一个",
+      zh: "Trident stream 的一个操作抛出了错误；之后的批次都要等这一个",
     },
     hint: failedInputHint,
   },
   "SL-DOCTOR-BATCHES-FAILED": {
     what: {
       en: "batches of {topology} ({component}) failed {failed|time} within ten minutes",
-      zh: "{topology}（{component}）的 batch 在十分钟内失败了 {failed} 次",
+      zh: "{topology}（{component}）的批次在十分钟内失败了 {failed} 次",
     },
     why: {
       en: "an operation or a state threw an error, a worker died, or a batch took longer than topology.message.timeout.secs",
-      zh: "有操作或状态抛出了错误、有 worker 崩溃，或者一个 batch 的处理时间超过 topology.message.timeout.secs",
+      zh: "有操作或状态抛出了错误、有 worker 崩溃，或者一个批次的处理时间超过 topology.message.timeout.secs",
     },
     hint: {
       en: "storm-lab get-errors TOPOLOGY   shows the errors; if there are none, make the batches smaller or raise the time-out",
-      zh: "storm-lab get-errors TOPOLOGY 会显示错误；如果没有错误，请减小 batch 或调大超时",
+      zh: "storm-lab get-errors TOPOLOGY 会显示错误；如果没有错误，请减小批次或调大超时",
     },
   },
   "SL-DOCTOR-TUPLES-DROPPED": {

@@ -40,7 +40,7 @@ export class BatchFailures {
     const isReplayed = this.#plan.coordinator !== null;
     if (!isFailedException(thrown)) {
       if (!isReplayed || (tuple === null && isStormLabError(thrown))) throw thrown;
-      throw setFailedInput(thrown, await this.#describe({ en: `batch ${txid}`, zh: `batch ${txid}` }, txid, tuple));
+      throw setFailedInput(thrown, await this.#describe({ en: `batch ${txid}`, zh: `批次 ${txid}` }, txid, tuple));
     }
     const { runtime, reportError } = this.#context;
     const isReported = thrown.name === "ReportedFailedException";
@@ -54,7 +54,7 @@ export class BatchFailures {
     const nowMs = runtime.clock.monotonicMs();
     if (isLocalRun(this.#context) ? failures > failuresMin : nowMs < this.#reportDueMs) return;
     this.#reportDueMs = nowMs + reportMs;
-    const batch = { en: `batch ${txid} keeps failing`, zh: `batch ${txid} 一再失败` };
+    const batch = { en: `batch ${txid} keeps failing`, zh: `批次 ${txid} 一再失败` };
     reportError(setFailedInput(thrown, await this.#describe(batch, txid, tuple)));
   }
 

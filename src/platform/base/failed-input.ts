@@ -10,7 +10,7 @@ const inputKey = Symbol.for("storm-lab.failedInput");
 /** An error with such a note ends with this line in a worker's log and in ZooKeeper. */
 export const failedInputHint = {
   en: "Trident replays a batch until it succeeds, also after a FailedException. To skip a bad record, catch the error and emit nothing",
-  zh: "Trident 会一直重发这个 batch，直到它成功，抛出 FailedException 也一样。要跳过有问题的记录，请捕获错误，并且不发出任何 tuple",
+  zh: "Trident 会一直重发这个批次，直到它成功，抛出 FailedException 也一样。要跳过有问题的记录，请捕获错误，并且不发出任何 tuple",
 } as const satisfies Text;
 
 export function setFailedInput(error: Error, input: Text | undefined): Error {
