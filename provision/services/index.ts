@@ -3,8 +3,8 @@ export { isDaemonServing, prepareServiceDaemon, requireStartable } from "./clust
 export { serviceRunsError } from "./errors.ts";
 export type { Lines, TopicRecord } from "./kafka-records.ts";
 export { createTopics, isTopicName } from "./kafka-topics.ts";
-export { readSqlFiles } from "./mysql-client.ts";
-export { startPrivateRedis } from "./private-redis.ts";
+export { createMysqlQuery, readSqlFiles } from "./mysql-client.ts";
+export { startPrivateServer } from "./private-servers.ts";
 export { isListening } from "./probe.ts";
 export { inventoryScript, requireInventory } from "./programs.ts";
 export { type ServiceEvent, startServices } from "./run-services.ts";

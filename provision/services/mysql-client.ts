@@ -1,16 +1,17 @@
 /**
- * Creates databases and loads .sql files, with MariaDB's own client.
+ * Creates databases, loads .sql files and runs queries, with MariaDB's own client.
  * It changes no server but one that storm-lab has started.
  */
 import { decodeText, getServiceAddress, serviceHost, servicePorts, verbatim } from "../../src/platform/base/index.ts";
 import { createLineSplitter, type Runtime, readBytesIfExists, stretchTimeout } from "../../src/runtime/index.ts";
+import type { MysqlQuery } from "../../src/storm/results/stored/index.ts";
 import { sqlError } from "./errors.ts";
 import { requireServiceProgram } from "./programs.ts";
 import { mysqlMark } from "./server-commands.ts";
-import { formatCreateDatabase, prepareSql, type SqlFile } from "./sql-text.ts";
+import { formatCreateDatabase, parseRow, prepareSql, type SqlFile } from "./sql-text.ts";
 
 const clientTimeoutMs = 300_000;
-const listTimeoutMs = 10_000;
+const queryTimeoutMs = 10_000;
 const linesMax = 100;
 
 /** Throws SL-SERVICE-SQL. */
@@ -38,23 +39,18 @@ export async function hasDatabase(runtime: Runtime, name: string): Promise<boole
 }
 
 /**
- * Counts the user's tables, and names the first ones as `database.table`.
- * Throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
+ * Returns a function that asks the server at this port of loopback. The statements must limit their rows themselves.
+ * The client prints the text "NULL" as it prints NULL. The function throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
  */
-export async function listTables(runtime: Runtime): Promise<{ count: number; names: string[] }> {
-  const tables = `information_schema.tables
-    WHERE table_schema NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')`;
-  const { rows, errors } = await runClient(
-    runtime,
-    `SELECT COUNT(*) FROM ${tables}; SELECT CONCAT(table_schema, '.', table_name) FROM ${tables} ORDER BY 1;`,
-    listTimeoutMs,
-  );
-  const [count, ...names] = rows;
-  if (count !== undefined && errors.length === 0) return { count: Number(count), names };
-  throw sqlError({
-    what: { en: "MySQL has not listed its tables", zh: "MySQL 没有列出它的表" },
-    why: verbatim(errors.join("; ")),
-  });
+export function createMysqlQuery(runtime: Runtime, port: number = servicePorts.mysql): MysqlQuery {
+  return async (sql) => {
+    const { rows, errors } = await runClient(runtime, sql, { port, timeoutMs: queryTimeoutMs, rowsMax: Infinity });
+    if (errors.length === 0) return rows.map(parseRow);
+    throw sqlError({
+      what: { en: "MySQL has not answered a query", zh: "MySQL 没有回答一条查询" },
+      why: verbatim(errors.join("; ")),
+    });
+  };
 }
 
 /**
@@ -85,11 +81,11 @@ async function isOwnServer(runtime: Runtime): Promise<boolean> {
 async function runClient(
   runtime: Runtime,
   sql: string,
-  timeoutMs = clientTimeoutMs,
+  { port = servicePorts.mysql as number, timeoutMs = clientTimeoutMs, rowsMax = linesMax } = {},
 ): Promise<{ rows: string[]; errors: string[] }> {
   const { processes, timers } = runtime;
   const args = [
-    ...["--no-defaults", `--host=${serviceHost}`, `--port=${servicePorts.mysql}`, "--user=root", "--skip-ssl"],
+    ...["--no-defaults", `--host=${serviceHost}`, `--port=${port}`, "--user=root", "--skip-ssl"],
     // In binary mode, a file cannot run commands of the shell.
     ...["--default-character-set=utf8mb4", "--batch", "--skip-column-names", "--binary-mode", "--force"],
   ];
@@ -100,7 +96,7 @@ async function runClient(
   });
   const rows: string[] = [];
   const errors: string[] = [];
-  const splitter = createLineSplitter((line) => rows.length < linesMax && rows.push(line));
+  const splitter = createLineSplitter((line) => rows.length < rowsMax && rows.push(line), Infinity);
   child.onOutput((_stream, line) => line.startsWith("ERROR") && errors.length < linesMax && errors.push(line));
   child.pipe?.handle({ data: (bytes) => splitter.write(bytes), close: () => {} });
   child.pipe?.write(Buffer.from(`${sql}\n`));

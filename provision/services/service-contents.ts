@@ -1,8 +1,9 @@
-/** Counts and names the topics of Kafka, the keys of Redis and the tables of MySQL. It reads no values. */
+/** Counts and names the topics of Kafka, the keys of Redis and the tables of MySQL. It returns no values. */
 import { getServiceAddress, type Service } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
+import { readMysqlTables, readRedisTables } from "../../src/storm/results/stored/index.ts";
 import { listTopics } from "./kafka-topics.ts";
-import { listTables } from "./mysql-client.ts";
+import { createMysqlQuery } from "./mysql-client.ts";
 
 export interface ServiceContents {
   readonly count: number;
@@ -12,8 +13,7 @@ export interface ServiceContents {
 
 const namesMax = 10;
 const nameLengthMax = 80;
-/** Redis looks at about so many keys of each database. */
-const scannedKeys = 100;
+const limits = { tables: namesMax, rows: 1, cellLength: 1 };
 
 /** Throws the service's error if it does not answer. */
 export async function listContents(runtime: Runtime, service: Service): Promise<ServiceContents> {
@@ -30,19 +30,15 @@ async function countTopics(runtime: Runtime): Promise<ServiceContents> {
 async function listKeys({ databases }: Runtime): Promise<ServiceContents> {
   const redis = await databases.open(`redis://${getServiceAddress("redis")}`);
   try {
-    const [keyspace] = await redis.run([["INFO", "keyspace"]]);
-    let count = 0;
-    const names: string[] = [];
-    for (const [, index = "0", size] of String(keyspace).matchAll(/^db(\d+):keys=(\d+)/gm)) {
-      const [, [, keys]] = (await redis.run([
-        ["SELECT", index],
-        ["SCAN", "0", "COUNT", scannedKeys],
-      ])) as [unknown, [string, string[]]];
-      count += Number(size);
-      for (const key of keys) names.push(index === "0" ? key : `${key} (db${index})`);
-    }
+    const { count, tables } = await readRedisTables(redis, limits);
+    const names = tables.map(({ database, name }) => (database === "0" ? name : `${name} (db${database})`));
     return { count, names };
   } finally {
     await redis.close();
   }
+}
+
+async function listTables(runtime: Runtime): Promise<ServiceContents> {
+  const { count, tables } = await readMysqlTables(createMysqlQuery(runtime), limits);
+  return { count, names: tables.map(({ database, name }) => `${database}.${name}`) };
 }

@@ -1,5 +1,6 @@
-/** Makes the statements that go to MariaDB. This code is pure. */
+/** Makes the statements that go to MariaDB, and parses its rows. This code is pure. */
 import { basename } from "../../src/platform/base/paths.ts";
+import { quoteMysqlName } from "../../src/storm/results/stored/index.ts";
 
 export interface SqlFile {
   readonly path: string;
@@ -20,7 +21,7 @@ export function prepareSql({ path, text }: SqlFile, database: string | null): st
     // Dumps of MySQL 8 name its default collation, which MariaDB before 11.4 lacks.
     .replaceAll(/(COLLATE[\s=]+)utf8mb4_0900_ai_ci/gi, "$1utf8mb4_general_ci");
   const name = chooseDatabase(path, database);
-  return `${formatCreateDatabase(name)} USE ${quoteName(name)}; ${adapted}`;
+  return `${formatCreateDatabase(name)} USE ${quoteMysqlName(name)}; ${adapted}`;
 }
 
 /** Returns where the statements before a file's first USE go. `database` is null if the program names none. */
@@ -29,9 +30,12 @@ export function chooseDatabase(path: string, database: string | null): string {
 }
 
 export function formatCreateDatabase(name: string): string {
-  return `CREATE DATABASE IF NOT EXISTS ${quoteName(name)};`;
+  return `CREATE DATABASE IF NOT EXISTS ${quoteMysqlName(name)};`;
 }
 
-function quoteName(name: string): string {
-  return `\`${name.replaceAll("`", "``")}\``;
+/** Splits a line that the client has printed in batch mode. */
+export function parseRow(line: string): (string | null)[] {
+  const escapes: Readonly<Record<string, string>> = { n: "\n", t: "\t", 0: "\0" };
+  const decode = (cell: string) => cell.replaceAll(/\\(.)/g, (_, letter: string) => escapes[letter] ?? letter);
+  return line.split("\t").map((cell) => (cell === "NULL" ? null : decode(cell)));
 }

@@ -105,9 +105,10 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/results",
-    job: "what the tasks of a running topology publish and print: from its workers to a client, and as tables",
+    job: "what the tasks of a running topology publish and print: from its workers to a client, and as tables;" +
+      " reads Redis and MySQL (`stored/`)",
     mayImport: ["base", "runtime", "i18n", "wire", "rpc", "client"],
-    entryPoints: ["index.ts", "format.ts", "values.ts"],
+    entryPoints: ["index.ts", "format.ts", "values.ts", "stored/index.ts"],
   },
   {
     path: "src/storm/multilang",
@@ -301,7 +302,7 @@ export const modules: readonly Module[] = [
   {
     path: "provision/services",
     job: "Kafka, Redis and MySQL on this machine: starts them for a run or as daemons of a cluster, and reads and writes topics",
-    mayImport: ["base", "runtime", "i18n", "tools", "zookeeper", "java", "connectors"],
+    mayImport: ["base", "runtime", "i18n", "tools", "zookeeper", "java", "connectors", "results"],
     entryPoints: ["index.ts", "kafka-config.ts", "programs.ts"],
   },
   {

@@ -144,3 +144,8 @@ export function isReplicaReply(error: unknown): boolean {
 export function isTemporaryReply(error: unknown): boolean {
   return isReplicaReply(error) || (isErrorReply(error) && /^(LOADING|BUSY) /.test(error.message));
 }
+
+/** Knows the commands with which results are read. Any other counts as a write. */
+export function isReadCommand([name]: Statement): boolean {
+  return /^(INFO|SELECT|TYPE|[HS]?SCAN|(GET|L|ZREV)RANGE|PFCOUNT|XLEN)$/.test(name);
+}

@@ -21,6 +21,7 @@ import {
   executeTransaction,
   invalidateWatches,
   isErrorReply,
+  isReadCommand,
   isReplicaReply,
   isTemporaryReply,
   readEvictionPolicy,
@@ -105,6 +106,9 @@ export class RedisDatabase implements Database {
     expected: ReadonlyMap<string, string | undefined>,
   ): Promise<readonly unknown[] | null> {
     const results = await this.#request(async ({ redis }) => {
+      // What only reads can be repeated, so it needs no fence.
+      if (expected.size === 0 && commands.length > 0 && commands.every(isReadCommand))
+        return executeTransaction(redis, commands);
       // The fence begins like a key of the user, so that it matches the user's key patterns.
       const fence = `${commands[0]?.[1] ?? [...expected.keys()][0] ?? ""}:fence:${randomUUID()}`;
       await this.#watchFence(redis, fence);

@@ -40,3 +40,6 @@ export interface RunCounts {
 export function getRunCounts(engine: Runner["engine"]): RunCounts {
   return engine === "simulator" ? { seeds: 12, pauses: 4, followUps: 60 } : { seeds: 2, pauses: 1, followUps: 4 };
 }
+
+/** How much is read of the check's own Redis and MySQL after a run. */
+export const storedLimits = { tables: 100_000, rows: 100_000, cellLength: 1_000_000 } as const;

@@ -2,11 +2,13 @@
  * A Redis that belongs to one check of a Java program.
  * Jedis reaches no other, and each run begins with what `main` has written.
  */
-import { startPrivateRedis } from "../../../../provision/services/index.ts";
+import { startPrivateServer } from "../../../../provision/services/index.ts";
 import { type Database, type Runtime, Scope } from "../../../runtime/index.ts";
 import type { CallRedirects } from "../../../storm/java/program/index.ts";
+import { readRedisTables } from "../../../storm/results/stored/index.ts";
 import type { ResultObject } from "../../../storm/results/values.ts";
-import { type RedisEntry, toRedisContent } from "./redis-content.ts";
+import { storedLimits } from "../limits.ts";
+import { toRedisContent } from "./redis-content.ts";
 
 const owner = "stormlab/check/RedirectedJedis";
 
@@ -48,23 +50,6 @@ for db = ${databases - 1}, 0, -1 do
   for at = 1, #dumps, 2 do redis.call("RESTORE", dumps[at], 0, dumps[at + 1]) end
 end`;
 
-const readScript = `
-local commands = {
-  string = { "MGET" }, hash = { "HGETALL" }, list = { "LRANGE", 0, -1 }, set = { "SMEMBERS" }, zset = { "ZRANGE", 0, -1, "WITHSCORES" },
-}
-local entries = {}
-for db = ${databases - 1}, 0, -1 do
-  redis.call("SELECT", db)
-  for _, key in ipairs(redis.call("KEYS", "*")) do
-    local kind = redis.call("TYPE", key).ok
-    local command = commands[kind] or { "XLEN" }
-    local reply = redis.call(command[1], key, unpack(command, 2))
-    if kind == "string" and reply[1]:sub(1, 4) == "HYLL" then reply = redis.call("PFCOUNT", key) end
-    table.insert(entries, { db, key, kind, type(reply) == "table" and reply or { tostring(reply) } })
-  end
-end
-return entries`;
-
 export class PrivateRedis implements AsyncDisposable {
   /** It tells RedirectedJedis.java the port. */
   readonly jvmOption: string;
@@ -81,7 +66,13 @@ export class PrivateRedis implements AsyncDisposable {
   static async start(runtime: Runtime, folder: string, signal: AbortSignal): Promise<PrivateRedis> {
     const scope = new Scope(runtime);
     return scope.start(async () => {
-      const port = await startPrivateRedis(runtime, scope, { folder, databases: databases + 1, signal });
+      const args = ["--databases", `${databases + 1}`];
+      const port = await startPrivateServer(runtime, scope, {
+        server: "redis",
+        folder: `${folder}/redis`,
+        args,
+        signal,
+      });
       const database = scope.own(await runtime.databases.open(`redis://127.0.0.1:${port}`), (each) => each.close());
       return new PrivateRedis(scope, database, port);
     });
@@ -100,8 +91,8 @@ export class PrivateRedis implements AsyncDisposable {
 
   /** Returns the keys that `isWanted` accepts, with their values. */
   async read(isWanted: (key: string) => boolean): Promise<ResultObject> {
-    const entries = (await this.#evaluate(readScript)) as RedisEntry[];
-    return toRedisContent(entries.filter(([, key]) => isWanted(key)));
+    const selection = { isWanted, databases: Array.from({ length: databases }, (_, index) => index) };
+    return toRedisContent((await readRedisTables(this.#database, storedLimits, selection)).tables);
   }
 
   [Symbol.asyncDispose](): Promise<void> {

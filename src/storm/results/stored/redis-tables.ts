@@ -1,0 +1,127 @@
+/** Reads keys of Redis. The work of the server depends on the limits, not on how much it holds. */
+import type { Database, Statement } from "../../../runtime/index.ts";
+import { limitRows, type ReadLimits, type StoredColumn, type StoredTable, type StoredTables } from "./table.ts";
+
+export interface RedisSelection {
+  /** Only keys that begin with it are read. Default: all. */
+  readonly prefix?: string;
+  /** Default: all keys are wanted. */
+  readonly isWanted?: (key: string) => boolean;
+  /** The numbers of the databases. Default: all. */
+  readonly databases?: readonly number[];
+  /** Redis looks at about so many keys of each database. Default: ten times the limit of tables. */
+  readonly scannedKeysMax?: number;
+}
+
+type Run = (commands: readonly Statement[]) => Promise<readonly unknown[]>;
+type Page = readonly [cursor: string, texts: string[]];
+type RedisType = Exclude<StoredTable["type"], "table">;
+
+const pageSize = 1000;
+const bytesPerCharacterMax = 4;
+/** The magic word, the encoding, and three unused bytes. Source: hyperloglog.c of Redis. */
+const hyperLogLogHeaders = ["HYLL\0\0\0\0", "HYLL\u0001\0\0\0"];
+
+const value: StoredColumn = { name: "value", type: "text", isKey: false, isGenerated: false };
+const member: StoredColumn = { ...value, name: "member", isKey: true };
+const count: StoredColumn = { ...value, name: "count", type: "number" };
+const columnsByType: Readonly<Record<RedisType, readonly StoredColumn[]>> = {
+  string: [value],
+  list: [value],
+  hash: [{ ...member, name: "field" }, value],
+  set: [member],
+  zset: [member, { ...count, name: "score" }],
+  hyperloglog: [count],
+  stream: [count],
+};
+
+/**
+ * Returns one table for each key. A long list keeps its first items, and a sorted set its highest scores.
+ * The connection is in database 0 afterwards. Throws SL-DATABASE-AWAY and SL-DATABASE-REFUSED.
+ *
+ * @example
+ * await readRedisTables(redis, { tables: 20, rows: 100, cellLength: 200 }, { prefix: "sales:" });
+ */
+export async function readRedisTables(
+  redis: Pick<Database, "run">,
+  limits: ReadLimits,
+  selection: RedisSelection = {},
+): Promise<StoredTables> {
+  const [keyspace] = await redis.run([["INFO", "keyspace"]]);
+  const read = { tables: [] as StoredTable[], count: 0, isTruncated: false };
+  for (const [, database = "0", size] of String(keyspace).matchAll(/^db(\d+):keys=(\d+)/gm)) {
+    read.count += Number(size);
+    if (selection.databases?.includes(Number(database)) === false) continue;
+    const run: Run = async (commands) =>
+      (await redis.run([["SELECT", database], ...commands, ["SELECT", "0"]])).slice(1, -1);
+    const { keys, isTruncated } = await scanKeys(run, limits.tables - read.tables.length, selection);
+    read.isTruncated ||= isTruncated;
+    for (let at = 0; at < keys.length; at += pageSize)
+      for (const table of await readKeys(run, keys.slice(at, at + pageSize), limits))
+        read.tables.push({ database, ...table });
+  }
+  return read;
+}
+
+async function scanKeys(run: Run, keysMax: number, selection: RedisSelection) {
+  const { prefix = "", isWanted = () => true, scannedKeysMax = 10 * (keysMax + 1) } = selection;
+  const pattern = `${prefix.replaceAll(/[\\*?[\]]/g, "\\$&")}*`;
+  const step = Math.min(pageSize, scannedKeysMax);
+  // SCAN may name a key twice, and may stop before it comes to the key that is the prefix itself.
+  const found = new Set<string>();
+  if (prefix !== "" && isWanted(prefix) && (await run([["TYPE", prefix]]))[0] !== "none") found.add(prefix);
+  let cursor = "0";
+  let scanned = 0;
+  do {
+    const [[next, keys]] = (await run([["SCAN", cursor, "MATCH", pattern, "COUNT", step]])) as [Page];
+    for (const key of keys) if (isWanted(key)) found.add(key);
+    cursor = next;
+    scanned += step;
+  } while (cursor !== "0" && found.size <= keysMax && scanned < scannedKeysMax);
+  return { keys: [...found].sort().slice(0, keysMax), isTruncated: cursor !== "0" || found.size > keysMax };
+}
+
+async function readKeys(run: Run, names: string[], limits: ReadLimits): Promise<Omit<StoredTable, "database">[]> {
+  const types = (await run(names.map((name) => ["TYPE", name]))) as RedisType[];
+  // A key that is gone has the type "none".
+  const keys = types.flatMap((type, at) => (type in columnsByType ? [{ type, name: names[at] ?? "" }] : []));
+  const replies = await run(keys.map(({ type, name }) => toCommand(type, name, limits)));
+  const tables = [];
+  for (const [at, key] of keys.entries()) {
+    const { name } = key;
+    let reply = replies[at];
+    const isSketch = key.type === "string" && hyperLogLogHeaders.some((header) => String(reply).startsWith(header));
+    const type = isSketch ? "hyperloglog" : key.type;
+    if (isSketch) [reply] = await run([toCommand(type, name, limits)]);
+    const isScanned = type === "hash" || type === "set";
+    const rows = isScanned ? await finishScan(run, key, reply as Page, limits) : toRows(type, reply);
+    tables.push({ name, type, columns: columnsByType[type], ...limitRows(rows, limits) });
+  }
+  return tables;
+}
+
+async function finishScan(run: Run, key: { type: RedisType; name: string }, first: Page, limits: ReadLimits) {
+  const rows = new Map<string | undefined, string[]>();
+  let [cursor, texts] = first;
+  for (;;) {
+    for (const row of toRows(key.type, texts)) rows.set(row[0], row);
+    if (cursor === "0" || rows.size > limits.rows) return [...rows.values()];
+    [[cursor, texts]] = (await run([toCommand(key.type, key.name, limits, cursor)])) as [Page];
+  }
+}
+
+/** Each command asks for a little more than the limit, which shows whether there is more. */
+function toCommand(type: RedisType, key: string, { rows, cellLength }: ReadLimits, cursor = "0"): Statement {
+  if (type === "string") return ["GETRANGE", key, 0, (cellLength + 1) * bytesPerCharacterMax];
+  if (type === "list") return ["LRANGE", key, 0, rows];
+  if (type === "zset") return ["ZREVRANGE", key, 0, rows, "WITHSCORES"];
+  if (type === "hyperloglog") return ["PFCOUNT", key];
+  if (type === "stream") return ["XLEN", key];
+  return [type === "hash" ? "HSCAN" : "SSCAN", key, cursor, "COUNT", Math.min(pageSize, rows + 1)];
+}
+
+function toRows(type: RedisType, reply: unknown): string[][] {
+  const texts = [reply].flat(2).map(String);
+  const width = columnsByType[type].length;
+  return Array.from({ length: texts.length / width }, (_, row) => texts.slice(row * width, (row + 1) * width));
+}
