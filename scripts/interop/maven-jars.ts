@@ -8,7 +8,7 @@ import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from "node:fs/promises
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { type Artifact, buildPom } from "../../src/tools/index.ts";
+import { type Artifact, buildPom, formatXml } from "../../src/tools/index.ts";
 import { timeouts } from "../../test/kit/timeouts.ts";
 
 /**
@@ -17,7 +17,7 @@ import { timeouts } from "../../test/kit/timeouts.ts";
  */
 export function fetchMavenJars(name: string, artifacts: readonly Artifact[]): Promise<string> {
   return fetchOnce(name, artifacts, async (work) => {
-    await writeFile(join(work, "pom.xml"), buildPom(artifacts));
+    await writeFile(join(work, "pom.xml"), formatXml(buildPom(artifacts)));
     await runMaven(["-f", join(work, "pom.xml"), "dependency:copy-dependencies", "-DincludeScope=runtime"], work);
   });
 }

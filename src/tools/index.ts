@@ -3,8 +3,8 @@
  * Apache's software (`apache/`). Both Java topologies and provisioning need these.
  */
 export { addStormLabToPath } from "./add-to-path.ts";
-export { type ArtifactRequest, getAvailableArtifacts } from "./apache/available-artifacts.ts";
-export { getArtifacts } from "./apache/get-artifacts.ts";
+export { type ArtifactRequest, getAvailableArtifacts, type MissingArtifact } from "./apache/available-artifacts.ts";
+export { getArtifacts, missingArtifactsError } from "./apache/get-artifacts.ts";
 export { getSoftware, install, isSoftwareInstalled, softwareMissingError } from "./apache/get-software.ts";
 export { describeJdkInstall, formatJdkInstall } from "./apache/install-java.ts";
 export {
@@ -34,11 +34,7 @@ export {
   zooKeeperLogging,
 } from "./apache/log-files.ts";
 export {
-  type Artifact,
-  type ArtifactName,
-  type ArtifactRepository,
   allThatItNeeds,
-  buildPom,
   describeMavenFailure,
   listArtifacts,
 } from "./apache/maven.ts";
@@ -59,9 +55,10 @@ export {
   storm1Version,
   versionPattern,
 } from "./apache/software.ts";
-export { findXml, isXmlProblem, mavenFileError, parseXml, readXmlText, type XmlElement } from "./apache/xml.ts";
+export { findXml, formatXml, isXmlProblem, mavenFileError, parseXml, readXmlText, type XmlElement } from "./apache/xml.ts";
 export { type DesiredFile, makeExecutable, makeFolderPrivate, makePrivate } from "./desired-file.ts";
 export { readProcessorType, requireProgram } from "./executable.ts";
 export { computeChecksum, readFrom } from "./local-file.ts";
 export { runTool, type ToolRun } from "./tool.ts";
 export { isSafePath, unpackTar, writeTarFiles } from "./unpack-tar.ts";
+export { type Artifact, type ArtifactName, type ArtifactRepository, buildPom, createPomReader, formatArtifact, hasName, type PomReader, type Poms, readArtifact } from "./apache/pom.ts";

@@ -2,7 +2,7 @@
 
 import { escapeControls } from "../../platform/base/index.ts";
 import type { BuildEvent, JavaEvent, StormInstallEvent } from "../../storm/java/index.ts";
-import { getSoftwareKind, getText, storm1Version } from "../../tools/index.ts";
+import { formatArtifact, getSoftwareKind, getText, storm1Version } from "../../tools/index.ts";
 import type { CommandContext } from "../command.ts";
 import { printSubmitEvent, renderBar } from "./submit-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
@@ -38,10 +38,12 @@ export function printJavaEvent(context: CommandContext, cluster: string, event: 
 export function printBuildEvent(context: CommandContext, event: BuildEvent): void {
   const translate = getCommandTranslator(context);
   if (event.type === "artifactsDownloadStarted") {
-    const names = event.artifacts
-      .map(({ group, artifact, version }) => [group, artifact, version].filter(Boolean).join(":"))
-      .join(", ");
+    const names = escapeControls(event.artifacts.map(formatArtifact).join(", ") || "pom.xml");
     context.stderr.write(`${translate("getArtifacts", { names })}\n`);
+  } else if (event.type === "artifactMissing") {
+    const { release } = event.artifact;
+    const name = formatArtifact(event.artifact);
+    warn(context, release === null ? translate("artifactLeftOut", { name }) : translate("artifactReplaced", { name, release }));
   } else if (event.type === "librariesDownloadStarted")
     context.stderr.write(`${translate("getLibraries", { names: event.coordinates.join(", ") })}\n`);
   else if (event.type === "mavenBuildStarted")

@@ -266,6 +266,11 @@ const texts = {
     zh: "这是 Storm {version} 的代码，所以保留旧的行为：Java 序列化、均匀的 shuffle、整数是 Long。",
   },
   getLibraries: { en: "get {names} from Maven Central", zh: "从 Maven Central 获取 {names}" },
+  artifactLeftOut: { en: "{name} cannot be downloaded, and is left out.", zh: "{name} 无法下载，已略过。" },
+  artifactReplaced: {
+    en: "{name} cannot be downloaded. Its release {release} takes its place.",
+    zh: "{name} 无法下载，改用它的正式版 {release}。",
+  },
   getArtifacts: {
     en: "get {names} and what they need, by Maven",
     zh: "用 Maven 获取 {names} 及其依赖",

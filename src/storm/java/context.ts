@@ -2,7 +2,7 @@
 
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import type { ApacheSoftware, Artifact } from "../../tools/index.ts";
+import type { ApacheSoftware, Artifact, MissingArtifact } from "../../tools/index.ts";
 import type { SubmitEvent } from "../submit/index.ts";
 
 export interface JavaContext<Event = JavaEvent> {
@@ -54,6 +54,8 @@ export type LinkEvent =
 export type BuildEvent =
   | LinkEvent
   | { readonly type: "artifactsDownloadStarted"; readonly artifacts: readonly Artifact[] }
+  /** A library of the build file has been replaced by its release, or is left out. */
+  | { readonly type: "artifactMissing"; readonly artifact: MissingArtifact }
   /** The compiler or the program has printed a line. */
   | { readonly type: "output"; readonly stream: "stdout" | "stderr"; readonly line: string }
   /** The pom in this folder generates code, and its jar is missing or older than its sources. */

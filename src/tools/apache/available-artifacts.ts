@@ -1,84 +1,99 @@
 /**
- * Gets those libraries of a stranger's build file that can still be had.
+ * Has Maven resolve a stranger's pom, as far as its libraries can still be had.
  * Old projects name repositories that are gone, and often a program does not need what was only there.
  */
 import type { StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { type ArtifactFiles, artifactDownloadError, listArtifactFiles } from "./get-artifacts.ts";
-import { type Artifact, type ArtifactName, type ArtifactRepository, buildPom } from "./maven.ts";
+import { findRelease, parseMissingArtifacts } from "./missing-artifacts.ts";
+import { type Artifact, type ArtifactName, hasName, type Poms } from "./pom.ts";
+import { copyPoms } from "./pom-copy.ts";
+import { findXml } from "./xml.ts";
 
 export interface ArtifactRequest {
-  /** An empty version must come from `managedBy`. */
+  readonly poms: Poms;
+  /** The libraries that the poms name. */
   readonly artifacts: readonly Artifact[];
-  readonly repositories: readonly ArtifactRepository[];
-  /** Poms whose `dependencyManagement` counts. */
-  readonly managedBy: readonly Artifact[];
+  /** These are not needed, nor is what only they need. */
+  readonly excluded: readonly ArtifactName[];
+}
+
+/** An artifact that Maven could not get. */
+export interface MissingArtifact extends Artifact {
+  /** The version that has taken its place. Null means that it is left out. */
+  readonly release: string | null;
 }
 
 export interface AvailableArtifacts {
+  /** In the order of Maven's class path. */
   readonly files: ArtifactFiles;
-  /** SL-JAR-ARTIFACTS for the first artifact that was left out. Null means that all have come. */
+  readonly missing: readonly MissingArtifact[];
+  /**
+   * SL-JAR-ARTIFACTS if Maven is missing, has refused the pom, or has not reached Maven Central.
+   * A later attempt may then get more.
+   */
   readonly failure: StormLabError | null;
-  /** True means that Maven is missing, or has not reached Maven Central. So a later attempt may get more. */
-  readonly isOffline: boolean;
 }
 
-/** Each attempt starts Maven, which names only the first artifact that it cannot find. */
-const attemptsMax = 8;
-
-/** How Maven 3 names what it cannot get. The first form that occurs counts. */
-const complaints = [
-  /Failed to read artifact descriptor for (\S+)/,
-  /artifacts could not be resolved: (.+?): (?:Could not|Failure|Cannot)/,
-  /(?:Could not find artifact|Could not transfer artifact|Failure to find|No versions available for) (\S+)/,
-];
+/** Each attempt starts Maven, which stops at a missing parent, then at missing poms, and then at missing jars. */
+const attemptsMax = 10;
+/** A library's own pom may name a further repository, so a failure there does not count. */
+const centralUnreachable = /Could not transfer \S+ \S+ from\/to central |Cannot access central /;
+const pluginMissing = /Plugin \S+ or one of its dependencies/;
 
 /**
- * A library's own pom may name a further repository, so only a failure at Central, or with Maven's own plugin, counts.
- */
-const centralUnreachable =
-  /Could not transfer \S+ \S+ from\/to central |Cannot access central |Plugin \S+ or one of its dependencies/;
-
-/**
- * Leaves out what Maven cannot get, and tries again.
- * The first attempt asks no further repository, since a dead one answers slowly.
+ * Replaces or leaves out what Maven cannot get, and tries again. The project's own repositories are asked only if
+ * something is missing without them, and only while they help, since a dead one answers slowly.
  */
 export async function getAvailableArtifacts(runtime: Runtime, request: ArtifactRequest): Promise<AvailableArtifacts> {
-  let artifacts = request.artifacts.filter(({ version }) => version !== "" || request.managedBy.length > 0);
-  let repositories: readonly ArtifactRepository[] = [];
+  let missing: readonly MissingArtifact[] = [];
   let failure: StormLabError | null = null;
-  let isOffline = false;
-  for (let attempt = 0; attempt < attemptsMax && artifacts.length > 0; attempt++) {
-    const versioned = artifacts.filter(({ version }) => version !== "");
-    const managedBy = versioned.length < artifacts.length ? request.managedBy : [];
-    const { files, run } = await listArtifactFiles(runtime, buildPom(artifacts, repositories, managedBy));
-    if (files !== null) return { files, failure, isOffline };
-    // Later attempts also ask repositories that may be gone for good.
-    if (attempt === 0) isOffline = run === null || centralUnreachable.test(run.output);
-    if (run !== null && repositories.length < request.repositories.length) {
-      repositories = request.repositories;
-      continue;
+  let hasRepositories = false;
+  let mayAskRepositories = request.poms.some((pom) =>
+    [pom, ...findXml(pom, "profiles", "profile")].some((each) => findXml(each, "repositories", "repository").length > 0),
+  );
+  for (let attempt = 1; ; attempt++) {
+    const { files, run, lacking } = await resolve(runtime, request, missing, hasRepositories);
+    if (files !== null) return { files, missing, failure };
+    if (run === null || pluginMissing.test(run.output) || lacking.length === 0 || attempt === attemptsMax)
+      return { files: {}, missing: [], failure: failure ?? artifactDownloadError(run) };
+    if (centralUnreachable.test(run.output)) failure ??= artifactDownloadError(run);
+    if (mayAskRepositories) {
+      mayAskRepositories = false;
+      const further = await resolve(runtime, request, missing, true);
+      if (further.files !== null) return { files: further.files, missing, failure: null };
+      const hasCome = ({ artifact }: Artifact) => further.lacking.every((each) => each.artifact !== artifact);
+      hasRepositories = further.lacking.length > 0 && lacking.some(hasCome);
+      if (hasRepositories) continue;
     }
-    failure ??= artifactDownloadError(run);
-    if (run === null) break;
-    const missing = parseMissingArtifacts(run.output);
-    if (missing.length === 0 && managedBy.length === 0) break;
-    const isManagementMissing = missing.length === 0 || managedBy.some((each) => isAmong(each, missing));
-    artifacts = isManagementMissing ? versioned : leaveOut(artifacts, missing);
+    missing = lacking.reduce(addMissing, missing);
   }
-  return { files: {}, failure, isOffline };
 }
 
-export function parseMissingArtifacts(output: string): ArtifactName[] {
-  const named = complaints.map((complaint) => complaint.exec(output)?.[1]).find((found) => found !== undefined) ?? "";
-  return [...named.matchAll(/([\w.-]+):([\w.-]+):\S+/g)].map(([, group = "", artifact = ""]) => ({ group, artifact }));
+async function resolve(
+  runtime: Runtime,
+  { poms, artifacts, excluded }: ArtifactRequest,
+  missing: readonly MissingArtifact[],
+  hasRepositories: boolean,
+) {
+  const copies = copyPoms(poms, {
+    excluded: [...excluded, ...missing.filter(({ release }) => release === null)],
+    replaced: missing.flatMap(({ release, ...each }) => (release === null ? [] : { ...each, version: release })),
+    hasRepositories,
+  });
+  const lines: string[] = [];
+  const { files, run } = await listArtifactFiles(runtime, copies, (line) => lines.push(line));
+  const lacking = parseMissingArtifacts(lines).flatMap((each) => {
+    const known = [...missing, ...artifacts].find((one) => hasName(one, each));
+    // A release needs its group, which the error of a later attempt names.
+    if (known === undefined) return each.group === "*" && findRelease(each) !== null ? [] : each;
+    return { ...each, group: known.group };
+  });
+  return { files, run, lacking };
 }
 
-function leaveOut(artifacts: readonly Artifact[], missing: readonly ArtifactName[]): Artifact[] {
-  const kept = artifacts.filter((artifact) => !isAmong(artifact, missing));
-  return kept.map((artifact) => ({ ...artifact, without: [...(artifact.without ?? []), ...missing] }));
-}
-
-function isAmong({ group, artifact }: ArtifactName, names: readonly ArtifactName[]): boolean {
-  return names.some((name) => name.group === group && name.artifact === artifact);
+/** An artifact keeps the version that was first asked for. */
+function addMissing(missing: readonly MissingArtifact[], artifact: Artifact): readonly MissingArtifact[] {
+  const earlier = missing.find((each) => hasName(each, artifact));
+  return [...missing.filter((each) => each !== earlier), { ...(earlier ?? artifact), release: findRelease(artifact) }];
 }

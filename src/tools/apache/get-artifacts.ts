@@ -2,11 +2,13 @@
  * Gets a Java program's Maven artifacts as files on this machine. `storm jar` uses a resolver of its own that Maven
  * Central does not have. `mvn` resolves the same, and knows this machine's mirrors, proxies and passwords.
  */
-import { decodeText, defineError, exitCodes, splitLines } from "../../platform/base/index.ts";
+import { stripVTControlCharacters } from "node:util";
+import { decodeText, defineError, exitCodes, type StormLabError, splitLines } from "../../platform/base/index.ts";
 import { toSlashes } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { ToolRun } from "../tool.ts";
-import { type Artifact, type ArtifactRepository, buildPom, describeMavenFailure, runMaven } from "./maven.ts";
+import { describeMavenFailure, runMaven } from "./maven.ts";
+import { type Artifact, type ArtifactRepository, buildPom, formatArtifact, type Poms } from "./pom.ts";
 
 /** The file of each artifact, by its coordinates as Storm writes them: `redis.clients:jedis:jar:2.9.0`. */
 export type ArtifactFiles = Readonly<Record<string, string>>;
@@ -20,18 +22,19 @@ export async function getArtifacts(
   artifacts: readonly Artifact[],
   repositories: readonly ArtifactRepository[],
 ): Promise<ArtifactFiles> {
-  const { files, run } = await listArtifactFiles(runtime, buildPom(artifacts, repositories));
+  const { files, run } = await listArtifactFiles(runtime, [buildPom(artifacts, repositories)]);
   if (files === null) throw artifactDownloadError(run);
   return files;
 }
 
 /**
- * Has Maven resolve the dependencies of a pom.
+ * Has Maven resolve the dependencies of a pom, in the order of its class path.
  * `files` is null if that has failed, and `run` is null if there is no Maven.
  */
 export async function listArtifactFiles(
   runtime: Runtime,
-  pom: string,
+  poms: Poms,
+  onLine?: (line: string) => void,
 ): Promise<{ readonly files: ArtifactFiles | null; readonly run: ToolRun | null }> {
   const { fs, random } = runtime;
   const work = `${fs.temporaryDirectory}/storm-lab-${random.uint32().toString(16)}`;
@@ -39,7 +42,7 @@ export async function listArtifactFiles(
   await fs.makeDirectory(work);
   try {
     const options = ["-DoutputAbsoluteArtifactFilename=true", `-DoutputFile=${list}`];
-    const run = await runMaven(runtime, work, pom, "list", options);
+    const run = await runMaven(runtime, work, poms, "list", options, onLine);
     if (run?.code !== 0) return { files: null, run };
     // Older plugins write the system's encoding, and the paths have the user's name.
     return { files: parseArtifactList(decodeText(await fs.readFile(list))), run };
@@ -52,18 +55,18 @@ export async function listArtifactFiles(
  * A line of Maven's list looks like ` redis.clients:jedis:jar:2.9.0:compile:/path/jedis-2.9.0.jar`;
  * ` -- module jedis` may follow.
  */
-const listed = /^ +(\S+):(?:compile|runtime):((?:\/|[A-Za-z]:|\\).+?)(?: -- module .*)?$/;
+const listed = /^ +(\S+):(?:compile|provided|runtime):((?:\/|[A-Za-z]:|\\).+?)(?: \(optional\))?(?: -- module .*)?$/;
 
 export function parseArtifactList(list: string): ArtifactFiles {
   return Object.fromEntries(
     splitLines(list).flatMap((line) => {
-      const [, coordinates, file] = listed.exec(line) ?? [];
+      const [, coordinates, file] = listed.exec(stripVTControlCharacters(line).trimEnd()) ?? [];
       return coordinates === undefined || file === undefined ? [] : [[coordinates, toSlashes(file)]];
     }),
   );
 }
 
-export const artifactDownloadError = defineError({
+const artifactsError = defineError({
   code: "SL-JAR-ARTIFACTS",
   meaning: {
     en: "Maven could not get the artifacts that a jar needs beside its own classes.",
@@ -74,7 +77,27 @@ export const artifactDownloadError = defineError({
     zh: "改正 --artifacts 的内容，并检查网络；镜像、代理和密码写在 ~/.m2/settings.xml。",
   },
   exitCode: exitCodes.preflight,
-  describe: (run: ToolRun | null) => ({
+});
+
+/** Returns SL-JAR-ARTIFACTS for libraries that are in no repository. */
+export function missingArtifactsError(artifacts: readonly Artifact[]): StormLabError {
+  const names = artifacts.map(formatArtifact).join(", ");
+  return artifactsError({
+    what: { en: `Maven could not get ${names}`, zh: `Maven 无法获取 ${names}` },
+    why: {
+      en: "no repository that answers has that name and version, and the code needs a class that is missing",
+      zh: "能连上的仓库里都没有这个名称和版本，而代码需要一个缺少的类",
+    },
+    hint: {
+      en: "correct the name or version, or put the library's jar into the project's folder lib. Mirrors are set in ~/.m2/settings.xml",
+      zh: "改正名称或版本，或者把这个库的 jar 放进项目的 lib 文件夹。镜像写在 ~/.m2/settings.xml",
+    },
+  });
+}
+
+/** Returns SL-JAR-ARTIFACTS with Maven's own message. `run` is null if there is no Maven. */
+export function artifactDownloadError(run: ToolRun | null): StormLabError {
+  return artifactsError({
     what: {
       en: "the libraries of --artifacts or of pom.xml could not be downloaded",
       zh: "无法获取 --artifacts 或 pom.xml 写明的库",
@@ -90,5 +113,5 @@ export const artifactDownloadError = defineError({
             en: "correct the name or version; --artifactRepositories adds repositories; set mirrors and proxies in ~/.m2/settings.xml",
             zh: "改正名称或版本；--artifactRepositories 可以指定其他仓库；镜像和代理写在 ~/.m2/settings.xml",
           },
-  }),
-});
+  });
+}

@@ -2,7 +2,7 @@
  * Knows which jars Maven would get for the poms of the labs. So a project with the same dependencies needs no Maven.
  */
 import { curatorChecksums, kafkaAndRedisChecksums } from "./jar-checksums.ts";
-import type { Artifact } from "./maven.ts";
+import type { Artifact } from "./pom.ts";
 import { apacheStormVersion, kafkaVersion } from "./software.ts";
 
 export interface LibrarySet {

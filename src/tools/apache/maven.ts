@@ -4,35 +4,14 @@
  * The folder looks like that of Apache's own archive, without the parts that Maven Central lacks:
  * the command `storm`, the UI and the DRPC server.
  */
-import { apacheMavenError, escapeMarkup, type StormLabError } from "../../platform/base/index.ts";
+import { apacheMavenError, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { runTool, type ToolRun } from "../tool.ts";
 import { readLocalJavaFacts } from "./java.ts";
+import { type Artifact, type ArtifactName, buildPom, type Poms } from "./pom.ts";
+import { formatXml } from "./xml.ts";
 import { type ApacheProgram, type ApacheSoftware, formatSoftwareTitle } from "./software.ts";
-
-export interface Artifact {
-  readonly group: string;
-  readonly artifact: string;
-  readonly version: string;
-  /** Default: `jar`. */
-  readonly type?: string;
-  readonly classifier?: string;
-  /** Dependencies to leave out, since another artifact brings them or nothing needs them. */
-  readonly without?: readonly ArtifactName[];
-}
-
-/** Either part may be `*`. */
-export interface ArtifactName {
-  readonly group: string;
-  readonly artifact: string;
-}
-
-/** A repository that Maven searches besides Maven Central. */
-export interface ArtifactRepository {
-  readonly id: string;
-  readonly url: string;
-}
 
 /** For `without`: leaves out all dependencies. */
 export const allThatItNeeds: readonly ArtifactName[] = [{ group: "*", artifact: "*" }];
@@ -88,64 +67,38 @@ export async function assemble(
     onDownload(bytes);
   };
   const options = [`-DoutputDirectory=${into}/lib`];
-  const run = await runMaven(runtime, into, project, "copy-dependencies", options, onLine);
+  const run = await runMaven(runtime, into, [project], "copy-dependencies", options, onLine);
   if (run?.code !== 0) throw mavenFailedError(software, run);
 }
 
 const unitBytes: Readonly<Record<string, number>> = { B: 1, kB: 1000, MB: 1_000_000 };
 
 /**
- * Returns the description of a Maven project that needs these artifacts.
- * An empty version comes from the poms of `managedBy`.
+ * Maven 3.8 would take 2.8, whose list is not in the order of the class path. This is the last version for Maven 3.2.5.
  */
-export function buildPom(
-  artifacts: readonly Artifact[],
-  repositories: readonly ArtifactRepository[] = [],
-  managedBy: readonly Artifact[] = [],
-): string {
-  const imports = managedBy.map(({ version, ...name }) => {
-    const parts = [formatArtifactName(name), formatElement("version", escapeMarkup(version))];
-    return formatElement("dependency", `${parts.join("")}<type>pom</type><scope>import</scope>`);
-  });
-  const dependencies = artifacts.map(({ version, type = "jar", classifier, without = [], ...name }) => {
-    const kind = classifier === undefined ? [] : [formatElement("classifier", escapeMarkup(classifier))];
-    const exclusions = without.map((one) => formatElement("exclusion", formatArtifactName(one)));
-    const parts = [
-      formatArtifactName(name),
-      version === "" ? "" : formatElement("version", escapeMarkup(version)),
-      formatElement("type", escapeMarkup(type)),
-      ...kind,
-    ];
-    return formatElement("dependency", `${parts.join("")}${formatElement("exclusions", exclusions.join(""))}`);
-  });
-  const repositoryElements = repositories.map(({ id, url }) =>
-    formatElement("repository", `${formatElement("id", escapeMarkup(id))}${formatElement("url", escapeMarkup(url))}`),
-  );
-  return `<project><modelVersion>4.0.0</modelVersion><groupId>storm-lab</groupId><artifactId>software</artifactId>
-<version>1</version><packaging>pom</packaging>
-${formatElement("repositories", repositoryElements.join("\n"))}
-${formatElement("dependencyManagement", formatElement("dependencies", imports.join("\n")))}
-${formatElement("dependencies", dependencies.join("\n"))}</project>
-`;
+const plugin = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1";
+
+/** Returns the name under which `runMaven` writes one of its poms. */
+export function getPomName(index: number): string {
+  return index === 0 ? "pom.xml" : `parent-${index}.xml`;
 }
 
 /**
- * Runs a goal of Maven's dependency plugin for this project. `folder`: for the project's file.
+ * Runs a goal of Maven's dependency plugin for this project. `folder`: for the project's files.
  * Returns null when this machine has no mvn.
  */
 export async function runMaven(
   runtime: Runtime,
   folder: string,
-  project: string,
+  poms: Poms,
   goal: string,
   options: readonly string[],
   onLine?: (line: string) => void,
 ): Promise<ToolRun | null> {
-  const pom = `${folder}/pom.xml`;
-  await runtime.fs.writeFile(pom, Buffer.from(project));
-  const plugin = "org.apache.maven.plugins:maven-dependency-plugin";
+  for (const [index, pom] of poms.entries())
+    await runtime.fs.writeFile(`${folder}/${getPomName(index)}`, Buffer.from(formatXml(pom)));
   // -U searches again for artifacts that were missing before.
-  const mavenArgs = ["-B", "-U", "-f", pom, `${plugin}:${goal}`, "-DincludeScope=runtime", ...options];
+  const mavenArgs = ["-B", "-U", "-f", `${folder}/${getPomName(0)}`, `${plugin}:${goal}`, ...options];
   // An old Java, which Maven would take, may lack the certificates of today's servers.
   const { java, isHidden } = await readLocalJavaFacts(runtime, []);
   const env = isHidden === true && typeof java !== "string" ? { JAVA_HOME: java.home } : {};
@@ -155,7 +108,7 @@ export async function runMaven(
 /** Returns Maven's first complaint for an error, without hints that only a Java developer needs. */
 export function describeMavenFailure(run: ToolRun | null): Text {
   if (run === null) return { en: "this machine has no mvn", zh: "本机没有 mvn" };
-  const complaint = /\[ERROR\] (?:.*storm-lab:software:pom:1: )?(.*?)(?: -> \[Help \d+\])?$/m.exec(run.output);
+  const complaint = /\[ERROR\] (?:.*resolve dependencies for project \S+ )?(.*?)(?: -> \[Help \d+\])?$/m.exec(run.output);
   const reason = complaint?.[1] ?? run.output;
   return { en: `mvn says: ${reason}`, zh: `mvn 报错：${reason}` };
 }
@@ -174,12 +127,4 @@ function mavenFailedError(software: ApacheSoftware, run: ToolRun | null): StormL
       zh: `${first.zh}；或写出 Apache 压缩包或其文件夹的路径：集群写在 cluster.yaml 的 apache: 下，运行 jar 时用 --storm-home`,
     },
   });
-}
-
-function formatArtifactName({ group, artifact }: ArtifactName): string {
-  return `${formatElement("groupId", escapeMarkup(group))}${formatElement("artifactId", escapeMarkup(artifact))}`;
-}
-
-function formatElement(name: string, content: string): string {
-  return `<${name}>${content}</${name}>`;
 }

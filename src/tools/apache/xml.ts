@@ -1,9 +1,9 @@
 /**
- * Reads Maven's XML files: elements and their text. Attributes and document types are skipped.
+ * Reads and writes Maven's XML files: elements and their text. Attributes and document types are skipped.
  * Only this file knows the parser.
  */
 import type { XmlElement as ParsedElement } from "@rgrove/parse-xml";
-import { defineError, exitCodes, getErrorMessage, must } from "../../platform/base/index.ts";
+import { defineError, escapeMarkup, exitCodes, getErrorMessage, must } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
 export interface XmlElement {
@@ -111,4 +111,25 @@ export function findXml(element: XmlElement, ...path: readonly string[]): XmlEle
 /** Returns the trimmed text of the first element at this path. */
 export function readXmlText(element: XmlElement, ...path: readonly string[]): string | undefined {
   return findXml(element, ...path)[0]?.text.trim();
+}
+
+/** Returns an element with this text, or with these children. */
+export function createXml(name: string, content: string | readonly XmlElement[]): XmlElement {
+  return { name, line: 1, text: "", children: [], ...(typeof content === "string" ? { text: content } : { children: content }) };
+}
+
+/** Returns a copy in which `change` has replaced the children at this path of names. A missing path is created. */
+export function updateXml(
+  element: XmlElement,
+  [name, ...rest]: readonly string[],
+  change: (children: readonly XmlElement[]) => readonly XmlElement[],
+): XmlElement {
+  if (name === undefined) return { ...element, children: change(element.children) };
+  const children = findXml(element, name).length > 0 ? element.children : [...element.children, createXml(name, [])];
+  return { ...element, children: children.map((each) => (each.name === name ? updateXml(each, rest, change) : each)) };
+}
+
+/** Writes an element. Text between children is left out. */
+export function formatXml({ name, text, children }: XmlElement): string {
+  return `<${name}>${children.length === 0 ? escapeMarkup(text.trim()) : children.map(formatXml).join("\n")}</${name}>`;
 }

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { parseArtifactsOptions } from "../../../src/cli/commands/jar-options.ts";
-import { buildPom } from "../../../src/tools/index.ts";
+import { buildPom, formatXml } from "../../../src/tools/index.ts";
 
 describe("--artifacts", () => {
   it("parses Maven coordinates and their exclusions", () => {
@@ -33,7 +33,7 @@ describe("--artifactRepositories", () => {
     const { repositories } = parseArtifactsOptions({ artifactRepositories: "ours^https://maven.example/all?a=1&b=2" });
     assert.deepEqual(repositories, [{ id: "ours", url: "https://maven.example/all?a=1&b=2" }]);
     const repository = "<repository><id>ours</id><url>https://maven.example/all?a=1&#38;b=2</url></repository>";
-    assert.ok(buildPom([], repositories).includes(repository));
+    assert.ok(formatXml(buildPom([], repositories)).replaceAll("\n", "").includes(repository));
   });
 
   it("needs a name and an address", () => {

@@ -1,5 +1,5 @@
 /** What storm-lab takes from a build file, whichever tool it is for: folders and libraries. This code is pure. */
-import type { Artifact, ArtifactName, ArtifactRepository } from "../../../tools/index.ts";
+import { type Artifact, type ArtifactName, buildPom, hasName, type Poms } from "../../../tools/index.ts";
 
 export interface BuildFile {
   /** Null means that it names no Storm. That of JStorm is its own number, such as 2.2.1. */
@@ -8,9 +8,8 @@ export interface BuildFile {
   readonly release: number | null;
   /** The libraries besides Storm, without those for tests. A version is empty if the file does not tell it. */
   readonly dependencies: readonly Artifact[];
-  /** The poms from which Maven can learn an empty version. */
-  readonly managedBy: readonly Artifact[];
-  readonly repositories: readonly ArtifactRepository[];
+  /** What Maven resolves. For another build tool, this is a pom with its `dependencies`. */
+  readonly poms: Poms;
   /** Libraries that it names by their paths. Like all paths here, they count from its folder. */
   readonly jars: readonly string[];
   /** Folders of resources besides the usual ones. */
@@ -35,8 +34,7 @@ export const emptyBuildFile: BuildFile = {
   stormVersion: null,
   release: null,
   dependencies: [],
-  managedBy: [],
-  repositories: [],
+  poms: [],
   jars: [],
   resources: [],
   mainClass: null,
@@ -44,7 +42,7 @@ export const emptyBuildFile: BuildFile = {
 };
 
 /** Each of these is Storm itself. storm-lab has its own for the compiler and for the run. */
-const stormItself: readonly ArtifactName[] = [
+export const stormItself: readonly ArtifactName[] = [
   ...["storm-core", "storm-client", "storm-server", "storm"].map((artifact) => ({
     group: "org.apache.storm",
     artifact,
@@ -56,28 +54,32 @@ const stormItself: readonly ArtifactName[] = [
   })),
 ];
 
-/**
- * Storm's own jars hold the logging, and come first on each class path.
- * storm-lab has its own Lombok, which knows today's javac.
- */
-const notNeeded =
-  /^(org\.slf4j:.*|org\.apache\.logging\.log4j:log4j-(api|core|slf4j.*)|ch\.qos\.logback:.*|org\.projectlombok:lombok)$/;
+/** The running Storm has these, and comes first on each class path. Parts of another version would not fit them. */
+const ofRunningStorm = [
+  /^(org\.slf4j:(?!slf4j-ext|jul-).*|org\.apache\.logging\.log4j:log4j-(api|core|slf4j.*|to-slf4j)|ch\.qos\.logback:.*)$/,
+  /^(com\.esotericsoftware[\w.]*:(kryo|minlog|reflectasm)|org\.apache\.storm:(storm-)?shaded-deps)$/,
+];
+
+/** False for Storm itself, for its logging and its serializer, and for Lombok. storm-lab has its own of each. */
+export function isProgramLibrary(name: ArtifactName): boolean {
+  const text = `${name.group}:${name.artifact}`;
+  return !isStorm(name) && text !== "org.projectlombok:lombok" && !ofRunningStorm.some((each) => each.test(text));
+}
+
+function isStorm(name: ArtifactName): boolean {
+  return stormItself.some((each) => hasName(name, each));
+}
 
 /** Separates Storm itself from the other libraries that a build file declares. */
 export function splitDependencies(declared: readonly Artifact[]): Pick<BuildFile, "stormVersion" | "dependencies"> {
-  const isStorm = ({ group, artifact }: Artifact) =>
-    stormItself.some((one) => one.group === group && one.artifact === artifact);
-  const others = declared.filter((each) => !isStorm(each) && !notNeeded.test(`${each.group}:${each.artifact}`));
-  return {
-    stormVersion: declared.find(isStorm)?.version || null,
-    dependencies: others.map((each) => ({ ...each, without: [...(each.without ?? []), ...stormItself] })),
-  };
+  return { stormVersion: declared.find(isStorm)?.version || null, dependencies: declared.filter(isProgramLibrary) };
 }
 
-/** Maven refuses plain HTTP since 3.8.1, and the repositories that still exist have HTTPS. */
-export function createRepositories(urls: readonly string[]): ArtifactRepository[] {
-  const secure = urls.map((url) => url.replace(/^http:/, "https:"));
-  return [...new Set(secure)]
-    .filter((url) => URL.canParse(url))
-    .map((url, index) => ({ id: `declared-${index}`, url }));
+/** Returns the build file of another tool than Maven. `urls`: those of its repositories. */
+export function createBuildFile(declared: readonly Artifact[], urls: readonly string[]): BuildFile {
+  const split = splitDependencies(declared);
+  const artifacts = split.dependencies.filter(({ version }) => version !== "");
+  const repositories = [...new Set(urls)].filter((url) => URL.canParse(url)).map((url, index) => ({ id: `declared-${index}`, url }));
+  const pom = buildPom(artifacts.map((each) => ({ ...each, without: stormItself })), repositories);
+  return { ...emptyBuildFile, ...split, poms: [pom] };
 }

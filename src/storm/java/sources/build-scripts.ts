@@ -3,7 +3,7 @@
  * are understood: a library whose name and version stand in one place. This code is pure.
  */
 import type { Artifact } from "../../../tools/index.ts";
-import { type BuildFile, createRepositories, emptyBuildFile, splitDependencies } from "./build-file.ts";
+import { type BuildFile, createBuildFile } from "./build-file.ts";
 
 const gradleConfiguration =
   /(?:^|[{;])[ \t]*(?:compile|runtime|provided|implementation|api|shadow)\w*[ \t(]+((?:[,(]\s*|[^\r\n;])*)/gm;
@@ -24,9 +24,7 @@ export function parseGradleScript(script: string, properties: string): BuildFile
   const declared = [...expanded.matchAll(gradleConfiguration)].flatMap(([, rest = ""]) => parseGradleArtifacts(rest));
   const urls = [...text.matchAll(/\b(?:url|maven)\b[\s=(]*(?:uri\()?["'](https?:[^"']+)/g)].map(([, url = ""]) => url);
   return {
-    ...emptyBuildFile,
-    ...splitDependencies(declared),
-    repositories: createRepositories(urls),
+    ...createBuildFile(declared, urls),
     mainClass: /\bmainClass(?:Name)?\s*(?:=|\.set\()\s*["']([\w.$]+)["']/.exec(text)?.[1] ?? null,
   };
 }
@@ -57,9 +55,7 @@ export function parseLeiningenScript(script: string): BuildFile {
   const listStrings = (key: RegExp) =>
     listValues(text, key).flatMap((value) => [...value.matchAll(/"([^"]+)"/g)].map(([, each = ""]) => each));
   return {
-    ...emptyBuildFile,
-    ...splitDependencies(declared),
-    repositories: createRepositories(listStrings(/:repositories\s+/g)),
+    ...createBuildFile(declared, listStrings(/:repositories\s+/g)),
     resources: listStrings(/:resources?-paths?\s+/g).map((folder) => ({ folder })),
   };
 }

@@ -6,6 +6,7 @@ import {
   type Artifact,
   type ArtifactRepository,
   apacheStormVersion,
+  buildPom,
   readLocalJavaFacts,
 } from "../../../tools/index.ts";
 import { zipFiles } from "../../user-code/index.ts";
@@ -16,7 +17,8 @@ import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
 import { compileFailedError, formatCompileError, isMissingCode, mainClassError } from "./build-errors.ts";
 import { compileForAnyStorm, type Tools } from "./compile-for-storm.ts";
 import type { CompileError } from "./javac.ts";
-import { findLibraries, resolveArtifacts } from "./libraries.ts";
+import { findLibraries } from "./libraries.ts";
+import { noLibraries, resolveArtifacts } from "./resolve-artifacts.ts";
 import { buildWithMaven } from "./maven-build.ts";
 import { findProgram, getWorkingFolder, type ProgramFiles, type ProgramName, readProgramFiles } from "./program.ts";
 import { SourceTree } from "./source-tree.ts";
@@ -67,8 +69,9 @@ export async function buildJavaSources(context: JavaContext<BuildEvent>, options
   const [project] = files.projects;
   const java = await requireJava(runtime, facts);
   const libraries = await findLibraries(context, files);
-  const request = { artifacts: options.artifacts ?? [], repositories: options.repositories ?? [], managedBy: [] };
-  const ofOptions = await resolveArtifacts(context, request);
+  const { artifacts = [] } = options;
+  const request = { artifacts, poms: [buildPom(artifacts, options.repositories)], excluded: [] };
+  const ofOptions = artifacts.length === 0 ? noLibraries : await resolveArtifacts(context, request);
   if (ofOptions.failure !== null) throw ofOptions.failure;
   const storm = await findStormJars(runtime.fs, (await installStorm(context, software)).home);
   const tools = { java, storm, libraries: [...libraries.jars, ...(options.jars ?? []), ...ofOptions.jars] };

@@ -1,34 +1,21 @@
 /**
  * Gets the libraries that a program needs: those of its build files, and those that old Storms or Java 8 brought along.
  */
-import { createHash } from "node:crypto";
-import type { StormLabError } from "../../../platform/base/index.ts";
 import { basename, dirname } from "../../../platform/base/paths.ts";
-import { type FileSystem, readTextIfExists, replaceFile } from "../../../runtime/index.ts";
-import {
-  type ArtifactRequest,
-  findLibrarySet,
-  getAvailableArtifacts,
-  getLibrarySet,
-  getPinnedLibraries,
-  type PinnedLibrary,
-} from "../../../tools/index.ts";
+import type { FileSystem } from "../../../runtime/index.ts";
+import { apacheStormVersion, type ArtifactRequest, getPinnedLibraries, hasName, type PinnedLibrary } from "../../../tools/index.ts";
+import { type BuildFile, stormItself } from "./build-file.ts";
+import { type Libraries, resolveArtifacts } from "./resolve-artifacts.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { hasStorm } from "../link/adapt-jars.ts";
 import { JarFile } from "../link/jar-file.ts";
 import type { ProgramFiles } from "./program.ts";
 import { listClassNames, listLikelyPackages, listPackages, type SourceFile } from "./source-file.ts";
 
-export interface Libraries {
-  /** Absolute paths. */
-  readonly jars: readonly string[];
-  /** Why a library is missing. Null means that none is. It matters only if the program does not compile. */
-  readonly failure: StormLabError | null;
-  /** Call it when the program has compiled. Later builds then take the same jars, without Maven. */
-  remember(): Promise<void>;
-}
-
-/** `file` matches the name of a jar that has the package, too. */
+/**
+ * These serve where no pom brings them: for single files, for finished jars, and for a Storm that is gone.
+ * `file` matches the name of a jar that has the package, too.
+ */
 const implied: ReadonlyArray<{ packageName: string; file: RegExp; libraries: readonly PinnedLibrary[] }> = [
   { packageName: "com.google.common", file: /^guava-/, libraries: ["guava"] },
   { packageName: "org.json.simple", file: /^json[-_]simple/, libraries: ["jsonSimple"] },
@@ -51,6 +38,9 @@ const connectorClass = /^(storm|backtype\/storm\/contrib)\/.*\.class$/;
 const presentPackage =
   /^(java|backtype\.storm(?!\.contrib)|storm\.trident|org\.apache\.(storm|thrift7|log4j|logging)|org\.slf4j|lombok)(\.|$)/;
 
+/** For these, Maven need not find out what an old Storm has brought along. */
+const ofRunningStorm = /^(javax?\.(?!servlet)|org\.apache\.commons\.(lang|io|codec|logging)|org\.yaml|com\.(esotericsoftware|codahale))/;
+
 /** The group is the first word below one of Storm's packages. */
 const belowStorm = /^(?:org\.apache\.storm|backtype\.storm|storm\.trident)\.(\w+)/;
 
@@ -60,17 +50,18 @@ const belowStorm = /^(?:org\.apache\.storm|backtype\.storm|storm\.trident)\.(\w+
  */
 export async function findLibraries(context: JavaContext<BuildEvent>, files: ProgramFiles): Promise<Libraries> {
   const { sources } = files;
-  const request = createRequest(files);
+  const builds = files.projects.map(({ build }) => build);
   const packages = listLibraryPackages(sources, [
-    ...request.artifacts.map(({ artifact }) => artifact),
+    ...builds.flatMap(({ dependencies }) => dependencies.map(({ artifact }) => artifact)),
     ...files.jars.map((path) => basename(path)),
   ]);
-  const declared = await resolveArtifacts(
-    context,
-    packages.length > 0 ? request : { ...request, artifacts: [] },
-    packages,
-  );
-  const jars = [...declared.jars, ...(packages.length > 0 ? files.jars : [])];
+  const resolved: Libraries[] = [];
+  for (const build of packages.length > 0 ? builds : []) {
+    const request = createRequest(build, files);
+    if (request.artifacts.length > 0 || mayInheritLibraries(build, packages))
+      resolved.push(await resolveArtifacts(context, request, packages));
+  }
+  const jars = [...resolved.map((each) => each.jars).reduce(joinClassPaths, []), ...(packages.length > 0 ? files.jars : [])];
   const absent = implied.filter(({ file }) => !jars.some((path) => file.test(basename(path))));
   const connectors = await readConnectorClasses(context.runtime.fs, jars);
   const lacking = absent.filter(
@@ -81,7 +72,13 @@ export async function findLibraries(context: JavaContext<BuildEvent>, files: Pro
     context,
     lacking.flatMap(({ libraries }) => libraries),
   );
-  return { ...declared, jars: [...jars, ...supplied] };
+  return {
+    jars: [...jars, ...supplied],
+    failure: resolved.find(({ failure }) => failure !== null)?.failure ?? null,
+    remember: async () => {
+      for (const each of resolved) await each.remember();
+    },
+  };
 }
 
 /**
@@ -133,69 +130,33 @@ export function installLibraries(context: JavaContext<BuildEvent>, names: readon
   );
 }
 
-/**
- * Gets the artifacts and all that they need, as far as Maven can. `packages`: those that the code takes from libraries.
- * A list that lacks an artifact is kept only for code with the same ones, since other code may need what is missing.
- * It is not kept if Maven or the network was missing, since the program may need a driver when it runs.
- * The artifacts of a `LibrarySet` need no Maven.
- */
-export async function resolveArtifacts(
-  { runtime, labHome, onEvent }: JavaContext<BuildEvent>,
-  request: ArtifactRequest,
-  packages: readonly string[] = [],
-): Promise<Libraries> {
-  const { fs, random } = runtime;
-  const known = { failure: null, remember: async () => {} };
-  if (request.artifacts.length === 0) return { ...known, jars: [] };
-  const set = findLibrarySet(request.artifacts);
-  if (set !== null) {
-    const onMissing = (coordinates: readonly string[]) => onEvent({ type: "librariesDownloadStarted", coordinates });
-    return { ...known, jars: [...(await getLibrarySet(runtime, labHome, set, onMissing)).values()] };
-  }
-  const getPath = (key: unknown) =>
-    `${labHome}/java/libraries/${createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 16)}.txt`;
-  const complete = getPath(request);
-  const partial = getPath([request, packages]);
-  for (const list of [complete, partial]) {
-    const jars = (await readTextIfExists(fs, list))?.split("\n").filter((line) => line !== "");
-    const stats = await Promise.all(jars?.map((path) => fs.stat(path)) ?? []);
-    if (jars !== undefined && !stats.includes(null)) return { ...known, jars };
-  }
-  onEvent({ type: "artifactsDownloadStarted", artifacts: request.artifacts });
-  const { files, failure, isOffline } = await getAvailableArtifacts(runtime, request);
-  const jars = Object.values(files).filter((path) => path.endsWith(".jar"));
-  const write = async (list: string) => {
-    await fs.makeDirectory(dirname(list));
-    await replaceFile(fs, list, Buffer.from(jars.join("\n")), `.${random.uint32()}`);
-  };
-  if (failure !== null && isOffline) return { ...known, jars, failure };
-  if (failure !== null) return { jars, failure, remember: () => write(partial) };
-  await write(complete);
-  return { ...known, jars };
-}
-
 /** True if the code names this package, or one below it. */
 export function usesPackage(sources: readonly SourceFile[], packageName: string): boolean {
   return sources.some((source) => [...listPackages(source)].some((each) => `${each}.`.startsWith(`${packageName}.`)));
 }
 
-function createRequest({ projects, sources }: ProgramFiles): ArtifactRequest {
-  const builds = projects.map(({ build }) => build);
-  const artifacts = builds
-    .flatMap(({ dependencies }) => dependencies)
+function createRequest({ poms, dependencies, stormVersion }: BuildFile, { projects, sources }: ProgramFiles): ArtifactRequest {
+  const excluded = [
     // The sources of a sibling are compiled with the program.
-    .filter(({ artifact }) => !projects.some(({ artifactId }) => artifactId === artifact))
+    ...projects.slice(1).flatMap(({ artifactId }) => (artifactId === null ? [] : { group: "*", artifact: artifactId })),
     // Many poms name JUnit without the scope `test`.
-    .filter(({ group }) => group !== "junit" || sources.some(({ code }) => /\bjunit\./.test(code)));
-  return {
-    artifacts: [
-      ...new Map(artifacts.toReversed().map((each) => [`${each.group}:${each.artifact}`, each])).values(),
-    ].reverse(),
-    repositories: [
-      ...new Map(builds.flatMap(({ repositories }) => repositories).map((each) => [each.id, each])).values(),
-    ],
-    managedBy: builds.flatMap(({ managedBy }) => managedBy),
-  };
+    ...(sources.some(({ code }) => /\bjunit\./.test(code)) ? [] : [{ group: "junit", artifact: "junit" }]),
+    // The running Storm has all of this, and RocksDB alone is 70 MB.
+    ...(stormVersion === apacheStormVersion ? stormItself : [{ group: "org.rocksdb", artifact: "rocksdbjni" }]),
+  ];
+  return { poms, excluded, artifacts: dependencies.filter((each) => !excluded.some((name) => hasName(each, name))) };
+}
+
+/** True if the code may use a library that comes with the project's own Storm, or from a parent. */
+function mayInheritLibraries({ poms, stormVersion }: BuildFile, packages: readonly string[]): boolean {
+  const isSupplied = (name: string) => ofRunningStorm.test(name) || implied.some(({ packageName }) => name.startsWith(packageName));
+  return poms.length > 0 && stormVersion !== apacheStormVersion && !packages.every(isSupplied);
+}
+
+/** Of two versions of a library the first one counts. Maven keeps a jar in `ARTIFACT/VERSION/`. */
+function joinClassPaths(first: readonly string[], second: readonly string[]): readonly string[] {
+  const present = new Set(first.map((path) => dirname(dirname(path))));
+  return [...first, ...second.filter((path) => !present.has(dirname(dirname(path))))];
 }
 
 /**
