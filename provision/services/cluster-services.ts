@@ -47,7 +47,7 @@ export async function prepareServiceDaemon(
     await removeAbandonedZnodes(client, runtime);
     await removeDeadBroker(client);
   }
-  return { program, args: listServerArgs(service, folder, kafkaHome) };
+  return { program, args: listServerArgs(runtime, service, folder, kafkaHome) };
 }
 
 /**
@@ -63,13 +63,17 @@ export async function isDaemonServing(runtime: Runtime, service: Service, folder
 /**
  * InnoDB's new files survive `kill -9` only after one orderly end. A bootstrap without statements makes them, and ends.
  */
-async function createMariaDbData({ fs, processes, timers }: Runtime, program: string, folder: string): Promise<void> {
+async function createMariaDbData(
+  { clock, fs, processes, timers }: Runtime,
+  program: string,
+  folder: string,
+): Promise<void> {
   const work = `${folder}/new`;
   await fs.remove(work);
   await fs.makeDirectory(`${work}/data`);
   const child = await processes.spawn({
     program,
-    args: [...listServerArgs("mysql", work, ""), "--bootstrap"],
+    args: [...listServerArgs({ clock }, "mysql", work, ""), "--bootstrap"],
     output: "talk",
   });
   let lastWords = "";

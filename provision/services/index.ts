@@ -3,7 +3,7 @@ export { isDaemonServing, prepareServiceDaemon, requireStartable } from "./clust
 export { serviceRunsError } from "./errors.ts";
 export type { Lines, TopicRecord } from "./kafka-records.ts";
 export { createTopics, isTopicName } from "./kafka-topics.ts";
-export { createMysqlQuery, readSqlFiles } from "./mysql-client.ts";
+export { createMysqlQuery, isOwnMysql, readSqlFiles } from "./mysql-client.ts";
 export { startPrivateServer } from "./private-servers.ts";
 export { isListening } from "./probe.ts";
 export { inventoryScript, requireInventory } from "./programs.ts";

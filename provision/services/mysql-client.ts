@@ -30,7 +30,7 @@ export function readSqlFiles({ fs }: Runtime, paths: readonly string[]): Promise
 
 /** Creates the missing ones, unless the server is not storm-lab's. Throws SL-SERVICE-MISSING. */
 export async function createDatabases(runtime: Runtime, names: readonly string[]): Promise<void> {
-  if (await isOwnServer(runtime)) await runClient(runtime, names.map(formatCreateDatabase).join(""));
+  if (await isOwnMysql(runtime)) await runClient(runtime, names.map(formatCreateDatabase).join(""));
 }
 
 /** storm-lab's server keeps the names in small letters. Throws SL-SERVICE-MISSING. */
@@ -58,7 +58,7 @@ export function createMysqlQuery(runtime: Runtime, port: number = servicePorts.m
  * `database`; null means one with the file's name. Throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
  */
 export async function loadSql(runtime: Runtime, file: SqlFile, database: string | null): Promise<string[]> {
-  if (!(await isOwnServer(runtime)))
+  if (!(await isOwnMysql(runtime)))
     throw sqlError({
       what: { en: `${file.path} was not loaded`, zh: `没有载入 ${file.path}` },
       why: {
@@ -74,7 +74,8 @@ export async function loadSql(runtime: Runtime, file: SqlFile, database: string 
   return errors;
 }
 
-async function isOwnServer(runtime: Runtime): Promise<boolean> {
+/** True if storm-lab has started the MySQL of this machine. Throws SL-SERVICE-MISSING. */
+export async function isOwnMysql(runtime: Runtime): Promise<boolean> {
   return (await runClient(runtime, "SELECT @@report_host;")).rows.includes(mysqlMark);
 }
 

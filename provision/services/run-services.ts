@@ -78,7 +78,7 @@ export async function startServices(
 
 async function startService(run: ServicesRun, service: Service, program: string): Promise<void> {
   run.onEvent({ type: "serviceStarting", service });
-  const args = listServerArgs(service, `${run.folder}/${service}`, resolveKafka(run.labHome).home);
+  const args = listServerArgs(run.runtime, service, `${run.folder}/${service}`, resolveKafka(run.labHome).home);
   if (service !== "kafka") return startServer(run, service, { program, args }, {});
   await provideZooKeeper(run);
   const files = { [kafkaConfigName]: formatKafkaConfig(getServiceAddress("zookeeper")) };

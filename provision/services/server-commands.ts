@@ -27,9 +27,14 @@ export async function requireServer(runtime: Runtime, service: Service): Promise
 }
 
 /** `folder`: the server's working folder. `kafkaHome`: the folder with Kafka's `lib`. Both are absolute paths. */
-export function listServerArgs(service: Service, folder: string, kafkaHome: string): string[] {
+export function listServerArgs(
+  { clock }: Pick<Runtime, "clock">,
+  service: Service,
+  folder: string,
+  kafkaHome: string,
+): string[] {
   if (service === "kafka") return listKafkaArgs(kafkaHome);
-  return service === "redis" ? listRedisArgs() : listMariaDbArgs(`${folder}/data`);
+  return service === "redis" ? listRedisArgs() : listMariaDbArgs(`${folder}/data`, clock.nowMs());
 }
 
 function listKafkaArgs(home: string): string[] {
@@ -62,7 +67,7 @@ function listRedisArgs(): string[] {
   return [...address, ...anyPasswordArgs, "--dir", "data", "--appendonly", "yes", "--appendfsync", "always"];
 }
 
-function listMariaDbArgs(data: string): string[] {
+function listMariaDbArgs(data: string, nowMs: number): string[] {
   return [
     "--no-defaults",
     ...[`--datadir=${data}`, `--bind-address=${serviceHost}`, `--port=${servicePorts.mysql}`],
@@ -75,6 +80,15 @@ function listMariaDbArgs(data: string): string[] {
     "--user=root",
     // Most programs have Chinese data, and were written on Windows, where the case of a table's name does not count.
     ...["--character-set-server=utf8mb4", "--lower-case-table-names=1"],
+    // The server would name China's zone CST, which Connector/J before 8.0.23 takes for Chicago.
+    `--default-time-zone=${formatOffset(-new Date(nowMs).getTimezoneOffset())}`,
     ...["--innodb-buffer-pool-size=32M", "--innodb-log-file-size=8M"],
   ];
+}
+
+/** Returns a time zone such as `+08:00`. MariaDB knows no offset beyond 13 hours. */
+function formatOffset(minutes: number): string {
+  if (minutes > 13 * 60) return "SYSTEM";
+  const parts = [Math.trunc(minutes / 60), minutes % 60].map((part) => String(Math.abs(part)).padStart(2, "0"));
+  return `${minutes < 0 ? "-" : "+"}${parts.join(":")}`;
 }

@@ -42,6 +42,18 @@ export { type BrokenSettings, findBrokenMavenSettings } from "./apache/maven-set
 export { packSoftware, unpackError, unpackScript, unpackSoftware } from "./apache/pack.ts";
 export { getLibrarySet, getPinnedLibraries, type PinnedLibrary, pinnedLibraries } from "./apache/pinned-jars.ts";
 export {
+  type Artifact,
+  type ArtifactName,
+  type ArtifactRepository,
+  buildPom,
+  createPomReader,
+  formatArtifact,
+  hasName,
+  type PomReader,
+  type Poms,
+  readArtifact,
+} from "./apache/pom.ts";
+export {
   type ApacheSoftware,
   apacheStormVersion,
   formatSoftwareTitle,
@@ -55,10 +67,17 @@ export {
   storm1Version,
   versionPattern,
 } from "./apache/software.ts";
-export { findXml, formatXml, isXmlProblem, mavenFileError, parseXml, readXmlText, type XmlElement } from "./apache/xml.ts";
+export {
+  findXml,
+  formatXml,
+  isXmlProblem,
+  mavenFileError,
+  parseXml,
+  readXmlText,
+  type XmlElement,
+} from "./apache/xml.ts";
 export { type DesiredFile, makeExecutable, makeFolderPrivate, makePrivate } from "./desired-file.ts";
 export { readProcessorType, requireProgram } from "./executable.ts";
 export { computeChecksum, readFrom } from "./local-file.ts";
 export { runTool, type ToolRun } from "./tool.ts";
 export { isSafePath, unpackTar, writeTarFiles } from "./unpack-tar.ts";
-export { type Artifact, type ArtifactName, type ArtifactRepository, buildPom, createPomReader, formatArtifact, hasName, type PomReader, type Poms, readArtifact } from "./apache/pom.ts";

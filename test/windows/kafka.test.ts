@@ -37,8 +37,7 @@ describe("Kafka on Windows", { skip: windowsSkipped }, () => {
 
   it("carries a record through a project that names its author's machines, and ends at Ctrl-C", async () => {
     await using run = windows.openTerminal("local", "课程设计", "--with", "kafka");
-    for (const step of [/Starting Kafka/, /addresses lead to this machine/, /The topology is ready/])
-      await run.waitFor(step);
+    for (const step of [/Starting Kafka/, /leads to this machine/, /The topology is ready/]) await run.waitFor(step);
     await windows.stormLab("kafka", "send", "opaque", "lines.txt");
     await run.waitFor(/got two/);
     await interrupt(run);

@@ -21,6 +21,9 @@ export function printJavaEvent(context: CommandContext, cluster: string, event: 
     case "idleProgramEnded":
       stderr.write(`${translate(event.type)}\n`);
       break;
+    case "connection":
+      stderr.write(`${escapeControls(event.text[context.globals.language])}\n`);
+      break;
     case "keyIgnored":
       warn(context, translate("ignoredInTopology", { key: event.key, name: event.name }));
       break;
@@ -43,7 +46,10 @@ export function printBuildEvent(context: CommandContext, event: BuildEvent): voi
   } else if (event.type === "artifactMissing") {
     const { release } = event.artifact;
     const name = formatArtifact(event.artifact);
-    warn(context, release === null ? translate("artifactLeftOut", { name }) : translate("artifactReplaced", { name, release }));
+    warn(
+      context,
+      release === null ? translate("artifactLeftOut", { name }) : translate("artifactReplaced", { name, release }),
+    );
   } else if (event.type === "librariesDownloadStarted")
     context.stderr.write(`${translate("getLibraries", { names: event.coordinates.join(", ") })}\n`);
   else if (event.type === "mavenBuildStarted")

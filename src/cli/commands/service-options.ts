@@ -22,6 +22,24 @@ export const sqlOption = {
   summary: { en: "start mysql, and load this .sql file into it", zh: "启动 mysql，并载入这个 .sql 文件" },
 } as const satisfies OptionSpec;
 
+export const allowHostOption = {
+  flags: "--allow-host <host>",
+  type: {
+    parse: (text: string, name: string) => {
+      if (/^([\w.-]+|[\da-f]*:[\da-f]*:[\da-f:.]*)$/i.test(text)) return text;
+      throw badOptionError(name, text, {
+        en: "a host's name or address, without a port",
+        zh: "主机名或地址，不带端口",
+      });
+    },
+  },
+  repeatable: true,
+  summary: {
+    en: "let a Java program that has kafka, redis or mysql from storm-lab connect to this other machine",
+    zh: "允许使用 storm-lab 的 kafka、redis 或 mysql 的 Java 程序连接这台别的机器",
+  },
+} as const satisfies OptionSpec;
+
 export const serviceOptions = [
   {
     flags: "--with <services>",
@@ -33,11 +51,16 @@ export const serviceOptions = [
     },
   },
   sqlOption,
+  allowHostOption,
 ] as const satisfies readonly OptionSpec[];
 
 /** `--with` of `up` also has values that are no services. */
 interface ServiceInput {
-  readonly options: { readonly with: readonly (readonly string[])[]; readonly sql: readonly string[] };
+  readonly options: {
+    readonly with: readonly (readonly string[])[];
+    readonly sql: readonly string[];
+    readonly allowHost?: readonly string[];
+  };
 }
 
 export const untilOption = {
@@ -52,17 +75,23 @@ export const untilOption = {
 export interface ServiceRequest {
   readonly services: readonly Service[];
   readonly sqlFiles: readonly string[];
+  readonly allowedHosts: readonly string[];
 }
 
 export function parseServiceRequest({ options }: ServiceInput): ServiceRequest {
   const named = [...options.with.flat(), ...(options.sql.length > 0 ? ["mysql"] : [])];
-  return { services: allServices.filter((service) => named.includes(service)), sqlFiles: options.sql };
+  return {
+    services: allServices.filter((service) => named.includes(service)),
+    sqlFiles: options.sql,
+    allowedHosts: options.allowHost ?? [],
+  };
 }
 
 /** Returns the options that ask for this again. */
-export function listRequestWords({ services, sqlFiles }: ServiceRequest): string[] {
+export function listRequestWords({ services, sqlFiles, allowedHosts }: ServiceRequest): string[] {
   return [
     ...(services.length === 0 ? [] : ["--with", services.join(",")]),
     ...sqlFiles.flatMap((path) => ["--sql", path]),
+    ...allowedHosts.flatMap((host) => ["--allow-host", host]),
   ];
 }

@@ -53,6 +53,7 @@ export async function runSubmitJar(
     jars: (options.jars ?? []).map((path) => resolve(path)),
     replace: options.replace ? () => true : undefined,
     sqlFiles: options.sql,
+    allowedHosts: options.allowHost,
   });
   if (signal.aborted) return exitCodes.interrupted;
   if (first !== undefined) printNextCommands(context, first.name, options);
@@ -65,6 +66,8 @@ export interface JavaSubmission
     Pick<SubmitJarOptions, "overrides" | "replace" | "wait"> {
   /** They are loaded into the cluster's MySQL. Default: none. */
   readonly sqlFiles?: readonly string[];
+  /** On a cluster with services, the program may connect to these other machines. Default: none. */
+  readonly allowedHosts?: readonly string[];
 }
 
 /**
@@ -83,7 +86,7 @@ export async function submitJavaProgram(
   const isOwn = (await listClusterNames(provisionContext)).includes(cluster);
   const layout = isOwn ? await loadCluster(provisionContext, cluster) : null;
   const site = layout && createSite(provisionContext, layout);
-  const { sqlFiles = [] } = submission;
+  const { sqlFiles = [], allowedHosts = [] } = submission;
   requireMysql(layout, sqlFiles);
   const result = await submitJar(
     {
@@ -100,7 +103,12 @@ export async function submitJavaProgram(
         layout === null || site === null
           ? undefined
           : (needs) =>
-              provideForJava(context, runtime, { layout, site }, { needs, folder: program.workingFolder, sqlFiles }),
+              provideForJava(
+                context,
+                runtime,
+                { layout, site },
+                { needs, folder: program.workingFolder, sqlFiles, allowedHosts },
+              ),
       jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
       // With JSON, standard output is only for the list of submitted topologies.
       inheritStdout: context.globals.output === "text",

@@ -10,20 +10,17 @@ import {
   allServices,
   escapeControls,
   getServiceAddress,
-  isService,
   quoteTypedArg,
   type Service,
-  servicePorts,
   serviceTitles,
   suggestCommand,
   wrongUsageError,
 } from "../../platform/base/index.ts";
 import { relative } from "../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
-import { isLoopback, type Runtime } from "../../runtime/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
 import type { Mapping, Needs } from "../../storm/java/program/index.ts";
 import type { CommandContext } from "../command.ts";
-import { getShellCommand } from "../shell.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
 import { type ClientContext, findClusterByFile } from "./storm-conf.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
@@ -34,12 +31,16 @@ const texts = {
     zh: "要给集群加上缺少的服务，请运行 {command}，再加上 --replace 重新提交。",
   },
   absent: {
-    en: "The program needs {title} at {addresses}, and the cluster has none.",
-    zh: "程序需要 {addresses} 上的 {title}，而集群没有这个服务。",
+    en: "The program uses {titles}, which the cluster does not have.",
+    zh: "程序用到了 {titles}，而集群没有这些服务。",
   },
-  elsewhere: {
-    en: "The program looks for {title} at {addresses}. To use that of the cluster, write {address} there.",
-    zh: "程序到 {addresses} 找 {title}。要使用集群自己的，请改写成 {address}。",
+  mapped: {
+    en: "The program's connections to {titles} lead to the cluster's own. Other machines need --allow-host. The workers log each address.",
+    zh: "程序到 {titles} 的连接会被引到集群自己的服务。连接别的机器需要 --allow-host。worker 的日志会记下每个地址。",
+  },
+  unmapped: {
+    en: "On Apache Storm, the program's addresses stay as they are. The cluster's services are at {addresses}.",
+    zh: "在 Apache Storm 上，程序里的地址保持不变。集群的服务在 {addresses}。",
   },
 } as const satisfies Catalogue;
 
@@ -54,6 +55,7 @@ export interface JavaNeeds {
   /** That of the project. Null means that there is none. */
   readonly folder: string | null;
   readonly sqlFiles: readonly string[];
+  readonly allowedHosts: readonly string[];
 }
 
 /** Prepares the cluster for a Java program, and returns where the program's addresses lead. */
@@ -61,28 +63,20 @@ export async function provideForJava(
   context: CommandContext,
   runtime: Runtime,
   { layout, site }: OwnCluster,
-  { needs, folder, sqlFiles }: JavaNeeds,
+  { needs, folder, sqlFiles, allowedHosts }: JavaNeeds,
 ): Promise<Mapping> {
   const own = getClusterServices(layout).services;
-  // The agent's jar is only on this machine.
-  if (!site.sharesDownloads) {
-    warnOfAddresses(context, layout, needs);
-    if (own.includes("mysql")) await loadFiles(context, runtime, site, sqlFiles, needs.databases);
-    return { services: [] };
-  }
-  const { checkNeeds, describeMapping } = await import("../../storm/java/program/index.ts");
+  const { checkNeeds } = await import("../../storm/java/program/index.ts");
   const { language } = context.globals;
+  const t = createTranslator(texts, language);
   const print = (line: string) => context.stderr.write(`${escapeControls(line)}\n`);
-  // Apache's supervisors do not start the agent.
-  const canMap = layout.spec.engine === "storm-lab";
-  const services = canMap ? own : [];
-  const report = await checkNeeds(runtime, needs, services, folder);
-  for (const { text, isMet } of report.lines)
-    if (isMet) print(text[language]);
-    else warn(context, escapeControls(text[language]));
-  if (canMap && report.wanted.length > 0) {
-    const command = `${getShellCommand()} ${formatUp([...services, ...report.wanted])}`;
-    print(createTranslator(texts, language)("add", { command }));
+  const formatTitles = (services: readonly Service[]) => services.map((each) => serviceTitles[each]).join(", ");
+  // The files of other machines cannot be looked at.
+  const report = await checkNeeds(runtime, site.sharesDownloads ? needs : { ...needs, files: [] }, own, folder);
+  for (const text of report.warnings) warn(context, escapeControls(text[language]));
+  if (report.wanted.length > 0) {
+    print(t("absent", { titles: formatTitles(report.wanted) }));
+    print(t("add", { command: context.formatCommand(`storm-lab ${formatUp([...own, ...report.wanted])}`) }));
   }
   const [database] = needs.databases;
   if (own.includes("mysql") && (database !== undefined || sqlFiles.length > 0)) {
@@ -93,36 +87,16 @@ export async function provideForJava(
         print(getCommandTranslator(context)("hasSqlFile", { file: quoteTypedArg(relative(".", path)) }));
     await loadFiles(context, runtime, site, sqlFiles, needs.databases);
   }
-  const zooKeeperPorts = layout.zooKeepers.filter(({ host }) => isLoopback(host)).map(({ clientPort }) => clientPort);
-  const mapping = { services, zooKeeperPorts };
-  const text = describeMapping(needs, mapping);
-  if (text !== null) print(text[language]);
-  return mapping;
-}
-
-/** For a cluster on hosts or in containers, where a program's addresses stay as they are. */
-function warnOfAddresses(context: CommandContext, layout: ClusterLayout, needs: Needs): void {
-  const t = createTranslator(texts, context.globals.language);
-  const own = getClusterServices(layout).services;
-  const firstHosts = [layout.spec.hosts[0]?.host ?? "node1", layout.nodes[0]?.address];
-  const wanted: Service[] = [];
-  for (const { service, addresses } of needs.services) {
-    if (!isService(service) || addresses.length === 0) continue;
-    const hosts = addresses.filter(({ port }) => port === servicePorts[service]).map(({ host }) => host);
-    const values = {
-      title: serviceTitles[service],
-      addresses: escapeControls(addresses.map(({ host, port }) => `${host}:${port}`).join(", ")),
-      address: getServiceAddress(service),
-    };
-    if (own.includes(service)) {
-      if (!hosts.some((host) => isLoopback(host) || firstHosts.includes(host))) warn(context, t("elsewhere", values));
-    } else if (hosts.some(isLoopback)) {
-      warn(context, t("absent", values));
-      wanted.push(service);
-    }
-  }
-  const command = context.formatCommand(`storm-lab ${formatUp([...own, ...wanted])}`);
-  if (wanted.length > 0) context.stderr.write(`${t("add", { command })}\n`);
+  // Apache's supervisors do not start the agent.
+  const canMap = layout.spec.engine === "storm-lab";
+  if (own.length > 0 && needs.servers.length + needs.others.length > 0)
+    print(
+      canMap
+        ? t("mapped", { titles: formatTitles(own) })
+        : t("unmapped", { addresses: own.map(getServiceAddress).join(", ") }),
+    );
+  const [zooKeeper] = layout.zooKeepers.map(({ host, clientPort }) => `${host}:${clientPort}`);
+  return { services: canMap ? own : [], zooKeeper, allowedHosts, ownsMysql: own.includes("mysql") };
 }
 
 /**

@@ -6,7 +6,7 @@ import { defineCommand } from "../define-command.ts";
 import { acceptStateLossOption } from "./cluster/provision-context.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { commaList } from "./option-values.ts";
-import { sqlOption } from "./service-options.ts";
+import { allowHostOption, sqlOption } from "./service-options.ts";
 import { clientOptions } from "./storm-conf.ts";
 
 export const submitCommand = defineCommand({
@@ -109,6 +109,7 @@ export const submitCommand = defineCommand({
         zh: "先把这个 .sql 文件载入集群的 MySQL 中程序所用的数据库",
       },
     },
+    allowHostOption,
     ...fluxOptions,
     {
       flags: "--storm-home <folder>",

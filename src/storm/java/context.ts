@@ -64,6 +64,8 @@ export type BuildEvent =
 /** What happens up to the end of a program that talks to a cluster. */
 export type ProgramEvent =
   | BuildEvent
+  /** `main` uses an address for the first time. */
+  | { readonly type: "connection"; readonly text: Text }
   /** The program has given a topology to its LocalCluster, and the cluster has got it. */
   | { readonly type: "localClusterRedirected" }
   /** Such a program has not returned, and has submitted nothing further for a while. So storm-lab has ended it. */

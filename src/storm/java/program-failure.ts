@@ -2,7 +2,7 @@
 
 import { pluralize, quoteTypedArg, type StormLabError, suggest } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
-import { adviseLibraryConflict } from "./failure/library-conflict.ts";
+import { adviseLibraryConflict, adviseLibraryFault, adviseOtherClient } from "./failure/library-advice.ts";
 import { type Advice, adviseNeed } from "./failure/need-advice.ts";
 import { findUnmetNeed, type UnmetNeed } from "./failure/unmet-need.ts";
 import { type JarCommand, jarFailedError } from "./jar-errors.ts";
@@ -16,6 +16,8 @@ export interface ProgramRun {
   readonly args: readonly string[];
   /** The version of Apache Storm that has run the program. */
   readonly stormVersion: string;
+  /** Returns the file name of the library with a class, or null. Default: the libraries are unknown. */
+  readonly findLibrary?: (className: string) => string | null;
 }
 
 /** Java prints this before the exception that ends `main`. */
@@ -79,8 +81,7 @@ export function programFailedError(
       ? ending
       : { en: `threw ${formatJavaException(exception)}`, zh: `抛出了 ${formatJavaException(exception)}` };
   const frame = findOwnFrame(chain, run.mainClass);
-  const ofStorm = frame === undefined && isThrownInStorm(chain) ? insideStorm : undefined;
-  const advice = known?.advice ?? (need === null ? ofStorm : adviseEarlierNeed(need, run, frame));
+  const advice = chooseAdvice(run, chain, known?.advice, need);
   return jarFailedError({
     what: { en: `${program.en} ${how.en}`, zh: `${program.zh} ${how.zh}` },
     why:
@@ -90,6 +91,25 @@ export function programFailedError(
         : { en: `it was thrown at ${frame}`, zh: `抛出的位置：${frame}` }),
     hint: advice?.hint ?? { en: "correct the program or its arguments", zh: "改正程序或它的参数" },
   });
+}
+
+/** `known`: the advice for the exception's own usual cause. */
+function chooseAdvice(
+  run: ProgramRun,
+  chain: readonly JavaException[],
+  known: Advice | undefined,
+  need: UnmetNeed | null,
+): Advice | undefined {
+  const { mainClass, findLibrary = () => null } = run;
+  const isOwn = (frame: string) => isOwnFrame(frame, mainClass) && isInGroupOf(frame, mainClass);
+  const frame = findOwnFrame(chain, mainClass);
+  const ofNeed = need === null ? undefined : adviseEarlierNeed(need, run, frame);
+  const ofClient = adviseOtherClient(chain, isOwn);
+  // Without its server, it does not help to mend such a client. HBase's client first misses its ZooKeeper.
+  if (ofClient !== undefined)
+    return need !== null && "server" in need && need.server !== "ZooKeeper" ? ofNeed : ofClient;
+  const ofLibrary = frame !== undefined && isOwn(frame) ? undefined : adviseLibraryFault(chain, findLibrary);
+  return known ?? ofNeed ?? ofLibrary ?? (frame === undefined && isThrownInStorm(chain) ? insideStorm : undefined);
 }
 
 /** True if the program has ended by an exception in the `close` of a spout, or in the `cleanup` of a bolt. */
@@ -156,12 +176,14 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
     : frames[0]?.startsWith("stormlab.submit.Submitter.openCluster(") === true;
   if (isOfLocalCluster && (run.command === "submit" || run.command === "run")) return adviseLocal(run);
   if (isLinkError && !isMissingClass && stormMember.test(message)) return adviseVersion(run.stormVersion);
+  const conflict = adviseLibraryConflict({ type, message, frames }, (frame) => isInGroupOf(frame, run.mainClass));
+  if (conflict !== undefined) return conflict;
   if (isMissingClass && !message.startsWith("Could not initialize"))
     return missingClass[run.command === "submit" ? "submit" : "local"];
   const isInMain = frames[0]?.startsWith(`${run.mainClass}.main(`) === true;
   if (type === "ArrayIndexOutOfBoundsException" && isInMain && message.endsWith(`for length ${run.args.length}`))
     return adviseArguments(run, frames[0] ?? "");
-  return adviseLibraryConflict({ type, message, frames }, (frame) => isInGroupOf(frame, run.mainClass));
+  return undefined;
 }
 
 /** The exception may have another cause than the need, so its place is named, too. */
@@ -278,8 +300,8 @@ const missingClass: Readonly<Record<"submit" | "local", Advice>> = {
   local: {
     why: notInJar,
     hint: {
-      en: "pack its library into the jar with maven-shade-plugin",
-      zh: "用 maven-shade-plugin 把它所在的库打进 jar",
+      en: "name its library in pom.xml. For a finished jar, pack its library into the jar with maven-shade-plugin",
+      zh: "在 pom.xml 里写上它所在的库。如果运行的是现成的 jar，请用 maven-shade-plugin 把这个库打进 jar",
     },
   },
 };

@@ -6,6 +6,7 @@ import { type LocalAssignment, LSApprovedWorkers } from "../../platform/wire/thr
 import {
   Channel,
   type Child,
+  listFolderIfExists,
   type Runtime,
   type SpawnOptions,
   stretchTimeout,
@@ -14,11 +15,14 @@ import {
 import { type ClusterState, createUuid, getArtifactsPath, type LocalState } from "../cluster-state/index.ts";
 import { devSessionKey, listMappedBlobs, readMemoryLimitMb, type StormConf, toHeapOption } from "../conf/index.ts";
 import {
+  agentOptionsKey,
   buildJavaCommand,
   buildJavaWorkerConf,
+  dependenciesFolder,
   findLogin,
   type JavaPrograms,
   type JavaWorker,
+  listClusterHosts,
   type NodeJava,
   readJavaComponents,
 } from "../java/worker/index.ts";
@@ -162,14 +166,18 @@ export class WorkerLauncher {
     topologyId: string,
     codeDirectory: string,
     topologyConf: JavaWorker["topologyConf"],
-  ): Promise<JavaPrograms | undefined> {
+  ): Promise<(JavaPrograms & Pick<JavaWorker, "dependencyCount">) | undefined> {
     const { conf, code, state, java } = this.#options;
     const components = await readJavaComponents(this.#runtime, codeDirectory);
     if (components === null) return undefined;
     const login = findLogin(conf, topologyId);
     const transactionalRoot = String({ ...conf.values, ...topologyConf }["transactional.zookeeper.root"]);
     if (login !== null) await state.admit({ topologyId, login, transactionalRoot, components });
-    return java?.fetchPrograms((key, path) => code.download(key, path));
+    if (java === undefined) return undefined;
+    const programs = await java.fetchPrograms((key, path) => code.download(key, path));
+    const agent = agentOptionsKey in topologyConf ? await java.prepareAgent(programs, listClusterHosts(conf)) : [];
+    const dependencies = await listFolderIfExists(this.#runtime.fs, `${codeDirectory}/${dependenciesFolder}`);
+    return { ...programs, options: [...programs.options, ...agent], dependencyCount: dependencies.length };
   }
 
   /** Fills the working folder of a Java worker, and returns its PATH. Source: Container.setup of Storm 2.8. */

@@ -50,7 +50,9 @@ export async function getAvailableArtifacts(runtime: Runtime, request: ArtifactR
   let failure: StormLabError | null = null;
   let hasRepositories = false;
   let mayAskRepositories = request.poms.some((pom) =>
-    [pom, ...findXml(pom, "profiles", "profile")].some((each) => findXml(each, "repositories", "repository").length > 0),
+    [pom, ...findXml(pom, "profiles", "profile")].some(
+      (each) => findXml(each, "repositories", "repository").length > 0,
+    ),
   );
   for (let attempt = 1; ; attempt++) {
     const { files, run, lacking } = await resolve(runtime, request, missing, hasRepositories);

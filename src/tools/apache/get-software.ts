@@ -6,8 +6,8 @@ import { downloadJars, type PinnedJar } from "./download-jars.ts";
 import { getArtifacts } from "./get-artifacts.ts";
 import { kafkaChecksums, storm1Checksums, stormChecksums } from "./jar-checksums.ts";
 import { workerLibrary } from "./java-process.ts";
-import type { Artifact } from "./pom.ts";
 import { allThatItNeeds, assemble, type OnDownload } from "./maven.ts";
+import type { Artifact } from "./pom.ts";
 import {
   type ApacheSoftware,
   apacheStormVersion,

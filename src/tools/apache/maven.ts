@@ -10,8 +10,8 @@ import type { Runtime } from "../../runtime/index.ts";
 import { runTool, type ToolRun } from "../tool.ts";
 import { readLocalJavaFacts } from "./java.ts";
 import { type Artifact, type ArtifactName, buildPom, type Poms } from "./pom.ts";
-import { formatXml } from "./xml.ts";
 import { type ApacheProgram, type ApacheSoftware, formatSoftwareTitle } from "./software.ts";
+import { formatXml } from "./xml.ts";
 
 /** For `without`: leaves out all dependencies. */
 export const allThatItNeeds: readonly ArtifactName[] = [{ group: "*", artifact: "*" }];
@@ -108,7 +108,9 @@ export async function runMaven(
 /** Returns Maven's first complaint for an error, without hints that only a Java developer needs. */
 export function describeMavenFailure(run: ToolRun | null): Text {
   if (run === null) return { en: "this machine has no mvn", zh: "本机没有 mvn" };
-  const complaint = /\[ERROR\] (?:.*resolve dependencies for project \S+ )?(.*?)(?: -> \[Help \d+\])?$/m.exec(run.output);
+  const complaint = /\[ERROR\] (?:.*resolve dependencies for project \S+ )?(.*?)(?: -> \[Help \d+\])?$/m.exec(
+    run.output,
+  );
   const reason = complaint?.[1] ?? run.output;
   return { en: `mvn says: ${reason}`, zh: `mvn 报错：${reason}` };
 }

@@ -26,15 +26,19 @@ export function parseMissingArtifacts(lines: readonly string[]): Artifact[] {
   const unfinished = transfers.flatMap(([, , artifact = "", version = ""]) =>
     finished.has(artifact) ? [] : { group: "*", artifact, version },
   );
-  return [...Map.groupBy([...named, ...unfinished], ({ artifact }) => artifact).values()].flatMap((same) => same.slice(0, 1));
+  return [...Map.groupBy([...named, ...unfinished], ({ artifact }) => artifact).values()].flatMap((same) =>
+    same.slice(0, 1),
+  );
 }
 
 function parseCoordinates(text: string): Artifact[] {
-  return [...text.matchAll(/([\w.-]+):([\w.-]+):[\w-]+((?::[\w.-]+)*)/g)].map(([, group = "", artifact = "", rest = ""]) => ({
-    group,
-    artifact,
-    version: rest.split(":").at(-1) ?? "",
-  }));
+  return [...text.matchAll(/([\w.-]+):([\w.-]+):[\w-]+((?::[\w.-]+)*)/g)].map(
+    ([, group = "", artifact = "", rest = ""]) => ({
+      group,
+      artifact,
+      version: rest.split(":").at(-1) ?? "",
+    }),
+  );
 }
 
 /** The first one that a version has is removed. */

@@ -4,8 +4,16 @@
  */
 import { getPomName } from "./maven.ts";
 import {
-  type Artifact, type ArtifactName, createDependency, createElements, createExclusion, createPomReader, hasName,
-  type PomReader, type Poms, readArtifact,
+  type Artifact,
+  type ArtifactName,
+  createDependency,
+  createElements,
+  createExclusion,
+  createPomReader,
+  hasName,
+  type PomReader,
+  type Poms,
+  readArtifact,
 } from "./pom.ts";
 import { createXml, findXml, updateXml, type XmlElement } from "./xml.ts";
 
@@ -38,7 +46,10 @@ export function copyPoms(poms: Poms, changes: PomChanges): Poms {
     const copy = createXml("project", [
       ...copyParts(pom, read, changes).children,
       ...parents.map((parent) => setValues(parent, { relativePath })),
-      createXml("profiles", profiles.map((profile) => copyParts(profile, read, changes))),
+      createXml(
+        "profiles",
+        profiles.map((profile) => copyParts(profile, read, changes)),
+      ),
     ]);
     // A dependency of a library gets its version from here.
     const managed = updateXml(copy, ["dependencyManagement", "dependencies"], (entries) => [
@@ -54,7 +65,11 @@ export function copyPoms(poms: Poms, changes: PomChanges): Poms {
 /** A pom may inherit these from a parent that is gone. */
 function readIdentity(pom: XmlElement, read: PomReader): Record<string, string> {
   const find = (name: string) => read(pom, name) ?? read(pom, "parent", name);
-  return { groupId: find("groupId") ?? "project", artifactId: read(pom, "artifactId") ?? "project", version: find("version") ?? "1" };
+  return {
+    groupId: find("groupId") ?? "project",
+    artifactId: read(pom, "artifactId") ?? "project",
+    version: find("version") ?? "1",
+  };
 }
 
 /** `part`: a project or a profile. */
@@ -62,10 +77,15 @@ function copyParts(part: XmlElement, read: PomReader, changes: PomChanges): XmlE
   const change = (entries: readonly XmlElement[]) => entries.flatMap((each) => changeArtifact(each, read, changes));
   const exclude = (dependency: XmlElement) =>
     updateXml(dependency, ["exclusions"], (own) => [...own, ...changes.excluded.map(createExclusion)]);
-  let copy = createXml(part.name, part.children.filter(({ name }) => keptParts.has(name)));
+  let copy = createXml(
+    part.name,
+    part.children.filter(({ name }) => keptParts.has(name)),
+  );
   copy = updateXml(copy, ["dependencyManagement", "dependencies"], change);
   copy = updateXml(copy, ["dependencies"], (entries) =>
-    change(entries).filter((each) => !unusedScopes.includes(read(each, "scope") ?? "")).map(exclude),
+    change(entries)
+      .filter((each) => !unusedScopes.includes(read(each, "scope") ?? ""))
+      .map(exclude),
   );
   return updateXml(copy, ["repositories"], (entries) =>
     changes.hasRepositories ? entries.map((each) => copyRepository(each, read)) : [],

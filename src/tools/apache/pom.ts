@@ -78,8 +78,17 @@ export function formatArtifact({ group, artifact, version }: Artifact): string {
 /** Returns the pom of a project that needs these artifacts. */
 export function buildPom(artifacts: readonly Artifact[], repositories: readonly ArtifactRepository[] = []): XmlElement {
   return createXml("project", [
-    ...createElements({ modelVersion: "4.0.0", groupId: "storm-lab", artifactId: "software", version: "1", packaging: "pom" }),
-    createXml("repositories", repositories.map(({ id, url }) => createXml("repository", createElements({ id, url })))),
+    ...createElements({
+      modelVersion: "4.0.0",
+      groupId: "storm-lab",
+      artifactId: "software",
+      version: "1",
+      packaging: "pom",
+    }),
+    createXml(
+      "repositories",
+      repositories.map(({ id, url }) => createXml("repository", createElements({ id, url }))),
+    ),
     createXml("dependencies", artifacts.map(createDependency)),
   ]);
 }

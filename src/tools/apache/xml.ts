@@ -115,7 +115,13 @@ export function readXmlText(element: XmlElement, ...path: readonly string[]): st
 
 /** Returns an element with this text, or with these children. */
 export function createXml(name: string, content: string | readonly XmlElement[]): XmlElement {
-  return { name, line: 1, text: "", children: [], ...(typeof content === "string" ? { text: content } : { children: content }) };
+  return {
+    name,
+    line: 1,
+    text: "",
+    children: [],
+    ...(typeof content === "string" ? { text: content } : { children: content }),
+  };
 }
 
 /** Returns a copy in which `change` has replaced the children at this path of names. A missing path is created. */

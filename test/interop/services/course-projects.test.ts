@@ -47,10 +47,8 @@ describe("a project of a course", { skip: interopSkipped }, () => {
 
   it("is told what it needs, and is not led anywhere without --with", async () => {
     await using run = lab.start(["local", storm0, "orders"]);
-    await waitFor(run, /^ +\S.* local .*storm-0 --with kafka,redis,mysql orders$/);
-    await waitFor(run, /could not connect to .*node1\.invalid/);
-    assert.match(run.stdout, /needs Kafka's ZooKeeper at node1\.invalid:2183\. Nothing answers/);
-    assert.match(run.stdout, /needs Redis at 192\.0\.2\.5:6380\. .*\n.* needs MySQL at db\.invalid:3307\./);
+    await waitFor(run, /could not connect to .*node1\.invalid.* add --with kafka /);
+    assert.match(run.stdout, /^The program connects to ZooKeeper at node1\.invalid, but no machine has that name/m);
   });
 
   it("runs with storm-kafka 0.9, and stays although its main wants to end", async () => {
@@ -59,7 +57,12 @@ describe("a project of a course", { skip: interopSkipped }, () => {
     await waitFor(run, /kafka send orders$/);
     await send("orders", "tea");
     await waitFor(run, /^stored TEA 1 in shop$/);
-    assert.match(run.stdout, /node1\.invalid:2183 → 127\.0\.0\.1:2181; 192\.0\.2\.5:6380 → 127\.0\.0\.1:6379; db/);
+    const mapped = run.stdout.match(/(?<=connects to ).*(?=, which leads to this machine)/g);
+    assert.deepEqual(mapped, [
+      "ZooKeeper at node1.invalid:2183",
+      "Redis at 192.0.2.5:6380",
+      "MySQL at db.invalid:3307",
+    ]);
     run.signal("SIGINT");
     await run.assertExit(exitCodes.interrupted, timeouts.command);
     assert.doesNotMatch(run.stderr, /\[(INFO|WARN)\]/);
@@ -96,7 +99,7 @@ describe("a project of a course", { skip: interopSkipped }, () => {
     await query("DROP DATABASE IF EXISTS shop");
     for (let run = 0; run < 2; run++) {
       await using dev = lab.start(["dev", storm0, "--sql", "tables.sql", "orders"]);
-      await waitFor(dev, /db\.invalid:3307 → /);
+      await waitFor(dev, /connects to ZooKeeper/);
       dev.signal("SIGINT");
       await dev.exit(timeouts.command);
       assert.equal(await query("SELECT COUNT(*) FROM shop.loads"), "1\n");
@@ -124,10 +127,14 @@ describe("a project of a course", { skip: interopSkipped }, () => {
   it("reaches the cluster's services from its workers", async () => {
     await using submit = lab.start(["submit", storm1]);
     await submit.assertExit(0, timeouts.largeCluster);
-    assert.match(submit.stderr, /192\.0\.2\.1:9092 → 127\.0\.0\.1:9092/);
+    assert.match(submit.stderr, /connections to Kafka, Redis, MySQL lead to the cluster's own/);
     // This spout reads its topic from the start.
     await send("opaque", "in a worker");
     await using logs = lab.start(["logs", "batches", "--follow"]);
     await waitFor(logs, /got in a worker$/);
+    assert.match(
+      await lab.run(["logs", "batches", "--lines", "5000"]),
+      /connection to \S+ \((kafka|zookeeper)\) by \S+: mapped/,
+    );
   });
 });

@@ -21,6 +21,7 @@ export interface ClusterRun {
   readonly file: string;
   readonly args: readonly string[];
   readonly isJava: boolean;
+  readonly allowedHosts: readonly string[];
   /** True means that it also replaces a topology that this session has not submitted. */
   readonly replacesAny: boolean;
 }
@@ -54,12 +55,13 @@ async function submit(
   context: CommandContext,
   opened: ClientContext,
   client: NimbusClient,
-  { source, sessionId, file, args, isJava, replacesAny }: ClusterRun,
+  { source, sessionId, file, args, isJava, replacesAny, allowedHosts }: ClusterRun,
 ): Promise<readonly SubmittedTopology[]> {
   const { runtime, cluster } = opened;
   const overrides = [...(source.overrides ?? []), `${devSessionKey}=${sessionId}`];
   const replace = replacesAny ? () => true : createSessionFilter(sessionId);
-  if (isJava) return submitJavaProgram(context, opened, client, { path: file, argv: args, overrides, replace });
+  if (isJava)
+    return submitJavaProgram(context, opened, client, { path: file, argv: args, overrides, replace, allowedHosts });
   return submitFile(
     { runtime, client, signal: context.interrupted, onEvent: (event) => printSubmitEvent(context, cluster, event) },
     {

@@ -43,7 +43,15 @@ async function loadRun(input: DevInput, file: string, isJava: boolean, sessionId
   const source = parseCluster(input);
   if (source !== null) {
     const { runOnCluster } = await import("./run-on-cluster.ts");
-    const run = { source, sessionId, isJava, file, args: rest, replacesAny: options.replace };
+    const run = {
+      source,
+      sessionId,
+      isJava,
+      file,
+      args: rest,
+      replacesAny: options.replace,
+      allowedHosts: options.allowHost,
+    };
     return (context: CommandContext) => runOnCluster(context, run);
   }
   const localArgs = describeRun(input, file);

@@ -77,6 +77,7 @@ export async function runLocalJar(
         until: localArgs.until,
         provide: (needs) => services.provide({ runtime, screen, needs, folder: built.workingFolder, onBusy }),
         onStaying: (event) => printStayEvent(screen, event, services.isKafkaHere),
+        onConnection: (text) => screen.printNote(escapeControls(text[screen.t.language])),
         onOutput: screen.printed,
         onEnding: ({ isComplete, reason }) => screen.printNote(`${isComplete ? "" : "! "}${reason[screen.t.language]}`),
         onWarning: (text) => screen.printNote(`! ${escapeControls(text[screen.t.language])}`),

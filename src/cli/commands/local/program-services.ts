@@ -1,10 +1,17 @@
 /** Says what a Java program needs, offers what is missing, and starts the services before Java starts. */
-import { allServices, escapeControls, quoteTypedArg, serviceTitles } from "../../../platform/base/index.ts";
+import {
+  allServices,
+  escapeControls,
+  isService,
+  quoteTypedArg,
+  type Service,
+  serviceTitles,
+} from "../../../platform/base/index.ts";
 import { relative } from "../../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { Provision } from "../../../storm/java/local/index.ts";
-import { checkNeeds, describeMapping, type Needs } from "../../../storm/java/program/index.ts";
+import { checkNeeds, type Needs } from "../../../storm/java/program/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getShellCommand } from "../../shell.ts";
 import { canPrompt, confirm } from "../cluster/confirm.ts";
@@ -13,6 +20,7 @@ import type { LocalArgs } from "./run-local.ts";
 import type { Screen } from "./screen.ts";
 
 const texts = {
+  uses: { en: "The program uses {titles}.", zh: "程序用到了 {titles}。" },
   offer: { en: "Start {titles} on this machine for this run?", zh: "要为这次运行在本机启动 {titles} 吗？" },
   command: {
     en: "This command starts {titles} on this machine, and leads the program there:",
@@ -47,18 +55,20 @@ export class ProgramServices implements AsyncDisposable {
   async provide({ runtime, screen, needs, folder, onBusy }: ProvisionJob): Promise<Provision> {
     const { language } = screen.t;
     const t = createTranslator(texts, language);
-    let request = this.#args.request ?? { services: [], sqlFiles: [] };
-    const report = await checkNeeds(runtime, needs, request.services, folder);
-    for (const { text, isMet } of report.lines)
-      screen.printNote(`${isMet ? "" : "! "}${escapeControls(text[language])}`);
+    let request = this.#args.request ?? { services: [], sqlFiles: [], allowedHosts: [] };
+    const running = await listRunning(runtime, needs.servers.filter(isService));
+    const report = await checkNeeds(runtime, needs, [...request.services, ...running], folder);
+    const { warnings } = report;
+    for (const text of warnings) screen.printNote(`! ${escapeControls(text[language])}`);
     const found = request.sqlFiles.length > 0 ? [] : report.sqlFiles.map((path) => relative(".", path));
     if (report.wanted.length > 0) {
       const services = allServices.filter((each) => [...request.services, ...report.wanted].includes(each));
       const loaded = services.includes("mysql") && found.length === 1 ? found : [];
-      const offered = { services, sqlFiles: [...request.sqlFiles, ...loaded] };
+      const offered = { ...request, services, sqlFiles: [...request.sqlFiles, ...loaded] };
       const titles = report.wanted.map((each) => serviceTitles[each]).join(", ");
+      screen.printNote(t("uses", { titles }));
       const isAccepted = this.#canAsk && (await this.#ask(t("offer", { titles }), onBusy));
-      if (this.#context.interrupted.aborted) return { services: [], missing: report.missing };
+      if (this.#context.interrupted.aborted) return { mapping: { ...request, ownsMysql: false }, warnings };
       screen.printNote(isAccepted ? t("nextTime") : t("command", { titles }));
       screen.printNote(`    ${escapeControls(this.#formatCommand(offered))}`);
       if (isAccepted) request = offered;
@@ -70,10 +80,11 @@ export class ProgramServices implements AsyncDisposable {
       onBusy();
       await this.#start(runtime, request, needs.databases);
     }
-    const mapping = describeMapping(needs, { services });
-    if (mapping !== null) screen.printNote(escapeControls(mapping[language]));
-    this.isKafkaHere = services.includes("kafka") || report.isKafkaHere;
-    return { services, missing: report.missing.filter((each) => !services.includes(each)) };
+    this.isKafkaHere = [...services, ...running].includes("kafka");
+    // Best effort: a user with a MySQL of their own may lack MariaDB's client.
+    const ownsMysql =
+      services.includes("mysql") && (await (await loadServices()).isOwnMysql(runtime).catch(() => false));
+    return { mapping: { ...request, ownsMysql }, warnings };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -115,4 +126,15 @@ export class ProgramServices implements AsyncDisposable {
     ];
     return `${getShellCommand()} ${isDev === true ? "dev" : "local"} ${[file, ...words].map(quoteTypedArg).join(" ")}`;
   }
+}
+
+/** Most programs use no service. */
+function loadServices() {
+  return import("../../../../provision/services/index.ts");
+}
+
+/** Returns those that listen on this machine. */
+async function listRunning(runtime: Runtime, services: readonly Service[]): Promise<Service[]> {
+  const answers = await Promise.all(services.map(async (each) => (await loadServices()).isListening(runtime, each)));
+  return services.filter((_, index) => answers[index]);
 }

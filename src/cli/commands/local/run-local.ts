@@ -235,7 +235,8 @@ function nextCommands(
   const services = request?.services.length ? ` --with ${request.services.join(",")}` : "";
   const sql = (request?.sqlFiles ?? []).map((path) => ` --sql ${quoteTypedArg(path)}`).join("");
   if (isJava) {
-    const commands = [`${program} up${services}`, `${program} submit${sql} ${line}`];
+    const hosts = (request?.allowedHosts ?? []).map((host) => ` --allow-host ${host}`).join("");
+    const commands = [`${program} up${services}`, `${program} submit${sql}${hosts} ${line}`];
     return [[t("onCluster"), joinCommands(commands, process.env)]];
   }
   const again = `${program} local${services}${sql} ${line}`;

@@ -19,6 +19,7 @@ import {
   workerLibrary,
 } from "../../../tools/index.ts";
 import { launcherClass, writeExtension, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
+import { listAgentOptions } from "../needs/agent-options.ts";
 import type { Toolchain } from "../support/support-classes.ts";
 import { createWorkerArchive } from "./worker-archive.ts";
 
@@ -73,6 +74,8 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
   return {
     readVersion: async () => (await find())?.version ?? null,
     fetchPrograms: resolvePrograms,
+    prepareAgent: ({ java }: { readonly java: string }, hosts: readonly string[]) =>
+      listAgentOptions({ runtime, labHome: base, java, stormHome: storm.home }, hosts),
     preparePath: (folder: string, path?: string) => addStormLabToPath(runtime, folder, path),
     untar,
   };

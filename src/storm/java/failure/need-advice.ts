@@ -1,9 +1,10 @@
 /** Says what a program could not reach, and what to do about it. This code is pure. */
-import { getServiceAddress, suggest } from "../../../platform/base/index.ts";
+import { type Service, suggest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { isLoopback } from "../../../runtime/index.ts";
 import type { JarCommand } from "../jar-errors.ts";
-import type { MissingFile, MissingServer, UnmetNeed } from "./unmet-need.ts";
+import { describeTarget, failureReasons } from "../needs/connections.ts";
+import type { MissingFile, MissingServer, MissingTable, UnmetNeed } from "./unmet-need.ts";
 
 export interface Advice {
   readonly why: Text;
@@ -11,12 +12,18 @@ export interface Advice {
 }
 
 /** The word after `--with` that starts each server. */
-const services = { Kafka: "kafka", ZooKeeper: "kafka", Redis: "redis", MySQL: "mysql" } as const;
+const services: Readonly<Record<string, Service>> = {
+  Kafka: "kafka",
+  ZooKeeper: "kafka",
+  Redis: "redis",
+  MySQL: "mysql",
+};
 
 export function adviseNeed(need: UnmetNeed, command: JarCommand): Advice {
   if (need.kind === "file") return adviseFile(need);
+  if (need.kind === "table") return adviseTable(need);
   if (need.kind === "clientBug") return clientBug;
-  return { why: describeServer(need), hint: suggestServer(need, command) };
+  return { why: describeServer(need, failureReasons[need.kind]), hint: suggestServer(need, command) };
 }
 
 /** Returns the same as one sentence, for a run that goes on or has ended well. */
@@ -25,34 +32,42 @@ export function formatNeedWarning(need: UnmetNeed, command: JarCommand): Text {
   return { en: `${why.en}. To mend that, ${hint.en}`, zh: `${why.zh}。办法：${hint.zh}` };
 }
 
-function describeServer({ kind, host, port, server }: MissingServer): Text {
-  const address = host === null || port === null ? host : `${host}:${port}`;
-  const target = {
-    en: [server ?? (address === null ? "a server" : null), address].filter((part) => part !== null).join(" at "),
-    zh: [address, server ?? (address === null ? "服务器" : null)].filter((part) => part !== null).join(" 上的 "),
-  };
-  const reason = reasons[kind as keyof typeof reasons];
+/** `name`: that of a service that storm-lab does not provide. */
+export function adviseOtherService(name: string): Advice {
   return {
-    en: `the program could not connect to ${target.en}: ${reason.en}`,
-    zh: `程序连不上 ${target.zh}：${reason.zh}`,
+    why: {
+      en: `the program uses ${name}, which storm-lab does not provide`,
+      zh: `程序用到了 ${name}，storm-lab 不提供它`,
+    },
+    hint: {
+      en: `run the program where ${name} can be reached, or take the part that uses it out of the topology`,
+      zh: `在能连上 ${name} 的地方运行程序，或者把用到它的部分从 topology 里去掉`,
+    },
   };
 }
 
-const reasons = {
-  refused: { en: "nothing listens there", zh: "那里没有程序在监听" },
-  unreachable: { en: "that machine does not answer", zh: "那台机器没有响应" },
-  unknownHost: { en: "no machine has that name", zh: "没有叫这个名字的机器" },
-} as const;
+function describeServer(need: MissingServer, reason: Text): Text {
+  const target = describeTarget(need);
+  const { server } = need;
+  const other =
+    server === null || server in services
+      ? { en: "", zh: "" }
+      : { en: `. storm-lab does not provide ${server}`, zh: `。storm-lab 不提供 ${server}` };
+  return {
+    en: `the program could not connect to ${target.en}: ${reason.en}${other.en}`,
+    zh: `程序连不上 ${target.zh}：${reason.zh}${other.zh}`,
+  };
+}
 
-function suggestServer({ kind, host, server, started = [] }: MissingServer, command: JarCommand): Text {
-  if (server === null) return kind === "refused" ? startServer : correctAddress;
-  const option = `--with ${services[server]}`;
-  const address = getServiceAddress(server === "ZooKeeper" ? "zookeeper" : services[server]);
-  if (started.includes(services[server]))
+function suggestServer({ kind, host, server }: MissingServer, command: JarCommand): Text {
+  const service = services[server ?? ""];
+  if (service === undefined && kind === "blocked")
     return {
-      en: `write ${address} as its address into the program; ${option} has started ${server} there`,
-      zh: `在程序里把它的地址改成 ${address}；${option} 已在那里启动了 ${server}`,
+      en: `add --allow-host ${host} to the same command, if that server is one that you may use`,
+      zh: `如果你可以使用这台服务器，请在同一条命令后加上 --allow-host ${host}`,
     };
+  if (service === undefined) return kind === "refused" ? startServer : correctAddress;
+  const option = `--with ${service}`;
   if (command === "local")
     return {
       en: `add ${option} to the same command; it starts ${server} on this machine`,
@@ -94,6 +109,16 @@ function adviseFile({ path, isWritten, namesake }: MissingFile): Advice {
             en: `write ${namesake} in place of that path; the project has this file`,
             zh: `把这个路径改成 ${namesake}；项目里有这个文件`,
           },
+  };
+}
+
+function adviseTable({ database, table }: MissingTable): Advice {
+  return {
+    why: { en: `the database ${database} has no table ${table}`, zh: `数据库 ${database} 里没有表 ${table}` },
+    hint: {
+      en: `give --sql a file that creates it, and that begins with: CREATE DATABASE ${database}; USE ${database};`,
+      zh: `用 --sql 指定一个创建这张表的文件，并在文件开头写上：CREATE DATABASE ${database}; USE ${database};`,
+    },
   };
 }
 

@@ -1,20 +1,27 @@
 /**
- * Finds in Java's output the first server or file that a program could not reach.
+ * Finds in Java's output the first server, file or table that a program could not reach.
  * Programs often print that exception and go on, and then fail for a reason that says nothing. This code is pure.
  */
-import { type Service, servicePorts, splitLines } from "../../../platform/base/index.ts";
+import { servicePorts, splitLines } from "../../../platform/base/index.ts";
+import { findOtherService } from "../needs/clients.ts";
+import { type Connection, type failureReasons, parseConnection } from "../needs/connections.ts";
 
-export type UnmetNeed = MissingServer | MissingFile;
+export type UnmetNeed = MissingServer | MissingFile | MissingTable;
+
+export interface MissingTable {
+  readonly kind: "table";
+  readonly database: string;
+  readonly table: string;
+}
 
 export interface MissingServer {
   /** `clientBug`: ZooKeeper's client 3.4.14 resolves no address at all since Java 14. */
-  readonly kind: "refused" | "unreachable" | "unknownHost" | "clientBug";
+  readonly kind: keyof typeof failureReasons | "clientBug";
   /** Null means that the output does not say. The same holds for the next two. */
   readonly host: string | null;
   readonly port: number | null;
-  readonly server: Server | null;
-  /** The services that `--with` has started for this run. Default: none. */
-  readonly started?: readonly Service[] | undefined;
+  /** Such as `Kafka` or `HBase`. */
+  readonly server: string | null;
 }
 
 export interface MissingFile {
@@ -27,7 +34,7 @@ export interface MissingFile {
   readonly namesake?: string | undefined;
 }
 
-export type Server = keyof typeof servers;
+type Server = keyof typeof servers;
 
 /** With this option of Java, the exception of a connection names the address. */
 export const addressesInExceptions = "-Djdk.includeInExceptions=hostInfo";
@@ -68,7 +75,7 @@ const fileLines = [
   /^(\S+) \((?:No such file or directory|The system cannot find the \w+ specified|系统找不到指定的..。)\)$/,
 ];
 /** This is tried on each line that a program prints, so it is quick. */
-const suspectLine = /Exception|refused|timed out|unreachable|DNS res|No such file|cannot find|找不到/;
+const suspectLine = /Exception|refused|timed out|unreachable|DNS res|No such file|cannot find|doesn't exist|找不到/;
 const traceLine = /^(\s+at |\s+\.\.\. \d+ more|\s*(Caused by|Suppressed): )/;
 /** The frames of a client library come within so many lines. */
 const traceLinesMax = 40;
@@ -80,12 +87,30 @@ export class NeedReader {
   /** The line that shows a need, and the stack below it so far. */
   #trace: string[] = [];
 
-  /** Null means that the output has shown none. */
+  /** What the agent has reported. It limits their addresses. */
+  readonly #connections = new Map<string, Connection>();
+
+  /** What the agent has observed comes before what the program has printed. Null means that neither shows one. */
   get first(): UnmetNeed | null {
-    return this.#found ?? parseNeed(this.#trace);
+    const connections = [...this.#connections.values()];
+    // A client goes on to the next address of its server.
+    const isReached = (server: string | null) =>
+      server !== null &&
+      server in servers &&
+      connections.some((each) => each.server === server && /mapped|direct/.test(each.outcome));
+    const failed = connections.flatMap(({ outcome: kind, ...target }) =>
+      kind === "mapped" || kind === "direct" || isReached(target.server) ? [] : { ...target, kind },
+    );
+    const observed = failed.find(({ port }) => port !== null) ?? failed[0];
+    return observed ?? this.#found ?? parseNeed(this.#trace);
   }
 
   add(whole: string): void {
+    const connection = parseConnection(whole);
+    if (connection !== null) {
+      this.#connections.set(`${connection.host}:${connection.port}`, connection);
+      return;
+    }
     if (this.#found !== null) return;
     const line = whole.slice(0, lineCharactersMax).trimEnd();
     if (this.#trace.length > 0 && this.#trace.length < traceLinesMax && traceLine.test(line)) this.#trace.push(line);
@@ -108,14 +133,21 @@ function parseNeed(trace: readonly string[]): UnmetNeed | null {
   // Libraries ask for this machine's own name, and do without it.
   if (text.includes("InetAddress.getLocalHost(")) return null;
   // A wrapper may repeat only a part of its cause's message.
-  const needs = trace.map((line) => parseFile(line, text) ?? parseServer(line, text)).filter((need) => need !== null);
-  return needs.find((need) => need.kind === "file" || need.host !== null) ?? needs[0] ?? null;
+  const needs = trace
+    .map((line) => parseFile(line, text) ?? parseTable(line) ?? parseServer(line, text))
+    .filter((need) => need !== null);
+  return needs.find((need) => !("host" in need) || need.host !== null) ?? needs[0] ?? null;
 }
 
 function parseFile(line: string, trace: string): MissingFile | null {
   const path = fileLines.flatMap((pattern) => pattern.exec(line)?.slice(1) ?? []).find((group) => group !== undefined);
   const isWritten = /\b(FileOutputStream\.open|Files\.newOutputStream)/.test(trace);
   return path === undefined ? null : { kind: "file", path, isWritten };
+}
+
+function parseTable(line: string): MissingTable | null {
+  const [, database, table = ""] = /Table '([^.']+)\.([^']+)' doesn't exist/.exec(line) ?? [];
+  return database === undefined ? null : { kind: "table", database, table };
 }
 
 function parseServer(line: string, trace: string): MissingServer | null {
@@ -128,7 +160,13 @@ function parseServer(line: string, trace: string): MissingServer | null {
   const port = digits === undefined ? null : Number(digits);
   const names = Object.keys(servers) as Server[];
   const server =
-    names.find((each) => servers[each].port === port) ?? names.find((each) => servers[each].client.test(trace)) ?? null;
+    names.find((each) => servers[each].port === port) ??
+    names.find((each) => servers[each].client.test(trace)) ??
+    findServiceInTrace(trace, port);
   const isBug = line.includes("Unable to canonicalize") && /^(localhost|[\d.]+)$/.test(host ?? "");
   return { kind: isBug ? "clientBug" : known.kind, host, port, server };
+}
+
+function findServiceInTrace(trace: string, port: number | null): string | null {
+  return trace.split(/\s+at /).flatMap((frame) => findOtherService(frame, port ?? 0) ?? [])[0] ?? null;
 }

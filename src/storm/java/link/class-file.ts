@@ -38,7 +38,6 @@ export interface Instruction {
 
 /** The bytes of each constant behind its tag, by the tag. A text has its own length. */
 const constantBytes = [0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4, 4, 4, 0, 0, 3, 2, 4, 4, 2, 2];
-const pushShort = 17;
 const ldc = 18;
 const ldcWide = 19;
 const increment = 132;
@@ -129,12 +128,6 @@ export class ClassFile {
         instructions.push({ at, opcode, index: bytes.readUInt16BE(at + 1) });
     }
     return instructions;
-  }
-
-  /** Returns the whole numbers of two bytes that a method's code contains, such as ports. */
-  listShorts(member: Member): { readonly at: number; readonly value: number }[] {
-    const starts = this.#listStarts(member).filter((at) => this.bytes.readUInt8(at) === pushShort);
-    return starts.map((at) => ({ at, value: this.bytes.readInt16BE(at + 1) }));
   }
 
   /** Returns the classes in a method's `catch` clauses. */

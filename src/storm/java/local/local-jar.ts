@@ -1,11 +1,13 @@
 /** Prepares the program in a jar to run on this machine, in Apache Storm's own local mode. */
-import type { Service } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import type { Until } from "../../local/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import type { JarOptions, JavaContext, LinkEvent } from "../context.ts";
 import { listJarClasses } from "../jar-classes.ts";
 import { listAgentOptions } from "../needs/agent-options.ts";
-import { type Needs, serverSigns } from "../needs/find-needs.ts";
+import { serverClients } from "../needs/clients.ts";
+import type { Needs } from "../needs/find-needs.ts";
+import { listMappingOptions, type Mapping } from "../needs/mapping.ts";
 import { type PreparedProgram, prepareProgram } from "../program/prepare-program.ts";
 import { ProgramCode } from "../program/program-code.ts";
 import { programFailedError } from "../program-failure.ts";
@@ -18,10 +20,9 @@ import type { LocalStandby } from "./standby.ts";
 import { type StayEvent, Staying } from "./staying.ts";
 
 export interface Provision {
-  /** The services of this machine that the user has asked for. The program's addresses lead to them. */
-  readonly services: readonly Service[];
-  /** Those that the program needs, and that do not answer. */
-  readonly missing: readonly Service[];
+  readonly mapping: Mapping;
+  /** Those of `checkNeeds`. */
+  readonly warnings: readonly Text[];
 }
 
 export interface LocalJarOptions
@@ -33,6 +34,8 @@ export interface LocalJarOptions
   readonly standby?: LocalStandby | null;
   /** Default: a run stays if it reads Kafka. */
   readonly until?: Until | undefined;
+  /** Called once for each address that the program uses, if it calls a client or has services. */
+  readonly onConnection: (text: Text) => void;
   readonly onStaying: (event: StayEvent) => void;
   /** Is called before Java starts. It may start services. */
   readonly provide: (needs: Needs) => Promise<Provision>;
@@ -60,7 +63,7 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
   });
   const description = { mainClass: run.mainClass, isSelfContained: !command.hasDaemons && isSelfContained(code) };
   const classes = new Set((await listJarClasses(runtime.fs, linked.paths[0] ?? options.jar)).keys());
-  const { flags, services, staying } = await prepareServices(prepared, code, options).catch(async (error: unknown) => {
+  const { flags, foreseen, staying } = await prepareServices(prepared, code, options).catch(async (error: unknown) => {
     await command.finish();
     await linked[Symbol.asyncDispose]();
     throw error;
@@ -78,7 +81,8 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
     java,
     workingFolder: options.workingFolder ?? null,
     argsWith: (ofRun) => command.buildArgs(program, [...ownFlags, ...jvmOptions, ...ofRun]),
-    services,
+    foreseen,
+    onConnection: options.onConnection,
     staying,
     hasDaemons: command.hasDaemons,
     describeProgram: () => description,
@@ -92,7 +96,7 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
       await resources?.[Symbol.asyncDispose]();
       await linked[Symbol.asyncDispose]();
     },
-    failed: (...failure) => programFailedError(run, ...failure),
+    failed: (...failure) => programFailedError({ ...run, findLibrary: (name) => code.findLibrary(name) }, ...failure),
   };
   return {
     mainClass: run.mainClass,
@@ -100,18 +104,26 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
   };
 }
 
-async function prepareServices({ toolchain, run }: PreparedProgram, code: ProgramCode, options: LocalJarOptions) {
-  const needs = code.findNeeds(run.args);
-  const { services, missing } = await options.provide(needs);
+async function prepareServices(
+  { toolchain, run, workingFolder }: PreparedProgram,
+  code: ProgramCode,
+  options: LocalJarOptions,
+) {
+  const needs = await code.findNeeds(toolchain.runtime.fs, run.args, workingFolder);
+  const { mapping, warnings } = await options.provide(needs);
   const calls = [...code.calls.own, ...code.calls.libraries];
   // Flux makes its spouts by reflection, so its calls do not show them.
-  const usesKafka = services.includes("kafka") || calls.some((call) => serverSigns.kafka.client.test(call));
-  // Without its broker the run must end, and say why.
-  const until = options.until ?? (usesKafka && !missing.includes("kafka") ? "auto" : "idle");
-  const hasAgent = services.length > 0 || (usesKafka && until !== "idle");
+  const usesKafka =
+    mapping.services.includes("kafka") || calls.some((call) => serverClients.kafka.test(call.replaceAll("/", ".")));
+  const until = options.until ?? (usesKafka ? "auto" : "idle");
+  const hasAgent = usesKafka || [...mapping.services, ...needs.servers, ...needs.others].length > 0;
   const flags = [
-    ...(hasAgent ? await listAgentOptions(toolchain, needs, { services }) : []),
+    ...(hasAgent ? [...(await listAgentOptions(toolchain)), ...listMappingOptions(mapping)] : []),
     ...(until === "idle" ? [] : [`-Dstorm-lab.until=${until}`]),
   ];
-  return { flags, services, staying: new Staying(until, options.onStaying) };
+  const foreseen =
+    warnings.length === 0
+      ? null
+      : { en: warnings.map(({ en }) => en).join(" "), zh: warnings.map(({ zh }) => zh).join("") };
+  return { flags, foreseen, staying: new Staying(until, options.onStaying) };
 }

@@ -2,7 +2,7 @@
  * Runs a Java program in Apache Storm's own workers, in one Java process, and follows its counts until
  * it has done its work.
  */
-import { must, type Service, type StormLabError } from "../../../platform/base/index.ts";
+import { must, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { StormTopology } from "../../../platform/wire/thrift/index.ts";
 import {
@@ -22,6 +22,7 @@ import { formatNeedWarning } from "../failure/need-advice.ts";
 import { TraceFolder } from "../failure/trace-folder.ts";
 import { addressesInExceptions, type UnmetNeed } from "../failure/unmet-need.ts";
 import { spawnJava } from "../java-channel.ts";
+import { describeConnection, parseConnection } from "../needs/connections.ts";
 import { ErrorOutput, hasFailedToClose } from "../program-failure.ts";
 import { countActivity } from "./activity.ts";
 import { EndDetector, type Ending, emptyCallsMin, idleMs, sourceMs } from "./end-detector.ts";
@@ -48,8 +49,10 @@ export interface JavaRunOptions {
   readonly hasDaemons: boolean;
   /** A Java that is started ahead learns this later, so it is not called before there is a program. */
   readonly describeProgram: () => { readonly mainClass: string; readonly isSelfContained: boolean };
-  /** The services that `--with` has started. Default: none. */
-  readonly services?: readonly Service[];
+  /** Says what was found missing before the start. The end repeats it. Default: nothing was. */
+  readonly foreseen?: Text | null;
+  /** Called once for each address that the program uses, if it has the agent. */
+  readonly onConnection?: (text: Text) => void;
   /** Decides whether the run stays. Default: it ends when it is idle. */
   readonly staying?: Staying;
   /**
@@ -161,10 +164,11 @@ export class JavaProgram {
     const need = await this.#findUnmetNeed();
     if (need !== null) return formatNeedWarning(need, "local");
     const exception = this.#log.firstException;
-    if (exception === null) return null;
+    const { foreseen = null } = this.#options;
+    if (exception === null) return foreseen;
     return {
-      en: `the run has printed an exception, so its results may lack something. The first one was ${exception}`,
-      zh: `这次运行打印过异常，所以结果可能不完整。第一个异常是 ${exception}`,
+      en: `the run has printed an exception, so its results may lack something. The first one was ${exception}${foreseen === null ? "" : `. ${foreseen.en}`}`,
+      zh: `这次运行打印过异常，所以结果可能不完整。第一个异常是 ${exception}${foreseen === null ? "" : `。${foreseen.zh}`}`,
     };
   }
 
@@ -253,7 +257,7 @@ export class JavaProgram {
     if (this.#scope.signal.aborted) return;
     const hasTuples = this.#status?.topologies.some((each) => countActivity(each).spoutEmits > 0) === true;
     for (const ending of new Set(endings)) if (hasTuples || !ending.isComplete) this.#options.onEnding(ending);
-    if (!hasTuples) throw noTuplesError(this.#log.firstWarning, await this.#findUnmetNeed());
+    if (!hasTuples) throw noTuplesError(this.#log.firstWarning, await this.#findUnmetNeed(), this.#options.foreseen);
   }
 
   /** Takes the next step of each topology. Returns null while one of them goes on. */
@@ -304,10 +308,9 @@ export class JavaProgram {
   }
 
   async #findUnmetNeed(): Promise<UnmetNeed | null> {
-    const { runtime, workingFolder, services } = this.#options;
+    const { runtime, workingFolder } = this.#options;
     const need = this.#log.needs.first;
-    if (need?.kind !== "file") return need && { ...need, started: services };
-    if (workingFolder === null) return need;
+    if (need?.kind !== "file" || workingFolder === null) return need;
     return { ...need, namesake: await findNamesake(runtime.fs, workingFolder, need.path) };
   }
 
@@ -346,9 +349,11 @@ export class JavaProgram {
   #handleOutput(stream: "stdout" | "stderr", line: string): void {
     const { onOutput, onOpenPort, onWarning } = this.#options;
     if (line.startsWith(`${mark}Starting inprocess zookeeper at port `)) onOpenPort(Number(/\d+/.exec(line)?.[0]));
-    if (stream === "stdout") {
+    const connection = parseConnection(line);
+    if (stream === "stdout" || connection !== null) {
       this.#log.needs.add(line);
-      onOutput(stream, line);
+      if (connection === null) onOutput(stream, line);
+      else this.#options.onConnection?.(describeConnection(connection));
       return;
     }
     for (const logged of this.#log.add(line)) {

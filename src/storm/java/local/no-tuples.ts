@@ -4,7 +4,10 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import { adviseNeed } from "../failure/need-advice.ts";
 import type { UnmetNeed } from "../failure/unmet-need.ts";
 
-/** `warning` and `need`: the first ones in the log. Null means that there was none. */
+/**
+ * `warning` and `need`: the first ones in the log. Null means that there was none.
+ * `foreseen`: what was found missing before the start.
+ */
 export const noTuplesError = defineError({
   code: "SL-JAR-NO-TUPLES",
   meaning: {
@@ -16,12 +19,13 @@ export const noTuplesError = defineError({
     zh: "确认 spout 的数据源（例如文件或 Kafka）存在并且有数据，并确认 nextTuple 调用了 emit",
   },
   exitCode: exitCodes.refused,
-  describe: (warning: string | null, need: UnmetNeed | null) => ({
+  describe: (warning: string | null, need: UnmetNeed | null, foreseen: Text | null = null) => ({
     what: { en: "no spout has emitted a tuple", zh: "没有任何 spout 发出过 tuple" },
     why:
       warning === null
         ? { en: "the log has no warning, so the source may be empty", zh: "日志里没有警告，数据源可能是空的" }
         : { en: `the first warning was: ${warning}`, zh: `第一条警告是：${warning}` },
+    ...(foreseen === null || warning !== null ? {} : { why: foreseen }),
     ...(need === null ? {} : adviseNeed(need, "local")),
   }),
 });

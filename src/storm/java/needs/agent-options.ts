@@ -3,14 +3,15 @@ import { dirname } from "../../../platform/base/paths.ts";
 import { replaceFile } from "../../../runtime/index.ts";
 import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
 import { findSupportSources } from "../support/support-sources.ts";
-import { listMappingOptions, type Mapping } from "./address-mapping.ts";
-import type { Needs } from "./find-needs.ts";
 
 const manifest =
   "Manifest-Version: 1.0\nPremain-Class: stormlab.services.ServicesAgent\nCan-Retransform-Classes: true\n";
 
-/** Writes the agent's jar if it is missing. That stays, since a worker may start again at any time. */
-export async function listAgentOptions(toolchain: Toolchain, needs: Needs, mapping: Mapping): Promise<string[]> {
+/**
+ * Writes the agent's jar if it is missing. That stays, since a worker may start again at any time.
+ * `clusterHosts` count as this machine does.
+ */
+export async function listAgentOptions(toolchain: Toolchain, clusterHosts: readonly string[] = []): Promise<string[]> {
   const { fs, random } = toolchain.runtime;
   const file = `${toolchain.labHome}/java/${(await findSupportSources(fs, "services-agent")).id}.jar`;
   if ((await fs.stat(file)) === null) {
@@ -20,5 +21,5 @@ export async function listAgentOptions(toolchain: Toolchain, needs: Needs, mappi
     await fs.makeDirectory(dirname(file));
     await replaceFile(fs, file, jar, `.${random.uint32()}`);
   }
-  return [`-javaagent:${file}`, ...listMappingOptions(needs, mapping)];
+  return [`-javaagent:${file}`, `-Dstorm-lab.cluster.hosts=${clusterHosts.join(",")}`];
 }

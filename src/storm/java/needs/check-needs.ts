@@ -1,112 +1,41 @@
 /** Looks whether the services and files that a program needs are there, and says so. */
-import { type Service, servicePorts, serviceTitles } from "../../../platform/base/index.ts";
+import { isService, type Service } from "../../../platform/base/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { isLoopback, type Runtime, systemFeatures, withTimeout } from "../../../runtime/index.ts";
+import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
 import { findNamesake } from "../failure/namesake.ts";
 import { SourceTree } from "../sources/source-tree.ts";
-import { type Address, type FileNeed, formatAddress, getProvider, type Needs, type ServiceNeed } from "./find-needs.ts";
-
-export interface NeedLine {
-  readonly text: Text;
-  readonly isMet: boolean;
-}
+import type { FileNeed, Needs } from "./find-needs.ts";
 
 export interface NeedsReport {
-  readonly lines: readonly NeedLine[];
-  /** The services of which no address answers. */
-  readonly missing: readonly Service[];
-  /** The missing ones, and those whose address is unknown. */
+  /** Each names a missing file, or a service that storm-lab does not provide. */
+  readonly warnings: readonly Text[];
+  /** The services that the program uses, and that storm-lab could add. */
   readonly wanted: readonly Service[];
-  /** True if the program names the Kafka of this machine. */
-  readonly isKafkaHere: boolean;
   /** The project's files with SQL, as absolute paths, if the program uses MySQL. */
   readonly sqlFiles: readonly string[];
 }
 
-/** A server in the same building answers sooner. All addresses are tried at once. */
-const connectMs = 1000;
-const addressesMax = 12;
 const sqlFilesMax = 3;
-const titles = { ...serviceTitles, zookeeper: "ZooKeeper" };
 
-/** The addresses of `provided` services are not contacted. `folder`: that of the project; null if there is none. */
+/** `present`: the services that are there. `folder`: that of the project; null if there is none. */
 export async function checkNeeds(
   runtime: Runtime,
   needs: Needs,
-  provided: readonly Service[],
+  present: readonly Service[],
   folder: string | null,
 ): Promise<NeedsReport> {
-  const hasKafka = needs.services.some(({ service }) => service === "kafka");
-  const hasMysql = needs.services.some(({ service }) => service === "mysql");
-  const isKnown = (provider: Service) =>
-    needs.services.some(({ service, addresses }) => getProvider(service) === provider && addresses.length > 0);
-  const open = needs.services
-    .filter(({ service }) => !provided.includes(getProvider(service)))
-    // Kafka's old clients know only the address of ZooKeeper.
-    .filter(({ service, addresses }) => addresses.length > 0 || !isKnown(getProvider(service)));
-  const probed = await Promise.all(
-    open.map(async (need) => ({ ...need, isMet: await isAnyListening(runtime, need.addresses) })),
-  );
   const files = await Promise.all(needs.files.map((file) => checkFile(runtime, file, folder)));
-  const providers = [...new Set(probed.map(({ service }) => getProvider(service)))];
-  const wanted = providers.filter(
-    (each) => !probed.some(({ service, isMet }) => isMet && getProvider(service) === each),
-  );
   return {
-    lines: [
-      ...probed.map((need) => ({ text: describeService(need, need.isMet, hasKafka), isMet: need.isMet })),
-      ...[...files.filter((text) => text !== null), ...needs.others.map(describeOther)].map((text) => ({
-        text,
-        isMet: false,
-      })),
-    ],
-    missing: wanted.filter(isKnown),
-    wanted,
-    isKafkaHere: needs.services.some(
-      ({ service, addresses }) =>
-        getProvider(service) === "kafka" &&
-        addresses.some(({ host, port }) => isLoopback(host) && port === servicePorts[service]),
-    ),
-    sqlFiles: hasMysql && folder !== null ? await listSqlFiles(runtime, folder) : [],
+    warnings: [...needs.others.map(describeOther), ...files.filter((text) => text !== null)],
+    wanted: needs.servers.filter(isService).filter((each) => !present.includes(each)),
+    sqlFiles: needs.servers.includes("mysql") && folder !== null ? await listSqlFiles(runtime, folder) : [],
   };
 }
 
 async function listSqlFiles({ fs }: Runtime, folder: string): Promise<string[]> {
   const paths = await new SourceTree(fs).listBelow(folder);
   return paths.filter((path) => path.endsWith(".sql")).slice(0, sqlFilesMax);
-}
-
-async function isAnyListening({ net, timers }: Runtime, addresses: readonly Address[]): Promise<boolean> {
-  const attempts = addresses.slice(0, addressesMax).map(async (address) => {
-    const socket = await net.connect({ ...address, timeoutMs: connectMs });
-    socket.handle({ data: () => {}, close: () => {} });
-    socket.destroy();
-  });
-  const answer = Promise.any(attempts).then(
-    () => true,
-    () => false,
-  );
-  // The search for a name may take longer than the attempt to connect.
-  return withTimeout(timers, connectMs, answer, () => false);
-}
-
-function describeService({ service, addresses }: ServiceNeed, isMet: boolean, hasKafka: boolean): Text {
-  const title = titles[service];
-  const name =
-    service === "zookeeper" && hasKafka
-      ? { en: `Kafka's ${title}`, zh: `Kafka 的 ${title}` }
-      : { en: title, zh: title };
-  const list = addresses.map(formatAddress).join(", ");
-  if (list === "")
-    return {
-      en: `The program uses ${name.en}, at an address that storm-lab has not found in it.`,
-      zh: `程序用到了 ${name.zh}，但 storm-lab 没有在其中找到它的地址。`,
-    };
-  return {
-    en: `The program needs ${name.en} at ${list}. ${isMet ? "It is there." : "Nothing answers there."}`,
-    zh: `程序需要 ${list} 上的 ${name.zh}。${isMet ? "它可以连上。" : "那里没有响应。"}`,
-  };
 }
 
 function describeOther(name: string): Text {

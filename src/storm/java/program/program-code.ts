@@ -2,16 +2,17 @@
  * The code that a program's `main` can reach: which calls it makes, and a copy of its jar in which some
  * of them go elsewhere.
  */
-import { dirname } from "../../../platform/base/paths.ts";
-import type { FileSystem } from "../../../runtime/index.ts";
+import { basename, dirname, resolve } from "../../../platform/base/paths.ts";
+import { type FileSystem, readTextIfExists } from "../../../runtime/index.ts";
 import { signature } from "../link/adapt-jars.ts";
 import { ClassFile } from "../link/class-file.ts";
 import { ClassPath } from "../link/class-path.ts";
 import { JarFile } from "../link/jar-file.ts";
 import { isLibrary, openStormJars } from "../link/link-jars.ts";
 import { findReachable } from "../link/reachability.ts";
-import { listClassConstants, listSettings, settingsFile } from "../needs/constants.ts";
-import { findNeeds, isClientClass, type Needs } from "../needs/find-needs.ts";
+import { isClientClass } from "../needs/clients.ts";
+import { listClassConstants, settingsFile } from "../needs/constants.ts";
+import { findNeeds, type Needs } from "../needs/find-needs.ts";
 import { type CallRedirects, findRewriter, formatCall, hasCall, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 import type { PreparedProgram } from "./prepare-program.ts";
 
@@ -24,6 +25,8 @@ export interface LocatedCall {
   /** `file:line`. Undefined means that the class has no lines. */
   readonly site: string | undefined;
 }
+
+const mysqlDrivers = ["com/mysql/jdbc/Driver.class", "org/mariadb/jdbc/Driver.class"];
 
 export class ProgramCode {
   /** The calls of the program's own classes, and those of its libraries, in the form of the keys of `CallRedirects`. */
@@ -87,10 +90,19 @@ export class ProgramCode {
     );
   }
 
-  /** `args`: those of `main`. */
-  findNeeds(args: readonly string[]): Needs {
+  /** `args`: those of `main`. They may name files with settings, from the program's working `folder`. */
+  async findNeeds(fs: FileSystem, args: readonly string[], folder: string): Promise<Needs> {
+    const paths = args
+      .filter((arg) => settingsFile.test(arg) && !arg.endsWith(".xml"))
+      .map((arg) => resolve(folder, arg));
+    // Best effort: an argument may be any text.
+    const given = await Promise.all(
+      paths.map(async (path) => (await readTextIfExists(fs, path).catch(() => null)) ?? ""),
+    );
     // A jar may contain the clients, and not all of their packages look like a library's.
-    const classes = this.#ownClasses.filter(({ name }) => !this.#mayBePacked(name) || !isClientClass(name));
+    const classes = this.#ownClasses.filter(
+      ({ name }) => !this.#mayBePacked(name) || !isClientClass(name.replaceAll("/", ".")),
+    );
     const own = new Set(classes.map(({ name }) => name));
     const listCalls = (file: ClassFile) =>
       file.constants.flatMap((_, index) => file.listReferences(index)).filter(({ owner }) => !own.has(owner));
@@ -99,8 +111,15 @@ export class ProgramCode {
     return findNeeds({
       calls: classes.flatMap(listCalls).map(formatCall),
       constants: [...classes.flatMap(listClassConstants), { target: "main", values: args, site: "main" }],
-      listSettings: () => names.flatMap((name) => listSettings(name, jar?.read(name)?.toString() ?? "")),
+      readSettings: () => [...given, ...names.map((name) => jar?.read(name)?.toString() ?? "")],
+      hasMysqlDriver: mysqlDrivers.some((name) => this.#jars.some((each) => each.has(name))),
     });
+  }
+
+  /** Returns the file name of the library that has this class, such as `jedis-2.9.0.jar`. Null means that none has. */
+  findLibrary(className: string): string | null {
+    const jar = this.#jars.find((each) => each.has(`${className.replaceAll(".", "/")}.class`));
+    return jar === undefined || jar === this.#jar ? null : basename(jar.path);
   }
 
   /**

@@ -79,7 +79,12 @@ export function splitDependencies(declared: readonly Artifact[]): Pick<BuildFile
 export function createBuildFile(declared: readonly Artifact[], urls: readonly string[]): BuildFile {
   const split = splitDependencies(declared);
   const artifacts = split.dependencies.filter(({ version }) => version !== "");
-  const repositories = [...new Set(urls)].filter((url) => URL.canParse(url)).map((url, index) => ({ id: `declared-${index}`, url }));
-  const pom = buildPom(artifacts.map((each) => ({ ...each, without: stormItself })), repositories);
+  const repositories = [...new Set(urls)]
+    .filter((url) => URL.canParse(url))
+    .map((url, index) => ({ id: `declared-${index}`, url }));
+  const pom = buildPom(
+    artifacts.map((each) => ({ ...each, without: stormItself })),
+    repositories,
+  );
   return { ...emptyBuildFile, ...split, poms: [pom] };
 }

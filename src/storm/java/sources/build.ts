@@ -18,9 +18,9 @@ import { compileFailedError, formatCompileError, isMissingCode, mainClassError }
 import { compileForAnyStorm, type Tools } from "./compile-for-storm.ts";
 import type { CompileError } from "./javac.ts";
 import { findLibraries } from "./libraries.ts";
-import { noLibraries, resolveArtifacts } from "./resolve-artifacts.ts";
 import { buildWithMaven } from "./maven-build.ts";
 import { findProgram, getWorkingFolder, type ProgramFiles, type ProgramName, readProgramFiles } from "./program.ts";
+import { noLibraries, resolveArtifacts } from "./resolve-artifacts.ts";
 import { SourceTree } from "./source-tree.ts";
 
 export interface BuildOptions extends ProgramName {

@@ -3,13 +3,19 @@
  */
 import { basename, dirname } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
-import { apacheStormVersion, type ArtifactRequest, getPinnedLibraries, hasName, type PinnedLibrary } from "../../../tools/index.ts";
-import { type BuildFile, stormItself } from "./build-file.ts";
-import { type Libraries, resolveArtifacts } from "./resolve-artifacts.ts";
+import {
+  type ArtifactRequest,
+  apacheStormVersion,
+  getPinnedLibraries,
+  hasName,
+  type PinnedLibrary,
+} from "../../../tools/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { hasStorm } from "../link/adapt-jars.ts";
 import { JarFile } from "../link/jar-file.ts";
+import { type BuildFile, stormItself } from "./build-file.ts";
 import type { ProgramFiles } from "./program.ts";
+import { type Libraries, resolveArtifacts } from "./resolve-artifacts.ts";
 import { listClassNames, listLikelyPackages, listPackages, type SourceFile } from "./source-file.ts";
 
 /**
@@ -39,7 +45,8 @@ const presentPackage =
   /^(java|backtype\.storm(?!\.contrib)|storm\.trident|org\.apache\.(storm|thrift7|log4j|logging)|org\.slf4j|lombok)(\.|$)/;
 
 /** For these, Maven need not find out what an old Storm has brought along. */
-const ofRunningStorm = /^(javax?\.(?!servlet)|org\.apache\.commons\.(lang|io|codec|logging)|org\.yaml|com\.(esotericsoftware|codahale))/;
+const ofRunningStorm =
+  /^(javax?\.(?!servlet)|org\.apache\.commons\.(lang|io|codec|logging)|org\.yaml|com\.(esotericsoftware|codahale))/;
 
 /** The group is the first word below one of Storm's packages. */
 const belowStorm = /^(?:org\.apache\.storm|backtype\.storm|storm\.trident)\.(\w+)/;
@@ -61,7 +68,10 @@ export async function findLibraries(context: JavaContext<BuildEvent>, files: Pro
     if (request.artifacts.length > 0 || mayInheritLibraries(build, packages))
       resolved.push(await resolveArtifacts(context, request, packages));
   }
-  const jars = [...resolved.map((each) => each.jars).reduce(joinClassPaths, []), ...(packages.length > 0 ? files.jars : [])];
+  const jars = [
+    ...resolved.map((each) => each.jars).reduce(joinClassPaths, []),
+    ...(packages.length > 0 ? files.jars : []),
+  ];
   const absent = implied.filter(({ file }) => !jars.some((path) => file.test(basename(path))));
   const connectors = await readConnectorClasses(context.runtime.fs, jars);
   const lacking = absent.filter(
@@ -135,7 +145,10 @@ export function usesPackage(sources: readonly SourceFile[], packageName: string)
   return sources.some((source) => [...listPackages(source)].some((each) => `${each}.`.startsWith(`${packageName}.`)));
 }
 
-function createRequest({ poms, dependencies, stormVersion }: BuildFile, { projects, sources }: ProgramFiles): ArtifactRequest {
+function createRequest(
+  { poms, dependencies, stormVersion }: BuildFile,
+  { projects, sources }: ProgramFiles,
+): ArtifactRequest {
   const excluded = [
     // The sources of a sibling are compiled with the program.
     ...projects.slice(1).flatMap(({ artifactId }) => (artifactId === null ? [] : { group: "*", artifact: artifactId })),
@@ -149,7 +162,8 @@ function createRequest({ poms, dependencies, stormVersion }: BuildFile, { projec
 
 /** True if the code may use a library that comes with the project's own Storm, or from a parent. */
 function mayInheritLibraries({ poms, stormVersion }: BuildFile, packages: readonly string[]): boolean {
-  const isSupplied = (name: string) => ofRunningStorm.test(name) || implied.some(({ packageName }) => name.startsWith(packageName));
+  const isSupplied = (name: string) =>
+    ofRunningStorm.test(name) || implied.some(({ packageName }) => name.startsWith(packageName));
   return poms.length > 0 && stormVersion !== apacheStormVersion && !packages.every(isSupplied);
 }
 

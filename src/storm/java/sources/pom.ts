@@ -2,7 +2,15 @@
  * Reads folders and the names of libraries from a pom.xml and its parents. Maven resolves the libraries.
  * This code is pure. Source: Maven, POM Reference.
  */
-import { createPomReader, findXml, hasName, type PomReader, type Poms, readArtifact, type XmlElement } from "../../../tools/index.ts";
+import {
+  createPomReader,
+  findXml,
+  hasName,
+  type PomReader,
+  type Poms,
+  readArtifact,
+  type XmlElement,
+} from "../../../tools/index.ts";
 import { type BuildFile, type ResourceFolder, splitDependencies } from "./build-file.ts";
 
 /** Plugins that write sources, or compile another language. */

@@ -4,7 +4,13 @@ import type { StormLabError } from "../../../platform/base/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
 import { readTextIfExists, replaceFile } from "../../../runtime/index.ts";
 import {
-  type ArtifactRequest, findLibrarySet, getAvailableArtifacts, getLibrarySet, hasName, type MissingArtifact, missingArtifactsError,
+  type ArtifactRequest,
+  findLibrarySet,
+  getAvailableArtifacts,
+  getLibrarySet,
+  hasName,
+  type MissingArtifact,
+  missingArtifactsError,
 } from "../../../tools/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { isProgramLibrary } from "./build-file.ts";

@@ -1,8 +1,10 @@
 /** Leads a submitted program to the services of its cluster: its `main`, and its workers. */
+
+import type { JarOptions } from "../context.ts";
 import type { LinkedJars } from "../link/link-jars.ts";
-import type { Mapping } from "../needs/address-mapping.ts";
 import { listAgentOptions } from "../needs/agent-options.ts";
 import type { Needs } from "../needs/find-needs.ts";
+import { listMappingOptions, type Mapping } from "../needs/mapping.ts";
 import { ProgramCode } from "../program/program-code.ts";
 import type { Toolchain } from "../support/support-classes.ts";
 import { agentOptionsKey } from "../worker/launch-command.ts";
@@ -11,20 +13,22 @@ import { agentOptionsKey } from "../worker/launch-command.ts";
 export type Provide = (needs: Needs) => Promise<Mapping>;
 
 /**
- * `argv`: the main class and its arguments. Returns options for the `java` that submits, and keys for its topologies.
+ * Returns options for the `java` that submits, and keys for its topologies.
+ * `isLocal`: the cluster and its services are on this machine. Otherwise only the workers get the agent.
  */
 export async function mapServices(
   toolchain: Toolchain & { readonly mainClass: string },
   linked: LinkedJars,
-  argv: readonly string[],
-  provide: Provide | undefined,
+  { argv, workingFolder, provide }: JarOptions & { readonly provide?: Provide | undefined },
+  isLocal: boolean,
 ): Promise<{ readonly jvmOptions: readonly string[]; readonly overrides: readonly string[] }> {
   const none = { jvmOptions: [], overrides: [] };
   if (provide === undefined) return none;
   const code = await ProgramCode.read(toolchain.runtime.fs, { home: toolchain.stormHome, linked, run: toolchain });
-  const needs = code.findNeeds(argv.slice(1));
+  const needs = await code.findNeeds(toolchain.runtime.fs, argv.slice(1), workingFolder ?? ".");
   const mapping = await provide(needs);
   if (mapping.services.length === 0) return none;
-  const jvmOptions = await listAgentOptions(toolchain, needs, mapping);
-  return { jvmOptions, overrides: [`${agentOptionsKey}=${JSON.stringify(jvmOptions)}`] };
+  const options = listMappingOptions(mapping);
+  const jvmOptions = isLocal ? [...(await listAgentOptions(toolchain)), ...options] : [];
+  return { jvmOptions, overrides: [`${agentOptionsKey}=${JSON.stringify(options)}`] };
 }

@@ -11,6 +11,7 @@ import type { JarOptions, JavaContext, ProgramEvent } from "../context.ts";
 import { addressesInExceptions, NeedReader, type UnmetNeed } from "../failure/unmet-need.ts";
 import { writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
 import { spawnJava } from "../java-channel.ts";
+import { describeConnection, parseConnection } from "../needs/connections.ts";
 import { ErrorOutput } from "../program-failure.ts";
 import { writeStandInJar } from "../stand-ins/stand-in-classes.ts";
 import type { Toolchain } from "../support/support-classes.ts";
@@ -76,7 +77,12 @@ export async function runProgram(context: ProgramContext, options: ProgramOption
       onIdle: () => onEvent({ type: "idleProgramEnded" }),
     },
     onOutput: (stream, line) => {
-      onEvent({ type: "output", stream, line });
+      const connection = parseConnection(line);
+      onEvent(
+        connection === null
+          ? { type: "output", stream, line }
+          : { type: "connection", text: describeConnection(connection) },
+      );
       errors.add(line);
       needs.add(line);
     },

@@ -47,7 +47,7 @@ export interface SubmitJarOptions extends JarOptions, ProxyOptions {
   readonly artifacts?: readonly Artifact[];
   /** Further repositories for `artifacts`. Default: none. */
   readonly repositories?: readonly ArtifactRepository[];
-  /** Only for a cluster on this machine. Default: nobody looks at what the program needs. */
+  /** Only for a cluster that `up` has made. Default: nobody looks at what the program needs. */
   readonly provide?: Provide | undefined;
   /** False: does not wait until the topologies have slots. Default: true. */
   readonly wait?: boolean;
@@ -99,7 +99,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   // Nodes on this machine have the same folder.
   if (engine === "storm-lab" && site?.sharesDownloads !== true) await uploadStorm(context, client, storm.home, version);
   const before = new Set((await client.calls.getTopologySummaries()).map(({ id }) => id));
-  const mapped = await mapServices({ ...context, ...running }, linked, argv, options.provide);
+  const mapped = await mapServices({ ...context, ...running }, linked, options, site?.sharesDownloads === true);
   const run = `run-${runtime.random.uint32()}`;
   await runtime.fs.makeDirectory(labHome);
   await using proxy = await openNimbusProxy(context, options);

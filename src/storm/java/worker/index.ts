@@ -4,12 +4,14 @@
  */
 export { listListenOptions } from "../listening/listen-options.ts";
 export {
+  agentOptionsKey,
   buildJavaCommand,
   buildJavaWorkerConf,
   dependenciesFolder,
   findLogin,
   type JavaPrograms,
   type JavaWorker,
+  listClusterHosts,
   type NodeJava,
   readJavaComponents,
 } from "./launch-command.ts";

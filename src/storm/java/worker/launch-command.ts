@@ -20,11 +20,8 @@ type Conf = Readonly<Record<string, unknown>>;
 /** The folder for the jars that a Java topology needs besides its own. */
 export const dependenciesFolder = "dependencies";
 
-/**
- * In a topology's conf: the options of Java that lead its addresses to the cluster's services.
- * Only a cluster on one machine has any.
- */
-export const agentOptionsKey = "storm-lab.worker.agent.childopts";
+/** In a topology's conf: the options with which the agent leads its connections to the cluster's services. */
+export const agentOptionsKey = "storm-lab.worker.agent.options";
 
 /** Java on this node. */
 export interface NodeJava {
@@ -32,6 +29,8 @@ export interface NodeJava {
   readVersion(): Promise<number | null>;
   /** Gets Apache Storm if it is missing. `download` writes a blob of the cluster into a file. */
   fetchPrograms(download: (key: string, path: string) => Promise<void>): Promise<JavaPrograms>;
+  /** Returns the options that start the agent for a cluster's services. `hosts`: those that Storm itself needs. */
+  prepareAgent(programs: JavaPrograms, hosts: readonly string[]): Promise<string[]>;
   /**
    * Returns a PATH on which a ShellBolt finds `storm-lab`, in the new `folder`.
    * Without `path`, the node's own PATH follows.
@@ -65,6 +64,8 @@ export interface JavaWorker extends JavaPrograms {
   readonly port: number;
   readonly workerId: string;
   readonly codeDirectory: string;
+  /** The number of jars in its `dependenciesFolder`. */
+  readonly dependencyCount: number;
   /** `storm.log.dir`. */
   readonly logDir: string;
   /** The folder for this worker's logs. */
@@ -78,6 +79,13 @@ export interface JavaWorker extends JavaPrograms {
 export async function readJavaComponents({ fs }: Runtime, codeDirectory: string): Promise<Set<string> | null> {
   const topology = gzipThrift(StormTopology).decode(await fs.readFile(`${codeDirectory}/stormcode.ser`));
   return isJavaTopology(topology) ? new Set([...topology.spouts.keys(), ...topology.bolts.keys()]) : null;
+}
+
+/** Returns the hosts that this node's storm.yaml names. */
+export function listClusterHosts(conf: StormConf): string[] {
+  const keys = ["storm.zookeeper.servers", "nimbus.seeds", "drpc.servers", "storm.local.hostname"];
+  const addresses = keys.flatMap((key) => splitArgs(conf.values[key]));
+  return [...new Set(addresses.map((address) => address.replace(/^([^:]*):\d+$/, "$1")))];
 }
 
 /** Returns the login of a topology's workers. Returns null if the cluster has no password. */
@@ -137,7 +145,11 @@ export function buildJavaCommand(worker: JavaWorker): Pick<SpawnOptions, "progra
   const classPath = [
     `${storm}/${worker.library}/*`,
     `${codeDirectory}/stormjar.jar`,
-    `${codeDirectory}/${dependenciesFolder}/*`,
+    // A wildcard would lose the order of the program's class path.
+    ...Array.from(
+      { length: worker.dependencyCount },
+      (_, index) => `${codeDirectory}/${dependenciesFolder}/${index}.jar`,
+    ),
     ...splitArgs(merged["topology.classpath"]),
     worker.extension,
     ...(worker.launcher === undefined ? [] : [worker.launcher.folder]),

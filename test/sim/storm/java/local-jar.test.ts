@@ -19,7 +19,7 @@ async function setUp(java: Java) {
       onWarning: () => {},
       onEnding: () => {},
       onStaying: () => {},
-      provide: async () => ({ services: [], missing: [] }),
+      provide: async () => ({ mapping: { services: [], allowedHosts: [], ownsMysql: false }, warnings: [] }),
     },
   );
   const { program } = await machine.world.finish(prepared, { what: "the checks" });

@@ -24,6 +24,7 @@ const tmp = "/storm-local/supervisor/tmp";
 const runForever = () => new Promise<number>(() => {});
 const java: NonNullable<SupervisorOptions["java"]> = {
   readVersion: async () => 21,
+  prepareAgent: async () => [],
   fetchPrograms: async () => ({
     java: "java",
     storm: "/storm",

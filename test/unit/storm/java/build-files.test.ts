@@ -1,13 +1,14 @@
 /** Checks what is read from the build files of Maven, Gradle and Leiningen, and which libraries a program gets. */
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { realFileSystem as fs, type Runtime } from "../../../../src/runtime/index.ts";
 import { parseGradleScript, parseLeiningenScript } from "../../../../src/storm/java/sources/build-scripts.ts";
-import { listLibraryPackages, resolveArtifacts } from "../../../../src/storm/java/sources/libraries.ts";
+import { listLibraryPackages } from "../../../../src/storm/java/sources/libraries.ts";
 import { parsePom } from "../../../../src/storm/java/sources/pom.ts";
+import { resolveArtifacts } from "../../../../src/storm/java/sources/resolve-artifacts.ts";
 import { parseSourceFile } from "../../../../src/storm/java/sources/source-file.ts";
-import { type Artifact, isXmlProblem, parseXml } from "../../../../src/tools/index.ts";
+import { type Artifact, buildPom, isXmlProblem, parseXml } from "../../../../src/tools/index.ts";
 import { createTemporaryDirectory, repositoryRoot } from "../../../kit/index.ts";
 
 function formatArtifacts(artifacts: readonly Artifact[]): string[] {
@@ -83,11 +84,14 @@ describe("the libraries of a program", () => {
    */
   async function countDownloads(output: string | null): Promise<number> {
     await using directory = await createTemporaryDirectory();
-    const spawn = async ({ program }: { program: string }) => {
+    const spawn = async ({ program, args }: { program: string; args: string[] }) => {
       if (program !== "mvn" || output === null) throw new Error(`there is no ${program}`);
+      const pom = args[args.indexOf("-f") + 1] ?? "";
+      await writeFile(pom.replace("pom.xml", "artifacts.txt"), "");
+      const code = (await readFile(pom, "utf8")).includes("driver") ? 1 : 0;
       return {
         onOutput: (listener: (stream: string, line: string) => void) => listener("stdout", output),
-        exited: Promise.resolve({ code: 1 }),
+        exited: Promise.resolve({ code }),
       };
     };
     const runtime = {
@@ -96,8 +100,10 @@ describe("the libraries of a program", () => {
       processes: { spawn, environment: {} },
     } as unknown as Runtime;
     let count = 0;
-    const context = { runtime, labHome: directory.path, onEvent: () => void count++ };
-    const request = { artifacts: [{ group: "a", artifact: "driver", version: "1" }], repositories: [], managedBy: [] };
+    const onEvent = ({ type }: { type: string }) => void (type === "artifactsDownloadStarted" && count++);
+    const context = { runtime, labHome: directory.path, onEvent };
+    const artifacts = [{ group: "a", artifact: "driver", version: "1" }];
+    const request = { artifacts, poms: [buildPom(artifacts)], excluded: [] };
     await (await resolveArtifacts(context, request, ["java.sql"])).remember();
     await resolveArtifacts(context, request, ["java.sql"]);
     return count;

@@ -24,6 +24,7 @@ const worker: JavaWorker = {
   ...{ supervisorId: "s1", thriftPort: 6628, port: 6701, workerId: "w1" },
   ...{
     codeDirectory: "/code",
+    dependencyCount: 11,
     logDir: "/logs",
     artifacts: "/logs/words",
     home: "/local/workers/w1",
@@ -41,6 +42,12 @@ describe("a Java worker", () => {
       "org.apache.storm.daemon.worker.Worker",
       ...["words-1-2", "s1", "6628", "6701", "w1"],
     ]);
+  });
+
+  it("has the program's libraries in their order", () => {
+    const { args } = buildJavaCommand(worker);
+    const numbers = args[args.indexOf("-cp") + 1]?.match(/(?<=dependencies\/)\d+/g);
+    assert.equal(numbers?.join(" "), "0 1 2 3 4 5 6 7 8 9 10");
   });
 
   it("has the heap that nimbus has planned, or else that of the topology", () => {

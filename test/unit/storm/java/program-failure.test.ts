@@ -32,6 +32,16 @@ describe("the error of a program that has failed", () => {
       /^storm-lab kill wc -w 0 /m,
     ],
     [
+      "a class that Kryo has moved",
+      "java.lang.NoClassDefFoundError: com/esotericsoftware/kryo/pool/KryoFactory\n\tat b.Codec.open(Codec.java:3)",
+      /b\.Codec needs another version of Kryo/,
+    ],
+    [
+      "a client of HBase that refuses this Java",
+      "java.lang.RuntimeException: Unexpected version format: 17\n\tat org.apache.hadoop.hbase.util.ClassSize.<clinit>(ClassSize.java:1)",
+      /uses HBase, which storm-lab does not provide\nrun the program where/,
+    ],
+    [
       "a name with a dot",
       "java.lang.RuntimeException: Topology name w.c is either not allowed or it already exists on the cluster" +
         "\n\tat org.apache.storm.StormSubmitter.submitTopologyAs(StormSubmitter.java:1)",
@@ -212,4 +222,11 @@ it("the corrected command for a wrong class keeps the program's arguments", () =
 
 it("Java's options keep the blanks within quotes, as STORM_JAR_JVM_OPTS does with Storm 2.8.3", () => {
   assert.deepEqual(parseJavaOptions(` -Dx="a b"  -Xmx1g '-Dy=c "d"'`), ["-Dx=a b", "-Xmx1g", '-Dy=c "d"']);
+});
+
+it("names the library in which an exception was thrown, and the last release of its line", () => {
+  const errors = `[ERROR] Async loop died!\njava.lang.NullPointerException
+\tat org.apache.storm.kafka.spout.trident.KafkaTridentSpoutEmitter.seek(KafkaTridentSpoutEmitter.java:1)\n`;
+  const { why, hint } = programFailedError({ ...run, findLibrary: () => "storm-kafka-client-1.2.1.jar" }, 1, errors);
+  assert.match(`${why} ${hint}`, /library storm-kafka-client 1\.2\.1;.* storm-kafka-client 1\.2\.4$/);
 });

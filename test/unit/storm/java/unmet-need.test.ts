@@ -104,10 +104,26 @@ describe("the first server or file that a program has missed", () => {
   ])
     it(`is not ${output.split("\n")[0]}`, () => assert.equal(explain(output), null));
 
-  it("is not started again if --with has started it", () => {
-    const need = { kind: "unknownHost", host: "node1", port: 2181, server: "ZooKeeper", started: ["kafka"] } as const;
-    assert.match(adviseNeed(need, "local").hint.en, /^write 127\.0\.0\.1:2181 as its address/);
+  it("is what the agent has observed, whatever the program has printed", () => {
+    const blocked = "storm-lab: connection to node1:9000 (other) by org.apache.hadoop.net.SocketIOWithTimeout: blocked";
+    assert.match(
+      `${explain(`${refused}: /127.83.0.1:9000\n${blocked}`)}`,
+      /HDFS at node1:9000.*does not provide HDFS.*--allow-host node1 /,
+    );
   });
+
+  it("is no broker if the client has reached another one", () => {
+    const report = (host: string, outcome: string) =>
+      `storm-lab: connection to ${host}:9092 (kafka) by a.B: ${outcome}\n`;
+    assert.match(`${explain(report("a", "refused"))}`, /Kafka at a:9092: nothing listens.*--with kafka/);
+    assert.equal(explain(report("a", "refused") + report("b", "direct")), null);
+  });
+
+  it("may be a table", () =>
+    assert.match(
+      `${explain("java.sql.SQLSyntaxErrorException: Table 'shop.sales' doesn't exist")}`,
+      /shop has no table sales.*--sql/,
+    ));
 
   it("is started by up for a program that submits", () =>
     assert.match(`${explain(`${refused}: /127.0.0.1:6379`, "submit")}`, /\| storm-lab up --with redis /));

@@ -121,12 +121,15 @@ public final class Monitor {
         }
     }
 
+    private static boolean isStaying() {
+        String until = System.getProperty("storm-lab.until");
+        return "ctrl-c".equals(until) || ("auto".equals(until) && System.getProperty(TOPICS) != null);
+    }
+
     /** Many programs end their topology after some seconds, before anybody has typed a record. See local/staying.ts. */
     private static void holdIfStaying() {
-        String until = System.getProperty("storm-lab.until");
-        boolean stays = "ctrl-c".equals(until) || ("auto".equals(until) && System.getProperty(TOPICS) != null);
         // A shutdown hook must not keep Java from ending.
-        while (stays && !Launcher.isShuttingDown()) {
+        while (isStaying() && !Launcher.isShuttingDown()) {
             isHeld = true;
             Utils.sleepNoSimulation(POLL_MS_MAX);
         }

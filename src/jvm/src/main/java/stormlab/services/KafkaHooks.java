@@ -11,8 +11,11 @@ import java.util.regex.Pattern;
 
 /** {@code ServicesAgent} lets the clients of Kafka and ZooKeeper call these methods. */
 public final class KafkaHooks {
-    /** Null means that the program uses a broker of its own, in which storm-lab changes nothing. */
-    private static final Integer PORT = Integer.getInteger("storm-lab.service.kafka");
+    /** False means that the program uses a broker of its own, in which storm-lab changes nothing. */
+    private static final boolean IS_PROVIDED = Server.KAFKA.isProvided();
+
+    /** Monitor.java reads it. */
+    private static final String TOPICS_PROPERTY = "storm-lab.kafka.topics";
 
     private static final int CREATE_MS = 15_000;
     private static final long RETRY_MS = 50;
@@ -24,6 +27,10 @@ public final class KafkaHooks {
     private static final Pattern BROKERS_PATH =
             Pattern.compile(".*?(?<path>/brokers/(?:topics/(?<topic>[^/]+)/partitions|(?:ids|topics)(?:/.*)?))");
     private static final Set<String> TOPICS = new LinkedHashSet<>();
+
+    private static boolean isReading;
+    private static boolean hasConnected;
+    private static boolean hasFailed;
 
     private KafkaHooks() {}
 
@@ -45,17 +52,33 @@ public final class KafkaHooks {
             return;
         } else if (named instanceof String && TOPIC.matcher((String) named).matches()) {
             TOPICS.add((String) named);
-            if (PORT != null) {
+            if (IS_PROVIDED) {
                 createTopic((String) named);
             }
         }
-        // Monitor.java reads it.
-        System.setProperty("storm-lab.kafka.topics", String.join(",", TOPICS));
+        isReading = true;
+        publishTopics();
+    }
+
+    /** Takes the outcome of a connection to a broker or to ZooKeeper. */
+    static synchronized void noteConnection(boolean isConnected) {
+        hasConnected |= isConnected;
+        hasFailed |= !isConnected;
+        publishTopics();
+    }
+
+    /** A run stays while it has topics. Without its broker it must end, and say why. */
+    private static void publishTopics() {
+        if (isReading && (hasConnected || !hasFailed)) {
+            System.setProperty(TOPICS_PROPERTY, String.join(",", TOPICS));
+        } else {
+            System.clearProperty(TOPICS_PROPERTY);
+        }
     }
 
     /** storm-lab's broker has its znodes at the root, so the chroot of the author's broker is left out. */
     public static String mapServers(String servers) {
-        return PORT == null || servers == null ? servers : servers.replaceAll("/.*", "");
+        return IS_PROVIDED && servers != null ? servers.replaceAll("/.*", "") : servers;
     }
 
     /**
@@ -69,7 +92,7 @@ public final class KafkaHooks {
         if (matcher.group("topic") != null) {
             noteTopics(matcher.group("topic"));
         }
-        return PORT == null ? path : matcher.group("path");
+        return IS_PROVIDED ? matcher.group("path") : path;
     }
 
     /** Waits for the executors that Storm has told to end. */
@@ -95,7 +118,7 @@ public final class KafkaHooks {
      */
     private static void createTopic(String topic) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CREATE_MS);
-        try (Socket socket = new Socket("127.0.0.1", PORT)) {
+        try (Socket socket = new Socket("127.0.0.1", Server.KAFKA.usualPort)) {
             socket.setSoTimeout(CREATE_MS);
             while (isAwaitingLeader(socket, topic) && System.nanoTime() < deadline) {
                 Thread.sleep(RETRY_MS);

@@ -5,20 +5,21 @@ import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ARETURN;
 import static org.objectweb.asm.Opcodes.ASM9;
 import static org.objectweb.asm.Opcodes.ASTORE;
-import static org.objectweb.asm.Opcodes.ILOAD;
+import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.F_SAME1;
+import static org.objectweb.asm.Opcodes.IFNULL;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
-import static org.objectweb.asm.Opcodes.ISTORE;
+import static org.objectweb.asm.Opcodes.POP;
 
 import java.io.IOException;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.ProtectionDomain;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -27,23 +28,27 @@ import java.util.regex.Pattern;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Type;
 import stormlab.bytecode.ClassFiles;
 
 /**
  * Puts a few instructions at the start of some methods of Java and of the services' clients. Decision 128 says why.
  *
- * <p>Java's own classes cannot call ours, so they read system properties. address-mapping.ts sets these:
+ * <p>needs/mapping.ts and agent-options.ts set its system properties:
  *
  * <ul>
- *   <li>{@code storm-lab.host.NAME}: the address of a host.
- *   <li>{@code storm-lab.host-of-port.N} and {@code storm-lab.port.N}: where a connection to this port of any host
- *       goes.
- *   <li>{@code storm-lab.service.NAME}: the port of a service that storm-lab runs.
+ *   <li>{@code storm-lab.service.NAME}: the address of a service that storm-lab provides.
+ *   <li>{@code storm-lab.allowed.hosts}: the hosts that the user allows, with commas between them.
+ *   <li>{@code storm-lab.cluster.hosts}: the hosts that count as this machine does.
+ *   <li>{@code storm-lab.mysql.create}: true lets a driver create its database.
  * </ul>
  */
 public final class ServicesAgent implements ClassFileTransformer {
     private static final String KAFKA_HOOKS = "stormlab/services/KafkaHooks";
+    private static final String CONNECTION_HOOKS = "stormlab/services/ConnectionHooks";
+    private static final String ADDRESS = "Ljava/net/SocketAddress;";
     private static final int REDIS_MS = 2000;
     private static final String STRING = "Ljava/lang/String;";
     private static final String STRING_TO_STRING = "(" + STRING + ")" + STRING;
@@ -55,30 +60,44 @@ public final class ServicesAgent implements ClassFileTransformer {
         ServicesAgent agent = new ServicesAgent();
         agent.watchTopics();
         agent.closeAfterPoll();
-        boolean hasServices = System.getProperties().stringPropertyNames().stream()
-                .anyMatch(key -> key.startsWith("storm-lab.service."));
-        if (hasServices) {
-            agent.mapAddresses();
+        agent.watchConnections();
+        if (Boolean.getBoolean("storm-lab.mysql.create")) {
+            agent.createDatabases();
         }
-        if (isOpenRedis(Integer.getInteger("storm-lab.service.redis"))) {
+        if (Server.REDIS.isProvided() && isOpenRedis()) {
             agent.dropRedisPasswords();
         }
         instrumentation.addTransformer(agent, true);
-        if (hasServices) {
-            instrumentation.retransformClasses(InetAddress.class, InetSocketAddress.class);
-        }
+        instrumentation.retransformClasses(Arrays.stream(instrumentation.getAllLoadedClasses())
+                .filter(each -> agent.adapters.containsKey(each.getName().replace('.', '/')))
+                .toArray(Class<?>[]::new));
     }
 
-    private void mapAddresses() {
-        // Since Java 14, ZooKeeper's clients 3.4.13 and 3.4.14 take this text for the name of the host.
-        System.setProperty("storm-lab.host.127.0.0.1/<unresolved>", "127.0.0.1");
+    private void watchConnections() {
+        // Netty's native code would not pass through these classes.
+        System.setProperty("io.netty.transport.noNative", "true");
         prepend(
                 "java/net/InetAddress",
                 "getAllByName\\(" + STRING + "\\)",
-                code -> replaceHost(code, "storm-lab.host.", ALOAD, 0, 0));
-        prepend("java/net/InetSocketAddress", "createUnresolved\\(", code -> replaceAddress(code, 0));
-        prepend("java/net/InetSocketAddress", "<init>\\(" + STRING + "I\\)", code -> replaceAddress(code, 1));
-        prepend("java/net/InetSocketAddress", "<init>\\(Ljava/net/InetAddress;I\\)", code -> replacePort(code, 2));
+                code -> returnUnlessNull(code, "lookUp", "(" + STRING + ")[Ljava/net/InetAddress;"));
+        prepend(
+                "java/net/InetAddress",
+                "getHostFromNameService\\(",
+                code -> returnUnlessNull(code, "lookUpName", "(Ljava/net/InetAddress;)" + STRING));
+        prepend("java/net/Socket", "connect\\(" + ADDRESS + "I", code -> replaceAddress(code, 1));
+        for (String kind : new String[] {"Socket", "AsynchronousSocket", "Datagram"}) {
+            String owner = "sun/nio/ch/" + kind + "ChannelImpl";
+            prepend(owner, "(connect|blockingConnect)\\(" + ADDRESS, code -> replaceAddress(code, 1));
+            prepend(owner, "(send|blockingSend)\\(Ljava/nio/ByteBuffer;" + ADDRESS, code -> replaceAddress(code, 2));
+        }
+    }
+
+    private void createDatabases() {
+        for (String owner : new String[] {
+            "com/mysql/jdbc/NonRegisteringDriver", "com/mysql/cj/jdbc/NonRegisteringDriver", "org/mariadb/jdbc/Driver"
+        }) {
+            prepend(owner, "connect\\(" + STRING, code -> replaceText(code, CONNECTION_HOOKS, "mapJdbcUrl"));
+        }
     }
 
     /** A spout has its topics from arguments, files or fields. Only the calls of its client tell them for certain. */
@@ -96,11 +115,11 @@ public final class ServicesAgent implements ClassFileTransformer {
                 "createMessageStreams\\w*\\(L",
                 code -> noteTopics(code, 1));
         prepend("kafka/api/FetchRequestBuilder", "addFetch\\(" + STRING, code -> noteTopics(code, 1));
-        prepend("org/apache/zookeeper/ZooKeeper", "<init>\\(" + STRING, code -> replaceText(code, "mapServers"));
+        prepend("org/apache/zookeeper/ZooKeeper", "<init>\\(" + STRING, code -> replaceText(code, KAFKA_HOOKS, "mapServers"));
         prepend(
                 "org/apache/zookeeper/ZooKeeper",
                 "(getChildren|getData|exists)\\(" + STRING,
-                code -> replaceText(code, "mapPath"));
+                code -> replaceText(code, KAFKA_HOOKS, "mapPath"));
     }
 
     /**
@@ -118,12 +137,9 @@ public final class ServicesAgent implements ClassFileTransformer {
         }
     }
 
-    /** The Redis at this port may be the user's own, with a password. Null means that there is none. */
-    private static boolean isOpenRedis(Integer port) {
-        if (port == null) {
-            return false;
-        }
-        try (Socket socket = new Socket("127.0.0.1", port)) {
+    /** The Redis of this machine may be the user's own, with a password. */
+    private static boolean isOpenRedis() {
+        try (Socket socket = new Socket("127.0.0.1", Server.REDIS.usualPort)) {
             socket.setSoTimeout(REDIS_MS);
             socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
             return socket.getInputStream().read() == '+';
@@ -142,7 +158,7 @@ public final class ServicesAgent implements ClassFileTransformer {
         adapt("redis/clients/jedis/BinaryJedis", "auth\\(" + STRING + "\\)", ServicesAgent::returnOk);
     }
 
-    /** Puts instructions at the start of a method. They must have no branch, so that its frames stay true. */
+    /** Puts instructions at the start of a method. A branch among them must bring its own frame. */
     private void prepend(String owner, String method, Consumer<MethodVisitor> instructions) {
         adapt(owner, method, code -> new MethodVisitor(ASM9, code) {
             @Override
@@ -196,47 +212,47 @@ public final class ServicesAgent implements ClassFileTransformer {
         code.visitMethodInsn(INVOKESTATIC, KAFKA_HOOKS, "noteTopics", "(Ljava/lang/Object;)V", false);
     }
 
-    /** Passes the first argument through a method of {@code KafkaHooks}. */
-    private static void replaceText(MethodVisitor code, String method) {
+    /** Passes the first argument through a method of the class {@code hooks}. */
+    private static void replaceText(MethodVisitor code, String hooks, String method) {
         code.visitVarInsn(ALOAD, 1);
-        code.visitMethodInsn(INVOKESTATIC, KAFKA_HOOKS, method, STRING_TO_STRING, false);
+        code.visitMethodInsn(INVOKESTATIC, hooks, method, STRING_TO_STRING, false);
         code.visitVarInsn(ASTORE, 1);
     }
 
-    /** The variable after that of the host has the port. */
-    private static void replaceAddress(MethodVisitor code, int host) {
-        replaceHost(code, "storm-lab.host-of-port.", ILOAD, host + 1, host);
-        replacePort(code, host + 1);
+    private static void replaceAddress(MethodVisitor code, int variable) {
+        callHook(code, "connect", "(" + ADDRESS + ")" + ADDRESS, variable);
+        code.visitVarInsn(ASTORE, variable);
     }
 
-    /** {@code host = System.getProperty(prefix + key, host)} */
-    private static void replaceHost(MethodVisitor code, String prefix, int loadKey, int key, int host) {
-        pushName(code, prefix, loadKey, key);
-        code.visitVarInsn(ALOAD, host);
-        code.visitMethodInsn(
-                INVOKESTATIC, "java/lang/System", "getProperty", "(" + STRING + STRING + ")" + STRING, false);
-        code.visitVarInsn(ASTORE, host);
+    /** Passes the first argument of a static method to a hook, whose result then stands for the method's. */
+    private static void returnUnlessNull(MethodVisitor code, String hook, String descriptor) {
+        Label original = new Label();
+        callHook(code, hook, descriptor, 0);
+        code.visitInsn(DUP);
+        code.visitJumpInsn(IFNULL, original);
+        code.visitInsn(ARETURN);
+        code.visitLabel(original);
+        code.visitFrame(F_SAME1, 0, null, 1, new Object[] {Type.getReturnType(descriptor).getInternalName()});
+        code.visitInsn(POP);
     }
 
-    /** {@code port = Integer.getInteger("storm-lab.port." + port, port)} */
-    private static void replacePort(MethodVisitor code, int port) {
-        pushName(code, "storm-lab.port.", ILOAD, port);
-        code.visitVarInsn(ILOAD, port);
-        code.visitMethodInsn(
-                INVOKESTATIC, "java/lang/Integer", "getInteger", "(" + STRING + "I)Ljava/lang/Integer;", false);
-        code.visitMethodInsn(INVOKEVIRTUAL, "java/lang/Integer", "intValue", "()I", false);
-        code.visitVarInsn(ISTORE, port);
-    }
-
-    private static void pushName(MethodVisitor code, String prefix, int load, int variable) {
-        code.visitLdcInsn(prefix);
-        code.visitVarInsn(load, variable);
-        code.visitMethodInsn(
-                INVOKESTATIC,
-                "java/lang/String",
-                "valueOf",
-                (load == ILOAD ? "(I)" : "(Ljava/lang/Object;)") + STRING,
-                false);
-        code.visitMethodInsn(INVOKEVIRTUAL, "java/lang/String", "concat", STRING_TO_STRING, false);
+    /**
+     * Calls a method of {@code ConnectionHooks}. Java's own classes cannot name ours, so this writes {@code
+     * publicLookup().findStatic(getSystemClassLoader().loadClass(HOOKS), hook, descriptor).invokeExact(variable)}.
+     */
+    private static void callHook(MethodVisitor code, String hook, String descriptor, int variable) {
+        String lookup = "java/lang/invoke/MethodHandles$Lookup";
+        String loader = "java/lang/ClassLoader";
+        String handle = "java/lang/invoke/MethodHandle";
+        String findStatic = "(Ljava/lang/Class;" + STRING + "Ljava/lang/invoke/MethodType;)L" + handle + ";";
+        code.visitMethodInsn(INVOKESTATIC, handle + "s", "publicLookup", "()L" + lookup + ";", false);
+        code.visitMethodInsn(INVOKESTATIC, loader, "getSystemClassLoader", "()L" + loader + ";", false);
+        code.visitLdcInsn(CONNECTION_HOOKS.replace('/', '.'));
+        code.visitMethodInsn(INVOKEVIRTUAL, loader, "loadClass", "(" + STRING + ")Ljava/lang/Class;", false);
+        code.visitLdcInsn(hook);
+        code.visitLdcInsn(Type.getMethodType(descriptor));
+        code.visitMethodInsn(INVOKEVIRTUAL, lookup, "findStatic", findStatic, false);
+        code.visitVarInsn(ALOAD, variable);
+        code.visitMethodInsn(INVOKEVIRTUAL, handle, "invokeExact", descriptor, false);
     }
 }

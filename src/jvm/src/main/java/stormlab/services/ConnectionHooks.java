@@ -1,0 +1,122 @@
+package stormlab.services;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.UnknownHostException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.LoggerFactory;
+
+/**
+ * {@code ServicesAgent} lets Java's network classes call these methods. They report each address that the program uses.
+ * If storm-lab provides a service, they also lead its clients there, and refuse connections to other machines.
+ */
+public final class ConnectionHooks {
+    private static final boolean HAS_SERVICES = Server.isAnyProvided();
+    private static final boolean IS_WORKER = System.getProperty("worker.id") != null;
+    private static final Hosts HOSTS = new Hosts(
+            System.getProperty("storm-lab.allowed.hosts", ""), System.getProperty("storm-lab.cluster.hosts", ""));
+
+    /** Since Java 14, ZooKeeper's clients 3.4.13 and 3.4.14 take this for a part of the host's name. */
+    private static final String UNRESOLVED = "/<unresolved>";
+
+    private static final int REPORTS_MAX = 100;
+    /** The last outcome by address. */
+    private static final Map<String, String> OUTCOMES = new ConcurrentHashMap<>();
+
+    private ConnectionHooks() {}
+
+    /** Returns null if Java is to look the host up as usual. */
+    public static InetAddress[] lookUp(String host) throws UnknownHostException {
+        if (host != null && host.endsWith(UNRESOLVED)) {
+            return InetAddress.getAllByName(host.substring(0, host.length() - UNRESOLVED.length()));
+        }
+        Caller caller = new Caller(new Throwable().getStackTrace());
+        if (host == null || HOSTS.isKnown(host) || caller.isClusterTraffic(IS_WORKER)) {
+            return null;
+        }
+        if (HAS_SERVICES) {
+            return new InetAddress[] {HOSTS.getPlaceholder(host)};
+        }
+        Server server = Server.find(caller, 0);
+        if (server != null && !Probe.hasAddress(host)) {
+            report(host + ":0", server, caller, "unknownHost");
+        }
+        return null;
+    }
+
+    /** Returns null if Java is to look the name of this address up as usual. */
+    public static String lookUpName(InetAddress number) throws UnknownHostException {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getByAddress(number.getAddress()), 0);
+        // A name would lose its permission when the client looks it up again.
+        return HAS_SERVICES && !"127.0.0.1".equals(number.getHostAddress()) ? HOSTS.getName(address) : null;
+    }
+
+    /** Returns the address to connect to, or to send a datagram to. */
+    public static SocketAddress connect(SocketAddress endpoint) throws IOException {
+        Caller caller = new Caller(new Throwable().getStackTrace());
+        if (!(endpoint instanceof InetSocketAddress) || caller.isClusterTraffic(IS_WORKER)) {
+            return endpoint;
+        }
+        InetSocketAddress address = (InetSocketAddress) endpoint;
+        Server server = Server.find(caller, address.getPort());
+        boolean isInternal = HOSTS.isInternal(address);
+        if (isInternal && (caller.isStorm() || isOtherZooKeeper(server, address))) {
+            return address;
+        }
+        String host = HOSTS.getName(address);
+        String name = host + ":" + address.getPort();
+        boolean isAllowed = !HAS_SERVICES || HOSTS.isAllowed(address);
+        if (!isAllowed && server != null && server.isProvided()) {
+            report(name, server, caller, "mapped");
+            return server.getAddress();
+        }
+        if (!isAllowed && !isInternal) {
+            report(name, server, caller, "blocked");
+            throw new ConnectException(
+                    "storm-lab has blocked the connection to " + name + "; --allow-host " + host + " allows it");
+        }
+        // Another server, such as netcat, may take only one connection, so it gets no probe.
+        if (server == null) {
+            report(name, null, caller, "direct");
+        } else if (!"direct".equals(OUTCOMES.get(name))) {
+            report(name, server, caller, Probe.connect(address));
+        }
+        return address;
+    }
+
+    /** Lets Connector/J and MariaDB's driver create a missing database, since storm-lab's server begins empty. */
+    public static String mapJdbcUrl(String url) {
+        if (url == null || !url.matches("jdbc:(mysql|mariadb)://[^/]*/\\w.*")) {
+            return url;
+        }
+        return url.trim() + (url.contains("?") ? "&" : "?") + "createDatabaseIfNotExist=true";
+    }
+
+    /** The old spouts keep their offsets in Storm's ZooKeeper, and some programs start a server of their own. */
+    private static boolean isOtherZooKeeper(Server server, InetSocketAddress address) {
+        return server == Server.ZOOKEEPER
+                && address.getPort() != server.usualPort
+                && Probe.connect(address).equals("direct");
+    }
+
+    /** needs/connections.ts reads the line. */
+    private static void report(String address, Server server, Caller caller, String outcome) {
+        if (server == Server.KAFKA || server == Server.ZOOKEEPER) {
+            KafkaHooks.noteConnection(outcome.equals("mapped") || outcome.equals("direct"));
+        }
+        if (OUTCOMES.size() >= REPORTS_MAX || outcome.equals(OUTCOMES.put(address, outcome))) {
+            return;
+        }
+        String line = String.format(
+                "connection to %s (%s) by %s: %s", address, server == null ? "other" : server, caller.className, outcome);
+        if (IS_WORKER) {
+            LoggerFactory.getLogger(ConnectionHooks.class).info(line);
+        } else {
+            System.err.println("storm-lab: " + line);
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package stormlab.services;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Knows which hosts a program may reach. Each other name gets an address of its own on loopback, so no name server is
+ * asked, and a client that keeps only the number can still be told by its host.
+ */
+final class Hosts {
+    private static final Pattern NUMERIC = Pattern.compile("[\\d.]*|.*:.*");
+    /** The addresses are in 127.83.0.0/16. Further names share the last one. */
+    private static final int PLACEHOLDERS_MAX = 65_000;
+
+    private final List<String> allowed;
+    private final List<String> cluster;
+    private final Map<String, InetAddress> placeholders = new HashMap<>();
+    private final Map<InetAddress, String> names = new HashMap<>();
+
+    /** Both are lists with commas. {@code cluster}: the other machines of this one's cluster. */
+    Hosts(String allowed, String cluster) {
+        this.allowed = Arrays.asList(normalize(allowed).split(","));
+        this.cluster = Arrays.asList(normalize("localhost," + findOwnName() + "," + cluster).split(","));
+    }
+
+    /** True if Java may look this name up. */
+    boolean isKnown(String name) {
+        return NUMERIC.matcher(name).matches() || allowed.contains(normalize(name)) || cluster.contains(normalize(name));
+    }
+
+    synchronized InetAddress getPlaceholder(String name) throws UnknownHostException {
+        InetAddress address = placeholders.get(name);
+        if (address == null) {
+            int number = placeholders.size() + 1;
+            address = InetAddress.getByAddress(name, new byte[] {127, 83, (byte) (number >> 8), (byte) number});
+            names.put(address, name);
+            if (number < PLACEHOLDERS_MAX) {
+                placeholders.put(name, address);
+            }
+        }
+        return address;
+    }
+
+    /** Returns the host as the program has named it. */
+    synchronized String getName(InetSocketAddress address) {
+        return names.getOrDefault(address.getAddress(), address.getHostString());
+    }
+
+    /** True for a host that the user has allowed. */
+    boolean isAllowed(InetSocketAddress address) {
+        return isAmong(allowed, address);
+    }
+
+    /** True for this machine, and for those of its cluster. */
+    boolean isInternal(InetSocketAddress address) {
+        InetAddress number = address.getAddress();
+        return (number != null && !isPlaceholder(number) && isOfThisMachine(number)) || isAmong(cluster, address);
+    }
+
+    private synchronized boolean isPlaceholder(InetAddress address) {
+        return names.containsKey(address);
+    }
+
+    private static boolean isOfThisMachine(InetAddress address) {
+        try {
+            return address.isLoopbackAddress()
+                    || address.isAnyLocalAddress()
+                    || NetworkInterface.getByInetAddress(address) != null;
+        } catch (SocketException unknown) {
+            return false;
+        }
+    }
+
+    private static boolean isAmong(List<String> hosts, InetSocketAddress address) {
+        return hosts.contains(normalize(address.getHostString()))
+                || hosts.stream().anyMatch(host -> !host.isEmpty() && hasAddress(host, address.getAddress()));
+    }
+
+    private static boolean hasAddress(String host, InetAddress address) {
+        try {
+            return Arrays.asList(InetAddress.getAllByName(host)).contains(address);
+        } catch (UnknownHostException unknown) {
+            return false;
+        }
+    }
+
+    private static String findOwnName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException unknown) {
+            return "";
+        }
+    }
+
+    private static String normalize(String name) {
+        return name.toLowerCase(Locale.ROOT);
+    }
+}

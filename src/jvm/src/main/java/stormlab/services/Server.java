@@ -1,0 +1,57 @@
+package stormlab.services;
+
+import java.net.InetSocketAddress;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** The servers that storm-lab can run. */
+enum Server {
+    ZOOKEEPER(2181, "(.*\\.)?org\\.apache\\.zookeeper\\."),
+    KAFKA(9092, "kafka\\.(network|client)\\.|org\\.apache\\.kafka\\."),
+    REDIS(6379, "redis\\.clients\\.|io\\.lettuce\\.|org\\.redisson\\."),
+    MYSQL(3306, "com\\.mysql\\.|org\\.mariadb\\.");
+
+    final int usualPort;
+    private final Pattern client;
+
+    Server(int usualPort, String client) {
+        this.usualPort = usualPort;
+        this.client = Pattern.compile(client);
+    }
+
+    /** A client tells its server at any port. For other code the usual port does. Returns null if neither does. */
+    static Server find(Caller caller, int port) {
+        Server found = null;
+        for (Server each : values()) {
+            if (each.client.matcher(caller.className).lookingAt()) {
+                return each;
+            }
+            found = each.usualPort == port ? each : found;
+        }
+        return found;
+    }
+
+    static boolean isAnyProvided() {
+        return KAFKA.isProvided() || REDIS.isProvided() || MYSQL.isProvided();
+    }
+
+    boolean isProvided() {
+        return getProperty() != null;
+    }
+
+    /** Returns where storm-lab's server is. It must be provided. */
+    InetSocketAddress getAddress() {
+        String address = getProperty();
+        int colon = address.lastIndexOf(':');
+        return new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+    }
+
+    private String getProperty() {
+        return System.getProperty("storm-lab.service." + this);
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

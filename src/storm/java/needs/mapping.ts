@@ -1,0 +1,24 @@
+/** Makes the system properties that ServicesAgent.java reads. This code is pure. */
+import { getServiceAddress, type Service } from "../../../platform/base/index.ts";
+
+/** Where a program's connections may go. */
+export interface Mapping {
+  /** The services that storm-lab provides. Without any, connections are only reported. */
+  readonly services: readonly Service[];
+  /** The `host:port` of Kafka's ZooKeeper. Default: the usual port of this machine. */
+  readonly zooKeeper?: string | undefined;
+  /** Connections to these hosts stay as they are. */
+  readonly allowedHosts: readonly string[];
+  /** True means that storm-lab has started MySQL, so a missing database may be created. */
+  readonly ownsMysql: boolean;
+}
+
+export function listMappingOptions({ services, zooKeeper, allowedHosts, ownsMysql }: Mapping): string[] {
+  return [
+    ...services.map((service) => `service.${service}=${getServiceAddress(service)}`),
+    ...(services.includes("kafka") ? [`service.zookeeper=${zooKeeper ?? getServiceAddress("zookeeper")}`] : []),
+    `allowed.hosts=${allowedHosts.join(",")}`,
+    // An allowed host may have a MySQL of the user's.
+    `mysql.create=${ownsMysql && allowedHosts.length === 0}`,
+  ].map((property) => `-Dstorm-lab.${property}`);
+}

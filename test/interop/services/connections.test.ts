@@ -1,0 +1,50 @@
+/** The addresses of a Java program are observed while it runs. The namespace has only loopback. */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { buildJavaSources } from "../../../src/storm/java/sources/index.ts";
+import { getStormLabCommand, timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { shareStorm } from "../shared-storm.ts";
+import { createServicesHome, type ServicesHome } from "./services-home.ts";
+
+const path = join(import.meta.dirname, "projects", "connections");
+
+describe("a program that computes its addresses", { skip: interopSkipped }, () => {
+  let lab: ServicesHome;
+  before(async () => {
+    lab = await createServicesHome();
+    await shareStorm(lab.home);
+    const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+    await buildJavaSources({ runtime, labHome: lab.home, onEvent: () => {} }, { command: "local", path, argv: [] });
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  async function runInChina(...args: string[]): Promise<string> {
+    await using run = lab.startProgram(["env", "TZ=Asia/Shanghai", ...getStormLabCommand(), "local", path, ...args]);
+    await run.assertExit(0, timeouts.largeCluster);
+    return run.stdout + run.stderr;
+  }
+
+  it("reaches MySQL with the right time of day, and no other machine", async () => {
+    const output = await runInChina("--with", "mysql", "10.9.0.1", "shop", "far.invalid");
+    assert.match(output, /^shop has 2026-03-02 10:00:00/m);
+    assert.match(output, /connects to MySQL at 10\.9\.0\.1:3310, which leads to this machine/);
+    assert.equal(output.match(/far\.invalid:700\d, but storm-lab has blocked it/g)?.length, 5, output);
+    assert.equal(output.match(/^kept here$/gm)?.length, 5, output);
+    assert.match(output, /--allow-host far\.invalid .*\n$/);
+  });
+
+  it("may try a machine that the user allows", async () => {
+    const output = await runInChina("--with", "mysql", "--allow-host", "10.9.0.2", "db.invalid", "", "10.9.0.2");
+    assert.match(output, /^ has 2026/m);
+    assert.equal(output.match(/^went out$/gm)?.length, 5, output);
+  });
+
+  it("is told without --with which server it has missed, although it hides the error", async () => {
+    const output = await runInChina("127.0.0.1", "shop", "127.0.0.1");
+    assert.match(output, /local \S+ --with mysql 127/);
+    assert.match(output, /MySQL at 127\.0\.0\.1:3310: nothing listens there.* add --with mysql .*\n$/);
+  });
+});
