@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { buildJavaSources } from "../../../src/storm/java/sources/index.ts";
+import { buildJavaSources, findImpliedLibraries } from "../../../src/storm/java/sources/index.ts";
 import { type RunningProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
@@ -33,10 +33,12 @@ describe("a project of a course", { skip: interopSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  function build(path: string) {
+  function createContext() {
     const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
-    return buildJavaSources({ runtime, labHome: lab.home, onEvent: () => {} }, { command: "local", path, argv: [] });
+    return { runtime, labHome: lab.home, onEvent: () => {} };
   }
+
+  const build = (path: string) => buildJavaSources(createContext(), { command: "local", path, argv: [] });
 
   async function send(topic: string, line: string): Promise<void> {
     await using sender = lab.start(["kafka", "send", topic], line);
@@ -58,10 +60,10 @@ describe("a project of a course", { skip: interopSkipped }, () => {
     await send("orders", "tea");
     await waitFor(run, /^stored TEA 1 in shop$/);
     const mapped = run.stdout.match(/(?<=connects to ).*(?=, which leads to this machine)/g);
-    assert.deepEqual(mapped, [
-      "ZooKeeper at node1.invalid:2183",
-      "Redis at 192.0.2.5:6380",
+    assert.deepEqual(mapped?.sort(), [
       "MySQL at db.invalid:3307",
+      "Redis at 192.0.2.5:6380",
+      "ZooKeeper at node1.invalid:2183",
     ]);
     run.signal("SIGINT");
     await run.assertExit(exitCodes.interrupted, timeouts.command);
@@ -114,6 +116,8 @@ describe("a project of a course", { skip: interopSkipped }, () => {
     const { jar, jars } = await build(storm0);
     const own = jars.filter((path) => !path.includes("json-simple"));
     assert.equal(own.length, jars.length - 1);
+    // This downloads it outside of the namespace.
+    await findImpliedLibraries(createContext(), [jar, ...own]);
     await using submit = lab.start(["submit", jar, "Orders", "packed", "--jars", own.join(",")]);
     await submit.assertExit(0, timeouts.largeCluster);
     await using logs = lab.start(["logs", "orders", "--follow"]);

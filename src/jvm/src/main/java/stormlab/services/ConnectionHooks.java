@@ -112,7 +112,8 @@ public final class ConnectionHooks {
             return;
         }
         String line = String.format(
-                "connection to %s (%s) by %s: %s", address, server == null ? "other" : server, caller.className, outcome);
+                "connection to %s (%s) by %s: %s",
+                address, server == null ? "other" : server, caller.className, outcome);
         if (IS_WORKER) {
             LoggerFactory.getLogger(ConnectionHooks.class).info(line);
         } else {

@@ -29,12 +29,15 @@ final class Hosts {
     /** Both are lists with commas. {@code cluster}: the other machines of this one's cluster. */
     Hosts(String allowed, String cluster) {
         this.allowed = Arrays.asList(normalize(allowed).split(","));
-        this.cluster = Arrays.asList(normalize("localhost," + findOwnName() + "," + cluster).split(","));
+        this.cluster = Arrays.asList(
+                normalize("localhost," + findOwnName() + "," + cluster).split(","));
     }
 
     /** True if Java may look this name up. */
     boolean isKnown(String name) {
-        return NUMERIC.matcher(name).matches() || allowed.contains(normalize(name)) || cluster.contains(normalize(name));
+        return NUMERIC.matcher(name).matches()
+                || allowed.contains(normalize(name))
+                || cluster.contains(normalize(name));
     }
 
     synchronized InetAddress getPlaceholder(String name) throws UnknownHostException {

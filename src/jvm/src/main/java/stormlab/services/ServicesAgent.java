@@ -115,7 +115,10 @@ public final class ServicesAgent implements ClassFileTransformer {
                 "createMessageStreams\\w*\\(L",
                 code -> noteTopics(code, 1));
         prepend("kafka/api/FetchRequestBuilder", "addFetch\\(" + STRING, code -> noteTopics(code, 1));
-        prepend("org/apache/zookeeper/ZooKeeper", "<init>\\(" + STRING, code -> replaceText(code, KAFKA_HOOKS, "mapServers"));
+        prepend(
+                "org/apache/zookeeper/ZooKeeper",
+                "<init>\\(" + STRING,
+                code -> replaceText(code, KAFKA_HOOKS, "mapServers"));
         prepend(
                 "org/apache/zookeeper/ZooKeeper",
                 "(getChildren|getData|exists)\\(" + STRING,
@@ -232,13 +235,16 @@ public final class ServicesAgent implements ClassFileTransformer {
         code.visitJumpInsn(IFNULL, original);
         code.visitInsn(ARETURN);
         code.visitLabel(original);
-        code.visitFrame(F_SAME1, 0, null, 1, new Object[] {Type.getReturnType(descriptor).getInternalName()});
+        code.visitFrame(F_SAME1, 0, null, 1, new Object[] {
+            Type.getReturnType(descriptor).getInternalName()
+        });
         code.visitInsn(POP);
     }
 
     /**
-     * Calls a method of {@code ConnectionHooks}. Java's own classes cannot name ours, so this writes {@code
-     * publicLookup().findStatic(getSystemClassLoader().loadClass(HOOKS), hook, descriptor).invokeExact(variable)}.
+     * Calls a method of {@code ConnectionHooks}. Java's own classes cannot name ours, so this writes
+     * {@code publicLookup().findStatic(getSystemClassLoader().loadClass(HOOKS), hook,
+     * descriptor).invokeExact(variable)}.
      */
     private static void callHook(MethodVisitor code, String hook, String descriptor, int variable) {
         String lookup = "java/lang/invoke/MethodHandles$Lookup";
