@@ -49,7 +49,8 @@ export async function listMavenFiles(
   );
   // Maven fetches what runs tests even when no test has this tag.
   const options = ["-B", "-q", "-U", "-f", project, `-Dmaven.repo.local=${repository}`, "-Dgroups=nothing"];
-  const run = await runTool(runtime, "mvn", [...options, "clean", "package"]);
+  // The profile's plugin tells a student with JDK 8 what to change.
+  const run = await runTool(runtime, "mvn", [...options, "-Pold-jdk", "clean", "package"]);
   if (run?.code !== 0) throw notBuiltError(describeMavenFailure(run));
   // The other files say where each one came from. A Maven with another mirror would then download it again.
   const paths = (await listFiles(fs, repository)).filter((path) => /\.(jar|pom)$/.test(path));

@@ -9,21 +9,22 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <storm.version>2.8.3</storm.version>
+    <!-- Workers have Storm already, so it must not be in the jar. -->
+    <storm.scope>provided</storm.scope>
   </properties>
 
   <dependencies>
-    <!-- Workers have Storm already, so it must not be in the jar: provided. -->
     <dependency>
       <groupId>org.apache.storm</groupId>
       <artifactId>storm-client</artifactId>
       <version>${storm.version}</version>
-      <scope>provided</scope>
+      <scope>${storm.scope}</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.storm</groupId>
       <artifactId>storm-server</artifactId>
       <version>${storm.version}</version>
-      <scope>provided</scope>
+      <scope>${storm.scope}</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -65,7 +66,7 @@
           </environmentVariables>
         </configuration>
       </plugin>
-      <!-- Puts the other dependencies into the jar. -->
+      <!-- Puts the other dependencies into the jar. Build it in a terminal: in IDEA, Storm is among them. -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.0</version>
@@ -83,4 +84,51 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- IntelliJ IDEA runs main without what is provided. -->
+    <profile>
+      <id>idea</id>
+      <activation>
+        <property>
+          <name>idea.version</name>
+        </property>
+      </activation>
+      <properties>
+        <storm.scope>compile</storm.scope>
+      </properties>
+    </profile>
+    <profile>
+      <id>old-jdk</id>
+      <activation>
+        <jdk>(,17)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.5.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>17</version>
+                      <message>
+Storm 2.8 needs JDK 17 or newer: choose it in IDEA under File > Project Structure > SDK, or set JAVA_HOME to it.
+Storm 2.8 需要 JDK 17 或更新的版本：请在 IDEA 的 File > Project Structure > SDK 里选择它，或让 JAVA_HOME 指向它。
+                      </message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -77,7 +77,8 @@ export async function readLabFiles(
   for (const path of which === "starter" ? (lab.files ?? []) : []) {
     await add(dirname(`${base}/${path}`), basename(path));
   }
-  if (which === "starter" && lab.in === "java" && !files.has("pom.xml")) await add(`${root}/java`, "pom.xml");
+  if (which === "starter" && lab.in === "java" && !files.has("pom.xml"))
+    for (const name of ["pom.xml", "src"]) await add(`${root}/java`, name);
   for (const edit of (which === "starter" ? lab.starterEdits : edits) ?? []) {
     const text = new TextDecoder().decode(files.get(edit.edit));
     files.set(edit.edit, new TextEncoder().encode(applyEdit(text, edit)));

@@ -15,17 +15,16 @@
   </properties>
 
   <dependencies>
+    <!-- With the scope "provided", IDEA would run main without Storm. 若 scope 是 provided，IDEA 运行 main 时不带 Storm。 -->
     <dependency>
       <groupId>org.apache.storm</groupId>
       <artifactId>storm-client</artifactId>
       <version>${storm.version}</version>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.storm</groupId>
       <artifactId>storm-server</artifactId>
       <version>${storm.version}</version>
-      <scope>provided</scope>
     </dependency>
     <!-- With other libraries or versions than these three, storm-lab needs Maven. -->
     <!-- 如果在这三个库之外增加别的库，或修改版本，storm-lab 就需要 Maven。 -->
@@ -45,4 +44,39 @@
       <version>${storm.version}</version>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>old-jdk</id>
+      <activation>
+        <jdk>(,17)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.5.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>17</version>
+                      <message>
+Storm 2.8 needs JDK 17 or newer: choose it in IDEA under File > Project Structure > SDK, or set JAVA_HOME to it.
+Storm 2.8 需要 JDK 17 或更新的版本：请在 IDEA 的 File > Project Structure > SDK 里选择它，或让 JAVA_HOME 指向它。
+                      </message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

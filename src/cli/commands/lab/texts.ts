@@ -43,8 +43,8 @@ export const labMessages = {
     zh: "这个实验以 TypeScript 开始。要在这个实验和后面的实验里用 Java：storm-lab lab start {number} --in java",
   },
   sources: {
-    en: "sources  src/main/java/org/example   (in IntelliJ IDEA, open the folder above)",
-    zh: "源文件   src/main/java/org/example   （在 IntelliJ IDEA 里打开上面的文件夹即可）",
+    en: "sources  src/main/java/org/example   (in IntelliJ IDEA, open the folder above, with JDK 17)",
+    zh: "源文件   src/main/java/org/example   （在 IntelliJ IDEA 里打开上面的文件夹，并选择 JDK 17）",
   },
   noCode: { en: "no code", zh: "不写代码" },
   keysFailure: {

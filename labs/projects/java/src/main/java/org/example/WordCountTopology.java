@@ -1,6 +1,7 @@
 package org.example;
 
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.generated.StormTopology;
 import org.apache.storm.topology.TopologyBuilder;
@@ -15,7 +16,15 @@ public class WordCountTopology {
     public static void main(String[] args) throws Exception {
         Config conf = new Config();
         conf.setNumWorkers(2);
-        StormSubmitter.submitTopology("wordcount", conf, topology(args.length > 0 ? args[0] : null));
+        StormTopology topology = topology(args.length > 0 ? args[0] : null);
+        // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+        if (System.getProperty("storm.jar") == null) {
+            // A breakpoint may hold for ten minutes.
+            conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+            new LocalCluster().submitTopology("wordcount", conf, topology);
+        } else {
+            StormSubmitter.submitTopology("wordcount", conf, topology);
+        }
     }
 
     static StormTopology topology(String file) {

@@ -2,6 +2,7 @@ package org.example;
 
 import java.util.Map;
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.spout.SpoutOutputCollector;
 import org.apache.storm.task.TopologyContext;
@@ -70,6 +71,16 @@ public class FirstTopology {
         TopologyBuilder builder = new TopologyBuilder();
         builder.setSpout("sentences", new SentenceSpout());
         // 3. Add both bolts. 加入两个 bolt。
-        StormSubmitter.submitTopology("first", new Config(), builder.createTopology());
+
+        Config conf = new Config();
+        // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+        // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
+        if (System.getProperty("storm.jar") == null) {
+            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+            new LocalCluster().submitTopology("first", conf, builder.createTopology());
+        } else {
+            StormSubmitter.submitTopology("first", conf, builder.createTopology());
+        }
     }
 }

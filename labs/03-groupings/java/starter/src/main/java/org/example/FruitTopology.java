@@ -1,6 +1,7 @@
 package org.example;
 
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.topology.TopologyBuilder;
 import org.apache.storm.tuple.Fields;
@@ -20,6 +21,14 @@ public class FruitTopology {
         // Storm counts one tuple in twenty by default. The lab's checks need exact numbers.
         // 实验的检查需要精确的统计，所以不抽样。
         conf.setStatsSampleRate(1);
-        StormSubmitter.submitTopology("groupings", conf, builder.createTopology());
+        // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+        // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
+        if (System.getProperty("storm.jar") == null) {
+            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+            new LocalCluster().submitTopology("groupings", conf, builder.createTopology());
+        } else {
+            StormSubmitter.submitTopology("groupings", conf, builder.createTopology());
+        }
     }
 }

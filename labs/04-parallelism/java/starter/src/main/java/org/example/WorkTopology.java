@@ -1,6 +1,7 @@
 package org.example;
 
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.topology.TopologyBuilder;
 
@@ -14,6 +15,15 @@ public class WorkTopology {
 
         Config conf = new Config();
         conf.setNumWorkers(2);
-        StormSubmitter.submitTopology(args.length > 0 ? args[0] : "parallelism", conf, builder.createTopology());
+        String name = args.length > 0 ? args[0] : "parallelism";
+        // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+        // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
+        if (System.getProperty("storm.jar") == null) {
+            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+            new LocalCluster().submitTopology(name, conf, builder.createTopology());
+        } else {
+            StormSubmitter.submitTopology(name, conf, builder.createTopology());
+        }
     }
 }

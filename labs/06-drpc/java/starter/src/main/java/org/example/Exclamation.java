@@ -1,6 +1,7 @@
 package org.example;
 
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.LocalDRPC;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.drpc.LinearDRPCTopologyBuilder;
@@ -16,14 +17,17 @@ public class Exclamation {
     public static void main(String[] args) throws Exception {
         LinearDRPCTopologyBuilder builder = new LinearDRPCTopologyBuilder("exclamation");
         builder.addBolt(new ExclaimBolt(), 3);
+
+        Config conf = new Config();
         if (args.length > 0) {
-            StormSubmitter.submitTopology(args[0], new Config(), builder.createRemoteTopology());
+            StormSubmitter.submitTopology(args[0], conf, builder.createRemoteTopology());
             return;
         }
-        // `storm-lab local` has started a LocalCluster, and StormSubmitter submits to it.
-        // `storm-lab local` 已经启动了 LocalCluster，StormSubmitter 会提交给它。
-        LocalDRPC drpc = new LocalDRPC();
-        StormSubmitter.submitTopology("drpc-demo", new Config(), builder.createLocalTopology(drpc));
-        System.out.println("Results for 'hello': " + drpc.execute("exclamation", "hello"));
+        // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+        conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+        try (LocalDRPC drpc = new LocalDRPC(); LocalCluster cluster = new LocalCluster()) {
+            cluster.submitTopology("drpc-demo", conf, builder.createLocalTopology(drpc));
+            System.out.println("Results for 'hello': " + drpc.execute("exclamation", "hello"));
+        }
     }
 }

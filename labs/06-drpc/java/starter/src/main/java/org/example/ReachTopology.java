@@ -1,6 +1,8 @@
 package org.example;
 
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
+import org.apache.storm.LocalDRPC;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.drpc.LinearDRPCTopologyBuilder;
 import org.apache.storm.tuple.Fields;
@@ -24,6 +26,16 @@ public class ReachTopology {
         // Storm counts one tuple in twenty by default. The lab's checks need exact numbers.
         // Storm 默认每二十个 tuple 只统计一个，而实验的检查需要精确的数字。
         conf.setStatsSampleRate(1);
-        StormSubmitter.submitTopology("reach-drpc", conf, builder.createRemoteTopology());
+        // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+        // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
+        if (System.getProperty("storm.jar") == null) {
+            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+            LocalDRPC drpc = new LocalDRPC();
+            new LocalCluster().submitTopology("reach-drpc", conf, builder.createLocalTopology(drpc));
+            System.out.println("reach: " + drpc.execute("reach", "http://baidu.com"));
+        } else {
+            StormSubmitter.submitTopology("reach-drpc", conf, builder.createRemoteTopology());
+        }
     }
 }

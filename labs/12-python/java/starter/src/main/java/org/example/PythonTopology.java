@@ -3,6 +3,7 @@ package org.example;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.spout.SpoutOutputCollector;
 import org.apache.storm.task.ShellBolt;
@@ -31,7 +32,15 @@ public class PythonTopology {
         builder.setBolt("count", new CountBolt(), 1).fieldsGrouping("split", new Fields("word"));
         Config conf = new Config();
         conf.setMessageTimeoutSecs(10);
-        StormSubmitter.submitTopology("python", conf, builder.createTopology());
+        // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+        // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
+        if (System.getProperty("storm.jar") == null) {
+            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+            new LocalCluster().submitTopology("python", conf, builder.createTopology());
+        } else {
+            StormSubmitter.submitTopology("python", conf, builder.createTopology());
+        }
     }
 
     /** The work is done by resources/split.py. 实际工作由 resources/split.py 完成。 */

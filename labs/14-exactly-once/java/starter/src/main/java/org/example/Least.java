@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.spout.SpoutOutputCollector;
 import org.apache.storm.task.TopologyContext;
@@ -30,7 +31,17 @@ public class Least extends BaseRichSpout {
         TopologyBuilder builder = new TopologyBuilder();
         builder.setSpout("lines", new Least(file));
         builder.setBolt("count", new CountBolt(file, run)).shuffleGrouping("lines");
-        StormSubmitter.submitTopology("least", new Config(), builder.createTopology());
+
+        Config conf = new Config();
+        // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+        // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
+        if (System.getProperty("storm.jar") == null) {
+            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+            new LocalCluster().submitTopology("least", conf, builder.createTopology());
+        } else {
+            StormSubmitter.submitTopology("least", conf, builder.createTopology());
+        }
     }
 
     public Least(String file) {

@@ -2,6 +2,7 @@ package org.example;
 
 import java.util.Map;
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.spout.SpoutOutputCollector;
 import org.apache.storm.task.TopologyContext;
@@ -30,7 +31,15 @@ public class Most extends BaseRichSpout {
         // With a short queue the spout cannot run far ahead of a slow bolt.
         // 队列很短，所以 bolt 慢的时候，spout 也不会超前太多。
         conf.put(Config.TOPOLOGY_EXECUTOR_RECEIVE_BUFFER_SIZE, 128);
-        StormSubmitter.submitTopology("most", conf, builder.createTopology());
+        // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+        // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
+        if (System.getProperty("storm.jar") == null) {
+            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+            new LocalCluster().submitTopology("most", conf, builder.createTopology());
+        } else {
+            StormSubmitter.submitTopology("most", conf, builder.createTopology());
+        }
     }
 
     public Most(String file) {

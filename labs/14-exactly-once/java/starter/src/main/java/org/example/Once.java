@@ -3,6 +3,7 @@ package org.example;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.task.TopologyContext;
 import org.apache.storm.trident.Stream;
@@ -29,7 +30,15 @@ public class Once {
 
         Config conf = new Config();
         conf.put(Config.TOPOLOGY_TRIDENT_BATCH_EMIT_INTERVAL_MILLIS, Text.PAUSE_MS);
-        StormSubmitter.submitTopology("once", conf, topology.build());
+        // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+        // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
+        if (System.getProperty("storm.jar") == null) {
+            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+            new LocalCluster().submitTopology("once", conf, topology.build());
+        } else {
+            StormSubmitter.submitTopology("once", conf, topology.build());
+        }
     }
 
     /** A batch is a hundred lines, the same however often it comes. 每批一百行，重发时内容相同。 */

@@ -2,6 +2,7 @@ package org.example;
 
 import java.io.File;
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.bolt.JoinBolt;
 import org.apache.storm.topology.TopologyBuilder;
@@ -31,6 +32,14 @@ public class TaxiTopology {
 
         Config conf = new Config();
         Store.configure(conf);
-        StormSubmitter.submitTopology("taxis", conf, builder.createTopology());
+        // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+        // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
+        if (System.getProperty("storm.jar") == null) {
+            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+            new LocalCluster().submitTopology("taxis", conf, builder.createTopology());
+        } else {
+            StormSubmitter.submitTopology("taxis", conf, builder.createTopology());
+        }
     }
 }

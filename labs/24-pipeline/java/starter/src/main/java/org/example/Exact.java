@@ -1,6 +1,7 @@
 package org.example;
 
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.kafka.spout.trident.KafkaTridentSpoutConfig;
 import org.apache.storm.kafka.spout.trident.KafkaTridentSpoutOpaque;
@@ -29,8 +30,12 @@ public class Exact {
         RedisDataTypeDescription hash = new RedisDataTypeDescription(RedisDataType.HASH, key);
         // A new worker needs time to connect. A replayed batch must not come back empty.
         // 新 worker 连接 Kafka 需要时间，不能让重发的批次因此变空。
-        KafkaTridentSpoutConfig<String, String> kafka =
-            KafkaTridentSpoutConfig.builder("127.0.0.1:9092", "orders").setPollTimeoutMs(5000).build();
+        KafkaTridentSpoutConfig<String, String> kafka = KafkaTridentSpoutConfig.builder("127.0.0.1:9092", "orders")
+            .setPollTimeoutMs(5000)
+            // Without this, the spout skips all waiting records when Kafka has deleted the next one.
+            // 没有这一行，一旦下一条记录已被 Kafka 删除，spout 就会跳过所有积压的记录。
+            .setProp("auto.offset.reset", "earliest")
+            .build();
 
         TridentTopology topology = new TridentTopology();
         Stream orders = topology.newStream(key, new KafkaTridentSpoutOpaque<>(kafka))
@@ -40,7 +45,15 @@ public class Exact {
         Config conf = new Config();
         // The lab's check finds the totals by this line. 实验的检查靠这一行找到结果。
         conf.put("lab.redis.key", key);
-        StormSubmitter.submitTopology("exact", conf, topology.build());
+        // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+        // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
+        if (System.getProperty("storm.jar") == null) {
+            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+            new LocalCluster().submitTopology("exact", conf, topology.build());
+        } else {
+            StormSubmitter.submitTopology("exact", conf, topology.build());
+        }
     }
 
     static class Parse extends BaseFunction {

@@ -1,6 +1,7 @@
 package org.example;
 
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.kafka.spout.KafkaSpout;
 import org.apache.storm.kafka.spout.KafkaSpoutConfig;
@@ -26,6 +27,14 @@ public class Sales {
         Config conf = new Config();
         // The lab's check finds the totals by this line. 实验的检查靠这一行找到结果。
         conf.put("lab.redis.key", key);
-        StormSubmitter.submitTopology("sales", conf, builder.createTopology());
+        // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+        // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
+        if (System.getProperty("storm.jar") == null) {
+            // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+            conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+            new LocalCluster().submitTopology("sales", conf, builder.createTopology());
+        } else {
+            StormSubmitter.submitTopology("sales", conf, builder.createTopology());
+        }
     }
 }

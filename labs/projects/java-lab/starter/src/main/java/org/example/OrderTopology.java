@@ -1,6 +1,7 @@
 package org.example;
 
 import org.apache.storm.Config;
+import org.apache.storm.LocalCluster;
 import org.apache.storm.StormSubmitter;
 import org.apache.storm.topology.TopologyBuilder;
 
@@ -11,6 +12,16 @@ public class OrderTopology {
     builder.setSpout("orders", new OrderSpout(args.length > 0 ? args[0] : "inputs/monday.txt"));
     builder.setBolt("filter", new FilterBolt(), 2).shuffleGrouping("orders");
     builder.setBolt("alerts", new AlertBolt()).shuffleGrouping("filter");
-    StormSubmitter.submitTopology("large-orders", new Config(), builder.createTopology());
+
+    Config conf = new Config();
+    // storm-lab and `storm jar` set storm.jar. An IDE does not, so there the topology runs in this process.
+    // storm-lab 和 `storm jar` 会设置 storm.jar。IDE 不会，这时 topology 就在本进程里运行。
+    if (System.getProperty("storm.jar") == null) {
+      // A breakpoint may hold for ten minutes. 断点最多可以停十分钟。
+      conf.put(Config.TOPOLOGY_WORKER_TIMEOUT_SECS, 600);
+      new LocalCluster().submitTopology("large-orders", conf, builder.createTopology());
+    } else {
+      StormSubmitter.submitTopology("large-orders", conf, builder.createTopology());
+    }
   }
 }

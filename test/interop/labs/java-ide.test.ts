@@ -1,0 +1,61 @@
+/** Runs the Java solutions as an IDE does: with plain `java`, and the class path that Maven makes of their pom. */
+import assert from "node:assert/strict";
+import { cp, readFile } from "node:fs/promises";
+import { describe, it } from "node:test";
+import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { readSolution, writeFiles } from "./java-labs.ts";
+import { javaSolutions } from "./java-solution-table.ts";
+import { assertEventuallyEqual } from "./run-java-solution.ts";
+
+/**
+ * Each class has a line that it must print, or the name of its row in `javaSolutions`.
+ * Lab 14 needs a supervisor that starts its dead workers again; labs 7, 23 and 24 need servers.
+ */
+const programs: Readonly<Record<number, Readonly<Record<string, RegExp | string>>>> = {
+  2: { FirstTopology: /^got: A BOLT PROCESSES THEM$/, WordCountTopology: "wordcount2" },
+  3: { FruitTopology: "groupings" },
+  4: { WorkTopology: "parallelism" },
+  5: { OrderTopology: "acking" },
+  6: { Exclamation: /^Results for 'hello': hello!$/, ReachTopology: /^reach: 8340$/ },
+  12: { PythonTopology: "python" },
+  20: { LedgerTopology: "ledger" },
+  21: { TrendingTopology: "trending" },
+  22: { TaxiTopology: "taxis" },
+};
+
+describe("plain java", { skip: interopSkipped, concurrency: 2 }, () => {
+  for (const [lab, classes] of Object.entries(programs))
+    it(`runs the solution of lab ${lab}`, async () => {
+      await using directory = await createTemporaryDirectory();
+      await writeFiles(await readSolution(Number(lab)), directory.path);
+      await assertRuns(directory.path, classes);
+    });
+
+  it("runs the project of new java", async () => {
+    await using directory = await createTemporaryDirectory();
+    await cp(`${repositoryRoot}/labs/projects/java`, directory.path, { recursive: true });
+    await assertRuns(directory.path, { WordCountTopology: /\bthe=4\b/ });
+  });
+});
+
+async function assertRuns(cwd: string, classes: Readonly<Record<string, RegExp | string>>): Promise<void> {
+  // IDEA sets this property, and leaves out what is provided.
+  const asIdea = ["-Didea.version=2025.1", "-DincludeScope=runtime", "-Dmdep.outputFile=target/class-path"];
+  await waitForOutput(
+    startProcess("mvn", ["-B", ...asIdea, "compile", "dependency:build-classpath"], { cwd }),
+    timeouts.job,
+  );
+  const classPath = `target/classes:${await readFile(`${cwd}/target/class-path`, "utf8")}`;
+  const options = ["-Dfile.encoding=UTF-8", `-Djava.io.tmpdir=${cwd}/target`, "-cp", classPath];
+  for (const [name, result] of Object.entries(classes)) {
+    await using java = startProcess("java", [...options, `org.example.${name}`], { cwd });
+    if (typeof result === "string") {
+      const { read, expected } = javaSolutions.find(({ topology }) => topology === result) ?? assert.fail(result);
+      assert.ok(typeof read === "function");
+      // The table reads the lines as a worker logs them.
+      await assertEventuallyEqual(() => read(java.stdout.replace(/^/gm, " o.e.Bolt [INFO] ")), expected);
+    } else await java.waitForLine(result, timeouts.largeCluster);
+    assert.doesNotMatch(java.stdout, /\[ERROR\]| INFO /);
+  }
+}
