@@ -61,7 +61,7 @@ export { openRotatingFile, type RotatingFile } from "./real/rotating-file.ts";
 export { getPackageFolder, getSelfCommand, isSingleFile } from "./real/self-command.ts";
 export { parseSubnet } from "./real/subnet.ts";
 export { releaseMemory } from "./real/v8-flags.ts";
-export { startLoopWatchdog } from "./real/watchdogs.ts";
+export { startLoopWatchdog, waitForInspector } from "./real/watchdogs.ts";
 export { makeDurableDirectory, replaceFile } from "./replace-file.ts";
 export { RunningClock } from "./running-clock.ts";
 export {

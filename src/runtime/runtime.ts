@@ -432,6 +432,8 @@ export interface SpawnOptions {
   readonly heap?: "small" | "normal";
   /** The limit of V8's heap in each thread. Only storm-lab itself heeds it. Default: V8's own. */
   readonly heapMbMax?: number;
+  /** The process first waits for a debugger at this port of loopback. Only storm-lab itself heeds it. Default: none. */
+  readonly inspectorPort?: number;
   /**
    * Where the output goes: to files (appended), to `onOutput`, or to this process's own output.
    * `terminal`: to this process's own output, and the child reads this process's input,

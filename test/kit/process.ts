@@ -18,6 +18,8 @@ export interface ProcessOptions {
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** Written to the standard input, which is then closed. Without it, standard input is empty. */
   readonly input?: string;
+  /** True: standard input stays open for `typeLine`. Default: false. */
+  readonly isInteractive?: boolean;
   /** True: the process gets a session of its own, and so its own share of a busy processor. Default: false. */
   readonly detached?: boolean;
 }
@@ -73,14 +75,18 @@ export class RunningProcess implements AsyncDisposable {
       cwd: options.cwd,
       detached: options.detached,
       env: buildEnvironment(options.env ?? {}),
-      stdio: [options.input === undefined ? "ignore" : "pipe", "pipe", "pipe"],
+      stdio: [options.input === undefined && options.isInteractive !== true ? "ignore" : "pipe", "pipe", "pipe"],
     });
     this.#collect("stdout");
     this.#collect("stderr");
     this.ended = once(this.#child, "close").then(([code, signal]) => ({ code, signal }) as Ended);
     this.ended.catch(() => {});
-    this.#child.stdin?.end(options.input);
+    if (options.isInteractive !== true) this.#child.stdin?.end(options.input);
     this.pid = this.#child.pid ?? 0;
+  }
+
+  typeLine(line: string): void {
+    this.#child.stdin?.write(`${line}\n`);
   }
 
   get stdout(): string {

@@ -3,6 +3,7 @@
 import { suggest } from "../../platform/base/index.ts";
 import { startLoopWatchdog } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
+import { debuggerOption } from "./debugger-option.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { isJavaProgram } from "./java-program.ts";
 import { integer } from "./option-values.ts";
@@ -81,6 +82,7 @@ export const localCommand = defineCommand({
     },
     ...serviceOptions,
     untilOption,
+    debuggerOption,
     ...fluxOptions,
   ],
   takesRest: true,
@@ -88,7 +90,7 @@ export const localCommand = defineCommand({
     const file = await resolveProgramPath(input.args.file);
     const overrides = input.options.conf;
     const request = parseServiceRequest(input);
-    const { until } = input.options;
+    const { until, debugger: opensDebugger } = input.options;
     if (await isJavaProgram(file)) {
       const { runLocalJar } = await import("./local/local-jar.ts");
       const { askForProgram } = await import("./java-build.ts");
@@ -96,9 +98,17 @@ export const localCommand = defineCommand({
         command: "local",
         path: file,
         argv: input.rest,
-        options: listRequestWords(request),
+        options: [...listRequestWords(request), ...(opensDebugger ? [debuggerOption.flags] : [])],
       });
-      return await runLocalJar(context, { file: path, args: argv, workers: 1, overrides, request, until });
+      return await runLocalJar(context, {
+        file: path,
+        args: argv,
+        workers: 1,
+        overrides,
+        request,
+        until,
+        opensDebugger,
+      });
     }
     await using _services =
       request.services.length === 0
@@ -108,7 +118,7 @@ export const localCommand = defineCommand({
     const { parseOverrides } = await import("../../storm/conf/index.ts");
     const given = parseOverrides(overrides)["topology.workers"];
     const workers = typeof given === "number" ? Math.min(given, workersMax) : input.options.workers;
-    return await runLocal(context, { file, args: input.rest, workers, overrides, request, until });
+    return await runLocal(context, { file, args: input.rest, workers, overrides, request, until, opensDebugger });
   },
 });
 

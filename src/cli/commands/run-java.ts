@@ -5,7 +5,7 @@ import { getLabHome } from "../../runtime/index.ts";
 import { parseJavaOptions, runJavaClient } from "../../storm/java/index.ts";
 import type { CommandContext } from "../command.ts";
 import { askForProgram, prepareJavaProgram } from "./java-build.ts";
-import { printJavaEvent } from "./java-output.ts";
+import { withJavaOutput } from "./java-traces.ts";
 import { findClientConfFile } from "./storm-conf.ts";
 
 /** `path`: a jar, a source file or a folder. Returns the program's exit code. */
@@ -16,20 +16,22 @@ export async function runJava(context: CommandContext, path: string, argv: reado
   const program = await prepareJavaProgram(context, runtime, { ...name, stormHome });
   // Many clients need no cluster, so it is no error if there are several.
   const confFile = await findClientConfFile(context, runtime, {}).catch(() => null);
-  const code = await runJavaClient(
-    {
-      runtime,
-      labHome: getLabHome(),
-      signal: context.interrupted,
-      onEvent: (event) => printJavaEvent(context, "", event),
-    },
-    {
-      ...program,
-      jar: resolve(program.jar),
-      stormHome,
-      confFile,
-      jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
-    },
+  const code = await withJavaOutput(context, "", program.argv, (onEvent) =>
+    runJavaClient(
+      {
+        runtime,
+        labHome: getLabHome(),
+        signal: context.interrupted,
+        onEvent,
+      },
+      {
+        ...program,
+        jar: resolve(program.jar),
+        stormHome,
+        confFile,
+        jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
+      },
+    ),
   );
   return code ?? exitCodes.interrupted;
 }

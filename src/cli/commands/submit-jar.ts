@@ -12,10 +12,11 @@ import type { CommandInput } from "../define-command.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
 import { notForJarsError, parseArtifactsOptions } from "./jar-options.ts";
 import { askForProgram, prepareJavaProgram } from "./java-build.ts";
-import { printJavaEvent } from "./java-output.ts";
+import { withJavaOutput } from "./java-traces.ts";
 import { createRetryReporter } from "./nimbus-call.ts";
 import { type ClientContext, openClient } from "./storm-conf.ts";
 import type { submitCommand } from "./submit.ts";
+import { prepareDebugger } from "./submit-debugger.ts";
 import { printNextCommands } from "./submit-output.ts";
 import { provideForJava, requireMysql } from "./submit-services.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
@@ -41,11 +42,12 @@ export async function runSubmitJar(
   const { runtime, conf } = opened;
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
-  const [first] = await submitJavaProgram(context, opened, client, {
+  const debugging = options.debugger ? await prepareDebugger(context, opened, client) : null;
+  const topologies = await submitJavaProgram(context, opened, client, {
     ...{
       path: program.path,
       argv: program.argv,
-      overrides: options.conf,
+      overrides: [...options.conf, ...(debugging?.overrides ?? [])],
       stormHome: options.stormHome,
       wait: options.wait,
     },
@@ -56,7 +58,10 @@ export async function runSubmitJar(
     allowedHosts: options.allowHost,
   });
   if (signal.aborted) return exitCodes.interrupted;
-  if (first !== undefined) printNextCommands(context, first.name, options);
+  const [first] = topologies;
+  if (first === undefined) return exitCodes.done;
+  debugging?.printPorts(topologies, true);
+  printNextCommands(context, first.name, options);
   return exitCodes.done;
 }
 
@@ -88,31 +93,38 @@ export async function submitJavaProgram(
   const site = layout && createSite(provisionContext, layout);
   const { sqlFiles = [], allowedHosts = [] } = submission;
   requireMysql(layout, sqlFiles);
-  const result = await submitJar(
-    {
-      ...{ runtime, client, signal: context.interrupted, labHome: provisionContext.home, confFile: file, isForwarded },
-      site,
-      openPrivateRuntime: () => context.openRuntime({ name: "submit", level: "error", keepsFilesPrivate: true }),
-      onEvent: (event) => printJavaEvent(context, cluster, event),
-    },
-    {
-      ...submission,
-      ...program,
-      stormHome,
-      provide:
-        layout === null || site === null
-          ? undefined
-          : (needs) =>
-              provideForJava(
-                context,
-                runtime,
-                { layout, site },
-                { needs, folder: program.workingFolder, sqlFiles, allowedHosts },
-              ),
-      jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
-      // With JSON, standard output is only for the list of submitted topologies.
-      inheritStdout: context.globals.output === "text",
-    },
+  const result = await withJavaOutput(context, cluster, program.argv, (onEvent) =>
+    submitJar(
+      {
+        runtime,
+        client,
+        signal: context.interrupted,
+        labHome: provisionContext.home,
+        confFile: file,
+        isForwarded,
+        site,
+        openPrivateRuntime: () => context.openRuntime({ name: "submit", level: "error", keepsFilesPrivate: true }),
+        onEvent,
+      },
+      {
+        ...submission,
+        ...program,
+        stormHome,
+        provide:
+          layout === null || site === null
+            ? undefined
+            : (needs) =>
+                provideForJava(
+                  context,
+                  runtime,
+                  { layout, site },
+                  { needs, folder: program.workingFolder, sqlFiles, allowedHosts },
+                ),
+        jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
+        // With JSON, standard output is only for the list of submitted topologies.
+        inheritStdout: context.globals.output === "text",
+      },
+    ),
   );
   if (result.status === "interrupted") return [];
   if (result.topologies.length === 0)

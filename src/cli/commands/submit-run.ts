@@ -42,6 +42,10 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
   const dryRun = options.dryRun;
   // A dry run needs no cluster.
   if (!dryRun) await checkConfForEngine(context, allowSubmitKeys(ifOwn, options.conf), client.calls);
+  const debugging =
+    options.debugger && !dryRun
+      ? await (await import("./submit-debugger.ts")).prepareDebugger(context, opened, client)
+      : null;
   await using savepoint =
     options.from === undefined ? null : await openSavepointFile(runtime.fs, resolve(options.from));
   await using savepointClient = new NimbusClient({ runtime, conf });
@@ -53,14 +57,14 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
     printSubmitEvent(context, cluster, event);
   };
   const states = { savepoints, probe: createDataProbe(context, opened), savepointFolder: `${getLabHome()}/savepoints` };
-  const [submitted] = await submitFile(
+  const topologies = await submitFile(
     { runtime, client, signal, onEvent, states },
     {
       path,
       args: input.rest,
       workingDirectory: resolve(),
       name: options.name,
-      conf: parseOverrides(options.conf),
+      conf: parseOverrides([...options.conf, ...(debugging?.overrides ?? [])]),
       replace: options.replace ? () => true : undefined,
       inactive: options.inactive,
       fresh: options.fresh,
@@ -72,6 +76,8 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
       executable: findOwnExecutable(),
     },
   );
+  debugging?.printPorts(topologies, false);
+  const [submitted] = topologies;
   if (submitted !== undefined && !dryRun) printNextCommands(context, submitted.name, options);
   return exitCodes.done;
 }

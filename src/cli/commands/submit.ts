@@ -4,6 +4,7 @@
 
 import { defineCommand } from "../define-command.ts";
 import { acceptStateLossOption } from "./cluster/provision-context.ts";
+import { debuggerOption } from "./debugger-option.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { commaList } from "./option-values.ts";
 import { allowHostOption, sqlOption } from "./service-options.ts";
@@ -94,6 +95,7 @@ export const submitCommand = defineCommand({
       },
     },
     acceptStateLossOption,
+    debuggerOption,
     { flags: "--no-wait", summary: { en: "return as soon as nimbus has taken it", zh: "nimbus 收下后立即返回" } },
     {
       flags: "--dry-run",

@@ -256,6 +256,7 @@ export type ErrorCode =
   | "SL-JAR-LINK"
   | "SL-JAR-NO-TUPLES"
   | "SL-JAVA-COMPILE"
+  | "SL-JAVA-MISTAKE"
   | "SL-JAVA-SUPPORT"
   | "SL-JOIN"
   | "SL-JOIN-FIELD"

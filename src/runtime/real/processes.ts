@@ -154,11 +154,12 @@ const normalHeapFlags = ["--max-semi-space-size=8"];
 
 function buildSelfCommand(
   { selfCommand: [executable, ...prefix] }: ProcessesOptions,
-  { heap, heapMbMax }: SpawnOptions,
+  { heap, heapMbMax, inspectorPort }: SpawnOptions,
 ): string[] {
   if (executable === undefined) return [];
   const limit = heapMbMax === undefined ? [] : [`--max-old-space-size=${heapMbMax}`];
-  const flags = [...(heap === "small" ? smallHeapFlags : normalHeapFlags), ...limit];
+  const inspector = inspectorPort === undefined ? [] : [`--inspect-wait=127.0.0.1:${inspectorPort}`];
+  const flags = [...(heap === "small" ? smallHeapFlags : normalHeapFlags), ...limit, ...inspector];
   // The executable reads its own arguments first; the flags for the Node inside it have to come in one argument.
   return isSingleFile() ? [executable, `--node-options=${flags.join(" ")}`] : [executable, ...flags, ...prefix];
 }

@@ -24,15 +24,17 @@ export function startParentWatchdog(): void {
  * V8's inspector calls it in the middle of the code that blocks, so `blocked` sees that code's stack and must not wait
  * for anything. No port is opened. Time in which the process is stopped does not count. Call it once in a thread.
  * A small thread watches the first one, and the first one watches the others.
+ * While a debugger's port is open, the code may stand at a breakpoint, and `paused` is called in place of `blocked`.
  */
-export function startLoopWatchdog(blocked: (secs: number) => void): void {
+export function startLoopWatchdog(blocked: (secs: number) => void, paused?: () => void): void {
   const pulse = isMainThread ? createPulse() : (workerData as { pulse: Int32Array }).pulse;
   setInterval(() => Atomics.store(pulse, 0, 0), checkMs).unref();
   let calledMs = Number.NEGATIVE_INFINITY;
   Reflect.set(globalThis, Symbol.for(blockedKey), () => {
     calledMs = performance.now();
     Atomics.store(pulse, 1, 0);
-    blocked((Atomics.load(pulse, 0) * checkMs) / 1000);
+    if (loadInspector().url() === undefined) blocked((Atomics.load(pulse, 0) * checkMs) / 1000);
+    else paused?.();
   });
   Atomics.store(pulse, 1, 0);
   if (!isMainThread) return;
@@ -61,7 +63,7 @@ export function createPulse(): Int32Array {
 export function watchThread(threadId: number, pulse: Int32Array): () => void {
   const timer = setInterval(() => {
     if (Atomics.add(pulse, 0, 1) + 1 < blockedChecksMin || Atomics.exchange(pulse, 1, 1) === 1) return;
-    const { Session } = createRequire(import.meta.url)("node:inspector") as typeof import("node:inspector");
+    const { Session } = loadInspector();
     const session = new Session();
     const message = JSON.stringify({ id: 1, method: "Runtime.evaluate", params: callBlocked });
     session.connect();
@@ -73,6 +75,15 @@ export function watchThread(threadId: number, pulse: Int32Array): () => void {
     session.disconnect();
   }, checkMs).unref();
   return () => clearInterval(timer);
+}
+
+/** Lets a debugger attach at this port of loopback. It blocks this thread until one has. */
+export function waitForInspector(port: number): void {
+  loadInspector().open(port, "127.0.0.1", true);
+}
+
+function loadInspector(): typeof import("node:inspector") {
+  return createRequire(import.meta.url)("node:inspector");
 }
 
 /** `look` is code as a text, so it starts wherever the program lies, and loads nothing else. It can read `data`. */

@@ -12,6 +12,15 @@ export {
 } from "./addresses.ts";
 export { listMappedBlobs, type MappedBlob } from "./blob-map.ts";
 export { classroomTimeouts, javaStartSecs, shortBlacklist } from "./classroom-pace.ts";
+export {
+  breakpointSecsMax,
+  debuggerConf,
+  debuggerKey,
+  findJdwpOption,
+  formatJdwpOption,
+  getDebuggerPort,
+  hasDebugger,
+} from "./debugger.ts";
 export type { KeySpec, KeySupport, Keys } from "./key.ts";
 export { knownKeys } from "./known-keys.ts";
 export {

@@ -3,10 +3,12 @@
 import { pluralize, quoteTypedArg, type StormLabError, suggest } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import { adviseLibraryConflict, adviseLibraryFault, adviseOtherClient } from "./failure/library-advice.ts";
+import { findMistakeError } from "./failure/mistakes.ts";
 import { type Advice, adviseNeed } from "./failure/need-advice.ts";
 import { findUnmetNeed, type UnmetNeed } from "./failure/unmet-need.ts";
 import { type JarCommand, jarFailedError } from "./jar-errors.ts";
 import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
+import type { ClassFile } from "./link/class-file.ts";
 import { adviseStorm2Change } from "./storm-2-changes.ts";
 
 export interface ProgramRun {
@@ -18,6 +20,8 @@ export interface ProgramRun {
   readonly stormVersion: string;
   /** Returns the file name of the library with a class, or null. Default: the libraries are unknown. */
   readonly findLibrary?: (className: string) => string | null;
+  /** They tell where the components and their fields are declared. Default: none. */
+  readonly ownClasses?: readonly ClassFile[];
 }
 
 /** Java prints this before the exception that ends `main`. */
@@ -69,6 +73,8 @@ export function programFailedError(
   need: UnmetNeed | null = findUnmetNeed(errors),
 ): StormLabError {
   const chain = readFatalException(errors);
+  const mistake = findMistakeError(chain, findOwnFrame(chain, run.mainClass), run.ownClasses ?? []);
+  if (mistake !== undefined) return mistake;
   const program = { en: `${run.mainClass} of ${basename(run.jar)}`, zh: `${basename(run.jar)} 的 ${run.mainClass}` };
   const known = chain.map((exception) => ({ exception, advice: advise(exception, run) })).find(({ advice }) => advice);
   const exception = known?.exception ?? chain.at(-1);
@@ -112,6 +118,11 @@ function chooseAdvice(
   return known ?? ofNeed ?? ofLibrary ?? (frame === undefined && isThrownInStorm(chain) ? insideStorm : undefined);
 }
 
+/** True if this line of standard error announces an exception that ends the program. */
+export function isFailureLine(line: string): boolean {
+  return [mainFailed, taskFailed, slotFailed, threadFailed, stormHalted].some((text) => `${line}\n`.includes(text));
+}
+
 /** True if the program has ended by an exception in the `close` of a spout, or in the `cleanup` of a bolt. */
 export function hasFailedToClose(errors: string): boolean {
   const frames = readFatalException(errors).flatMap((exception) => exception.frames);
@@ -132,7 +143,7 @@ function isInGroupOf(frame: string, mainClass: string): boolean {
 }
 
 /** A program may have a package below Storm's own. */
-function isOwnFrame(frame: string, mainClass: string): boolean {
+export function isOwnFrame(frame: string, mainClass: string): boolean {
   const ownPackage = mainClass.slice(0, mainClass.lastIndexOf(".") + 1);
   const isBelowStorm = /^org\.apache\.storm\.\w+\./.test(ownPackage);
   return !foreignFrame.test(frame) || frame.startsWith(isBelowStorm ? ownPackage : mainClass);

@@ -56,19 +56,6 @@ const changes: readonly Change[] = [
     },
   },
   {
-    type: "IllegalArgumentException",
-    pattern: /^Unknown stream ID: /,
-    thrownAt: /^org\.apache\.storm\.daemon\.Task\./,
-    why: {
-      en: "the component emits on a stream that it does not declare; Storm 1 dropped such a tuple, and Storm 2 refuses it",
-      zh: "组件向没有声明的 stream 发出了 tuple；Storm 1 会丢弃它，Storm 2 会报错",
-    },
-    hint: {
-      en: "declare the stream in declareOutputFields, or remove the emit",
-      zh: "在 declareOutputFields 里声明这个 stream，或者删掉这个 emit",
-    },
-  },
-  {
     type: "UnsupportedOperationException",
     pattern: /Collections\$Unmodifiable(Collection|List)\./,
     thrownAt: /^.*\n\S+\.execute\(/,

@@ -8,7 +8,7 @@ import {
   NodePaths,
   stormVersion,
 } from "../cluster-state/index.ts";
-import { findSchedulerFile } from "../conf/index.ts";
+import { findSchedulerFile, hasDebugger } from "../conf/index.ts";
 import { BlacklistScheduler, createScheduler, readBlacklistRules, type Schedule } from "../scheduler/index.ts";
 import { BlobFiles } from "./blobs/blob-files.ts";
 import { BlobStore } from "./blobs/blob-store.ts";
@@ -62,8 +62,11 @@ export function createNimbusContext({
   const scheduler = new BlacklistScheduler<MaybeAsync<Schedule>>(chosen, readBlacklistRules(conf.values), warn);
   const scheduling = new Scheduling({ runtime, conf, state, store, settings, heartbeats, scheduler, push });
   const actions = new TopologyActions(runtime, state, {
-    messageTimeoutSecs: async (id) =>
-      getConfNumber((await store.read(id))?.conf ?? {}, "topology.message.timeout.secs", settings.messageTimeoutSecs),
+    messageTimeoutSecs: async (id) => {
+      const own = (await store.read(id))?.conf ?? {};
+      // A kill must not wait as long as a breakpoint may hold.
+      return getConfNumber(hasDebugger(own) ? {} : own, "topology.message.timeout.secs", settings.messageTimeoutSecs);
+    },
     updateBlobs: (id, rebalance, term) => updateTopology(store, id, rebalance, term),
     rescheduleFromScratch: (id) => scheduling.rescheduleFromScratch(id),
     removed: (id, before) => {

@@ -4,7 +4,7 @@
  */
 import { writeJson } from "../../platform/base/index.ts";
 import type { StormTopology } from "../../platform/wire/thrift/index.ts";
-import type { StormConf } from "../conf/index.ts";
+import { debuggerConf, hasDebugger, type StormConf } from "../conf/index.ts";
 import { countTasks } from "../topology/index.ts";
 import { type ConfObject, getConfNumber } from "./conf-values.ts";
 import { getAllComponents, getComponentConf, getParallelismHint, withCommon } from "./system-topology.ts";
@@ -68,7 +68,7 @@ export function normalizeConf(cluster: StormConf, { id, name, owner, conf, topol
   const timeoutMaxSecs = getConfNumber(merged, "worker.max.timeout.secs", timeoutSecs);
   if (timeoutSecs > timeoutMaxSecs) normalized["topology.worker.timeout.secs"] = timeoutMaxSecs;
   for (const key of notTheTopologys) delete normalized[key];
-  return normalized;
+  return hasDebugger(normalized) ? { ...normalized, ...debuggerConf } : normalized;
 }
 
 /** Returns the serializers by class. Null means Kryo's own. In a list, a class stands alone or with its serializer. */

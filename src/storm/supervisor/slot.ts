@@ -4,7 +4,7 @@ import { assertNever, getErrorMessage } from "../../platform/base/index.ts";
 import type { LocalAssignment } from "../../platform/wire/thrift/index.ts";
 import { type Clock, type Runtime, type Scope, toShortageError } from "../../runtime/index.ts";
 import type { ErrorReport } from "../cluster-state/index.ts";
-import { javaStartSecs } from "../conf/index.ts";
+import { breakpointSecsMax, hasDebugger, javaStartSecs } from "../conf/index.ts";
 import { type CodeStore, downloadFailure } from "./code-store.ts";
 import type { SlotCounts } from "./slot-counts.ts";
 import {
@@ -176,12 +176,15 @@ export class Slot {
 
   /** Some workers have more time to start or to end. A worker's files are read only when the ordinary time is over. */
   async #readTimes(state: SlotState, { alive, nowMs }: SlotFacts): Promise<SlotTimes> {
-    const { times, files } = this.#context;
+    const { runtime, code, times, files } = this.#context;
     if (!alive) return times;
     if ("forced" in state && nowMs - state.sinceMs >= times.shutdownMs)
       return { ...times, shutdownMs: times.shutdownMs + (await files.readExtraShutdownMs(state.worker.workerId)) };
     const isLate = state.name === "WAITING_FOR_WORKER_START" && nowMs - state.worker.sinceMs > times.startTimeoutMs;
-    if (!isLate || !(await files.isJava(state.worker.workerId))) return times;
+    if (!isLate) return times;
+    if (hasDebugger(await readTopologyConf(runtime, code.getDirectory(state.worker.assignment.topology_id))))
+      return { ...times, startTimeoutMs: breakpointSecsMax * 1000 };
+    if (!(await files.isJava(state.worker.workerId))) return times;
     return { ...times, startTimeoutMs: Math.max(times.startTimeoutMs, javaStartSecs * 1000) };
   }
 

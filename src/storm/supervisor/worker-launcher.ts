@@ -13,7 +13,15 @@ import {
   systemFeatures,
 } from "../../runtime/index.ts";
 import { type ClusterState, createUuid, getArtifactsPath, type LocalState } from "../cluster-state/index.ts";
-import { devSessionKey, listMappedBlobs, readMemoryLimitMb, type StormConf, toHeapOption } from "../conf/index.ts";
+import {
+  debuggerKey,
+  devSessionKey,
+  getDebuggerPort,
+  listMappedBlobs,
+  readMemoryLimitMb,
+  type StormConf,
+  toHeapOption,
+} from "../conf/index.ts";
 import {
   agentOptionsKey,
   buildJavaCommand,
@@ -132,6 +140,7 @@ export class WorkerLauncher {
       (await this.#runtime.processes.spawn({
         ...(java === undefined ? buildNodeCommand(worker) : buildJavaCommand({ ...worker, ...java })),
         ...toHeapOption(limitMb),
+        ...(topologyConf[debuggerKey] === true ? { inspectorPort: getDebuggerPort(port) } : {}),
         env,
         detached: true,
         output: { stdout: `${artifacts}/worker.log.out`, stderr: `${artifacts}/worker.log.err` },

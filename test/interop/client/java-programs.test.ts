@@ -72,7 +72,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
 
   it("ends a local run when main throws after it has made a LocalCluster", async () => {
     const errors = await lab.run(["local", "app.jar", "Student", "misspelt"], refused);
-    assert.match(errors, /SL-JAR-FAILED Student of app\.jar threw \w*InvalidTopologyException: .*leters/);
+    assert.match(errors, /SL-JAVA-MISTAKE \w+\.java:\d+: .* reads from "leters", but no component has this name/);
   });
 
   it("shows no error for a thread that Storm has interrupted, but all other errors", async () => {

@@ -6,7 +6,7 @@ import { checkJar } from "../../../teaching/topology-check/java/index.ts";
 import type { CheckOptions } from "../../../teaching/topology-check/published.ts";
 import type { CommandContext } from "../../command.ts";
 import { askForProgram, prepareJavaProgram } from "../java-build.ts";
-import { printBuildEvent } from "../java-output.ts";
+import { withJavaOutput } from "../java-traces.ts";
 
 /** `args`: the class with `main`, which sources may leave out, and its arguments. */
 export async function checkJava(
@@ -19,14 +19,16 @@ export async function checkJava(
   const stormHome = process.env.STORM_HOME;
   const program = await askForProgram(context, { command: "check", path: file, argv: args });
   const built = await prepareJavaProgram(context, runtime, { ...program, stormHome });
-  return checkJar({ ...built, stormHome, jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS) }, options, {
-    ...checkContext,
-    runtime,
-    labHome: getLabHome(),
-    onEvent: (event) => {
-      // The line of the progress may stand there.
-      if (event.type === "output" && context.stderr.interactive) context.stderr.write("\r\u001b[K");
-      printBuildEvent(context, event);
-    },
-  });
+  return withJavaOutput(context, "", built.argv, (print) =>
+    checkJar({ ...built, stormHome, jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS) }, options, {
+      ...checkContext,
+      runtime,
+      labHome: getLabHome(),
+      onEvent: (event) => {
+        // The line of the progress may stand there.
+        if (event.type === "output" && context.stderr.interactive) context.stderr.write("\r\u001b[K");
+        print(event);
+      },
+    }),
+  );
 }

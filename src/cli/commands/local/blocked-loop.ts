@@ -43,7 +43,7 @@ export function watchLocalRun(
     if (blockedSecs >= hangSecs) allowInterrupt();
     // Components that are being closed get more time.
     else if (!context.interrupted.aborted) findLong(blockedSecs);
-  });
+  }, allowInterrupt);
 }
 
 export function showHang({ globals }: CommandContext, screen: Screen, { text }: Hang): void {
@@ -54,7 +54,7 @@ export function showHang({ globals }: CommandContext, screen: Screen, { text }: 
  * Listeners of signals need the event loop. Without them a signal ends the process.
  * They come back when the loop runs again.
  */
-function suspendSignalListeners(timers: Timers): void {
+export function suspendSignalListeners(timers: Timers): void {
   for (const signal of ["SIGINT", "SIGTERM", ...(process.stdout.isTTY ? (["SIGHUP"] as const) : [])] as const) {
     for (const listener of process.listeners(signal)) {
       process.off(signal, listener);

@@ -8,8 +8,10 @@ import {
   type JavaProgram,
   type LocalStandby,
   parseJavaOptions,
+  planDebugging,
   prepareLocalJar,
   startLocalStandby,
+  TraceFilter,
 } from "../../../storm/java/local/index.ts";
 import { findWorkingFolder } from "../../../storm/java/sources/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -17,6 +19,7 @@ import { prepareJavaProgram } from "../java-build.ts";
 import { printBuildEvent } from "../java-output.ts";
 import { listRequestWords } from "../service-options.ts";
 import { warn } from "../texts.ts";
+import { announceJavaDebugger, chooseDebuggerPort } from "./local-debugger.ts";
 import { warnOfLoss } from "./losses.ts";
 import { ProgramServices } from "./program-services.ts";
 import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
@@ -28,7 +31,7 @@ import { printStayEvent } from "./waiting.ts";
  */
 export async function startStandby(
   context: CommandContext,
-  { file: path, args: argv, overrides = [], request, until }: Omit<LocalArgs, "workers">,
+  { file: path, args: argv, overrides = [], request, until, opensDebugger }: Omit<LocalArgs, "workers">,
 ): Promise<LocalStandby | null> {
   // Such a run needs options of Java that depend on its program.
   if ((request?.services.length ?? 0) > 0 || until === "ctrl-c") return null;
@@ -39,6 +42,7 @@ export async function startStandby(
     conf: parseOverrides(overrides),
     workingFolder: path.endsWith(".jar") ? null : await findWorkingFolder(runtime.fs, { command: "local", path, argv }),
   };
+  if (opensDebugger || planDebugging(options, null) !== null) return null;
   return startLocalStandby({ runtime, labHome: getLabHome() }, options).catch(() => null);
 }
 
@@ -56,6 +60,7 @@ export async function runLocalJar(
   await using standby = given ?? (path.endsWith(".jar") ? null : await startStandby(context, localArgs));
   await using services = new ProgramServices(context, localArgs);
   let program: JavaProgram | null = null;
+  let traces = null as TraceFilter | null;
   const load: RunLoader = async (screen, _, onBusy) => {
     const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
     const stormHome = process.env.STORM_HOME;
@@ -66,6 +71,10 @@ export async function runLocalJar(
       stormHome,
       options: localArgs.request === undefined ? [] : listRequestWords(localArgs.request),
     });
+    const jvmOptions = parseJavaOptions(process.env.STORM_JAR_JVM_OPTS);
+    const port = localArgs.opensDebugger ? await chooseDebuggerPort(runtime, "java") : null;
+    const debugging = planDebugging({ conf, jvmOptions }, port);
+    traces = new TraceFilter(built.argv[0] ?? "", context.globals.verbose, (line) => screen.printed("stderr", line));
     const prepared = await prepareLocalJar(
       { runtime, labHome: getLabHome(), onEvent: (event) => printBuildEvent(context, event) },
       {
@@ -73,14 +82,17 @@ export async function runLocalJar(
         standby,
         conf,
         stormHome,
-        jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
+        jvmOptions,
         until: localArgs.until,
+        ...debugging,
         provide: (needs) => services.provide({ runtime, screen, needs, folder: built.workingFolder, onBusy }),
         onStaying: (event) => printStayEvent(screen, event, services.isKafkaHere),
         onConnection: (text) => screen.printNote(escapeControls(text[screen.t.language])),
-        onOutput: screen.printed,
+        onOutput: (stream, line) => (stream === "stderr" ? traces?.add(line) : screen.printed(stream, line)),
         onEnding: ({ isComplete, reason }) => screen.printNote(`${isComplete ? "" : "! "}${reason[screen.t.language]}`),
-        onWarning: (text) => screen.printNote(`! ${escapeControls(text[screen.t.language])}`),
+        onWarning: (text) => {
+          if (!traces?.isFailing) screen.printNote(`! ${escapeControls(text[screen.t.language])}`);
+        },
         onOpenPort: (port) => screen.printNote(`! ${screen.t("opensZooKeeper", { port })}`),
       },
     );
@@ -90,6 +102,10 @@ export async function runLocalJar(
     screen.printNote(screen.t("startsStorm", { program: prepared.mainClass }));
     const folder = relative(".", built.workingFolder ?? ".");
     if (folder !== "") screen.printNote(screen.t("worksIn", { folder }));
+    if (debugging !== null) {
+      onBusy();
+      announceJavaDebugger(screen, port);
+    }
     const run = await program.run();
     if (run?.conf?.["topology.debug"] === true) screen.printNote(screen.t("debugLimit", debugLimit));
     return run;
@@ -100,8 +116,12 @@ export async function runLocalJar(
     // The first warning may have scrolled away.
     const problem = await (program as JavaProgram | null)?.describeFirstProblem();
     if (problem) warn(context, escapeControls(problem[context.globals.language]));
+  } catch (error) {
+    traces?.noteError(error);
+    throw error;
   } finally {
     // Ctrl-C may come before there is a topology.
     await (program as JavaProgram | null)?.stop();
+    traces?.flush();
   }
 }

@@ -4,7 +4,7 @@
  */
 import { escapeControls, isStormLabError, joinCommands, quoteTypedArg } from "../../../platform/base/index.ts";
 import { type Runtime, type Timer, waitForAbort } from "../../../runtime/index.ts";
-import { parseOverrides } from "../../../storm/conf/index.ts";
+import { debuggerConf, parseOverrides } from "../../../storm/conf/index.ts";
 import {
   type LocalRun,
   loadLocalRun,
@@ -22,6 +22,7 @@ import { listOwnTopics } from "../kafka-sources.ts";
 import type { ServiceRequest } from "../service-options.ts";
 import type { CommandTranslator } from "../texts.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
+import { waitForNodeDebugger } from "./local-debugger.ts";
 import { warnOfLoss } from "./losses.ts";
 import { renderProgress } from "./report-text.ts";
 import { endRun, Screen } from "./screen.ts";
@@ -44,6 +45,8 @@ export interface LocalArgs {
   readonly request?: ServiceRequest;
   /** Default: a run stays if it reads Kafka. */
   readonly until?: Until | undefined;
+  /** True means that the run first waits for a debugger. Default: false. */
+  readonly opensDebugger?: boolean;
 }
 
 /** Starts what runs. Null means that it has already ended. After `onBusy`, nobody says that this takes long. */
@@ -68,6 +71,7 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
     ...(localArgs.workers > 1 ? { links: createZeromqLinks() } : {}),
   });
   const screen = new Screen(context, runtime.timers);
+  if (load === undefined && localArgs.opensDebugger) await waitForNodeDebugger(runtime, screen, localArgs.workers);
   const userCodeGuard = new UserCodeGuard<LocalRun>(context, () => screen.restore());
   const { globals, stdout } = context;
   // Only a topology file runs in this process.
@@ -111,10 +115,11 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
 
 function loadFile(context: CommandContext, localArgs: LocalArgs): RunLoader {
   return async (screen, runtime) => {
+    const conf = parseOverrides(localArgs.overrides ?? []);
     const run = await loadLocalRun({
       runtime,
       ...localArgs,
-      conf: parseOverrides(localArgs.overrides ?? []),
+      ...(localArgs.opensDebugger ? { workers: 1, conf: { ...conf, ...debuggerConf } } : { conf }),
       workerCommand: "local-worker",
       onError: (error) => screen.printError(error),
       onOutput: screen.printed,

@@ -96,7 +96,11 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
       await resources?.[Symbol.asyncDispose]();
       await linked[Symbol.asyncDispose]();
     },
-    failed: (...failure) => programFailedError({ ...run, findLibrary: (name) => code.findLibrary(name) }, ...failure),
+    failed: (...failure) =>
+      programFailedError(
+        { ...run, ownClasses: code.ownClasses, findLibrary: (name) => code.findLibrary(name) },
+        ...failure,
+      ),
   };
   return {
     mainClass: run.mainClass,

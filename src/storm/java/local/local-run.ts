@@ -15,6 +15,7 @@ import {
 } from "../../../runtime/index.ts";
 import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../tools/index.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
+import { breakpointSecsMax } from "../../conf/index.ts";
 import { closeTimeoutError, type LocalRun, sortByFlow } from "../../local/index.ts";
 import { parseTopologyName } from "../../topology/index.ts";
 import { findNamesake } from "../failure/namesake.ts";
@@ -382,6 +383,7 @@ export class JavaProgram {
     const { readZooConfig, startServer } = await loadZooKeeperServer();
     const file = `${this.#folder}/zoo.cfg`;
     const lines = ["tickTime=2000", `dataDir=${this.#folder}/zookeeper`, "clientPort=0", "clientPortAddress=127.0.0.1"];
+    lines.push(`maxSessionTimeout=${breakpointSecsMax * 1000}`);
     await runtime.fs.writeFile(file, Buffer.from(`${[...lines, "admin.enableServer=false"].join("\n")}\n`));
     const server = await startServer(runtime, await readZooConfig(runtime, file));
     this.#scope.defer(() => server.stop());

@@ -1,5 +1,6 @@
 /** Prepares and inspects the program in a jar, for a module that starts Java by itself. */
 export type { BuildEvent, JarOptions, JavaContext } from "../context.ts";
+export { TraceFilter } from "../failure/trace-filter.ts";
 export { spawnJava } from "../java-channel.ts";
 export { formatJavaException, readJavaException } from "../java-exception.ts";
 export { parseJavaOptions } from "../jvm.ts";

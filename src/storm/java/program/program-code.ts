@@ -67,6 +67,10 @@ export class ProgramCode {
     }
   }
 
+  get ownClasses(): readonly ClassFile[] {
+    return this.#ownClasses;
+  }
+
   /** The names of the program's own classes, as Java prints them: `org.example.Count$1`. */
   get ownClassNames(): string[] {
     return this.#ownClasses.map(({ name }) => name.replaceAll("/", "."));

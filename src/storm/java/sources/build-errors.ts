@@ -15,6 +15,7 @@ import { describeMavenFailure, type ToolRun } from "../../../tools/index.ts";
 import { jarClassError } from "../jar-errors.ts";
 import type { CompileError } from "./javac.ts";
 import type { ProgramName } from "./program.ts";
+import { describeTypingMistake } from "./typing-mistakes.ts";
 
 export function noSourceError(path: string): StormLabError {
   return fileMissingError({
@@ -85,8 +86,17 @@ export function isMissingCode({ message }: CompileError): boolean {
   return /^(package \S+ does not exist|cannot find symbol|cannot access )/.test(message);
 }
 
+/** Later errors mostly follow from the first ones. */
+const errorsShown = 5;
+
+/** Returns the lines to print above `compileFailedError`: none if its one sentence says all. */
+export function formatCompileErrors(folder: string, errors: readonly CompileError[]): string[] {
+  if (errors[0] !== undefined && describeTypingMistake(errors[0])?.isOfSyntax) return [];
+  return errors.slice(0, errorsShown).flatMap((error) => formatCompileError(folder, error));
+}
+
 /** Returns javac's lines, with the path of the user's own file from `folder` on. */
-export function formatCompileError(folder: string, { source, line, message, details }: CompileError): string[] {
+function formatCompileError(folder: string, { source, line, message, details }: CompileError): string[] {
   return [`${source === null ? "" : `${relative(folder, source.path)}:${line}: `}error: ${message}`, ...details];
 }
 
@@ -112,10 +122,18 @@ export function compileFailedError(folder: string, errors: readonly CompileError
     .filter((line) => line !== "^");
   const count =
     errors.length === 1 ? { en: "", zh: "" } : { en: ` (${errors.length} errors)`, zh: `（${errors.length} 个错误）` };
+  const mistake = describeTypingMistake(first);
+  const site = `${file}:${first.line}`;
+  const code = first.details[0]?.trim() ?? "";
   return javaCompileError({
-    what: { en: `${file} does not compile${count.en}`, zh: `${file} 无法编译${count.zh}` },
-    why: verbatim(said.join("\n")),
-    hint: advise(errors),
+    what:
+      mistake === undefined
+        ? { en: `${file} does not compile${count.en}`, zh: `${file} 无法编译${count.zh}` }
+        : { en: `${site}: ${mistake.what.en}`, zh: `${site}：${mistake.what.zh}` },
+    why: mistake?.isOfSyntax
+      ? { en: `the compiler stops at: ${code}`, zh: `编译器停在了这里：${code}` }
+      : verbatim(said.join("\n")),
+    hint: mistake?.hint ?? advise(errors),
     exitCode: exitCodes.usage,
   });
 }

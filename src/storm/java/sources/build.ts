@@ -14,7 +14,7 @@ import type { BuildEvent, JavaContext } from "../context.ts";
 import { requireJava } from "../jvm.ts";
 import { builtForFile } from "../link/built-for.ts";
 import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
-import { compileFailedError, formatCompileError, isMissingCode, mainClassError } from "./build-errors.ts";
+import { compileFailedError, formatCompileErrors, isMissingCode, mainClassError } from "./build-errors.ts";
 import { compileForAnyStorm, type Tools } from "./compile-for-storm.ts";
 import type { CompileError } from "./javac.ts";
 import { findLibraries } from "./libraries.ts";
@@ -46,8 +46,6 @@ export interface JavaBuild {
   readonly workingFolder: string | null;
 }
 
-/** Later errors mostly follow from the first ones. */
-const errorsShown = 5;
 /** The cache keeps so many jars. */
 const buildsKept = 30;
 
@@ -80,10 +78,7 @@ export async function buildJavaSources(context: JavaContext<BuildEvent>, options
   const built = await buildJar(context, files, tools);
   if (typeof built === "string" && mainClass === "") throw mainClassError(options.path, false, []);
   if (typeof built !== "string" && !(project.build.generatesCode && built.some(isMissingCode))) {
-    printLines(
-      context,
-      built.slice(0, errorsShown).flatMap((error) => formatCompileError(project.folder, error)),
-    );
+    printLines(context, formatCompileErrors(project.folder, built));
     throw (built.some(isMissingCode) ? libraries.failure : null) ?? compileFailedError(project.folder, built);
   }
   const jar = typeof built === "string" ? built : await buildWithMaven(context, project, mainClass, java);

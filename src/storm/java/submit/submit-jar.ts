@@ -11,7 +11,7 @@ import {
   getArtifacts,
 } from "../../../tools/index.ts";
 import { fetchJavaEngineInfo, type NimbusClient } from "../../client/index.ts";
-import { findIgnoredKeys } from "../../conf/index.ts";
+import { findIgnoredKeys, hasDebugger } from "../../conf/index.ts";
 import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { findCompatibleJava } from "../bytecode.ts";
@@ -21,6 +21,7 @@ import { type JarClasses, listJarClasses } from "../jar-classes.ts";
 import { noJavaOnNodesError, requireClass, submissionBrokenError, wrongClassError } from "../jar-errors.ts";
 import { fluxMainClass } from "../link/flux.ts";
 import { linkJars } from "../link/link-jars.ts";
+import { ProgramCode } from "../program/program-code.ts";
 import { programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm, uploadStorm } from "../storm-home.ts";
 import { mapServices, type Provide } from "./map-services.ts";
@@ -62,6 +63,11 @@ export type SubmitJarResult =
 
 /** A key in the conf of the topologies that this run submits, since others may submit at the same time. */
 const runKey = "storm-lab.submit.run";
+
+const longTimeouts = {
+  en: "the workers have a debugger's port, so they and their tuples time out only after a day",
+  zh: "worker 打开了调试端口，所以 worker 和 tuple 要过一天才会超时",
+};
 
 /** This is in Java's stack when the connection breaks during the submission itself. */
 const brokenSubmission = /TTransportException: (?!.*Timeout)[\s\S]*Nimbus\$Client\.\w+_submitTopology/;
@@ -117,8 +123,9 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
     throw wrongClassError("submit", jar, argv, classes);
   if (code !== 0) {
     const stormVersion = storm.version ?? version;
+    const { ownClasses } = await ProgramCode.read(runtime.fs, { home: storm.home, linked, run: running });
     throw programFailedError(
-      { command: "submit", jar, mainClass, args: argv.slice(1), stormVersion },
+      { command: "submit", jar, mainClass, args: argv.slice(1), stormVersion, ownClasses },
       code,
       errors,
       need,
@@ -129,6 +136,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   const topologies: SubmittedTopology[] = [];
   for (const [name, conf] of await fetchSubmittedConfs(run, before, client)) {
     for (const key of engine === "storm-lab" ? findIgnoredKeys(conf) : []) onEvent({ type: "keyIgnored", key, name });
+    if (engine === "storm-lab" && hasDebugger(conf)) onEvent({ type: "jarWarning", text: longTimeouts });
     const topology = { name, codeBytes, info: options.wait === false ? null : await waitForAssignment(context, name) };
     onEvent({ type: "submitted", topology });
     topologies.push(topology);

@@ -12,7 +12,15 @@ import {
 } from "../../../platform/wire/thrift/index.ts";
 import { listenHost, type Runtime, type SpawnOptions } from "../../../runtime/index.ts";
 import { computeDigestId, deriveTopologyLogin } from "../../cluster-state/index.ts";
-import { getConnectString, knownKeys, type StormConf } from "../../conf/index.ts";
+import {
+  debuggerKey,
+  findJdwpOption,
+  formatJdwpOption,
+  getConnectString,
+  getDebuggerPort,
+  knownKeys,
+  type StormConf,
+} from "../../conf/index.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
 
 type Conf = Readonly<Record<string, unknown>>;
@@ -124,7 +132,13 @@ export function buildJavaWorkerConf({ conf, localDir, assignment }: JavaWorker):
 export function buildJavaCommand(worker: JavaWorker): Pick<SpawnOptions, "program" | "args" | "cwd"> {
   const { assignment, port, workerId, codeDirectory, home, logDir, storm, conf } = worker;
   const merged: Conf = { ...conf.values, ...worker.topologyConf };
-  const expandOptions = (value: unknown) => splitArgs(value).map((arg) => substitute(arg, worker, merged));
+  const opensDebugger = worker.topologyConf[debuggerKey] === true;
+  // Java refuses a second debugging agent.
+  const isKept = (arg: string) => !opensDebugger || findJdwpOption(arg) === undefined;
+  const expandOptions = (value: unknown) =>
+    splitArgs(value)
+      .filter(isKept)
+      .map((arg) => substitute(arg, worker, merged));
   const properties = {
     "logging.sensitivity": "S3",
     "logfile.name": "worker.log",
@@ -157,6 +171,7 @@ export function buildJavaCommand(worker: JavaWorker): Pick<SpawnOptions, "progra
   const args = [
     "-server",
     ...worker.options,
+    ...(opensDebugger ? [formatJdwpOption(getDebuggerPort(port))] : []),
     ...listListenOptions(listenHost(String(conf.get("storm.local.hostname")))),
     ...Object.entries(properties).map(([key, value]) => `-D${key}=${value}`),
     ...splitArgs(merged[agentOptionsKey]),

@@ -113,7 +113,8 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
       jvmOptions: [...(options.jvmOptions ?? []), ...(privateRedis === null ? [] : [privateRedis.jvmOption])],
     };
     const pool = scope.use(await WorkerPool.open(poolOptions));
-    const topology = await captureTopology(context, pool, program, options.signal);
+    const run = { ...program.run, ownClasses: code.ownClasses };
+    const topology = await captureTopology(context, pool, run, options.signal);
     const { calls = [] } = options;
     // The states of Trident can be judged without the calls that read them.
     if (calls.length > 0 || !topology.components.some(({ id }) => isCoordinatorId(id)))
@@ -209,7 +210,7 @@ async function createRunner(
           // A reference that fails without the hidden files is only dropped.
           const isTrial = scenario.seed === referenceSeed && scenario.hiddenFiles !== undefined;
           if (kind === "new" && !isTrial) showOutput(context, errors);
-          return programFailedError(program.run, exitCode, errors);
+          return programFailedError({ ...program.run, ownClasses: code.ownClasses }, exitCode, errors);
         },
       },
       // Trident has its own order and pace.
@@ -261,7 +262,7 @@ function chooseProcessKind(
 async function captureTopology(
   context: JavaContext<BuildEvent>,
   pool: WorkerPool,
-  { run }: PreparedProgram,
+  run: PreparedProgram["run"],
   signal: AbortSignal,
 ): Promise<CapturedTopology> {
   const java = await pool.startCapture();

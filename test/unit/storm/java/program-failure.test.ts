@@ -192,16 +192,16 @@ describe("the error of a program that has failed", () => {
     const printed = [
       "java.io.IOException: only logged",
       "23:11:31 Utils [ERROR] Async loop died!",
-      "java.lang.RuntimeException: java.lang.IllegalArgumentException: wrod does not exist",
+      "java.lang.RuntimeException: java.lang.IllegalArgumentException: duplicate field 'word'",
       "\tat org.apache.storm.executor.Executor.accept(Executor.java:292)",
-      "Caused by: java.lang.IllegalArgumentException: wrod does not exist",
-      "\tat org.apache.storm.tuple.Fields.fieldIndex(Fields.java:98)",
+      "Caused by: java.lang.IllegalArgumentException: duplicate field 'word'",
+      "\tat org.apache.storm.tuple.Fields.<init>(Fields.java:98)",
       "\tat a.Main$Count.execute(Main.java:23)",
       "23:11:31 Utils [ERROR] Halting process: Worker died",
       "java.lang.RuntimeException: Halting process: Worker died",
     ];
     const { message, why } = programFailedError({ ...run, command: "local" }, 1, printed.join("\n"));
-    assert.equal(message, "a.Main of app.jar threw IllegalArgumentException: wrod does not exist");
+    assert.equal(message, "a.Main of app.jar threw IllegalArgumentException: duplicate field 'word'");
     assert.equal(why, "it was thrown at a.Main$Count.execute(Main.java:23)");
   });
 

@@ -1,0 +1,41 @@
+/** The conf of a topology whose workers may stand at a breakpoint. Decision 148 says why. This code is pure. */
+import type { Conf } from "../topology/index.ts";
+
+/** True in the conf of a topology whose workers each wait for a debugger. `submit --debugger` sets it. */
+export const debuggerKey = "storm-lab.worker.debugger";
+
+/** A breakpoint may hold for a day. */
+export const breakpointSecsMax = 86_400;
+
+/** These keys override those of a topology with a debugger. */
+export const debuggerConf: Conf = {
+  "topology.worker.timeout.secs": breakpointSecsMax,
+  // Trident and DRPC forget a batch after this time even if message timeouts are turned off.
+  "topology.message.timeout.secs": breakpointSecsMax,
+  "topology.subprocess.timeout.secs": breakpointSecsMax,
+  // Node's debugger attaches to the first thread.
+  "storm-lab.worker.threads": 1,
+};
+
+/** The ports above the slots serve metrics. */
+const portsBelowSlot = 1000;
+
+/** Returns the port on which the worker of a slot waits for its debugger: 5700 for 6700. */
+export function getDebuggerPort(slotPort: number): number {
+  return slotPort - portsBelowSlot;
+}
+
+/** True if the topology's workers open a debugger's port, by `debuggerKey` or by the user's own option of Java. */
+export function hasDebugger(conf: Conf): boolean {
+  return conf[debuggerKey] === true || findJdwpOption(conf["topology.worker.childopts"]) !== undefined;
+}
+
+/** Returns the option that loads Java's debugging agent. `options`: a string with spaces, or a list. */
+export function findJdwpOption(options: unknown): string | undefined {
+  return /(?<!\S)-(agentlib:jdwp=|Xrunjdwp:)\S+/.exec([options].flat().join(" "))?.[0];
+}
+
+/** Returns the option with which Java waits for a debugger on loopback, before it runs any code. */
+export function formatJdwpOption(port: number): string {
+  return `-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:${port}`;
+}

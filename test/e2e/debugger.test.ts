@@ -1,0 +1,76 @@
+/** Attaches to `local --debugger` and to a worker of `submit --debugger`, with the protocol that editors speak. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { writeFile } from "node:fs/promises";
+import { describe, it } from "node:test";
+import { eventually, timeouts, withDeadline } from "../kit/index.ts";
+import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
+import { components, wrapInModule } from "./topologies-page.ts";
+
+/** This is longer than a supervisor waits at classroom pace, and than the topology's own limits. */
+const holdMs = timeouts.reaction;
+const portLine = /debugger at 127\.0\.0\.1:(\d+)$/m;
+const topology = wrapInModule(`
+  const conf = { "topology.message.timeout.secs": 2, "storm-lab.executor.hang.secs": 2 };
+  class Source extends Rows { ack() { console.log("is acked"); } }
+  class Stop extends Print { execute(tuple) { debugger; } }
+  builder.setSpout("words", new Source(["word"], [["storm"]]));
+  builder.setBolt("stop", new Stop()).shuffleGrouping("words");`);
+
+describe("a topology in TypeScript with --debugger", { concurrency: true }, () => {
+  it("waits in a local run, and completes after a breakpoint", async () => {
+    await using lab = await createHome();
+    await using local = lab.start(["local", "topology.ts", "--debugger", "--workers", "2"]);
+    await hold([(await local.waitForLine(portLine, timeouts.process))[1] ?? ""]);
+    await local.assertExit(0, timeouts.command);
+    assert.match(local.stdout, /is acked/);
+    assert.doesNotMatch(local.stderr, /has been in/);
+  });
+
+  it("ends at Ctrl-C while nobody attaches", async () => {
+    await using lab = await createHome();
+    await using local = lab.start(["local", "topology.ts", "--debugger"]);
+    await local.waitForLine(/^Debugger listening/, timeouts.process);
+    local.signal("SIGINT");
+    await local.exit(timeouts.reaction);
+  });
+
+  it("keeps its two workers and its tuple on a cluster", async () => {
+    await using lab = await createHome();
+    await lab.up();
+    const printed = await lab.run(["submit", "topology.ts", "--debugger", "-c", "topology.workers=2"]);
+    const ports = [...printed.matchAll(new RegExp(portLine, "gm"))].map(([, port = ""]) => port);
+    assert.equal(ports.length, 2);
+    await hold(ports);
+    await lab.runUntilMatch(["logs", "example"], /is acked/);
+  });
+});
+
+async function createHome(): Promise<ClusterHome> {
+  const lab = await createClusterHome();
+  await writeFile(lab.directory.join("components.ts"), components);
+  await writeFile(lab.directory.join("topology.ts"), topology);
+  return lab;
+}
+
+/** Lets the processes run until one pauses, and detaches after `holdMs`. */
+async function hold(ports: readonly string[]): Promise<void> {
+  const paused = Promise.withResolvers<void>();
+  const sockets = await Promise.all(ports.map((port) => attach(port, paused.resolve)));
+  await withDeadline(paused.promise, timeouts.command, "the breakpoint");
+  const closed = Promise.race(sockets.map((socket) => once(socket, "close")));
+  await assert.rejects(withDeadline(closed, holdMs, "the end of a process"));
+  for (const socket of sockets) socket.close();
+}
+
+async function attach(port: string, onPaused: () => void): Promise<WebSocket> {
+  const list = () => fetch(`http://127.0.0.1:${port}/json`).catch(() => undefined);
+  const response = await eventually(list, timeouts.command, "the debugger's port");
+  const [target] = (await response.json()) as [{ webSocketDebuggerUrl: string }];
+  const socket = new WebSocket(target.webSocketDebuggerUrl);
+  await once(socket, "open");
+  socket.addEventListener("message", ({ data }) => JSON.parse(data).method === "Debugger.paused" && onPaused());
+  for (const [id, method] of ["Debugger.enable", "Runtime.runIfWaitingForDebugger"].entries())
+    socket.send(JSON.stringify({ id, method }));
+  return socket;
+}

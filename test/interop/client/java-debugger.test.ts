@@ -1,0 +1,99 @@
+/** Holds a bolt of `new java` at a breakpoint of jdb for a minute. The run must then go on, and count each word once. */
+import assert from "node:assert/strict";
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
+import { eventually, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { Engine, quickJava } from "../engines/engine.ts";
+import { interopSkipped } from "../interop.ts";
+
+const breakpoint = "org.example.SplitBolt.execute";
+const holdMs = 60_000;
+/** The last bolt prints one line for each word of the project's text. */
+const words = 32;
+
+describe("a breakpoint that holds for a minute", { skip: interopSkipped, concurrency: true }, () => {
+  let engine: Engine;
+  before(async () => {
+    engine = await Engine.start(`zookeeper: { servers: 1 }\nsupervisors: { count: 2 }\nui: { count: 0 }\n${quickJava}`);
+    await engine.run(["new", "java", "words"]);
+  });
+  after(() => engine?.lab[Symbol.asyncDispose]());
+
+  it("does not end a local run", async () => {
+    await using local = engine.lab.start(["local", "--output", "json", "words", "--debugger"]);
+    const [, port = ""] = await local.waitForLine(/debugger at 127\.0\.0\.1:(\d+)$/, timeouts.largeCluster);
+    await hold(port, () => local.stderr);
+    local.signal("SIGINT");
+    await local.exit(timeouts.command);
+    const { emitted, failed } = JSON.parse(local.stdout).components.readfilesspout;
+    assert.deepEqual([emitted, failed, countWords(local.stderr)], [5, 0, words]);
+  });
+
+  it("does not end Apache's LocalCluster, as an IDE starts it", async () => {
+    const cwd = engine.getPath("words");
+    const classes = engine.getPath("classes");
+    const classPath = ["-cp", `${classes}:src/main/resources:${await fetchStormJars()}/*`];
+    const sources = globSync("src/main/**/*.java", { cwd });
+    await waitForOutput(startProcess("javac", [...classPath, "-d", classes, ...sources], { cwd }), timeouts.job);
+    const options = [`-Djava.io.tmpdir=${classes}`, "-agentlib:jdwp=transport=dt_socket,server=y,address=127.0.0.1:0"];
+    await using java = startProcess("java", [...classPath, ...options, "org.example.WordCountTopology"], { cwd });
+    const [, port = ""] = await java.waitForLine(/^Listening .*: (\d+)$/, timeouts.command);
+    await hold(port, () => java.stdout);
+    // A supervisor that kills the worker ends Java, or lets the spout begin anew.
+    await assert.rejects(java.exit(timeouts.reaction));
+    assert.equal(countWords(java.stdout), words);
+  });
+
+  it("ends neither of two workers, and no tuple times out in the other one", async () => {
+    const printed = await engine.run(["submit", "words", "--debugger"]);
+    const [, slot = ""] = /^ +(\S+) .*readfilesspout\[/m.exec(printed) ?? [];
+    const workers = [...printed.matchAll(/^worker (\S+) waits for a debugger at 127\.0\.0\.1:(\d+)$/gm)];
+    assert.equal(workers.length, 2, printed);
+    const findPort = (hasSpout: boolean) => workers.find(([, name]) => (name === slot) === hasSpout)?.[2] ?? "";
+    await using ofSpout = await attach(findPort(true));
+    ofSpout.typeLine("cont");
+    const { home } = engine.lab;
+    const readLogs = () =>
+      globSync("clusters/*/*/logs/workers-artifacts/*/*/worker.log", { cwd: home })
+        .map((file) => readFileSync(join(home, file), "utf8"))
+        .join("");
+    // Fields grouping reaches the other worker, which a shuffle may not.
+    await hold(findPort(false), readLogs, "org.example.WordCountBolt.execute");
+    const pids = await engine.listWorkerPids();
+    await assert.rejects(ofSpout.exit(timeouts.reaction));
+    assert.deepEqual(await engine.listWorkerPids(), pids);
+    assert.equal(readLogs().match(/Launching worker for/g)?.length, 2);
+    assert.doesNotMatch(readLogs(), /Halting process/);
+    assert.equal(countWords(readLogs()), words);
+    await engine.killTopologies("wordcount");
+  });
+});
+
+/** The port is printed before Java listens. */
+function attach(port: string) {
+  const args = ["-connect", `com.sun.jdi.SocketAttach:hostname=127.0.0.1,port=${port}`];
+  const tryOnce = async () => {
+    const jdb = startProcess("jdb", args, { isInteractive: true });
+    const [line] = await jdb.waitForLine(/No frames on the current|Unable to attach/, timeouts.command);
+    return line.startsWith("No frames") ? jdb : jdb.kill().then(() => undefined);
+  };
+  return eventually(tryOnce, timeouts.largeCluster, "the debugger's port");
+}
+
+/** Resolves when all words are counted after the breakpoint. */
+async function hold(port: string, readOutput: () => string, method = breakpoint): Promise<void> {
+  await using jdb = await attach(port);
+  jdb.typeLine(`stop in ${method}`);
+  jdb.typeLine("cont");
+  await jdb.waitForLine(/Breakpoint hit/, timeouts.largeCluster);
+  await assert.rejects(jdb.exit(holdMs), "jdb ends when its process is killed");
+  assert.ok(countWords(readOutput()) < words);
+  jdb.typeLine("exit");
+  await eventually(() => countWords(readOutput()) >= words || undefined, timeouts.cluster, "all words");
+}
+
+function countWords(output: string): number {
+  return output.match(/(^|\] )\{\w+=\d+(, \w+=\d+)*\}$/gm)?.length ?? 0;
+}
