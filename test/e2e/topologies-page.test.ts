@@ -1,6 +1,6 @@
 /**
  * Runs each example of docs/topologies.md as it is printed, and checks its output. The one that needs Redis is in
- * test/interop/databases/topologies-page.test.ts.
+ * test/interop/databases/topologies-page.test.ts, and those in Java are in test/interop/client.
  */
 import assert from "node:assert/strict";
 import { mkdir, readFile, writeFile } from "node:fs/promises";

@@ -11,10 +11,14 @@ import { repositoryRoot } from "../kit/index.ts";
 /** The name of each code block that a test runs: its section's heading, and its number there from the second on. */
 export const testedExamples = [
   "Writing a topology",
+  "The same in Java",
   "The module",
   "A program that submits",
+  "A program in Java",
+  "Groupings in Java",
   "Results",
   "Results 2",
+  "Results in Java",
   "Windows",
   "Joins",
   "Joins 2",

@@ -199,7 +199,9 @@ describe("documents", () => {
 describe("docs/topologies.md", () => {
   it("has only examples that a test runs; add a new one to test/e2e/topologies-page.test.ts", () => {
     assert.deepEqual([...readExamples().keys()], testedExamples);
-    const tests = ["e2e", "interop/databases"].map((folder) => read(`test/${folder}/topologies-page.test.ts`)).join();
+    const tests = ["e2e", "interop/databases", "interop/client"]
+      .map((folder) => read(`test/${folder}/topologies-page.test.ts`))
+      .join();
     assertEvery(testedExamples, (name) => tests.includes(`getExample("${name}"`));
   });
 });
