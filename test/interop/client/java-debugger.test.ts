@@ -1,4 +1,4 @@
-/** Holds a bolt of `new java` at a breakpoint of jdb for a minute. The run must then go on, and count each word once. */
+/** Holds a bolt of `new java` at a breakpoint of jdb for a minute. The run must then count each word once. */
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,6 @@ import { Engine, quickJava } from "../engines/engine.ts";
 import { interopSkipped } from "../interop.ts";
 
 const breakpoint = "org.example.SplitBolt.execute";
-const holdMs = 60_000;
 /** The last bolt prints one line for each word of the project's text. */
 const words = 32;
 
@@ -88,7 +87,8 @@ async function hold(port: string, readOutput: () => string, method = breakpoint)
   jdb.typeLine(`stop in ${method}`);
   jdb.typeLine("cont");
   await jdb.waitForLine(/Breakpoint hit/, timeouts.largeCluster);
-  await assert.rejects(jdb.exit(holdMs), "jdb ends when its process is killed");
+  // This limit is a minute, and more on a slow machine.
+  await assert.rejects(jdb.exit(timeouts.command), "jdb ends when its process is killed");
   assert.ok(countWords(readOutput()) < words);
   jdb.typeLine("exit");
   await eventually(() => countWords(readOutput()) >= words || undefined, timeouts.cluster, "all words");

@@ -165,7 +165,7 @@ const rules: readonly Rule[] = [
   },
   {
     pattern:
-      /^\w*IndexOutOfBoundsException: Index (\S+) out of bounds for length (\d+)\norg\.apache\.storm\.tuple\.TupleImpl\.get[A-Za-z]+(?<!ByField)\(/,
+      /^\w*IndexOutOfBoundsException: Index (\S+) out of bounds for length (\d+)\n\S+\.TupleImpl\.get\w+(?<!ByField)\(/,
     describe: ([index, length]) => ({
       what: {
         en: `this line reads the position ${index}, but the tuple has ${pluralize(Number(length), "value")}`,
@@ -178,7 +178,7 @@ const rules: readonly Rule[] = [
   {
     // An Integer in place of a Long may be a change of Storm 2.
     pattern:
-      /^ClassCastException: (?!.*Integer cannot .*\.Long )class \S*?(\w+) cannot be cast .*\n\S+\.TupleImpl\.(get\w+)\(/,
+      /^ClassCastException: (?!.*Integer cannot .*\.Long\b)class \S*?(\w+) cannot be cast .*\n\S+\.TupleImpl\.(get\w+)\(/,
     describe: ([type, method]) => ({
       what: { en: `${method} reads a value of the type ${type}`, zh: `${method} 读到的值是 ${type} 类型` },
       why: { en: "a tuple does not convert its values", zh: "tuple 不会转换值的类型" },
