@@ -8,7 +8,7 @@ export const javaVersionKey = "storm-lab.java.version";
 /** The oldest Java that runs the workers of Storm 2.8. */
 const versionMin = 17;
 
-export function canRunJava({ scheduler_meta: facts }: SupervisorInfo): boolean {
+export function canRunJava({ scheduler_meta: facts }: Pick<SupervisorInfo, "scheduler_meta">): boolean {
   return Number(facts?.get(javaVersionKey) ?? 0) >= versionMin;
 }
 

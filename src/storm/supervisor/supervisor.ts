@@ -26,6 +26,7 @@ import {
 import { NimbusClient } from "../client/index.ts";
 import {
   type ClusterState,
+  canRunJava,
   type ErrorReport,
   javaVersionKey,
   LocalState,
@@ -380,9 +381,9 @@ class SupervisorDaemon {
     changed.catch((error: unknown) => this.#runtime.log.warn(`After a change of health: ${getErrorMessage(error)}`));
   }
 
-  /** Java may be installed while the supervisor runs. */
+  /** Java may be installed while the supervisor runs, also beside one that is too old. */
   async #findJava(): Promise<void> {
-    if (this.#java.length > 0) return;
+    if (canRunJava({ scheduler_meta: new Map(this.#java) })) return;
     const version = (await this.#options.java?.readVersion().catch(() => null)) ?? null;
     if (version !== null) this.#java = [[javaVersionKey, `${version}`]];
   }

@@ -430,3 +430,16 @@ describe("a node's health", () => {
       }
     });
 });
+
+describe("a node's Java", () => {
+  for (const before of [null, 8])
+    it(`is reported within a minute of its installation, after ${before ?? "none"}`, async () => {
+      let version = before;
+      const node = await startNode({ options: { java: { ...java, readVersion: async () => version } } });
+      for (const installed of [before, 17]) {
+        version = installed;
+        await node.run(40_000);
+        assert.equal((await node.readInfo()).scheduler_meta?.get("storm-lab.java.version"), installed?.toString());
+      }
+    });
+});
