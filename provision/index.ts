@@ -159,4 +159,5 @@ export { listLaxHosts } from "./operations/change-allow-list.ts";
 export { findCodeCopies, forgetTopology, restoreCode } from "./operations/restore-code.ts";
 export { openKafkaServices } from "./operations/services.ts";
 export { findLostCode, lostCodeError } from "./processes/lost-code.ts";
+export { requireServersBesideJava } from "./processes/service-checks.ts";
 export type { WorkerReport } from "./site/site.ts";

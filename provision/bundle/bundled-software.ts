@@ -2,6 +2,7 @@
  * Puts Apache's programs into a bundle. Each is one archive.
  * The machine that imports the bundle unpacks it below STORM_LAB_HOME/apache.
  */
+
 import { basename } from "../../src/platform/base/paths.ts";
 import type { TarFile } from "../../src/platform/base/tar.ts";
 import {
@@ -24,6 +25,7 @@ import {
   readClusterFile,
   resolveClusterLayout,
 } from "../index.ts";
+import { jdksInBundle } from "./bundled-jdk.ts";
 import { mavenInBundle } from "./bundled-maven.ts";
 
 const inBundle = /^apache\/(\w[^/]*)\.tar$/;
@@ -79,7 +81,8 @@ async function pack(
 
 /** Returns the files of storm-lab itself, with a list of checksums that names only these. */
 export function excludeSoftware(files: readonly TarFile[]): TarFile[] {
-  const isSoftware = (path: string) => inBundle.test(path) || path.startsWith(mavenInBundle);
+  const isSoftware = (path: string) =>
+    inBundle.test(path) || path.startsWith(mavenInBundle) || path.startsWith(jdksInBundle);
   return files.flatMap((file) => {
     if (isSoftware(file.path)) return [];
     if (file.path !== "SHA256SUMS") return [file];

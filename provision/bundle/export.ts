@@ -11,6 +11,7 @@ import { encodeTarEntry, type TarFile, tarEnd } from "../../src/platform/base/ta
 import { zip } from "../../src/platform/base/zip.ts";
 import { type FileSystem, listFiles, readTextIfExists } from "../../src/runtime/index.ts";
 import type { ProvisionContext } from "../index.ts";
+import { fetchJdkFiles } from "./bundled-jdk.ts";
 import { listMavenFiles } from "./bundled-maven.ts";
 import { packFor, packStorm } from "./bundled-software.ts";
 import { bundleIncompleteError, bundleNotNeededError, pathOccupiedError } from "./errors.ts";
@@ -64,6 +65,9 @@ export interface ExportOptions {
   readonly java?: boolean;
   /** Called before the files for Java are downloaded, which takes minutes. */
   readonly onJavaDownload?: () => void;
+  /** True means that the bundle includes a JDK for `system`, and one for Linux hosts. Default: false. */
+  readonly jdk?: boolean;
+  readonly onJdkProgress?: (receivedBytes: number, totalBytes: number) => void;
   /** Aborts the writing. No partial archive is left. */
   readonly signal: AbortSignal;
 }
@@ -81,7 +85,10 @@ export interface ExportResult {
   readonly unpackedBytes: number;
 }
 
-/** Writes a bundle. Throws SL-BUNDLE-NEEDLESS, SL-BUNDLE-EXISTS, SL-BUNDLE-INCOMPLETE and SL-APACHE-MAVEN. */
+/**
+ * Writes a bundle.
+ * Throws SL-BUNDLE-NEEDLESS, SL-BUNDLE-EXISTS, SL-BUNDLE-INCOMPLETE, SL-APACHE-MAVEN and SL-JDK-DOWNLOAD.
+ */
 export async function exportBundle(
   context: ProvisionContext,
   installation: Installation,
@@ -96,13 +103,15 @@ export async function exportBundle(
   try {
     await using fetched = system === installation.system ? null : await fetchSystemPackages(context.runtime, system);
     if (clusterFile !== null) await packFor(context, clusterFile, packs);
+    const { signal, onJdkProgress: onProgress = () => {} } = options;
+    const jdks = options.jdk === true ? await fetchJdkFiles(context, { system, signal, onProgress }) : [];
     if (java) options.onJavaDownload?.();
     const forMaven = java ? await listMavenFiles(context, packageFolder) : [];
     if (java) await packStorm(context, clusterFile, packs);
-    const paths = new Map([...(await listBundleFiles(installation, fetched)), ...packs, ...forMaven]);
+    const paths = new Map([...(await listBundleFiles(installation, fetched)), ...packs, ...forMaven, ...jdks]);
     const isForWindows = system.startsWith("win32");
     const files = readFiles(fs, paths, isForWindows ? windowsStarter : posixStarter);
-    const sizes = await (isForWindows ? writeZip : writeTarGz)(fs, partial, files, options.signal);
+    const sizes = await (isForWindows ? writeZip : writeTarGz)(fs, partial, files, signal);
     await fs.rename(partial, file);
     const [platform = "", arch = ""] = system.split("-");
     return { file, version: packageFile.version, platform, arch, files: paths.size, ...sizes };

@@ -1,4 +1,5 @@
 /** Unpacks a bundle that export has written. It checks everything first, and unpacks either all or nothing. */
+
 import { createHash } from "node:crypto";
 import { gunzipSync } from "node:zlib";
 import { exitCodes, must, type StormLabError } from "../../src/platform/base/index.ts";
@@ -7,13 +8,14 @@ import { listZipEntries, readZipEntry } from "../../src/platform/base/zip-archiv
 import type { FileSystem } from "../../src/runtime/index.ts";
 import { isSafePath, writeTarFiles } from "../../src/tools/index.ts";
 import type { ProvisionContext } from "../index.ts";
+import { installJdkFiles } from "./bundled-jdk.ts";
 import { installMavenFiles } from "./bundled-maven.ts";
 import { excludeSoftware, installSoftware } from "./bundled-software.ts";
 import { bundleDamagedError, invalidBundleError, pathOccupiedError } from "./errors.ts";
 import type { Installation } from "./installation.ts";
 
-/** A bundle has some 200 MB, and 500 MB with Java's files. */
-const bytesMax = 1024 * 1024 * 1024;
+/** A bundle has some 200 MB, 500 MB with Java's files, and 400 MB more with two JDKs. */
+const bytesMax = 2 * 1024 * 1024 * 1024;
 
 /** A zip begins with "PK". */
 const zipStart = 0x50;
@@ -33,11 +35,13 @@ export interface ImportResult {
   readonly software: readonly string[];
   /** Maven's local repository. Null means that the bundle has no files for Maven. */
   readonly maven: string | null;
+  /** The folder of the JDK that was installed. Null means that the bundle has none, or this machine needs none. */
+  readonly jdk: string | null;
 }
 
 /**
  * Checks a bundle and unpacks it.
- * Throws SL-BUNDLE-EXISTS and SL-BUNDLE-DAMAGED, in both cases before it writes anything.
+ * Throws SL-BUNDLE-EXISTS and SL-BUNDLE-DAMAGED, in both cases before it writes anything. Throws SL-JDK-UNPACK.
  */
 export async function importBundle(
   context: ProvisionContext,
@@ -48,6 +52,7 @@ export async function importBundle(
   if ((await fs.stat(folder)) !== null && !(await isEmpty(fs, folder))) throw pathOccupiedError(folder);
   const archive = await fs.readFile(file).catch((error: Error) => Promise.reject(bundleUnreadableError(file, error)));
   const carried = readVerifiedFiles(file, archive);
+  const jdk = await installJdkFiles(context, installation.system, carried);
   const software = await installSoftware(context, carried);
   const maven = await installMavenFiles(context, installation, carried);
   const files = excludeSoftware(carried);
@@ -60,7 +65,7 @@ export async function importBundle(
     await fs.remove(partial);
     throw error;
   }
-  return { folder, files: files.length, software, maven };
+  return { folder, files: files.length, software, maven, jdk };
 }
 
 /** Throws SL-BUNDLE-DAMAGED. */

@@ -1,4 +1,5 @@
 /** Finds out what is wrong with a cluster of this machine, from facts about it. This code is pure. */
+import { javaMin } from "../../src/tools/index.ts";
 import type { ProcessRow, StaleListener } from "../index.ts";
 import type { RefusedConnection } from "./daemon-log.ts";
 import { error, type Finding, warning } from "./finding.ts";
@@ -32,6 +33,8 @@ export interface ProcessFacts extends Pick<ProcessRow, "id" | "role" | "state" |
   readonly logFile: string;
   /** Absent means that it listens at no old address. */
   readonly staleListener?: StaleListener | undefined;
+  /** The major version of the Java that its machine has now. Absent means none, or that it does not matter. */
+  readonly javaVersion?: number | undefined;
 }
 
 export interface WorkerExits {
@@ -99,7 +102,7 @@ function checkProcesses({ name, processes, faults, services }: ClusterFacts): Fi
   const found: Finding[] = [];
   if (faults > 0) found.push(warning("SL-DOCTOR-NETWORK-FAULT", { faults }, on("fault list"), on("fault heal")));
   const known = services?.supervisors?.map(({ host }) => host) ?? null;
-  for (const { id, role, state, pid, host, lastError, logFile, staleListener } of processes) {
+  for (const { id, role, state, pid, host, lastError, logFile, staleListener, javaVersion = 0 } of processes) {
     if (state === "stopped") {
       const safe = { kind: "start", cluster: name, process: id } as const;
       found.push(
@@ -116,6 +119,9 @@ function checkProcesses({ name, processes, faults, services }: ClusterFacts): Fi
       found.push(error("SL-DOCTOR-OLD-ADDRESS", { process: id, address }, `${address}:${port}`, on(`restart ${id}`)));
     } else if (role === "supervisor" && known !== null && !known.includes(host)) {
       found.push(error("SL-DOCTOR-SUPERVISOR", { process: id }, `process ${pid}`, on(`logs ${id}`)));
+    } else if (role === "supervisor" && javaVersion >= javaMin && services?.memory.hostsWithoutJava?.includes(host)) {
+      const values = { process: id, version: javaVersion };
+      found.push(warning("SL-DOCTOR-STALE-JAVA", values, `process ${pid}`, on(`restart ${id}`)));
     }
   }
   return found;

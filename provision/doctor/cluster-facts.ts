@@ -3,6 +3,7 @@
 import { splitLines } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { getArtifactsPath } from "../../src/storm/cluster-state/index.ts";
+import { findLocalJava } from "../../src/tools/index.ts";
 import {
   type ClusterLayout,
   createSite,
@@ -34,20 +35,25 @@ export async function gatherClusterFacts(
   const { runtime } = context;
   const { spec, nodes, clientYaml } = layout;
   const attempts = new Attempts(runtime);
-  const [rows, faults, servers, yamls, client, exits] = await Promise.all([
+  const [rows, faults, servers, yamls, client, exits, java] = await Promise.all([
     attempts.to("ps", [], () => createSite(context, layout).list()),
     attempts.to("fault list", [], () => readNetworkFaults(context, layout)),
     gatherServers(runtime, layout, attempts),
     gatherYamls(runtime, machine, layout, attempts),
     readYaml(runtime, machine, { name: clientYaml, file: clientYaml, engine: spec.engine }),
     Promise.all(nodes.map((node) => attempts.to(node.folder, [], () => readWorkerExits(runtime, node)))),
+    // Apache's supervisors report no Java.
+    spec.engine === "storm-lab" ? findLocalJava(runtime) : "unneeded",
   ]);
   const { conf } = client;
   const services = conf === null ? null : await attempts.to(clientYaml, null, () => gatherServiceFacts(runtime, conf));
   const running = (services?.topologies ?? []).map(({ id }) => id);
+  const javaVersion = typeof java === "string" ? undefined : java.version;
   const facts = {
     name: spec.name,
-    processes: await Promise.all(rows.map((row) => processFacts(runtime, layout, yamls, row))),
+    processes: await Promise.all(
+      rows.map(async (row) => ({ ...(await processFacts(runtime, layout, yamls, row)), javaVersion })),
+    ),
     faults: faults.length,
     servers,
     yamls: [...yamls, ...(conf === null ? [client] : [])].map((yaml) => yaml.facts),

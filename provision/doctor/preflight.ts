@@ -6,7 +6,7 @@
 import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { checkConf, checkForOwnEngine } from "../../src/storm/conf/index.ts";
-import { readLocalJavaFacts } from "../../src/tools/index.ts";
+import { javaMin, readLocalJavaFacts } from "../../src/tools/index.ts";
 import {
   type ClusterLayout,
   type ClusterSpec,
@@ -18,6 +18,7 @@ import {
   type Preflight,
   type PreparedUp,
   type ProvisionContext,
+  requireServersBesideJava,
 } from "../index.ts";
 import type { Finding } from "./finding.ts";
 
@@ -54,16 +55,29 @@ async function requireFitHosts(
   );
   const checksHosts = getTraits(layout.spec).usesHostList;
   if (!(checksHosts ? isNew : needsJava)) return;
-  const { checkJava, examineHosts, localizeFinding } = await loadChecks();
-  const { findings, lost } = checksHosts
-    ? await examineHosts(context, layout)
-    : { findings: checkJava(await readLocalJavaFacts(context.runtime, layout.software)), lost: [] };
+  if (!checksHosts) return requireLocalJava(context, layout, file);
+  const { examineHosts, localizeFinding } = await loadChecks();
+  const { findings: all, lost } = await examineHosts(context, layout);
   if (lost[0] !== undefined) throw lost[0].error;
+  // All hosts have the same processor, so the JDK for one of them serves each that lacks Java.
+  const bringsJava = steps.some(({ action }) => action.kind === "jdk");
+  const findings = all.filter(({ code }) => !(bringsJava && code.startsWith("SL-DOCTOR-JAVA")));
   const errors = findings.filter(({ severity }) => severity === "error");
   const [first] = errors;
   if (first !== undefined) throw await preflightError(first, errors.length - 1, file);
   for (const finding of findings)
     onWarning(finding.code, { en: localizeFinding(finding, "en").what, zh: localizeFinding(finding, "zh").what });
+}
+
+/** If servers are missing too, one error names all. Otherwise the error says which JDK a command may offer. */
+async function requireLocalJava({ runtime }: ProvisionContext, layout: ClusterLayout, file: string): Promise<void> {
+  const facts = await readLocalJavaFacts(runtime, layout.software);
+  const [finding] = (await loadChecks()).checkJava(facts);
+  if (finding === undefined) return;
+  const { javaNeeded = javaMin } = facts;
+  if (getTraits(layout.spec).sharesMachine && javaNeeded === javaMin)
+    await requireServersBesideJava(runtime, layout.daemons);
+  throw await preflightError(finding, 0, file, { neededJdk: `${javaNeeded}` });
 }
 
 /**
@@ -110,7 +124,7 @@ export async function requireJava({ runtime }: ProvisionContext): Promise<void> 
   if (first !== undefined) throw await preflightError(first, 0, "");
 }
 
-async function preflightError(finding: Finding, others: number, file: string): Promise<StormLabError> {
+async function preflightError(finding: Finding, others: number, file: string, details = {}): Promise<StormLabError> {
   const { localizeFinding } = await loadChecks();
   const en = localizeFinding(finding, "en");
   const zh = localizeFinding(finding, "zh");
@@ -125,5 +139,6 @@ async function preflightError(finding: Finding, others: number, file: string): P
     why: toText("why"),
     hint: { en: `${fix}${more.en}`, zh: `${fixZh}${more.zh}`, commands: others === 0 ? [] : [seeAll] },
     exitCode: exitCodes.preflight,
+    details,
   });
 }

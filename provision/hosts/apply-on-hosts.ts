@@ -10,6 +10,7 @@ import type { ProvisionContext } from "../site/provision-context.ts";
 import { callNode, getProgramPath } from "./call-node.ts";
 import { openPartHost } from "./cluster-parts.ts";
 import { changeService } from "./host-service.ts";
+import { uploadJdk } from "./jdk-on-hosts.ts";
 import type { SoftwarePacks } from "./software-on-hosts.ts";
 
 export interface ApplyOnHostsOptions {
@@ -49,11 +50,12 @@ async function uploadPrograms(
   { steps, software, signal }: ApplyOnHostsOptions,
 ): Promise<void> {
   for (const action of part.actions) {
-    if (action.kind !== "install" && action.kind !== "put") continue;
+    if (action.kind !== "install" && action.kind !== "put" && action.kind !== "jdk") continue;
     const text = onHost(part, describeAction(action));
     const host = await openPartHost(context, part);
     const options = { onProgress: steps.begin(text), signal };
     if (action.kind === "put") await software?.install(host, action.software, options);
+    else if (action.kind === "jdk") await uploadJdk(host, action, options);
     else await host.upload(program, getProgramPath(host), { mode: 0o755, ...options });
     steps.reportDone(text);
   }
@@ -66,7 +68,7 @@ async function applyPart(
   part: HostPart,
   { steps, signal }: ApplyOnHostsOptions,
 ): Promise<void> {
-  const own = part.actions.filter(({ kind }) => !["install", "put", "service", "left"].includes(kind));
+  const own = part.actions.filter(({ kind }) => !["install", "put", "jdk", "service", "left"].includes(kind));
   for (const action of part.actions) {
     const text = onHost(part, describeAction(action));
     if (action.kind === "left") steps.reportSkipped(text);

@@ -6,9 +6,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { getAllowListPath, parseAllowList } from "../../src/runtime/index.ts";
-
 import type { DesiredFile } from "../../src/tools/index.ts";
-
 import { readCopy } from "../cluster/file-copy.ts";
 import { buildClientFiles, buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
 import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
@@ -27,6 +25,7 @@ import { buildProgramArgs, callNode, getProgramPath, hasProgram } from "./call-n
 import { findAbandonedParts, openPartHost, readFormerSpecs, saveFormerSpecs } from "./cluster-parts.ts";
 import { planPartDown, removePrograms } from "./down.ts";
 import { planService } from "./host-service.ts";
+import { planJdk } from "./jdk-on-hosts.ts";
 import { deserializeObserved } from "./node-messages.ts";
 import { hasSameProgram, readProgram } from "./program.ts";
 import { listInstalledSoftware, planSoftwareHere, SoftwarePacks } from "./software-on-hosts.ts";
@@ -169,18 +168,19 @@ async function planNode(
     (await hasProgram(host, layout))
       ? deserializeObserved(await callNode(host, { do: "observe", layout, files, folders }))
       : emptyObserved;
-  const [isThere, observed, software, service] = await Promise.all([
+  const [isThere, observed, software, service, jdk] = await Promise.all([
     hasSameProgram(host, getProgram()),
     observeHost(),
     listInstalledSoftware(host, layout.software),
     planService(host, layout, "there"),
+    planJdk(context, host, layout),
   ]);
   const own = toHostPlan(planUp(layout, files, folders, { ...observed, software }, isThere ? "same" : "other"));
   const install: Action[] = isThere ? [] : [{ kind: "install", path: getProgramPath(host) }];
   return {
     ...part,
-    summary: own.actions.length === 0 && service.length > 0 ? changeText(layout.spec.name) : own.summary,
-    actions: [...install, ...own.actions, ...service],
+    summary: own.actions.length === 0 && service.length + jdk.length > 0 ? changeText(layout.spec.name) : own.summary,
+    actions: [...install, ...jdk, ...own.actions, ...service],
     isUpgrade: !isThere && observed.running.size > 0,
     hasStoppedDaemons: layout.daemons.some(({ id }) => !observed.running.has(id)),
     isNew: [...observed.files.values()].every((text) => text === null),

@@ -41,6 +41,8 @@ export type Action =
   | { readonly kind: "install"; readonly path: string }
   /** The host gets the software from this machine, since it may not reach any registry. */
   | { readonly kind: "put"; readonly software: ApacheSoftware }
+  /** The host gets the JDK in `archive`, a file of this machine, and unpacks it at `path`. */
+  | { readonly kind: "jdk"; readonly archive: string; readonly path: string }
   /** `text`: the systemd unit that restarts that host's part; empty: the unit is removed. */
   | { readonly kind: "service"; readonly unit: string; readonly text: string }
   /** The cluster no longer has this host, and cannot reach it, so nothing can be done there. */
@@ -154,6 +156,8 @@ export function describeAction(action: Action): Text {
       return { en: "each host does its part", zh: "各主机完成自己的部分" };
     case "install":
       return { en: `put storm-lab at ${action.path}`, zh: `把 storm-lab 放到 ${action.path}` };
+    case "jdk":
+      return { en: `put a JDK at ${action.path}`, zh: `把 JDK 放到 ${action.path}` };
     case "put": {
       const title = formatSoftwareTitle(action.software);
       const { home } = action.software;

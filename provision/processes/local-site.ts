@@ -1,6 +1,7 @@
 /** The site of a cluster whose nodes are folders and processes of this machine. */
 
 import { buildShellArgv, defineError, exitCodes, isStormLabError } from "../../src/platform/base/index.ts";
+import { delimiter } from "../../src/platform/base/paths.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
@@ -268,8 +269,12 @@ export class LocalSite implements Site {
   }
 
   async runOnNode({ folder }: Node, line: string | null): Promise<number> {
-    const env = { STORM_LAB_CLUSTER: this.#layout.spec.name };
-    const { processes } = this.#context.runtime;
+    const { runtime } = this.#context;
+    const { processes } = runtime;
+    // The clients of the services, such as redis-cli, may be there.
+    const folders = await (await import("../services/index.ts")).listUserProgramFolders(runtime);
+    const path = [...folders, processes.environment.PATH].filter(Boolean).join(delimiter);
+    const env = { STORM_LAB_CLUSTER: this.#layout.spec.name, PATH: path };
     const [program, ...args] = buildShellArgv(line, processes.environment);
     const child = await processes.spawn({ program, args, cwd: folder, env, output: "terminal" });
     return (await child.exited).code ?? 0;

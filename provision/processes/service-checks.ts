@@ -13,7 +13,14 @@ const pollMs = 100;
 
 /** Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING and SL-APACHE-JAVA for a service among these daemons. */
 export async function requireStartableServices(runtime: Runtime, daemons: readonly Daemon[]): Promise<void> {
-  for (const { role } of listServiceDaemons(daemons)) await (await loadServices()).requireStartable(runtime, role);
+  const services = listServiceDaemons(daemons).map(({ role }) => role);
+  if (services.length > 0) await (await loadServices()).requireStartable(runtime, services);
+}
+
+/** For a machine whose Java does not fit. Throws SL-SERVICE-MISSING, which names Java too, if a server is missing. */
+export async function requireServersBesideJava(runtime: Runtime, daemons: readonly Daemon[]): Promise<void> {
+  const services = listServiceDaemons(daemons).map(({ role }) => role);
+  await (await loadServices()).requireServerPrograms(runtime, services, true);
 }
 
 /** Returns the services among these daemons that do not serve. */

@@ -6,7 +6,7 @@ import { serviceRunsError, serviceStartError } from "./errors.ts";
 import { removeAbandonedZnodes, removeDeadBroker } from "./kafka-znodes.ts";
 import { chooseLastWords } from "./last-words.ts";
 import { isListening, isServing } from "./probe.ts";
-import { listServerArgs, requireServer, type ServerCommand } from "./server-commands.ts";
+import { listServerArgs, requireServer, requireServers, type ServerCommand } from "./server-commands.ts";
 
 export interface ServiceDaemonOptions {
   /** The working folder, an absolute path. */
@@ -23,9 +23,10 @@ const bootstrapTimeoutMs = 60_000;
 const zooKeeperTimeoutMs = 120_000;
 
 /** Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING and SL-APACHE-JAVA. */
-export async function requireStartable(runtime: Runtime, service: Service): Promise<void> {
-  if (await isListening(runtime, service)) throw serviceRunsError(serviceTitles[service], getServiceAddress(service));
-  await requireServer(runtime, service);
+export async function requireStartable(runtime: Runtime, services: readonly Service[]): Promise<void> {
+  for (const service of services)
+    if (await isListening(runtime, service)) throw serviceRunsError(serviceTitles[service], getServiceAddress(service));
+  await requireServers(runtime, services);
 }
 
 /** Returns the command that the daemon becomes. Throws SL-ZK-UNREACHABLE, and the errors of `requireStartable`. */

@@ -1,30 +1,17 @@
-/** Finds the programs of a machine's own Redis and MariaDB, and says how to install them. */
-import { type Service, suggestCommand } from "../../src/platform/base/index.ts";
+/** Finds the programs of a machine's own Redis and MariaDB. */
+
+import type { Service, StormLabError } from "../../src/platform/base/index.ts";
 import { delimiter, join } from "../../src/platform/base/paths.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { findProgram, isOnPath, listFolderIfExists, type Runtime } from "../../src/runtime/index.ts";
-import { buildJavaProbeScript, formatJdkInstall, javaMin, parseJavaFacts } from "../../src/tools/index.ts";
+import { findProgram, listFolderIfExists, type Runtime } from "../../src/runtime/index.ts";
+import { buildJavaProbeScript, findLocalJava, hasNeededJava, javaMin, parseJavaFacts } from "../../src/tools/index.ts";
 import { serviceMissingError, stopSystemRedis } from "./errors.ts";
+import { describeInstall, listInstallSteps, type Product, packageManagers } from "./install-advice.ts";
+import { listUserProgramFolders } from "./user-packages.ts";
 
-const products = { "redis-server": "Redis", mariadbd: "MariaDB", mariadb: "MariaDB" } as const;
+const products = { java: "Java", "redis-server": "Redis", mariadbd: "MariaDB", mariadb: "MariaDB" } as const;
 
 type Program = keyof typeof products;
-type Product = (typeof products)[Program];
-
-/** The first package manager that a machine has counts. Debian's packages `-core` start no server of their own. */
-const installers: Readonly<Record<string, Readonly<Record<Product, string>>>> = {
-  winget: { Redis: "winget install Redis.Redis", MariaDB: "winget install MariaDB.Server" },
-  "apt-get": {
-    Redis: "sudo apt-get update && sudo apt-get install redis-server",
-    MariaDB: "sudo apt-get update && sudo apt-get install mariadb-server-core mariadb-client-core",
-  },
-  dnf: { Redis: "sudo dnf install redis", MariaDB: "sudo dnf install mariadb-server" },
-  zypper: { Redis: "sudo zypper install redis", MariaDB: "sudo zypper install mariadb" },
-  pacman: { Redis: "sudo pacman -S redis", MariaDB: "sudo pacman -S mariadb" },
-  brew: { Redis: "brew install redis", MariaDB: "brew install mariadb" },
-};
-
-const downloadPages = { Redis: "https://redis.io/downloads/", MariaDB: "https://mariadb.org/download/" } as const;
 
 /** Packages put servers there, and a user's PATH may lack these folders. */
 const serverFolders = ["/usr/sbin", "/usr/libexec", "/usr/local/sbin"];
@@ -33,7 +20,25 @@ const serverFolders = ["/usr/sbin", "/usr/libexec", "/usr/local/sbin"];
 export async function requireServiceProgram(runtime: Runtime, program: Program): Promise<string> {
   const path = await findServiceProgram(runtime, program);
   if (path !== null) return path;
-  throw serviceMissingError([products[program]], [program], await describeInstall(runtime, products[program]));
+  throw missingProgramsError([program], await describeInstall(runtime, [products[program]]));
+}
+
+/**
+ * Throws SL-SERVICE-MISSING with all that this machine lacks for these services. If that is only Java, it returns:
+ * the caller has a better error for that. `lacksJava` by default: Kafka is among them, and there is no Java at all.
+ */
+export async function requireServerPrograms(
+  runtime: Runtime,
+  services: readonly Service[],
+  lacksJava?: boolean,
+): Promise<void> {
+  const programs: Program[] = [];
+  for (const program of listServerPrograms(services))
+    if ((await findServiceProgram(runtime, program)) === null) programs.push(program);
+  if (programs.length === 0) return;
+  if (lacksJava ?? (services.includes("kafka") && (await findLocalJava(runtime)) === "missing"))
+    programs.unshift("java");
+  throw missingProgramsError(programs, await describeInstall(runtime, listProducts(programs)));
 }
 
 /** Returns the programs that node1 needs for these services, besides Java. */
@@ -42,38 +47,46 @@ export function listServerPrograms(services: readonly Service[]): Program[] {
   return services.flatMap((service) => programs[service]);
 }
 
-/** Returns this machine's programs for these services by their names, with Redis's client if it is there. */
+/**
+ * Returns the system's programs for these services by their names, with Redis's client if it is there. They are for a
+ * container's image, in which the user's own packages would not run. `requireInventory` has checked them.
+ */
 export async function findServerPrograms(runtime: Runtime, services: readonly Service[]): Promise<Map<string, string>> {
   const found = new Map<string, string>();
-  for (const program of listServerPrograms(services)) found.set(program, await requireServiceProgram(runtime, program));
-  const client = services.includes("redis") ? await findServiceProgram(runtime, "redis-cli") : null;
-  return client === null ? found : found.set("redis-cli", client);
+  for (const program of [...listServerPrograms(services), ...(services.includes("redis") ? ["redis-cli"] : [])]) {
+    const path = await findSystemProgram(runtime, program);
+    if (path !== null) found.set(program, path);
+  }
+  return found;
 }
 
-/** A script for any `sh`. It prints which of the servers and package managers a machine has, and its Java. */
-export const inventoryScript = `for name in ${[...Object.keys(products), ...Object.keys(installers)].join(" ")}; do
+/**
+ * Returns a script for any `sh`. It prints which of the servers and package managers a machine has, and its Java.
+ * `labHome`: storm-lab's folder there.
+ */
+export function buildInventoryScript(labHome: string): string {
+  return `for name in ${[...Object.keys(products), ...packageManagers].join(" ")}; do
   (PATH=$PATH:${serverFolders.join(":")}; command -v $name >/dev/null) && echo "has $name"
 done
-${buildJavaProbeScript([])}`;
+${buildJavaProbeScript([], labHome)}`;
+}
 
 /**
- * Throws SL-SERVICE-MISSING with all that is missing for these services. `inventory`: the output of `inventoryScript`.
+ * Throws SL-SERVICE-MISSING with all that is missing for these services. `inventory`: the output of that script.
  * `host`: the machine on which it ran. Default: this one.
  */
 export function requireInventory(inventory: string, services: readonly Service[], host?: string): void {
   const has = (name: string) => inventory.split("\n").includes(`has ${name}`);
   const programs = listServerPrograms(services).filter((program) => !has(program));
-  const missing = [...new Set(programs.map((program) => products[program]))];
-  const lacksJava = services.includes("kafka") && typeof parseJavaFacts(inventory).java === "string";
-  if (missing.length === 0 && !lacksJava) return;
-  const [manager = "", commands] = Object.entries(installers).find(([name]) => has(name)) ?? [];
-  const steps = [
-    ...(lacksJava ? [formatJdkInstall(manager, javaMin) ?? []].flat() : []),
-    ...missing.flatMap((product) => commands?.[product] ?? []),
+  if (services.includes("kafka") && !hasNeededJava(parseJavaFacts(inventory))) programs.unshift("java");
+  if (programs.length === 0) return;
+  const missing = listProducts(programs);
+  const manager = packageManagers.find(has) ?? "";
+  const command = [
+    ...listInstallSteps(manager, missing),
     // Debian's package starts a server of its own, at the port that the cluster needs.
     ...(host !== undefined && manager === "apt-get" && missing.includes("Redis") ? [stopSystemRedis] : []),
-  ];
-  const command = [...new Set(steps.flatMap((step) => step.split(" && ")))].join(" && ");
+  ].join(" && ");
   const hint =
     command === ""
       ? { en: "install what is missing there, and add it to PATH", zh: "在那里安装缺少的程序，并加入 PATH" }
@@ -81,15 +94,27 @@ export function requireInventory(inventory: string, services: readonly Service[]
           en: `on ${host ?? "this machine"}: ${command}`,
           zh: `在${host === undefined ? "本机" : ` ${host} `}上运行：${command}`,
         };
-  throw serviceMissingError(
-    lacksJava ? ["Java", ...missing] : missing,
-    lacksJava ? ["java", ...programs] : programs,
-    hint,
-    host,
-  );
+  throw missingProgramsError(programs, hint, host);
 }
 
+/** Java is named with its version, since the machine may have an older one. */
+function missingProgramsError(programs: readonly Program[], hint: Text, host?: string): StormLabError {
+  const withVersion = (name: string) => name.replace(/^java$/i, `$& ${javaMin}`);
+  return serviceMissingError(listProducts(programs).map(withVersion), programs.map(withVersion), hint, host);
+}
+
+function listProducts(programs: readonly Program[]): Product[] {
+  return [...new Set(programs.map((program) => products[program]))];
+}
+
+/** The user's own comes first, since the system's may be too old. */
 async function findServiceProgram(runtime: Runtime, program: string): Promise<string | null> {
+  const folders = await listUserProgramFolders(runtime);
+  const own = folders.length === 0 ? null : await findProgram(runtime.fs, { PATH: folders.join(delimiter) }, program);
+  return own ?? findSystemProgram(runtime, program);
+}
+
+async function findSystemProgram(runtime: Runtime, program: string): Promise<string | null> {
   const { fs, processes } = runtime;
   const folders = [processes.environment.PATH ?? "", ...serverFolders, ...(await listInstallerFolders(runtime))];
   return findProgram(fs, { PATH: folders.join(delimiter) }, program);
@@ -101,11 +126,4 @@ async function listInstallerFolders({ fs, processes: { environment } }: Runtime)
   if (root === undefined) return [];
   const names = (await listFolderIfExists(fs, join(root))).filter((name) => /^(?:MariaDB|Redis)/.test(name));
   return names.flatMap((name) => [join(root, name), join(root, name, "bin")]);
-}
-
-async function describeInstall(runtime: Runtime, product: Product): Promise<Text> {
-  for (const [manager, commands] of Object.entries(installers))
-    if (await isOnPath(runtime, manager)) return suggestCommand(commands[product]);
-  const page = downloadPages[product];
-  return { en: `install it from ${page}, and add it to PATH`, zh: `从 ${page} 安装它，并加入 PATH` };
 }

@@ -10,7 +10,7 @@ import { formatKafkaConfig, formatZooKeeperConfig, kafkaConfigName } from "./kaf
 import { claimKafkaZnodes, removeKafkaZnodes } from "./kafka-znodes.ts";
 import { isListening, isServing, type Server } from "./probe.ts";
 import { runServer, serverTitles } from "./run-server.ts";
-import { listServerArgs, requireServer, type ServerCommand } from "./server-commands.ts";
+import { listServerArgs, requireServers, type ServerCommand } from "./server-commands.ts";
 
 export type ServiceEvent =
   | StormInstallEvent
@@ -54,11 +54,12 @@ export async function startServices(
   const failed = new AbortController();
   const folder = `${labHome}/services/${runtime.processes.pid}`;
   const run = { ...context, scope, folder, signal: AbortSignal.any([signal, failed.signal]) };
-  const programs = new Map<Service, string>();
+  const needed: Service[] = [];
   for (const service of services) {
     if (await isFound(run, service)) onEvent({ type: "serviceFound", service });
-    else programs.set(service, await requireServer(runtime, service));
+    else needed.push(service);
   }
+  const programs = await requireServers(runtime, needed);
   if (programs.size === 0) return;
   if (programs.has("kafka")) {
     const { installIfMissing } = await import("../../src/storm/java/daemon/index.ts");

@@ -6,7 +6,7 @@ import { type Service, serviceHost, servicePorts } from "../../src/platform/base
 import type { Runtime } from "../../src/runtime/index.ts";
 import { listUtf8Options, readLocalJavaFacts } from "../../src/tools/index.ts";
 import { kafkaConfigName } from "./kafka-config.ts";
-import { requireServiceProgram } from "./programs.ts";
+import { requireServerPrograms, requireServiceProgram } from "./programs.ts";
 
 export interface ServerCommand {
   readonly program: string;
@@ -18,6 +18,14 @@ export const mysqlMark = "storm-lab";
 
 /** Source: "Java Version" in the documentation of Kafka 3.9. */
 const kafkaJavaMin = 8;
+
+/** Like `requireServer` for each service, but one error names all that is missing. */
+export async function requireServers(runtime: Runtime, services: readonly Service[]): Promise<Map<Service, string>> {
+  await requireServerPrograms(runtime, services);
+  const programs = new Map<Service, string>();
+  for (const service of services) programs.set(service, await requireServer(runtime, service));
+  return programs;
+}
 
 /** Returns the path of the service's program. Throws SL-SERVICE-MISSING and SL-APACHE-JAVA. */
 export async function requireServer(runtime: Runtime, service: Service): Promise<string> {

@@ -29,6 +29,8 @@ export interface CommandSpec {
    * command in their long form.
    */
   readonly takesRest?: boolean;
+  /** True means that the command offers to download a missing JDK, and then runs again from its beginning. */
+  readonly offersJdk?: boolean;
   /** True means that what follows the first argument is a command line for another program, and `rest` is all of it. */
   readonly takesLine?: boolean;
   /** A command with subcommands may also have a `run`, for a call without a subcommand. */

@@ -56,7 +56,12 @@ async function runOnce({ signal }: Interruption): Promise<number> {
     if (!argv.includes("--"))
       for (const [short = "", long = ""] of findMisplacedShortOptions(invocation))
         warn(context, getCommandTranslator(context)("shortOption", { short, long }));
-    const exitCode = await invocation.spec.run(context, invocation.input);
+    const run = async () => invocation.spec.run?.(context, invocation.input);
+    const exitCode = await run().catch(async (error: unknown) => {
+      if (invocation.spec.offersJdk !== true) throw error;
+      await (await import("./commands/jdk-offer.ts")).offerJdk(context, error);
+      return run();
+    });
     return interruption.exitCode ?? (typeof exitCode === "number" ? exitCode : exitCodes.done);
   } catch (error) {
     // The error of an interrupted command is only a result of the interruption.

@@ -1,6 +1,6 @@
 /**
- * Other people's programs on this machine: runs a tool, finds Java, fetches from Maven, and installs and starts
- * Apache's software (`apache/`). Both Java topologies and provisioning need these.
+ * Other people's programs on this machine: runs a tool, finds Java, downloads a JDK (`jdk/`), fetches from Maven, and
+ * installs and starts Apache's software (`apache/`). Both Java topologies and provisioning need these.
  */
 export { addStormLabToPath } from "./add-to-path.ts";
 export { type ArtifactRequest, getAvailableArtifacts, type MissingArtifact } from "./apache/available-artifacts.ts";
@@ -10,6 +10,7 @@ export { describeJdkInstall, formatJdkInstall } from "./apache/install-java.ts";
 export {
   buildJavaProbeScript,
   findLocalJava,
+  hasNeededJava,
   type Java,
   type JavaFacts,
   javaMin,
@@ -78,6 +79,10 @@ export {
 } from "./apache/xml.ts";
 export { type DesiredFile, makeExecutable, makeFolderPrivate, makePrivate } from "./desired-file.ts";
 export { readProcessorType, requireProgram } from "./executable.ts";
+export { downloadJdk, type JdkRequest } from "./jdk/download-jdk.ts";
+export { jdkUnpackError } from "./jdk/errors.ts";
+export { getUserJdksFolder, installJdk, unpackJdkScript } from "./jdk/install-jdk.ts";
+export { chooseJdkArchive, getJdksFolder, listJdkArchives } from "./jdk/jdk-archive.ts";
 export { computeChecksum, readFrom } from "./local-file.ts";
 export { runTool, type ToolRun } from "./tool.ts";
 export { isSafePath, unpackTar, writeTarFiles } from "./unpack-tar.ts";

@@ -12,7 +12,7 @@ const linesKept = 20;
 
 /**
  * Returns null when this machine has no such program. `onLine` gets each line of both outputs at once.
- * `env`: further variables.
+ * `env`: further variables. `signal` kills the tool.
  */
 export async function runTool(
   { processes }: Pick<Runtime, "processes">,
@@ -20,6 +20,7 @@ export async function runTool(
   args: readonly string[],
   onLine: (line: string) => void = () => {},
   env: Readonly<Record<string, string>> = {},
+  signal?: AbortSignal,
 ): Promise<ToolRun | null> {
   const child = await processes.spawn({ program, args, env, output: "pipe" }).catch(() => null);
   if (child === null) return null;
@@ -29,6 +30,10 @@ export async function runTool(
     lines.push(line);
     if (lines.length > linesKept) lines.shift();
   });
+  const kill = () => child.signal("SIGKILL");
+  if (signal?.aborted) kill();
+  signal?.addEventListener("abort", kill);
   const { code } = await child.exited;
+  signal?.removeEventListener("abort", kill);
   return { code, output: lines.join("\n") };
 }

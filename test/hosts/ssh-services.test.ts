@@ -46,7 +46,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
 
   it("are refused before any change if node1 lacks programs, or a node has a port taken", async () => {
     await useHosts(4, 2, 3);
-    await assertRefused(/Java, Redis, MariaDB are not installed on node1/);
+    await assertRefused(/Java 17, Redis, MariaDB are not installed on node1/);
     await useHosts(1, 2, 3);
     await using other = getHost(3).startInside("redis-server", ["--bind", "127.0.0.1", "--save", ""]);
     await other.waitForLine(/Ready to accept/, timeouts.process);

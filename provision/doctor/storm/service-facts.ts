@@ -6,8 +6,10 @@ import { Nimbus } from "../../../src/platform/wire/thrift/index.ts";
 import { type NetError, type Runtime, withTimeout } from "../../../src/runtime/index.ts";
 import { exchangeHttp } from "../../../src/storm/client/index.ts";
 import {
+  canRunJava,
   findUnreadableNodes,
   readSupervisorClocks,
+  readSupervisorNodes,
   readZooKeeperTime,
   type SupervisorClock,
   type UnreadableNode,
@@ -51,6 +53,8 @@ export interface ZooKeeperFacts {
   /** How far this machine's clock is ahead of the clock of ZooKeeper's leader. */
   readonly aheadMs: number;
   readonly clocks: readonly SupervisorClock[];
+  /** The hosts whose supervisors report no Java that runs topologies. Default: none. */
+  readonly hostsWithoutJava?: readonly string[];
 }
 
 export interface LeaderFacts {
@@ -110,7 +114,9 @@ async function queryZooKeeper(runtime: Runtime, conf: StormConf, root: string): 
   await using client = openMemory(runtime, conf);
   const result = await probeZooKeeper(runtime, client, root);
   const clocks = result.state === "reached" ? await readSupervisorClocks(client, root) : [];
-  return { servers: getConnectString(conf), root, clocks, ...result };
+  const nodes = result.state === "reached" ? await readSupervisorNodes(client, root) : [];
+  const hostsWithoutJava = nodes.flatMap(({ info }) => (canRunJava(info) ? [] : [info.hostname]));
+  return { servers: getConnectString(conf), root, clocks, hostsWithoutJava, ...result };
 }
 
 async function probeZooKeeper(

@@ -40,6 +40,17 @@ export const machineTexts = {
       zh: "安装所需的 Java，例如软件包 openjdk-17-jre-headless 或 openjdk-25-jre-headless，并让 JAVA_HOME 指向它的文件夹",
     },
   },
+  "SL-DOCTOR-STALE-JAVA": {
+    what: {
+      en: "{process} has not found the Java {version} of its machine, so it gets no Java topology",
+      zh: "{process} 还没有发现它的机器上的 Java {version}，所以分不到 Java topology",
+    },
+    why: {
+      en: "a supervisor searches the usual folders every 30 seconds, but keeps the JAVA_HOME and PATH of its start",
+      zh: "supervisor 每 30 秒查找一次常见的安装位置，但它的 JAVA_HOME 和 PATH 还是启动时的值",
+    },
+    hint: { en: "restart the supervisor", zh: "重启这个 supervisor" },
+  },
   "SL-DOCTOR-MAVEN-SETTINGS": {
     what: { en: "{path} has a mistake in line {line}: {problem}", zh: "{path} 的第 {line} 行有错误：{problem}" },
     why: {

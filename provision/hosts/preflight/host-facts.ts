@@ -112,7 +112,7 @@ async function probeHost(
   let receivedAtMs: number | null = null;
   try {
     // Starting Java takes time, so it is asked only where it is needed.
-    const script = software.length > 0 ? `${probeScript}${buildJavaProbeScript(software)}` : probeScript;
+    const script = software.length > 0 ? `${probeScript}${buildJavaProbeScript(software, host.home)}` : probeScript;
     const argv = ["sh", "-c", script, "sh", host.home, address, ports.map(({ port }) => port).join(" "), ...peers];
     const onLine = (): void => {
       receivedAtMs ??= clock.nowMs();

@@ -5,7 +5,7 @@ import type { ClusterLayout } from "../../cluster/layout.ts";
 import { getHostName } from "../../cluster/node-part.ts";
 import { getClusterServices } from "../../cluster/service-daemons.ts";
 import type { HostPart } from "../../plan/actions.ts";
-import { inventoryScript, requireInventory, serviceRunsError } from "../../services/index.ts";
+import { buildInventoryScript, requireInventory, serviceRunsError } from "../../services/index.ts";
 import type { ProvisionContext } from "../../site/provision-context.ts";
 import { openPartHost } from "../cluster-parts.ts";
 
@@ -22,7 +22,7 @@ export async function requireServices(
   // New containers get the programs of this machine.
   if (running.length < parts.length && layout.spec.containers.image === undefined) {
     const lines: string[] = [];
-    await runTool(context.runtime, "sh", ["-c", inventoryScript], (line) => lines.push(line));
+    await runTool(context.runtime, "sh", ["-c", buildInventoryScript(context.home)], (line) => lines.push(line));
     requireInventory(lines.join("\n"), services);
   }
   for (const part of running) {
@@ -33,9 +33,11 @@ export async function requireServices(
 
 async function requirePrograms(context: ProvisionContext, part: HostPart): Promise<void> {
   const started = part.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
-  const services = started.map(({ role }) => role).filter(isService);
+  // Kafka needs only Java.
+  const getsJava = part.actions.some(({ kind }) => kind === "jdk");
+  const services = started.flatMap(({ role }) => (isService(role) && !(role === "kafka" && getsJava) ? [role] : []));
   if (services.length === 0) return;
-  const { stdout } = await (await openPartHost(context, part)).run(["sh", "-c", inventoryScript]);
+  const { stdout } = await (await openPartHost(context, part)).run(["sh", "-c", buildInventoryScript(part.spec.home)]);
   requireInventory(stdout, services, getHostName(part));
 }
 

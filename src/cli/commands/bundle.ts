@@ -22,7 +22,7 @@ export const bundleCommand = defineCommand({
       summary: { en: "write the archive", zh: "生成离线包" },
       examples: [
         ["bundle export storm-lab.tar.gz", { en: "onto a stick, for the class", zh: "写到 U 盘，带给全班" }],
-        ["bundle export storm-lab.tar.gz --java", { en: "for a class that writes Java", zh: "给用 Java 的班级" }],
+        ["bundle export storm-lab.tar.gz --java --jdk", { en: "for a class that writes Java", zh: "给用 Java 的班级" }],
         [
           "bundle export storm-lab.zip --for win32-x64",
           { en: "for laptops with Windows", zh: "给 Windows 笔记本电脑" },
@@ -51,8 +51,15 @@ export const bundleCommand = defineCommand({
         {
           flags: "--java",
           summary: {
-            en: "take the jars of Storm and Kafka and Maven's plugins along; the machines there need JDK 17 and Maven",
-            zh: "带上 Storm 和 Kafka 的 jar，以及 Maven 的插件；目标机器需要有 JDK 17 和 Maven",
+            en: "take the jars of Storm and Kafka and Maven's plugins along",
+            zh: "带上 Storm 和 Kafka 的 jar，以及 Maven 的插件",
+          },
+        },
+        {
+          flags: "--jdk",
+          summary: {
+            en: "take Eclipse Temurin 17 along, for the machines there and for their Linux hosts",
+            zh: "带上 Eclipse Temurin 17，供目标机器和它们的 Linux 主机使用",
           },
         },
         {

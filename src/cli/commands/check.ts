@@ -10,6 +10,7 @@ import { startedManuallyError } from "./started-manually.ts";
 
 export const checkCommand = defineCommand({
   name: "check",
+  offersJdk: true,
   examples: [
     ["check topology.ts orders.csv", { en: "is anything lost when a worker dies?", zh: "worker 崩溃时会丢数据吗？" }],
     [

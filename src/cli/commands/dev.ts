@@ -39,6 +39,7 @@ const options = [
 
 export const devCommand = defineCommand({
   name: "dev",
+  offersJdk: true,
   examples: [
     ["dev topology.ts", { en: "on this machine, without a cluster", zh: "在本机运行，不需要集群" }],
     ["dev topology.ts --cluster", { en: "on the cluster", zh: "在集群上运行" }],

@@ -19,6 +19,7 @@ export function printJavaEvent(context: CommandContext, cluster: string, event: 
       break;
     case "localClusterRedirected":
     case "idleProgramEnded":
+    case "waitingForJava":
       stderr.write(`${translate(event.type)}\n`);
       break;
     case "connection":
@@ -78,7 +79,7 @@ function printStormInstallEvent(context: CommandContext, event: StormInstallEven
     );
 }
 
-function renderDownload(context: CommandContext, receivedBytes: number, totalBytes: number | undefined): string {
+export function renderDownload(context: CommandContext, receivedBytes: number, totalBytes: number | undefined): string {
   const translate = getCommandTranslator(context);
   const megabytes = toMegabytes(receivedBytes);
   if (totalBytes === undefined) return translate("gotBytes", { megabytes });

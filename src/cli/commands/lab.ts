@@ -92,6 +92,13 @@ export const labCommand = defineCommand({
           },
         },
         { flags: "--manual", summary: { en: "show the step and return", zh: "显示步骤后立即返回" } },
+        {
+          flags: "--fetch-jdk",
+          summary: {
+            en: "if the lab needs a JDK and none fits, download one into ~/.jdks without asking",
+            zh: "如果实验需要 JDK 而本机没有合适的，就直接下载到 ~/.jdks，不再询问",
+          },
+        },
       ],
     ),
     createLabSubcommand(

@@ -15,6 +15,7 @@ const workersMax = 64;
 
 export const localCommand = defineCommand({
   name: "local",
+  offersJdk: true,
   examples: [
     [
       "local labs/02-word-count/solution/topology.ts --input text.txt",

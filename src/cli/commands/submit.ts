@@ -12,6 +12,7 @@ import { clientOptions } from "./storm-conf.ts";
 
 export const submitCommand = defineCommand({
   name: "submit",
+  offersJdk: true,
   examples: [
     ["submit labs/02-word-count/solution/topology.ts", { en: "the word count", zh: "word count" }],
     [

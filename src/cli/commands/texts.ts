@@ -384,6 +384,10 @@ const texts = {
     en: "The program's LocalCluster has submitted to the cluster. The topology stays there, even if the program kills it.",
     zh: "程序的 LocalCluster 已把 topology 提交到集群。即使程序终止它，它也会留在集群上。",
   },
+  waitingForJava: {
+    en: "waiting until the cluster has found the new JDK; this can take half a minute",
+    zh: "正在等待集群发现新的 JDK；这可能需要半分钟",
+  },
   idleProgramEnded: {
     en: "The program has submitted nothing further for a while, so storm-lab has ended it. The rest of its main has not run.",
     zh: "程序有一段时间没有再提交，所以 storm-lab 结束了它。main 中余下的代码没有运行。",
@@ -441,6 +445,7 @@ const texts = {
     en: "get Apache Storm, Kafka and Maven's plugins (350 MB); the first time takes some minutes",
     zh: "获取 Apache Storm、Kafka 和 Maven 的插件（350 MB）；第一次需要几分钟",
   },
+  jdkInstalled: { en: "the JDK: {folder}", zh: "JDK：{folder}" },
   mavenInstalled: { en: "files for Maven: {folder}", zh: "Maven 需要的文件：{folder}" },
   softwareInstalled: { en: "Apache's programs: {home}", zh: "Apache 的程序：{home}" },
   unpacked: { en: "unpacked {count|file} into {folder}", zh: "已把 {count} 个文件解压到 {folder}" },

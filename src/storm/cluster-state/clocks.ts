@@ -17,23 +17,31 @@ export interface SupervisorClock {
 
 /** Returns one for each supervisor in ZooKeeper. Unreadable nodes are left out. */
 export async function readSupervisorClocks(client: ZooKeeperClient, root: string): Promise<SupervisorClock[]> {
+  return (await readSupervisorNodes(client, root)).map(({ id, info, modifiedMs }) => ({
+    id,
+    host: info.hostname,
+    aheadMs: info.time_secs * 1000 - modifiedMs,
+  }));
+}
+
+/** Returns what each supervisor has written, and when. Unreadable nodes are left out. */
+export async function readSupervisorNodes(client: ZooKeeperClient, root: string) {
   const paths = new Paths(root);
   const ids = (await client.getChildren(paths.base("supervisors")))?.children ?? [];
-  const clocks = await Promise.all(
+  const nodes = await Promise.all(
     ids.map(async (id) => {
       const path = paths.supervisor(id);
       const node = await client.getData(path);
       if (node === null) return [];
       try {
-        const { hostname, time_secs } = decodeValue(SupervisorInfo, node.data, path);
-        return [{ id, host: hostname, aheadMs: time_secs * 1000 - node.stat.mtimeMs }];
+        return [{ id, info: decodeValue(SupervisorInfo, node.data, path), modifiedMs: node.stat.mtimeMs }];
       } catch (error) {
         if (isStormLabError(error, "SL-STATE-VALUE")) return [];
         throw error;
       }
     }),
   );
-  return clocks.flat();
+  return nodes.flat();
 }
 
 /**

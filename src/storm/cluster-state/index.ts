@@ -2,7 +2,7 @@
 export { computeDigestId } from "../../zookeeper/index.ts";
 export { BlobChecksum } from "./blob-checksum.ts";
 export { defaultBlobMeta, getBlobFolder, getTopologyBlobKey, getTopologyBlobKeys } from "./blob-layout.ts";
-export { readSupervisorClocks, readZooKeeperTime, type SupervisorClock } from "./clocks.ts";
+export { readSupervisorClocks, readSupervisorNodes, readZooKeeperTime, type SupervisorClock } from "./clocks.ts";
 export { type BlobHolder, ClusterState, openClusterState, type Versioned } from "./cluster-state.ts";
 export { canRunJava, explainNoJava, findOldestJava, javaVersionKey } from "./java-nodes.ts";
 export type { LeaderLatch, Leadership } from "./leader-latch.ts";

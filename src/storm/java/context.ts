@@ -69,7 +69,9 @@ export type ProgramEvent =
   /** The program has given a topology to its LocalCluster, and the cluster has got it. */
   | { readonly type: "localClusterRedirected" }
   /** Such a program has not returned, and has submitted nothing further for a while. So storm-lab has ended it. */
-  | { readonly type: "idleProgramEnded" };
+  | { readonly type: "idleProgramEnded" }
+  /** This machine has a JDK that its supervisors have not found yet. */
+  | { readonly type: "waitingForJava" };
 
 export type JavaEvent =
   | ProgramEvent

@@ -136,23 +136,40 @@ export const apacheJavaError = defineError({
   exitCode: exitCodes.preflight,
 });
 
-/** `versions`: which Java each node has. `isInContainers`: the nodes have this machine's Java. */
-export function noJavaOnNodesError(versions: string, isInContainers: boolean): StormLabError {
+/** Whose Java the nodes run: this machine's, a copy of that in a container's image, or each host's own. */
+export type JavaSource = "local" | "image" | "host";
+
+/** `versions`: which Java each node has. */
+export function noJavaOnNodesError(versions: string, source: JavaSource): StormLabError {
+  const hints = {
+    local: suggest(
+      {
+        en: "the supervisors do not find this terminal's Java; {0}   shows how to restart them",
+        zh: "supervisor 找不到这个终端里的 Java；{0}   会给出重启它们的命令",
+      },
+      "storm-lab doctor",
+    ),
+    image: suggest(
+      {
+        en: "install Java on this machine, such as the package openjdk-17-jre-headless; then run {0}",
+        zh: "在本机安装 Java，例如软件包 openjdk-17-jre-headless，再运行 {0}",
+      },
+      "storm-lab up",
+    ),
+    host: suggest(
+      {
+        en:
+          "install Java on a node, such as the package openjdk-17-jre-headless; the cluster notices it within a minute. " +
+          "If your bundle has a JDK, {0}   gives it to the hosts",
+        zh: "在节点上安装 Java，例如软件包 openjdk-17-jre-headless；集群一分钟内就会发现。如果你的离线包带有 JDK，{0}   会把它装到主机上",
+      },
+      "storm-lab up",
+    ),
+  };
   return apacheJavaError({
     what: { en: "no node of this cluster can run Java topologies", zh: "这个集群没有能运行 Java topology 的节点" },
     why: { en: `they need Java 17 or later (${versions})`, zh: `需要 Java 17 或更新的版本（${versions}）` },
-    hint: isInContainers
-      ? suggest(
-          {
-            en: "install Java on this machine, such as the package openjdk-17-jre-headless; then run {0}",
-            zh: "在本机安装 Java，例如软件包 openjdk-17-jre-headless，再运行 {0}",
-          },
-          "storm-lab up",
-        )
-      : {
-          en: "install Java on a node, such as the package openjdk-17-jre-headless; the cluster notices it within a minute",
-          zh: "在节点上安装 Java，例如软件包 openjdk-17-jre-headless；集群一分钟内就会发现",
-        },
+    hint: hints[source],
   });
 }
 

@@ -23,6 +23,7 @@ export async function requireJava(
   if (typeof java !== "string" && java.version >= needed) return java;
   const storm = javaNeeded === undefined ? "Apache Storm" : "Apache Storm 3";
   const wanted = javaNeeded ?? javaMin;
+  const install = await describeJdkInstall(runtime, wanted);
   throw apacheJavaError({
     ...(typeof java === "string"
       ? {
@@ -39,7 +40,11 @@ export async function requireJava(
             zh: `本机只有 Java ${java.version}，常见的安装位置也没有 Java ${wanted} 或更新的版本`,
           },
         }),
-    hint: await describeJdkInstall(runtime, wanted),
+    hint: {
+      en: `${install.en}. On a terminal, local and submit offer to download it`,
+      zh: `${install.zh}。在终端里，local 和 submit 会询问是否替你下载`,
+    },
+    details: { neededJdk: `${wanted}` },
   });
 }
 

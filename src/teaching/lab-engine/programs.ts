@@ -1,9 +1,9 @@
 /** Checks that this machine has the tools that a lab needs. */
 
-import { pythonProgram, type StormLabError, suggest } from "../../platform/base/index.ts";
+import { type Hint, pythonProgram, type StormLabError, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isOnPath, platform, type Runtime, systemFeatures } from "../../runtime/index.ts";
-import { describeJdkInstall, javaMin, readLocalJavaFacts, runTool } from "../../tools/index.ts";
+import { describeJdkInstall, hasNeededJava, javaMin, readLocalJavaFacts, runTool } from "../../tools/index.ts";
 import { labNeedsError } from "./errors.ts";
 import type { Lab } from "./lab.ts";
 
@@ -20,8 +20,7 @@ export async function findMissingPrograms(runtime: Runtime, lab: Lab): Promise<s
   for (const program of lab.programs ?? []) if (!(await isInstalled(runtime, program))) absent.push(program);
   if (lab.in !== "java") return absent;
   // storm-lab compiles with any Java that fits, also if an older one is on the PATH.
-  const { java } = await readLocalJavaFacts(runtime, []);
-  return typeof java === "string" || java.version < javaMin ? [...absent, neededJava] : absent;
+  return hasNeededJava(await readLocalJavaFacts(runtime, [])) ? absent : [...absent, neededJava];
 }
 
 /** Windows has a `python.exe` without Python, too. It only points to the Microsoft Store, and fails. */
@@ -39,8 +38,16 @@ export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void>
   throw labNeedsError({
     what: { en: `lab ${lab.number} needs ${absent.join(", ")}`, zh: `实验 ${lab.number} 需要 ${absent.join("、")}` },
     why: { en: "it is not on the PATH of this machine", zh: "本机的 PATH 里没有它" },
-    hint: absent.includes(neededJava) ? await describeJdkInstall(runtime, javaMin) : describeInstall(absent, packages),
+    ...(absent.includes(neededJava)
+      ? { hint: await describeJdkWays(runtime, lab), details: { neededJdk: `${javaMin}` } }
+      : { hint: describeInstall(absent, packages) }),
   });
+}
+
+async function describeJdkWays(runtime: Runtime, { id }: Lab): Promise<Hint> {
+  const { en, zh } = await describeJdkInstall(runtime, javaMin);
+  const command = `storm-lab lab start ${id} --in java --fetch-jdk`;
+  return { en: `${command}   downloads it. Or: ${en}`, zh: `${command}   会下载它。或者：${zh}`, commands: [command] };
 }
 
 function posixOnlyError(number: number, why: Text): StormLabError {

@@ -23,7 +23,17 @@ export interface PinnedJar {
 const parallelDownloads = 4;
 const progressMs = 200;
 /** A download ends when no byte has come for a minute. */
-const curlOptions = ["-fsSL", "--retry", "2", "--connect-timeout", "20", "--speed-limit", "1", "--speed-time", "60"];
+export const curlOptions = [
+  "-fsSL",
+  "--retry",
+  "2",
+  "--connect-timeout",
+  "20",
+  "--speed-limit",
+  "1",
+  "--speed-time",
+  "60",
+];
 
 /**
  * Puts the jars into the existing folder `into`, which the caller removes after a failure.
@@ -100,7 +110,7 @@ const wrongChecksum = {
   en: "the file that came has another SHA-256 checksum",
   zh: "下载到的文件的 SHA-256 校验和不对",
 };
-const installCurl = { en: "install curl, such as the package curl", zh: "安装 curl，例如软件包 curl" };
+export const installCurl = { en: "install curl, such as the package curl", zh: "安装 curl，例如软件包 curl" };
 const nameMirror = {
   en: "check the network, or name a mirror or a proxy in ~/.m2/settings.xml; then run the command again",
   zh: "检查网络，或在 ~/.m2/settings.xml 里写上镜像或代理；然后再运行一次",

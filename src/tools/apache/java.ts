@@ -64,7 +64,7 @@ const javaFolders = [
   "/opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home",
   "~/.sdkman/candidates/java/* ~/.jdks/* ~/.gradle/jdks/* ~/.asdf/installs/java/* ~/.local/share/mise/installs/java/* ~/*jdk*",
   '"$CONDA_PREFIX"/lib/jvm ~/*conda*/lib/jvm ~/*conda*/envs/*/lib/jvm ~/.conda/envs/*/lib/jvm ~/*forge*/lib/jvm ~/*forge*/envs/*/lib/jvm',
-  "~/micromamba/envs/*/lib/jvm",
+  '~/micromamba/envs/*/lib/jvm ~/.jdks/*/Contents/Home "$STORM_LAB_HOME"/jdks/*',
 ].join(" ");
 
 /** JAVA_HOME may name an old Java while PATH has a new one. Only the shell's own commands run for each folder. */
@@ -80,14 +80,16 @@ done
 
 /**
  * Prints what `parseJavaFacts` reads. A folder's name need not tell which Storm it holds, but the names of its jars do.
+ * `labHome`: storm-lab's folder on a host, where `up` may have put a JDK. Default: the variable STORM_LAB_HOME.
  */
-export function buildJavaProbeScript(software: readonly ApacheSoftware[]): string {
+export function buildJavaProbeScript(software: readonly ApacheSoftware[], labHome?: string): string {
+  const search = `${labHome === undefined ? "" : `STORM_LAB_HOME=${quoteShellArg(labHome)}\n`}${otherJavas}${javaScript}`;
   const locations = software.flatMap(({ program, source, home }) => (program === "apache-storm" ? [source, home] : []));
-  if (locations.length === 0) return `${otherJavas}${javaScript}`;
+  if (locations.length === 0) return search;
   const names = locations.map(
     (location) => `${quoteShellArg(location)} ${quoteShellArg(location)}/lib*/storm-client-*.jar`,
   );
-  return `printf 'storm-name %s\\n' ${names.join(" ")}\n${otherJavas}${javaScript}`;
+  return `printf 'storm-name %s\\n' ${names.join(" ")}\n${search}`;
 }
 
 /**
@@ -106,6 +108,11 @@ export function parseJavaFacts(text: string): JavaFacts {
   if (parseStormMajor(text) < 3)
     return { java: choose(javaMin), ...(choose(javaMin) === usual ? {} : { isHidden: true }) };
   return { java: choose(javaMinOfStorm3), javaNeeded: javaMinOfStorm3, usualJava: choose(javaMin) };
+}
+
+/** True if the machine has a Java that is new enough. */
+export function hasNeededJava({ java, javaNeeded = javaMin }: JavaFacts): boolean {
+  return typeof java !== "string" && java.version >= javaNeeded;
 }
 
 /** 0: no name tells it. */

@@ -152,6 +152,8 @@ function applyMenuChoice(state: UiState, menu: Menu): KeyResult {
   const closed = { ...state, menu: null };
   if (menu.kind === "language") {
     const args = ["lab", "start", String(menu.lab), "--manual", "--in", labLanguages[index] ?? ""];
+    // The dashboard's commands cannot ask, so the menu has announced the download.
+    if (labLanguages[index] === "java") args.push("--fetch-jdk");
     return { state: releaseLabRow(closed), effects: [{ kind: "run", args }] };
   }
   if (kind === "fault") return withoutEffects({ ...closed, prompt: { kind: "command", text: items[index] ?? "" } });

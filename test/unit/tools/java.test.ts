@@ -60,7 +60,13 @@ describe("the Java of a machine", () => {
     const findBeside8 = (installed: Record<string, string>) =>
       createMachine((at) => ({ JAVA_HOME: at("jdk-1.8") }), login, installed);
     const mac = "Library/Java/JavaVirtualMachines/temurin 21/Contents/Home";
-    for (const folder of [".jdks/corretto-21", ".sdkman/candidates/java/21-tem", "miniconda3/envs/jdk/lib/jvm", mac])
+    for (const folder of [
+      ".jdks/corretto-21",
+      ".jdks/temurin-21/Contents/Home",
+      ".sdkman/candidates/java/21-tem",
+      "miniconda3/envs/jdk/lib/jvm",
+      mac,
+    ])
       assert.deepEqual(await findBeside8({ ".jdks/a": "25", ".jdks/b": "11.0.2", [folder]: "21.0.1" }), {
         home: `~/${folder}`,
         version: 21,

@@ -74,7 +74,10 @@ describe("the lab view", () => {
     const { state, effects } = pressKeys(["down", "enter"], opened, model);
     assert.deepEqual(effects, []);
     assert.match(renderScreen(model, state), /In which language.*Java.*TypeScript/s);
-    assert.deepEqual(pressKeys(["enter"], state, model).effects, run("lab", "start", "2", "--manual", "--in", "java"));
+    assert.deepEqual(
+      pressKeys(["enter"], state, model).effects,
+      run("lab", "start", "2", "--manual", "--in", "java", "--fetch-jdk"),
+    );
   });
 
   it("shows the output of this step's commands, and proposes the next command or a new hint", () => {

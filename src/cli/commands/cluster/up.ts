@@ -22,6 +22,7 @@ import {
 
 export const upCommand = defineCommand({
   name: "up",
+  offersJdk: true,
   examples: [
     ["up", { en: "a cluster of the usual size", zh: "默认规模的集群" }],
     ["up --dry-run", { en: "only show what would be done", zh: "只显示会做什么" }],

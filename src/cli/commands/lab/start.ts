@@ -40,6 +40,7 @@ export async function runStart(
       readonly folder: string | undefined;
       readonly in: LabLanguage | undefined;
       readonly manual: boolean;
+      readonly fetchJdk: boolean;
     };
   },
 ): Promise<number> {
@@ -50,12 +51,17 @@ export async function runStart(
   const { lab, how } = choice;
   const session = new LabSession(labContext.runtime, lab, labContext.file, () => openCluster(labContext, lab));
   const { folder } = input.options;
-  const { resumed: goesOn } = await startLab(labContext.provisionContext, session, {
-    root: labContext.root,
-    folder: folder === undefined ? undefined : resolve(folder),
-    workingDirectory: resolve(),
-    isChosen: how === "chosen",
-    prepareCluster: () => prepareCluster(labContext, lab),
+  const start = () =>
+    startLab(labContext.provisionContext, session, {
+      root: labContext.root,
+      folder: folder === undefined ? undefined : resolve(folder),
+      workingDirectory: resolve(),
+      isChosen: how === "chosen",
+      prepareCluster: () => prepareCluster(labContext, lab),
+    });
+  const { resumed: goesOn } = await start().catch(async (error: unknown) => {
+    await (await import("../jdk-offer.ts")).offerJdk(context, error, input.options.fetchJdk);
+    return start();
   });
   const page = await loadPage(labContext, lab);
   const watches = context.stdout.interactive && process.stdin.isTTY === true && !input.options.manual;

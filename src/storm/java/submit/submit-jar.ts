@@ -10,7 +10,7 @@ import {
   apacheStormVersion,
   getArtifacts,
 } from "../../../tools/index.ts";
-import { fetchJavaEngineInfo, type NimbusClient } from "../../client/index.ts";
+import type { NimbusClient } from "../../client/index.ts";
 import { findIgnoredKeys, hasDebugger } from "../../conf/index.ts";
 import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts";
 import type { Conf } from "../../topology/index.ts";
@@ -18,12 +18,13 @@ import { findCompatibleJava } from "../bytecode.ts";
 import type { JarOptions, JavaContext } from "../context.ts";
 import { formatNeedWarning } from "../failure/need-advice.ts";
 import { type JarClasses, listJarClasses } from "../jar-classes.ts";
-import { noJavaOnNodesError, requireClass, submissionBrokenError, wrongClassError } from "../jar-errors.ts";
+import { type JavaSource, requireClass, submissionBrokenError, wrongClassError } from "../jar-errors.ts";
 import { fluxMainClass } from "../link/flux.ts";
 import { linkJars } from "../link/link-jars.ts";
 import { ProgramCode } from "../program/program-code.ts";
 import { programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm, uploadStorm } from "../storm-home.ts";
+import { requireJavaOnNodes } from "./java-on-nodes.ts";
 import { mapServices, type Provide } from "./map-services.ts";
 import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-proxy.ts";
 import { runProgram } from "./run-program.ts";
@@ -34,7 +35,7 @@ import { runProgram } from "./run-program.ts";
  */
 interface JarSite {
   readonly software: readonly ApacheSoftware[];
-  readonly javaSource: "local" | "image" | "host";
+  readonly javaSource: JavaSource;
   readonly sharesDownloads: boolean;
 }
 
@@ -84,8 +85,11 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   for (const path of [jar, ...jars]) found.set(path, await listJarClasses(runtime.fs, path));
   const classes = new Set([...found.values()].flatMap((each) => [...each.keys()]));
   const mainClass = requireClass("submit", jar, argv, classes);
-  const { engine, whyNoJava, oldestJava, stormVersion, callBytesMax } = await fetchJavaEngineInfo(client.calls);
-  if (whyNoJava !== null) throw noJavaOnNodesError(whyNoJava, site?.javaSource === "image");
+  const { engine, oldestJava, stormVersion, callBytesMax } = await requireJavaOnNodes(
+    context,
+    client,
+    site?.javaSource,
+  );
   const version =
     engine === "storm-lab" ? (stormVersion ?? apacheStormVersion) : (await client.calls.getLeader()).version;
   // Apache's nimbus wants a client of its own version.

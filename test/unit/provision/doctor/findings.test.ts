@@ -148,6 +148,11 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles>,
     onCluster({
       processes: [{ ...good.supervisor, staleListener: { id: "supervisor1", address: "10.0.0.2", port: 6628 } }],
     }),
+  "SL-DOCTOR-STALE-JAVA": () =>
+    onCluster({
+      processes: [{ ...good.supervisor, javaVersion: 17 }],
+      services: { ...good.services, memory: { ...good.services.memory, hostsWithoutJava: [good.supervisor.host] } },
+    }),
   "SL-DOCTOR-NETWORK-FAULT": () => onCluster({ faults: 2 }),
   "SL-DOCTOR-REFUSED": () => onCluster({ refused: [{ address: "10.0.0.9", port: 6627, service: "nimbus", atMs: 0 }] }),
   "SL-DOCTOR-SUPERVISOR": () => onServices({ supervisors: [] }),

@@ -1,0 +1,67 @@
+/** Offers to download a JDK when a command has stopped for lack of one. */
+import { isStormLabError } from "../../platform/base/index.ts";
+import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
+import { createTemporaryFolder, thisSystem } from "../../runtime/index.ts";
+import { downloadJdk, getUserJdksFolder, installJdk } from "../../tools/index.ts";
+import type { CommandContext } from "../command.ts";
+import { canPrompt, confirm } from "./cluster/confirm.ts";
+import { renderDownload } from "./java-output.ts";
+
+const texts = {
+  question: {
+    en: "Download Eclipse Temurin {version} (about 200 MB) into {folder}? Any other Java stays as it is.",
+    zh: "要把 Eclipse Temurin {version}（约 200 MB）下载到 {folder} 吗？原有的 Java 保持不变。",
+  },
+  started: {
+    en: "get the JDK. If this is slow, name a mirror in STORM_LAB_JDK_MIRROR: storm-lab docs java-sources",
+    zh: "获取 JDK。如果太慢，可以用 STORM_LAB_JDK_MIRROR 指定镜像站：storm-lab docs java-sources",
+  },
+  installed: {
+    en: "JDK {version} is in {folder}. Choose this folder in your IDE, too.",
+    zh: "JDK {version} 已安装到 {folder}。在 IDE 里也请选择这个文件夹。",
+  },
+} as const satisfies Catalogue;
+
+/** Without a terminal, as in the dashboard, a download prints a line for each of so many parts. */
+const progressLines = 10;
+
+/**
+ * Resolves when the JDK that `error` asks for is installed, so that the caller can try again. Throws `error` if it is
+ * about something else, or if nobody agrees. `isAgreed`: an option has said yes. Throws SL-JDK-DOWNLOAD, SL-JDK-UNPACK.
+ */
+export async function offerJdk(context: CommandContext, error: unknown, isAgreed = false): Promise<void> {
+  if (!isStormLabError(error) || error.details.neededJdk === undefined) throw error;
+  const { globals, stderr, interrupted: signal } = context;
+  const t = createTranslator(texts, globals.language);
+  const version = Number(error.details.neededJdk);
+  const runtime = context.openRuntime({ name: "jdk", level: "error" });
+  if (!isAgreed) {
+    if (!canPrompt(context) || process.stdin.isTTY !== true) throw error;
+    stderr.write(`${error.messages.what[globals.language]}\n`);
+    if (!(await confirm(context, t("question", { version, folder: getUserJdksFolder(runtime) }), true))) throw error;
+  }
+  stderr.write(`${t("started")}\n`);
+  await using work = await createTemporaryFolder(runtime, "storm-lab-");
+  using progress = createDownloadProgress(context);
+  const request = { version, system: thisSystem, folder: work.path, signal, onProgress: progress.show };
+  const folder = await installJdk(runtime, await downloadJdk(runtime, request));
+  stderr.write(`${t("installed", { version, folder })}\n\n`);
+}
+
+/** Draws a bar for each download. Disposing ends the line of an unfinished one. */
+export function createDownloadProgress(context: CommandContext) {
+  const { stderr } = context;
+  let lastPart = progressLines;
+  return {
+    show: (receivedBytes: number, totalBytes: number): void => {
+      const line = renderDownload(context, receivedBytes, totalBytes);
+      const part = Math.floor((receivedBytes / totalBytes) * progressLines);
+      if (stderr.interactive) stderr.write(`\r${line}${part === progressLines ? "\n" : ""}`);
+      else if (part !== lastPart) stderr.write(`${line}\n`);
+      lastPart = part;
+    },
+    [Symbol.dispose]: () => {
+      if (stderr.interactive && lastPart < progressLines) stderr.write("\n");
+    },
+  };
+}

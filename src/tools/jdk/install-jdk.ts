@@ -1,0 +1,57 @@
+/** Unpacks a JDK into `~/.jdks`, where storm-lab and IntelliJ IDEA look for one. No variable is changed. */
+import { getErrorMessage, must, verbatim } from "../../platform/base/index.ts";
+import { join } from "../../platform/base/paths.ts";
+import { type FileSystem, getHomeFolder, type Runtime } from "../../runtime/index.ts";
+import { runTool } from "../tool.ts";
+import { isSafePath, writeTarFiles } from "../unpack-tar.ts";
+import { jdkUnpackError } from "./errors.ts";
+import type { JdkArchive } from "./jdk-archive.ts";
+
+/**
+ * $1: a .tar.gz. $2: the JDK's folder, which appears only if its Java runs. The search for Java passes over the hidden
+ * folder in which it is unpacked. A JDK for macOS has its home in Contents/Home.
+ */
+export const unpackJdkScript = `[ ! -e "$2" ] || { echo "$2 exists already" >&2; exit 1; }
+work="\${2%/*}/.unpacking-$$"
+trap 'rm -rf "$work"' EXIT
+trap 'exit 1' HUP INT TERM
+mkdir -p "$work" && tar -xzof "$1" -C "$work" || exit
+for top in "$work"/*; do [ -d "$top/Contents/Home" ] && home=$top/Contents/Home || home=$top; done
+"$home/bin/java" -version && mv "$top" "$2"`;
+
+export function getUserJdksFolder({ processes }: Runtime): string {
+  return join(processes.environment.HOME ?? getHomeFolder(), ".jdks");
+}
+
+/** Returns the JDK's folder, which appears whole or not at all. Nothing is replaced. Throws SL-JDK-UNPACK. */
+export async function installJdk(runtime: Runtime, { path, name }: JdkArchive): Promise<string> {
+  const { fs, processes } = runtime;
+  const parent = getUserJdksFolder(runtime);
+  const folder = `${parent}/${name}`;
+  if (!path.endsWith(".zip")) {
+    const run = await runTool(runtime, "sh", ["-c", unpackJdkScript, "sh", path, folder]);
+    if (run?.code !== 0) throw jdkUnpackError(folder, verbatim(run?.output ?? "sh: not found"));
+    return folder;
+  }
+  const work = `${parent}/.unpacking-${processes.pid}`;
+  try {
+    await unpackZip(fs, path, work);
+    await fs.rename(`${work}/${(await fs.list(work))[0]}`, folder);
+    return folder;
+  } catch (error) {
+    throw jdkUnpackError(folder, verbatim(getErrorMessage(error)));
+  } finally {
+    await fs.remove(work);
+  }
+}
+
+async function unpackZip(fs: FileSystem, file: string, into: string): Promise<void> {
+  const { listZipEntries, readZipEntry } = await import("../../platform/base/zip-archive.ts");
+  const archive = await fs.readFile(file);
+  for (const entry of must(listZipEntries(archive), "the list of files")) {
+    if (entry.name.endsWith("/")) continue;
+    if (!isSafePath(entry.name)) throw new Error(`${entry.name} would be outside the folder`);
+    const bytes = must(readZipEntry(archive, entry, entry.size), entry.name);
+    await writeTarFiles(fs, [{ path: entry.name, isExecutable: false, bytes }], into);
+  }
+}

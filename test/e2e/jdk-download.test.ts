@@ -1,0 +1,94 @@
+/** Downloads and unpacks small archives that have the layouts of Temurin's. test/hosts does so with a real JDK. */
+import assert from "node:assert/strict";
+import { appendFile, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { describe, it } from "node:test";
+import { gzipSync } from "node:zlib";
+import { encodeTarEntry, tarEnd } from "../../src/platform/base/tar.ts";
+import { zip } from "../../src/platform/base/zip.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
+import { downloadJdk, installJdk } from "../../src/tools/index.ts";
+import { serveAdoptium } from "../kit/adoptium.ts";
+import { createTemporaryDirectory, onlyWithProgram, posixOnly } from "../kit/index.ts";
+import { runtime as realRuntime } from "./zookeeper-process.ts";
+
+const forLinux = "OpenJDK17U-jdk_x64_linux_hotspot_17.0.6_10.tar.gz";
+const java = Buffer.from("#!/bin/sh\n");
+const pack = (path: string, bytes = java) =>
+  gzipSync(Buffer.concat([encodeTarEntry({ path: `jdk-17.0.6+10/${path}`, isExecutable: true, bytes }), tarEnd]));
+const archives = {
+  [forLinux]: pack("bin/java"),
+  "OpenJDK17U-jdk_aarch64_linux_hotspot_17.0.6_10.tar.gz": pack("bin/java", Buffer.from("#!/bin/sh\nexit 1\n")),
+  "OpenJDK17U-jdk_aarch64_mac_hotspot_17.0.6_10.tar.gz": pack("Contents/Home/bin/java"),
+  "OpenJDK17U-jdk_x64_windows_hotspot_17.0.6_10.zip": zip(
+    new Map([
+      ["jdk-17.0.6+10/", Buffer.alloc(0)],
+      ["jdk-17.0.6+10/bin/java.exe", java],
+    ]),
+  ),
+};
+
+/** `mirror`: a path on the server. */
+async function createMachine(mirror?: string) {
+  const stack = new AsyncDisposableStack();
+  const home = stack.use(await createTemporaryDirectory());
+  await mkdir(home.join("served"));
+  for (const [name, bytes] of Object.entries(archives)) await writeFile(home.join("served", name), bytes);
+  const { url, paths } = stack.use(await serveAdoptium(home.join("served")));
+  const mirrorUrl = mirror === undefined ? "" : `${url.replace("//", "//user:secret@")}${mirror}`;
+  const environment = { HOME: home.path, STORM_LAB_JDK_API: url, STORM_LAB_JDK_MIRROR: mirrorUrl };
+  const runtime: Runtime = { ...realRuntime, processes: { ...realRuntime.processes, environment } };
+  const download = (system: string, signal = new AbortController().signal, onProgress = () => {}) =>
+    downloadJdk(runtime, { version: 17, system, folder: home.join("got"), signal, onProgress });
+  const install = async (system: string) => installJdk(runtime, await download(system));
+  return { home, paths, download, install, [Symbol.asyncDispose]: () => stack.disposeAsync() };
+}
+
+describe("the download of a JDK", { skip: posixOnly("sh and tar") || onlyWithProgram("curl") }, () => {
+  for (const [system, folder, program] of [
+    ["linux-x64", "x64/linux", "bin/java"],
+    ["darwin-arm64", "aarch64/mac", "Contents/Home/bin/java"],
+    ["win32-x64", "x64/windows", "bin/java.exe"],
+  ] as const)
+    it(`installs the one for ${system} from a mirror, and replaces no folder`, async () => {
+      await using machine = await createMachine("/Adoptium/");
+      assert.deepEqual(await readFile(`${await machine.install(system)}/${program}`), java);
+      assert.match(machine.paths[1] ?? "", new RegExp(`^/Adoptium/17/jdk/${folder}/OpenJDK17U`));
+      await assert.rejects(machine.install(system), { code: "SL-JDK-UNPACK" });
+      assert.deepEqual(await readdir(machine.home.join(".jdks")), ["temurin-17.0.6"]);
+    });
+
+  it("takes the makers' link without a mirror, and only once", async () => {
+    await using machine = await createMachine();
+    await machine.download("linux-x64");
+    await machine.download("linux-x64");
+    assert.deepEqual(
+      machine.paths.filter((path) => !path.startsWith("/v3/")),
+      [`/releases/${forLinux}`],
+    );
+  });
+
+  it("keeps no file with another checksum", async () => {
+    await using machine = await createMachine("/Adoptium");
+    await appendFile(machine.home.join("served", forLinux), "\0");
+    await assert.rejects(machine.download("linux-x64"), { code: "SL-JDK-DOWNLOAD", why: /checksum/ });
+    assert.deepEqual(await readdir(machine.home.join("got")), []);
+  });
+
+  it("names a mirror that lacks the file, without its password, and a system that has no JDK", async () => {
+    await using machine = await createMachine("/other");
+    await assert.rejects(machine.download("linux-x64"), { message: /from http:\/\/127\S+\/other\/17/, why: /404/ });
+    await assert.rejects(machine.download("sunos-x64"), { why: /no JDK 17 for sunos-x64/ });
+  });
+
+  it("leaves nothing after an interruption, or if the Java does not run", async () => {
+    await using machine = await createMachine();
+    const stop = new AbortController();
+    await assert.rejects(
+      machine.download("linux-x64", stop.signal, () => stop.abort()),
+      { name: "AbortError" },
+    );
+    assert.deepEqual(await readdir(machine.home.join("got")), []);
+    await assert.rejects(machine.install("linux-arm64"), { code: "SL-JDK-UNPACK" });
+    assert.deepEqual(await readdir(machine.home.join(".jdks")), []);
+  });
+});
