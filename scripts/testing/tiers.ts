@@ -40,6 +40,7 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["gate", inFolder("sim/storm/worker", "cluster-worker threads")],
   ["gate", inFolder("sim/teaching/simulation", "full-disk recovery stepping")],
   ["gate", inFolder("e2e", "code-cache component-command dev docs-site drpc-daemon init-home launcher licences")],
+  ["gate", ["e2e/jdk-download"]],
   ["gate", inFolder("e2e", "local-windows log-cleaner multilang-resources new-project path-command reaper roles")],
   ["gate", inFolder("e2e", "simulate-step submit-jar submit-to-apache worker-processes zookeeper-admin-hostile")],
 
@@ -62,6 +63,8 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["rotation", inFolder("contract", "zookeeper/ensemble storm/transport/zeromq-ipc")],
   ["rotation", ["scenarios/teaching/scenarios/exercises"]],
 
+  // These begin on machines without Java, and take minutes to install everything.
+  ["release", ["hosts/java-student", "hosts/missing-jdk"]],
   // These repeat on another platform what the others have shown.
   ["release", [/^(binary|windows)\//, "hosts/podman", "interop/engines/older-storm"]],
 

@@ -97,7 +97,7 @@ async function chooseLab({ terminal, language }: Student, number: number): Promi
   await press(terminal, enter, `lab start ${number}`);
 }
 
-function listEdits({ proof }: LabStep): Edit[] {
+export function listEdits({ proof }: LabStep): Edit[] {
   return (proof?.solution ?? []).flatMap((action): Edit[] =>
     typeof action === "object" && "edit" in action ? [[action.edit, action.from, action.to]] : [],
   );

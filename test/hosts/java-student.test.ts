@@ -1,0 +1,137 @@
+/**
+ * A student without root, who has only Node and JDK 8, follows README.zh.md through labs 1, 2 and 24 in Java.
+ * Each command must stand in the README, or have been on the screen. The edits are those of the labs' solutions.
+ */
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { labTable } from "../../labs/lab-table.ts";
+import { must } from "../../src/platform/base/index.ts";
+import { findLab } from "../../src/teaching/lab-engine/index.ts";
+import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { saveEdit } from "../tui/student-edits.ts";
+import type { TestTerminal } from "../tui/terminal.ts";
+import { type BareLaptop, startBareLaptop } from "./bare-laptop.ts";
+import { listEdits } from "./dashboard-student.ts";
+import { hostsSkipped } from "./hosts-skipped.ts";
+
+const enter = "\r";
+const readme = readFileSync(join(repositoryRoot, "README.zh.md"), "utf8");
+const upWithAll = "storm-lab up --with kafka,redis,mysql";
+const withoutRoot = /不用管理员权限：(.*)$/m;
+
+describe("a student with only Node and JDK 8", { skip: hostsSkipped }, () => {
+  let laptop: BareLaptop;
+  const terminals: TestTerminal[] = [];
+  before(async () => {
+    laptop = await startBareLaptop();
+  });
+  after(() => laptop?.[Symbol.asyncDispose]());
+
+  function type(command: string, folder = "."): TestTerminal {
+    const isPrinted = readme.includes(command) || terminals.some(({ text }) => text.includes(command));
+    assert.ok(isPrinted, `${command} was not printed`);
+    const terminal = laptop.open(`cd ${folder} && ${command}`);
+    terminals.push(terminal);
+    return terminal;
+  }
+
+  /** Runs the indented commands of a lab's text. */
+  async function runCommands(text: string, folder: string): Promise<void> {
+    const lasting: TestTerminal[] = [];
+    for (const [, command = ""] of text.matchAll(/^ {4,}(storm-lab .*?) *$/gm)) {
+      const terminal = type(command, folder);
+      if (command.includes("--rate")) lasting.push(terminal);
+      else if (command.includes("--watch")) await answer(terminal, /Wuhan/, "\u0003");
+      else if (command.includes("up --with")) {
+        await finish(type(find(await finish(terminal, 3), withoutRoot)));
+        await finish(type(command, folder));
+      } else await finish(terminal);
+    }
+    for (const terminal of lasting) await finish(terminal);
+  }
+
+  async function doLab(number: number, screen: TestTerminal): Promise<void> {
+    const lab = findLab(labTable, `${number}`);
+    const { steps } = lab.java ?? lab;
+    for (const [index, step] of steps.entries()) {
+      const title = `第 ${index + 1} 步，共 ${steps.length} 步`;
+      const waitFor = (pattern: string) =>
+        screen.waitFor(new RegExp(`${title}[^\\0]*${pattern}`), timeouts.largeCluster);
+      const readParts = () => screen.text.slice(screen.text.indexOf(title)).split("✓ 完成");
+      await waitFor("q 退出");
+      const folder = find(screen.text, /^ +cd (\S+)/m);
+      for (const edit of listEdits(step)) await saveEdit(laptop.locate(folder), edit);
+      await runCommands(readParts()[0] ?? "", folder);
+      if (step.kind === "predict") screen.type("2");
+      await waitFor(step.check === undefined ? "回车 下一步" : "✓ 完成[^\\0]*回车 下一步");
+      await runCommands(readParts()[1] ?? "", folder);
+      screen.type(enter);
+    }
+    assert.match(await finish(screen), new RegExp(`实验 ${number} 完成了`));
+  }
+
+  it("starts a cluster with npm start", async () => {
+    const probe =
+      "id -un; javac -version; PATH=$PATH:/usr/sbin; ! command -v mvn redis-server redis-cli mariadbd mariadb";
+    assert.match(await finish(laptop.open(probe)), /^nobody\njavac 1\.8\./);
+    const terminal = type("npm start", "storm-lab");
+    for (const question of [
+      "叫什么名字",
+      "集群多大",
+      "多久补上",
+      "哪些端口",
+      "还要运行什么",
+      "方案如下",
+      "加入 PATH 吗",
+    ])
+      await answer(terminal, new RegExp(question));
+    await finish(terminal);
+  });
+
+  it("is told at once of all that the services need", async () => {
+    assert.match(await finish(type(upWithAll), 3), /本机没有安装 Java 17、Redis、MariaDB/);
+  });
+
+  it("finishes lab 1", async () => {
+    await doLab(1, type("storm-lab lab start 1"));
+    await finish(type("storm-lab kill word-count -w 0"));
+  });
+
+  it("gets a JDK, which the running cluster finds, and finishes lab 2", async () => {
+    const screen = type("storm-lab lab start 2");
+    await answer(screen, /用哪种语言？/);
+    await answer(screen, /Eclipse Temurin 17.*\[Y\/n\]/);
+    await screen.waitFor(/█ (\d+)\/\1 MB\nJDK 17 已安装到 \S+\/\.jdks\/temurin-17/);
+    await doLab(2, screen);
+  });
+
+  it("installs Redis without root, and finishes lab 24", async () => {
+    await doLab(24, type("storm-lab lab start 24"));
+    await finish(type("storm-lab kill exact -w 0"));
+  });
+
+  it("installs MariaDB without root, and it serves", async () => {
+    await finish(type(find(await finish(type(upWithAll), 3), withoutRoot)));
+    await finish(type(upWithAll));
+    const sql = "create database a; create table a.b (c text); insert into a.b values ('武汉'); select c from a.b;";
+    writeFileSync(laptop.locate("/mnt/query.sql"), sql);
+    assert.match(await finish(laptop.open("storm-lab ssh node1 'mariadb -h 127.0.0.1 </mnt/query.sql'")), /^武汉$/m);
+  });
+});
+
+async function answer(terminal: TestTerminal, question: RegExp, keys = enter): Promise<void> {
+  await terminal.waitFor(question, timeouts.job);
+  terminal.type(keys);
+}
+
+/** Returns the screen at the end of the command. */
+async function finish(terminal: TestTerminal, exitCode = 0): Promise<string> {
+  assert.equal(await terminal.exit().catch(String), exitCode, terminal.text.trim());
+  return terminal.text.trim();
+}
+
+function find(text: string, pattern: RegExp): string {
+  return must(pattern.exec(text)?.[1], `${pattern} in\n${text.trim()}`).trim();
+}
