@@ -64,7 +64,7 @@ describe("bundle export and import", () => {
     const folder = directory.join("unpacked");
     await mkdir(folder);
     const imported = await importBundle(context, installation, { file: options.file, folder });
-    assert.deepEqual(imported, { folder, files: exported.files + 2, software: [], maven: null });
+    assert.deepEqual(imported, { folder, files: exported.files + 2, software: [], maven: null, jdk: null });
     const expected = [...Object.keys(installed), "SHA256SUMS", "storm-lab"];
     assert.deepEqual((await listFiles(realFileSystem, folder)).sort(), expected.sort());
     for (const [path, text] of Object.entries(installed)) {
