@@ -77,9 +77,11 @@ export const workerLogging = `<?xml version="1.0" encoding="UTF-8"?>
 export const submitterLogging = `<configuration>
   <appenders>
     <Console name="OUT"><PatternLayout pattern="%d{HH:mm:ss} %c{1} [%p] %msg%n"/></Console>
+    <Console name="ERR" target="SYSTEM_ERR"><PatternLayout pattern="%d{HH:mm:ss} %c{1} [%p] %msg%n"/></Console>
   </appenders>
   <loggers>
     <logger name="org.apache.storm" level="warn"/>
+    <logger name="org.apache.storm.StormSubmitter" level="warn" additivity="false"><appender-ref ref="ERR"/></logger>
     <logger name="org.apache.storm.starter" level="info"/>
     <logger name="org.apache.zookeeper" level="warn"/>
     <logger name="org.apache.curator" level="warn"/>
