@@ -93,7 +93,8 @@ export async function reachContainer(options: Omit<ContainersOptions, "nodes">, 
   const container = await engine.inspectContainer(getContainerName(cluster, name));
   if (container?.State.Running !== true) throw containerLostError(name);
   if (container.State.Paused) throw containerPausedError(name);
-  return new ContainerHost(runtime, engine, { name, home }, container.Id);
+  // Another command may make the container again while a lab or the dashboard is open. Only its name stays then.
+  return new ContainerHost(runtime, engine, { name, home }, getContainerName(cluster, name));
 }
 
 /**
