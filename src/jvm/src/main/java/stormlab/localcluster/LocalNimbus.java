@@ -27,7 +27,6 @@ import org.apache.storm.generated.SubmitOptions;
 import org.apache.storm.generated.TopologyInitialStatus;
 import org.apache.storm.generated.TopologyStatus;
 import org.apache.storm.messaging.IContext;
-import org.apache.storm.messaging.local.Context;
 import org.apache.storm.policy.WaitStrategyProgressive;
 import org.apache.storm.shade.net.minidev.json.JSONValue;
 import org.apache.storm.thrift.TException;
@@ -79,7 +78,7 @@ public final class LocalNimbus extends NimbusStandIn {
     /** The workers of each topology by its name, and then by their ids. */
     private final Map<String, Map<String, WorkerState>> topologies = new ConcurrentHashMap<>();
 
-    private final IContext transport = new Context();
+    private final IContext transport = new LocalTransport();
     private int submissions;
 
     public static void main(String[] args) throws Exception {
