@@ -2,9 +2,10 @@
 
 import { pluralize, quoteTypedArg, type StormLabError, suggest } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { adviseLibraryConflict, adviseLibraryFault, adviseOtherClient } from "./failure/library-advice.ts";
 import { findMistakeError } from "./failure/mistakes.ts";
-import { type Advice, adviseNeed } from "./failure/need-advice.ts";
+import { type Advice, adviseNeed, appendForeseen } from "./failure/need-advice.ts";
 import { findUnmetNeed, type UnmetNeed } from "./failure/unmet-need.ts";
 import { type JarCommand, jarFailedError } from "./jar-errors.ts";
 import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
@@ -18,7 +19,9 @@ export interface ProgramRun {
   readonly args: readonly string[];
   /** The version of Apache Storm that has run the program. */
   readonly stormVersion: string;
-  /** Returns the file name of the library with a class, or null. Default: the libraries are unknown. */
+  /** Says what was found missing before the start. Default: nothing was. */
+  readonly foreseen?: Text | null;
+  /** Returns the file name of the library with a class or its package, or null. Default: the libraries are unknown. */
   readonly findLibrary?: (className: string) => string | null;
   /** They tell where the components and their fields are declared. Default: none. */
   readonly ownClasses?: readonly ClassFile[];
@@ -86,17 +89,8 @@ export function programFailedError(
     exception === undefined
       ? ending
       : { en: `threw ${formatJavaException(exception)}`, zh: `抛出了 ${formatJavaException(exception)}` };
-  const frame = findOwnFrame(chain, run.mainClass);
-  const advice = chooseAdvice(run, chain, known?.advice, need);
-  return jarFailedError({
-    what: { en: `${program.en} ${how.en}`, zh: `${program.zh} ${how.zh}` },
-    why:
-      advice?.why ??
-      (frame === undefined
-        ? { en: "Java's own message is above", zh: "原因见上面 Java 的输出" }
-        : { en: `it was thrown at ${frame}`, zh: `抛出的位置：${frame}` }),
-    hint: advice?.hint ?? { en: "correct the program or its arguments", zh: "改正程序或它的参数" },
-  });
+  const what = { en: `${program.en} ${how.en}`, zh: `${program.zh} ${how.zh}` };
+  return jarFailedError({ what, ...chooseAdvice(run, chain, known?.advice, need) });
 }
 
 /** `known`: the advice for the exception's own usual cause. */
@@ -105,17 +99,35 @@ function chooseAdvice(
   chain: readonly JavaException[],
   known: Advice | undefined,
   need: UnmetNeed | null,
-): Advice | undefined {
-  const { mainClass, findLibrary = () => null } = run;
+): Advice {
+  const { mainClass, foreseen = null, findLibrary = () => null } = run;
   const isOwn = (frame: string) => isOwnFrame(frame, mainClass) && isInGroupOf(frame, mainClass);
   const frame = findOwnFrame(chain, mainClass);
   const ofNeed = need === null ? undefined : adviseEarlierNeed(need, run, frame);
   const ofClient = adviseOtherClient(chain, isOwn);
   // Without its server, it does not help to mend such a client. HBase's client first misses its ZooKeeper.
   if (ofClient !== undefined)
-    return need !== null && "server" in need && need.server !== "ZooKeeper" ? ofNeed : ofClient;
+    return need !== null && "server" in need && need.server !== "ZooKeeper" ? (ofNeed ?? ofClient) : ofClient;
   const ofLibrary = frame !== undefined && isOwn(frame) ? undefined : adviseLibraryFault(chain, findLibrary);
-  return known ?? ofNeed ?? ofLibrary ?? (frame === undefined && isThrownInStorm(chain) ? insideStorm : undefined);
+  if (known === undefined && ofNeed !== undefined) return ofNeed;
+  const { why, hint } = known ?? ofLibrary ?? adviseUnknown(chain, frame, foreseen !== null);
+  return { why: appendForeseen(why, foreseen), hint };
+}
+
+function adviseUnknown(chain: readonly JavaException[], frame: string | undefined, lacksSomething: boolean): Advice {
+  if (frame === undefined && isThrownInStorm(chain)) return insideStorm;
+  return {
+    why:
+      frame === undefined
+        ? { en: "Java's own message is above", zh: "原因见上面 Java 的输出" }
+        : { en: `it was thrown at ${frame}`, zh: `抛出的位置：${frame}` },
+    hint: lacksSomething
+      ? {
+          en: "first give the program what is missing, or take that part out",
+          zh: "先补上程序缺少的东西，或者去掉那一部分",
+        }
+      : { en: "correct the program or its arguments", zh: "改正程序或它的参数" },
+  };
 }
 
 /** True if this line of standard error announces an exception that ends the program. */
@@ -187,7 +199,11 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
     : frames[0]?.startsWith("stormlab.submit.Submitter.openCluster(") === true;
   if (isOfLocalCluster && (run.command === "submit" || run.command === "run")) return adviseLocal(run);
   if (isLinkError && !isMissingClass && stormMember.test(message)) return adviseVersion(run.stormVersion);
-  const conflict = adviseLibraryConflict({ type, message, frames }, (frame) => isInGroupOf(frame, run.mainClass));
+  const conflict = adviseLibraryConflict(
+    { type, message, frames },
+    (frame) => isInGroupOf(frame, run.mainClass),
+    run.findLibrary,
+  );
   if (conflict !== undefined) return conflict;
   if (isMissingClass && !message.startsWith("Could not initialize"))
     return missingClass[run.command === "submit" ? "submit" : "local"];

@@ -58,8 +58,22 @@ export function copyPoms(poms: Poms, changes: PomChanges): Poms {
         .filter((each) => !entries.some((entry) => hasName(readArtifact(entry, read), each)))
         .map(createDependency),
     ]);
-    return setValues(managed, { ...readIdentity(pom, read), modelVersion: "4.0.0", packaging: "pom" });
+    const whole = isLast && parents.length > 0 ? overrideInherited(managed, changes.excluded) : managed;
+    return setValues(whole, { ...readIdentity(pom, read), modelVersion: "4.0.0", packaging: "pom" });
   });
+}
+
+/**
+ * No exclusion reaches what a parent in a repository declares. But Maven downloads nothing for the scope `system`.
+ */
+function overrideInherited(pom: XmlElement, excluded: readonly ArtifactName[]): XmlElement {
+  const overrides = excluded
+    .filter(({ group }) => group !== "*")
+    .map((name) =>
+      setValues(createDependency({ ...name, version: "0" }), { scope: "system", systemPath: `\${basedir}/pom.xml` }),
+    );
+  const add = (entries: readonly XmlElement[]) => [...entries, ...overrides];
+  return updateXml(updateXml(pom, ["dependencies"], add), ["dependencyManagement", "dependencies"], add);
 }
 
 /** A pom may inherit these from a parent that is gone. */

@@ -72,6 +72,16 @@ describe("the pom of a project", { skip: interopSkipped }, () => {
     assert.deepEqual([names.filter((name) => /^(storm|logback|slf4j|kryo)/.test(name)), missing], [[], []]);
   });
 
+  it("may have a parent that needs libraries which Maven Central lacks", async () => {
+    const parent = `<parent>${formatNames("org.apache.storm:storm:0.9.5")}</parent>`;
+    const { names } = await build(
+      "org.apache.curator.RetryPolicy",
+      formatDependencies("org.apache.curator:curator-framework"),
+      parent,
+    );
+    assert.ok(names.includes("curator-framework-2.5.0"));
+  });
+
   it("gets the release of a SNAPSHOT that its parent manages, and runs no extension", async () => {
     const parent = `<properties><v>0.10.0-SNAPSHOT</v></properties><modules><module>gone</module></modules>
       <dependencyManagement>${formatDependencies(`org.apache.storm:storm-kafka:\${v}`)}</dependencyManagement>

@@ -20,6 +20,7 @@ import {
 } from "../../../tools/index.ts";
 import { launcherClass, writeExtension, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
 import { listAgentOptions } from "../needs/agent-options.ts";
+import { listOpenOptions } from "../open-packages.ts";
 import type { Toolchain } from "../support/support-classes.ts";
 import { createWorkerArchive } from "./worker-archive.ts";
 
@@ -60,8 +61,12 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
     });
     await coming;
     const logging = formatLoggingFile(await writeWorkerLogging(runtime, storm.home));
-    const options = [...listUtf8Options(), ...(java === null ? [] : await archiveOptions(java.home))];
     const program = java === null ? "java" : `${java.home}/bin/java`;
+    const options = [
+      ...(await listOpenOptions(runtime.fs, program)),
+      ...listUtf8Options(),
+      ...(java === null ? [] : await archiveOptions(java.home)),
+    ];
     writing ??= writeSupport({ runtime, labHome: base, java: program, stormHome: storm.home }).finally(() => {
       writing = null;
     });

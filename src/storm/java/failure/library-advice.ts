@@ -24,6 +24,7 @@ const lastReleases = ["0.9.7", "0.10.2", "1.0.6", "1.1.3", "1.2.4"];
 export function adviseLibraryConflict(
   { type, message, frames }: JavaException,
   isOwn: (frame: string) => boolean,
+  findLibrary: (className: string) => string | null = () => null,
 ): Advice | undefined {
   const frame = frames.find((each) => !isOfJava(each));
   if (frame === undefined) return undefined;
@@ -46,7 +47,7 @@ export function adviseLibraryConflict(
             zh: `在 pom.xml 里改用 ${caller} 所在的库的较新版本`,
           },
     };
-  if (missingClass.test(type) || isOwn(frame)) return undefined;
+  if (isOwn(frame) || (missingClass.test(type) && findLibrary(owner) === null)) return undefined;
   return {
     why: {
       en: `two libraries do not fit each other: ${caller} needs another version of ${owner}`,

@@ -32,6 +32,11 @@ export function formatNeedWarning(need: UnmetNeed, command: JarCommand): Text {
   return { en: `${why.en}. To mend that, ${hint.en}`, zh: `${why.zh}。办法：${hint.zh}` };
 }
 
+/** Adds to a reason what was found missing before the start, if anything was. */
+export function appendForeseen(reason: Text, foreseen: Text | null = null): Text {
+  return foreseen === null ? reason : { en: `${reason.en}. ${foreseen.en}`, zh: `${reason.zh}。${foreseen.zh}` };
+}
+
 /** `name`: that of a service that storm-lab does not provide. */
 export function adviseOtherService(name: string): Advice {
   return {

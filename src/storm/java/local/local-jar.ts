@@ -98,7 +98,7 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
     },
     failed: (...failure) =>
       programFailedError(
-        { ...run, ownClasses: code.ownClasses, findLibrary: (name) => code.findLibrary(name) },
+        { ...run, foreseen, ownClasses: code.ownClasses, findLibrary: (name) => code.findLibrary(name) },
         ...failure,
       ),
   };

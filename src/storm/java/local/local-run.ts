@@ -2,6 +2,7 @@
  * Runs a Java program in Apache Storm's own workers, in one Java process, and follows its counts until
  * it has done its work.
  */
+
 import { must, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { StormTopology } from "../../../platform/wire/thrift/index.ts";
@@ -19,11 +20,12 @@ import { breakpointSecsMax } from "../../conf/index.ts";
 import { closeTimeoutError, type LocalRun, sortByFlow } from "../../local/index.ts";
 import { parseTopologyName } from "../../topology/index.ts";
 import { findNamesake } from "../failure/namesake.ts";
-import { formatNeedWarning } from "../failure/need-advice.ts";
+import { appendForeseen, formatNeedWarning } from "../failure/need-advice.ts";
 import { TraceFolder } from "../failure/trace-folder.ts";
 import { addressesInExceptions, type UnmetNeed } from "../failure/unmet-need.ts";
 import { spawnJava } from "../java-channel.ts";
 import { describeConnection, parseConnection } from "../needs/connections.ts";
+import { listOpenOptions } from "../open-packages.ts";
 import { ErrorOutput, hasFailedToClose } from "../program-failure.ts";
 import { countActivity } from "./activity.ts";
 import { EndDetector, type Ending, emptyCallsMin, idleMs, sourceMs } from "./end-detector.ts";
@@ -163,14 +165,15 @@ export class JavaProgram {
    */
   async describeFirstProblem(): Promise<Text | null> {
     const need = await this.#findUnmetNeed();
-    if (need !== null) return formatNeedWarning(need, "local");
     const exception = this.#log.firstException;
     const { foreseen = null } = this.#options;
+    if (need !== null) return formatNeedWarning(need, "local");
     if (exception === null) return foreseen;
-    return {
-      en: `the run has printed an exception, so its results may lack something. The first one was ${exception}${foreseen === null ? "" : `. ${foreseen.en}`}`,
-      zh: `这次运行打印过异常，所以结果可能不完整。第一个异常是 ${exception}${foreseen === null ? "" : `。${foreseen.zh}`}`,
+    const printed = {
+      en: `the run has printed an exception, so its results may lack something. The first one was ${exception}`,
+      zh: `这次运行打印过异常，所以结果可能不完整。第一个异常是 ${exception}`,
     };
+    return appendForeseen(printed, foreseen);
   }
 
   /** Lets Java call `main`. `program` is null unless Java was started without one. */
@@ -188,6 +191,7 @@ export class JavaProgram {
       this.#scope.defer(() => runtime.fs.remove(folder));
       await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));
       const flags = [
+        ...(await listOpenOptions(runtime.fs, java)),
         ...listUtf8Options(),
         addressesInExceptions,
         // On Windows, Storm puts the names of its folders right behind this path.

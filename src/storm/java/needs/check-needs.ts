@@ -49,7 +49,8 @@ function describeOther(name: string): Text {
 async function checkFile({ fs }: Runtime, { path, use, site }: FileNeed, folder: string | null): Promise<Text | null> {
   const slashed = systemFeatures.hasDrives || use === "writes" ? path.replaceAll("\\", "/") : path;
   // Best effort: the program cannot use a path that cannot be looked at, whatever the reason is.
-  if ((await fs.stat(use === "writes" ? dirname(slashed) : slashed).catch(() => null)) !== null) return null;
+  const exists = async (each: string) => (await fs.stat(each).catch(() => null)) !== null;
+  if (await exists(use === "writes" ? dirname(slashed) : slashed)) return null;
   // Elsewhere, a path of Windows with backslashes is the name of one file in the working folder.
   if (use === "writes" && !systemFeatures.hasDrives && !path.includes("/")) return null;
   if (use === "writes")
@@ -58,10 +59,11 @@ async function checkFile({ fs }: Runtime, { path, use, site }: FileNeed, folder:
       zh: `${site} 要写入 ${path}，但它所在的文件夹不存在。`,
     };
   const namesake = folder === null ? undefined : await findNamesake(fs, folder, path);
-  if (namesake === undefined && use === "names") return null;
+  // The program may be about to create it, unless its folder is missing, too.
+  if (namesake === undefined && use === "names" && (await exists(dirname(path.replaceAll("\\", "/"))))) return null;
   const missing = {
     en: `${site} ${use} ${path}, which is not there.`,
-    zh: `${site} ${use === "reads" ? "要读取" : "用到了"} ${path}，但这个文件不存在。`,
+    zh: `${site} ${use === "reads" ? "要读取" : "用到了"} ${path}，但它不存在。`,
   };
   if (namesake === undefined) return missing;
   return {

@@ -35,10 +35,11 @@ const commentedText = /<!--[\s\S]*?-->|^\s*[#!;].*/gm;
 const jdbcUrl = /jdbc:\w+:[^\s"'<]*/g;
 /** The group is the database. */
 const mysqlUrl = /^jdbc:(?:mysql|mariadb):(?:\/\/[^/]*\/([\w-]+))?/;
-const absolutePath =
-  /^(?:[A-Za-z]:[\\/]|\/(?:home|Users|root|opt|usr|var|tmp|mnt|data|export)\/)[^\p{Cc}*?]*\.\w{1,10}$/u;
+const absolutePath = /^(?:[A-Za-z]:[\\/]|\/(?:home|Users|root|opt|usr|var|tmp|mnt|data|export)\/)[^\p{Cc}*?]*$/u;
+/** Other paths may be those of znodes, or of HDFS. */
+const likelyFile = /\.\w{1,10}$|^[A-Za-z]:|^\/(home|Users)\//;
 const readingCall =
-  /^java\/(io\/File(Reader|InputStream)\.|nio\/file\/Files\.(read|lines|newBufferedR|newIn))|FileUtils\.read/;
+  /^java\/(io\/File(Reader|InputStream)\.|nio\/file\/Files\.(read|lines|newBufferedR|newIn))|FileUtils\.(read|list)|File\.list/;
 const writingCall =
   /^java\/(io\/(File(Writer|OutputStream)|Print(Writer|Stream))\.<init>|nio\/file\/Files\.(write|newBufferedW|newOut))/;
 
@@ -68,5 +69,7 @@ function listFiles({ target, values, site }: Constants): FileNeed[] {
     ...(readingCall.test(target) ? (["reads"] as const) : []),
     ...(writingCall.test(target) ? (["writes"] as const) : []),
   ];
-  return values.flatMap((path) => (absolutePath.test(path) ? { path, use, site } : []));
+  return values.flatMap((path) =>
+    absolutePath.test(path) && (use === "reads" || likelyFile.test(path)) ? { path, use, site } : [],
+  );
 }

@@ -8,6 +8,7 @@ export { openLocalArchive } from "../local/local-archive.ts";
 export { checkNeeds } from "../needs/check-needs.ts";
 export type { Needs } from "../needs/find-needs.ts";
 export type { Mapping } from "../needs/mapping.ts";
+export { listOpenOptions } from "../open-packages.ts";
 export { ErrorOutput, mainFailed, programFailedError } from "../program-failure.ts";
 export type { CallRedirects } from "../rewriter/rewrite-classes.ts";
 export { findRewriter } from "../rewriter/rewrite-classes.ts";

@@ -120,9 +120,15 @@ export class ProgramCode {
     });
   }
 
-  /** Returns the file name of the library that has this class, such as `jedis-2.9.0.jar`. Null means that none has. */
+  /**
+   * Returns the file name of the library that has this class, or else its package, such as `jedis-2.9.0.jar`.
+   * Null means that none has.
+   */
   findLibrary(className: string): string | null {
-    const jar = this.#jars.find((each) => each.has(`${className.replaceAll(".", "/")}.class`));
+    const file = `${className.replaceAll(".", "/")}.class`;
+    const isNeighbour = (name: string) => name.endsWith(".class") && dirname(name) === dirname(file);
+    const jar =
+      this.#jars.find((each) => each.has(file)) ?? this.#jars.find((each) => [...each.names].some(isNeighbour));
     return jar === undefined || jar === this.#jar ? null : basename(jar.path);
   }
 

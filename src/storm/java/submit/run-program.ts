@@ -1,4 +1,5 @@
 /** Runs a program that talks to a cluster, like `storm jar`. Its LocalCluster is a stand-in: see Submitter.java. */
+
 import { Scope } from "../../../runtime/index.ts";
 import {
   buildJarProcess,
@@ -12,6 +13,7 @@ import { addressesInExceptions, NeedReader, type UnmetNeed } from "../failure/un
 import { writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
 import { spawnJava } from "../java-channel.ts";
 import { describeConnection, parseConnection } from "../needs/connections.ts";
+import { listOpenOptions } from "../open-packages.ts";
 import { ErrorOutput } from "../program-failure.ts";
 import { writeStandInJar } from "../stand-ins/stand-in-classes.ts";
 import type { Toolchain } from "../support/support-classes.ts";
@@ -61,7 +63,14 @@ export async function runProgram(context: ProgramContext, options: ProgramOption
     replacements: [await writeStandInJar(toolchain, "submitter")],
     mainClass: "stormlab.submit.Submitter",
     args: options.argv,
-    flags: [quickStart, logging, addressesInExceptions, ...listUtf8Options(inheritStdout), ...jvmOptions],
+    flags: [
+      quickStart,
+      logging,
+      addressesInExceptions,
+      ...(await listOpenOptions(runtime.fs, java)),
+      ...listUtf8Options(inheritStdout),
+      ...jvmOptions,
+    ],
   });
 
   const errors = new ErrorOutput();

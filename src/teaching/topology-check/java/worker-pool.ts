@@ -6,6 +6,7 @@
 import { delimiter } from "../../../platform/base/paths.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import {
+  listOpenOptions,
   loadWithStandIns,
   openLocalArchive,
   type PreparedProgram,
@@ -174,6 +175,7 @@ export class WorkerPool implements AsyncDisposable {
     const { runtime, folder, program, jvmOptions } = this.#options;
     const properties = [
       ...(this.#options.hasOverlay ? [`-javaagent:${this.#agent.files}=${folder}`] : []),
+      ...(await listOpenOptions(runtime.fs, program.java)),
       `-Dstorm.home=${program.home}`,
       `-Djava.io.tmpdir=${folder}/tmp/`,
       `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,

@@ -19,6 +19,7 @@ async function setUp(java: Java) {
       onWarning: () => {},
       onEnding: () => {},
       onStaying: () => {},
+      onConnection: () => {},
       provide: async () => ({ mapping: { services: [], allowedHosts: [], ownsMysql: false }, warnings: [] }),
     },
   );

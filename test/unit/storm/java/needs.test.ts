@@ -44,13 +44,14 @@ describe("the needs of a Java program", () => {
     const { files, others } = scan([
       ["java/io/FileReader.<init>", "D:\\数据\\a.txt"],
       ["java/io/FileWriter.<init>", "/data/a/b.txt"],
+      ["org/apache/commons/io/FileUtils.listFiles", "/data/words"],
       ["java/lang/Class.getResource", "/words.txt"],
       ["org/apache/hadoop/hbase/client/Put.<init>"],
       [put, "fs.defaultFS", "hdfs://a:9000"],
     ]);
     assert.deepEqual(
       files.map(({ use, path }) => `${use} ${path}`),
-      ["reads D:\\数据\\a.txt", "writes /data/a/b.txt"],
+      ["reads D:\\数据\\a.txt", "writes /data/a/b.txt", "reads /data/words"],
     );
     assert.deepEqual(others, ["HBase", "HDFS"]);
   });

@@ -230,3 +230,10 @@ it("names the library in which an exception was thrown, and the last release of 
   const { why, hint } = programFailedError({ ...run, findLibrary: () => "storm-kafka-client-1.2.1.jar" }, 1, errors);
   assert.match(`${why} ${hint}`, /library storm-kafka-client 1\.2\.1;.* storm-kafka-client 1\.2\.4$/);
 });
+
+it("tells a library of another version from a missing one, and repeats what was missing at the start", () => {
+  const exception = "java.lang.NoClassDefFoundError: c/errors/Newer\n\tat b.Fetch.read(Fetch.java:1)";
+  const changes = { findLibrary: () => "c-1.jar", foreseen: { en: "It uses Hive.", zh: "" } };
+  assert.match(explain(exception, changes), /b\.Fetch needs another version of c\.errors\.Newer\. It uses Hive\./);
+  assert.match(explain(exception), /neither in the jar nor in Storm/);
+});
