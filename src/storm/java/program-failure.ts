@@ -5,7 +5,7 @@ import { basename } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { adviseLibraryConflict, adviseLibraryFault, adviseOtherClient } from "./failure/library-advice.ts";
 import { findMistakeError } from "./failure/mistakes.ts";
-import { type Advice, adviseNeed, appendForeseen } from "./failure/need-advice.ts";
+import { type Advice, adviseNeed, appendSentence } from "./failure/need-advice.ts";
 import { findUnmetNeed, type UnmetNeed } from "./failure/unmet-need.ts";
 import { type JarCommand, jarFailedError } from "./jar-errors.ts";
 import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
@@ -67,13 +67,14 @@ export class ErrorOutput {
 
 /**
  * Returns SL-JAR-FAILED. `code` is null if a signal ended the program. `errors` is the text of its `ErrorOutput`.
- * `need`: the first one in all of its output.
+ * `need` and `firstException`: the first ones in all of its output.
  */
 export function programFailedError(
   run: ProgramRun,
   code: number | null,
   errors: string,
   need: UnmetNeed | null = findUnmetNeed(errors),
+  firstException: string | null = null,
 ): StormLabError {
   const chain = readFatalException(errors);
   const mistake = findMistakeError(chain, findOwnFrame(chain, run.mainClass), run.ownClasses ?? []);
@@ -90,7 +91,16 @@ export function programFailedError(
       ? ending
       : { en: `threw ${formatJavaException(exception)}`, zh: `抛出了 ${formatJavaException(exception)}` };
   const what = { en: `${program.en} ${how.en}`, zh: `${program.zh} ${how.zh}` };
-  return jarFailedError({ what, ...chooseAdvice(run, chain, known?.advice, need) });
+  const advice = chooseAdvice(run, chain, known?.advice, need);
+  // Programs often print an exception and go on, and then fail for a reason that says nothing.
+  const isEarlier =
+    firstException !== null && !chain.some((each) => firstException.includes(formatJavaException(each)));
+  if (!isEarlier || known !== undefined || need !== null) return jarFailedError({ what, ...advice });
+  const earlier = {
+    en: `The program's first exception was ${firstException}`,
+    zh: `程序的第一个异常是 ${firstException}`,
+  };
+  return jarFailedError({ what, why: appendSentence(advice.why, earlier), hint: advice.hint });
 }
 
 /** `known`: the advice for the exception's own usual cause. */
@@ -111,7 +121,7 @@ function chooseAdvice(
   const ofLibrary = frame !== undefined && isOwn(frame) ? undefined : adviseLibraryFault(chain, findLibrary);
   if (known === undefined && ofNeed !== undefined) return ofNeed;
   const { why, hint } = known ?? ofLibrary ?? adviseUnknown(chain, frame, foreseen !== null);
-  return { why: appendForeseen(why, foreseen), hint };
+  return { why: appendSentence(why, foreseen), hint };
 }
 
 function adviseUnknown(chain: readonly JavaException[], frame: string | undefined, lacksSomething: boolean): Advice {

@@ -32,9 +32,13 @@ export function formatNeedWarning(need: UnmetNeed, command: JarCommand): Text {
   return { en: `${why.en}. To mend that, ${hint.en}`, zh: `${why.zh}。办法：${hint.zh}` };
 }
 
-/** Adds to a reason what was found missing before the start, if anything was. */
-export function appendForeseen(reason: Text, foreseen: Text | null = null): Text {
-  return foreseen === null ? reason : { en: `${reason.en}. ${foreseen.en}`, zh: `${reason.zh}。${foreseen.zh}` };
+/** Returns the reason with a further sentence, if there is one. */
+export function appendSentence(reason: Text, sentence: Text | null): Text {
+  if (sentence === null) return reason;
+  return {
+    en: `${reason.en.replace(/\.$/, "")}. ${sentence.en}`,
+    zh: `${reason.zh.replace(/。$/, "")}。${sentence.zh}`,
+  };
 }
 
 /** `name`: that of a service that storm-lab does not provide. */

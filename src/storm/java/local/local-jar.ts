@@ -14,7 +14,7 @@ import { programFailedError } from "../program-failure.ts";
 import { prepareLocalCommand } from "./local-command.ts";
 import { isOwnLogger } from "./local-log.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
-import { isSelfContained, needsDaemons } from "./program-needs.ts";
+import { isSelfContained, needsDaemons, usesNetwork } from "./program-needs.ts";
 import { unpackResources } from "./resource-folder.ts";
 import type { LocalStandby } from "./standby.ts";
 import { type StayEvent, Staying } from "./staying.ts";
@@ -120,7 +120,8 @@ async function prepareServices(
   const usesKafka =
     mapping.services.includes("kafka") || calls.some((call) => serverClients.kafka.test(call.replaceAll("/", ".")));
   const until = options.until ?? (usesKafka ? "auto" : "idle");
-  const hasAgent = usesKafka || [...mapping.services, ...needs.servers, ...needs.others].length > 0;
+  const hasAgent =
+    usesKafka || usesNetwork(code) || [...mapping.services, ...needs.servers, ...needs.others].length > 0;
   const flags = [
     ...(hasAgent ? [...(await listAgentOptions(toolchain)), ...listMappingOptions(mapping)] : []),
     ...(until === "idle" ? [] : [`-Dstorm-lab.until=${until}`]),

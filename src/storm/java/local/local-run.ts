@@ -20,7 +20,7 @@ import { breakpointSecsMax } from "../../conf/index.ts";
 import { closeTimeoutError, type LocalRun, sortByFlow } from "../../local/index.ts";
 import { parseTopologyName } from "../../topology/index.ts";
 import { findNamesake } from "../failure/namesake.ts";
-import { appendForeseen, formatNeedWarning } from "../failure/need-advice.ts";
+import { appendSentence, formatNeedWarning } from "../failure/need-advice.ts";
 import { TraceFolder } from "../failure/trace-folder.ts";
 import { addressesInExceptions, type UnmetNeed } from "../failure/unmet-need.ts";
 import { spawnJava } from "../java-channel.ts";
@@ -77,7 +77,12 @@ export interface JavaRunOptions {
   /** Called when Java has ended. */
   readonly onStopped: () => PromiseLike<void>;
   /** The error of a program that ended with this exit code. `errors` is the text of its `ErrorOutput`. */
-  readonly failed: (code: number | null, errors: string, need: UnmetNeed | null) => StormLabError;
+  readonly failed: (
+    code: number | null,
+    errors: string,
+    need: UnmetNeed | null,
+    firstException: string | null,
+  ) => StormLabError;
 }
 
 /** Longer than anybody waits. This process ends the program before. */
@@ -173,7 +178,7 @@ export class JavaProgram {
       en: `the run has printed an exception, so its results may lack something. The first one was ${exception}`,
       zh: `这次运行打印过异常，所以结果可能不完整。第一个异常是 ${exception}`,
     };
-    return appendForeseen(printed, foreseen);
+    return appendSentence(printed, foreseen);
   }
 
   /** Lets Java call `main`. `program` is null unless Java was started without one. */
@@ -305,7 +310,12 @@ export class JavaProgram {
     if (signal.aborted) return;
     const code = this.#exitCode === 0 ? undefined : this.#exitCode;
     if (code !== undefined || this.#log.isHalting)
-      throw failed(code === undefined ? 1 : code, this.#errors.text, await this.#findUnmetNeed());
+      throw failed(
+        code === undefined ? 1 : code,
+        this.#errors.text,
+        await this.#findUnmetNeed(),
+        this.#log.firstException,
+      );
   }
 
   get #isOver(): boolean {
@@ -344,7 +354,7 @@ export class JavaProgram {
       if (!isInTime)
         this.#closeError = closeTimeoutError({ en: "a Java spout or bolt", zh: "一个 Java 组件" }, closeMs);
       else if (this.hasEnded && hasFailedToClose(this.#errors.text))
-        this.#closeError = failed(1, this.#errors.text, await this.#findUnmetNeed());
+        this.#closeError = failed(1, this.#errors.text, await this.#findUnmetNeed(), this.#log.firstException);
     } finally {
       child.signal("SIGKILL");
       await child.exited;

@@ -1,7 +1,7 @@
 /** What a local run says if nothing has happened. This code is pure. */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { adviseNeed, appendForeseen } from "../failure/need-advice.ts";
+import { adviseNeed, appendSentence } from "../failure/need-advice.ts";
 import type { UnmetNeed } from "../failure/unmet-need.ts";
 
 /**
@@ -21,7 +21,7 @@ export const noTuplesError = defineError({
   exitCode: exitCodes.refused,
   describe: (warning: string | null, need: UnmetNeed | null, foreseen: Text | null = null) => ({
     what: { en: "no spout has emitted a tuple", zh: "没有任何 spout 发出过 tuple" },
-    why: appendForeseen(
+    why: appendSentence(
       warning === null
         ? { en: "the log has no warning, so the source may be empty", zh: "日志里没有警告，数据源可能是空的" }
         : { en: `the first warning was: ${warning}`, zh: `第一条警告是：${warning}` },

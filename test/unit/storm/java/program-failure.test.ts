@@ -237,3 +237,12 @@ it("tells a library of another version from a missing one, and repeats what was 
   assert.match(explain(exception, changes), /b\.Fetch needs another version of c\.errors\.Newer\. It uses Hive\./);
   assert.match(explain(exception), /neither in the jar nor in Storm/);
 });
+
+it("names an earlier exception, but not the same one twice", () => {
+  const errors = 'Exception in thread "main" java.lang.NullPointerException\n\tat a.Main.main(Main.java:9)';
+  assert.match(
+    programFailedError(run, 1, errors, null, "IOException: closed").why,
+    /first exception was IOException: closed$/,
+  );
+  assert.doesNotMatch(programFailedError(run, 1, errors, null, "NullPointerException").why, /first/);
+});

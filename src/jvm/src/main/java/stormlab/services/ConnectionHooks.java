@@ -41,9 +41,8 @@ public final class ConnectionHooks {
         if (HAS_SERVICES) {
             return new InetAddress[] {HOSTS.getPlaceholder(host)};
         }
-        Server server = Server.find(caller, 0);
-        if (server != null && !Probe.hasAddress(host)) {
-            report(host + ":0", server, caller, "unknownHost");
+        if (!Probe.hasAddress(host)) {
+            report(host + ":0", Server.find(caller, 0), caller, "unknownHost");
         }
         return null;
     }
