@@ -49,7 +49,7 @@ describe("storm-lab check", () => {
     const { stdout } = await folder.run(0, "--exhaustive", "--tuples", "2", join(corpusFolder, "pipeline.ts"));
     assert.match(
       stdout.replaceAll(/\s+/g, " "),
-      /^No run has broken .* at-least-once\. check has compared the tuples that reach "print"/,
+      /^No run has broken .* at-least-once\. check has compared what "print" prints/,
     );
     assert.match(stdout, /nothing is lost \(at least once\) +held for all \d\d single faults/);
     assert.doesNotMatch(stdout, /broken promise/);

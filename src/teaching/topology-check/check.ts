@@ -1,5 +1,5 @@
 /**
- * The course of a check, on any runner, as docs/check.md specifies it: the reference, the parallel runs,
+ * The course of a check, on any runner, as docs/check.md specifies it: the reference, the control, the parallel runs,
  * and the runs with faults.
  */
 import type { Text } from "../../platform/i18n/index.ts";
@@ -58,6 +58,8 @@ export interface CheckProgress {
    * No later run takes it back.
    */
   readonly finding?: Text | undefined;
+  /** Only on real workers: why the verdict cannot be "holds". The further runs may still find a mistake. */
+  readonly doubt?: Text | undefined;
 }
 
 export interface CheckContext {
@@ -107,6 +109,7 @@ function listViewNotes(baseline: Baseline | null): CheckReport["notes"] {
   const partial = views.filter(({ isPartial, instability }) => isPartial === true && instability === null);
   const unstable = views.find(({ instability }) => instability === "order" || instability === "time");
   return [
+    ...views.filter(({ ignored = [] }) => ignored.length > 0).map(texts.noteIgnored),
     ...partial.map(({ component }) => texts.notePartialView(component)),
     ...(unstable === undefined ? [] : [texts.noteUnstableView(unstable)]),
   ];

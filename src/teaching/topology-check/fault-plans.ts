@@ -3,6 +3,7 @@ import type { Baseline } from "./analysis/diagnosis.ts";
 import type { RunSummary } from "./analysis/run-summary.ts";
 import { type Execution, getTrace, listPath } from "./analysis/trace.ts";
 import { mayBeCache } from "./analysis/views.ts";
+import { listWrites } from "./analysis/write-causes.ts";
 import { listLastBolts, listSpouts, listUpstream } from "./graph.ts";
 import { type Fault, type MessageRef, nameState, type Scenario, stepKinds } from "./runner.ts";
 
@@ -11,6 +12,7 @@ export type PlannedFaults = Pick<Scenario, "faults" | "pauses">;
 
 /** So many replays must be without an effect before that counts for a result that depends on order. */
 const overtakenLosses = 4;
+const lossesInRow = 20;
 /** A checkpoint writes twice. Those after the last tuple all look the same. */
 const idleWritesMax = 4;
 /** One batch may have nothing for a state. */
@@ -101,13 +103,22 @@ export function listOtherMoments(
  * Loses some early messages as they leave their spout on the way to `last`, so that later ones overtake their replays.
  */
 export function listOvertakenLosses(reference: RunSummary, last: string): PlannedFaults[] {
+  return spread(listEarlyLosses(reference, last), overtakenLosses).map(toPlan);
+}
+
+/** Loses the first messages together. A maximum of a window may do without one of them, but not without all. */
+export function loseFirstMessages(reference: RunSummary, last: string): PlannedFaults {
+  return { faults: listEarlyLosses(reference, last).slice(0, lossesInRow), pauses: [] };
+}
+
+function listEarlyLosses(reference: RunSummary, last: string): Fault[] {
   const upstream = listUpstream(reference.nodes, last);
   const firsts = getTrace(reference).executions.filter(
     ({ component, emit }) => upstream.includes(component) && emit?.message != null,
   );
-  return spread(firsts.slice(0, Math.max(overtakenLosses, Math.floor(firsts.length / 2))), overtakenLosses).map(
-    ({ component, event }) => toPlan({ kind: "loss", component, taskIndex: 0, tuple: event.input }),
-  );
+  return firsts
+    .slice(0, Math.max(overtakenLosses, Math.floor(firsts.length / 2)))
+    .map(({ component, event }) => ({ kind: "loss", component, taskIndex: 0, tuple: event.input }));
 }
 
 /** The worker of a spout never dies if its input might be another one afterwards. */
@@ -214,9 +225,9 @@ function failRepeatedly(reference: RunSummary, component: string): Fault[] {
 }
 
 /**
- * Returns up to four steps: work that comes after its ack; an ack, whose work is done and will be done again;
+ * Returns up to five steps: work that comes after its ack; an ack, whose work is done and will be done again;
  * and a tuple for which a bolt emits that does so only for some, as a join does.
- * The fourth follows the commit of one of Trident's states.
+ * The fourth follows the commit of one of Trident's states. The fifth lies between two writes for one tuple.
  */
 function chooseSteps(reference: RunSummary, component: string): number[] {
   const { events } = reference.record;
@@ -234,7 +245,8 @@ function chooseSteps(reference: RunSummary, component: string): number[] {
   const rare = working.length < executions.length ? working.map(({ at }) => at) : [];
   const pick = (candidates: readonly number[]) => steps.indexOf(candidates[Math.floor(candidates.length * 0.6)] ?? -1);
   const commits = steps.filter((at) => events[at]?.isCommitted === true);
-  const lists = [late, acks.length > 0 ? acks : steps, rare, commits];
+  const secondWrites = executions.flatMap((each) => listWrites(reference, each).slice(1, 2));
+  const lists = [late, acks.length > 0 ? acks : steps, rare, commits, secondWrites];
   return lists.map(pick).filter((step) => step >= 0);
 }
 

@@ -46,3 +46,12 @@ export function listUpstream(nodes: readonly ComponentNode[], id: string): strin
     for (const { componentId } of nodes.find((node) => node.id === each)?.inputs ?? []) found.add(componentId);
   return [...found];
 }
+
+export function isWindowed(nodes: readonly ComponentNode[], id: string): boolean {
+  return nodes.some((node) => node.id === id && node.isWindowed === true);
+}
+
+/** Returns true if the bolt is windowed, or gets its tuples through one that is. */
+export function followsWindow(nodes: readonly ComponentNode[], id: string): boolean {
+  return listUpstream(nodes, id).some((each) => isWindowed(nodes, each));
+}

@@ -7,6 +7,8 @@ import { type ComparedView, type Instability, readsTuples } from "./analysis/vie
 import type { Outcome } from "./report.ts";
 import type { TopicSummary } from "./runner.ts";
 
+const namesMax = 5;
+
 export const reasons = {
   noTuples: { en: "No spout has emitted a tuple that reached a bolt.", zh: "没有 spout 发出的 tuple 到达 bolt。" },
   noOutcome: {
@@ -89,6 +91,21 @@ export function explainUnseenResult(bolt: string): Text {
   return {
     en: `check does not see the result of "${bolt}". Let it write a file, or compare its tuples: --result ${quoteTypedArg(bolt)}`,
     zh: `check 看不到 "${bolt}" 的结果。让它写一个文件，或者比较到达它的 tuple：--result ${quoteTypedArg(bolt)}`,
+  };
+}
+
+export function explainUnnoticedControl(view: ComparedView): Text {
+  const { en, zh } = describeView(view);
+  return {
+    en: `check has withheld input on purpose, and ${en} has stayed the same. So it would not see a loss there. Give it an input that changes this result.`,
+    zh: `check 故意扣下了一些输入，${zh}却没有变化，所以那里丢了数据它也看不出来。请换一个能改变这个结果的输入。`,
+  };
+}
+
+export function explainUnwrittenRest(bolt: string): Text {
+  return {
+    en: `"${bolt}" writes only full batches, so each run leaves other tuples unwritten. Write the rest on a tick tuple.`,
+    zh: `"${bolt}" 只在攒满一批时才写入，所以每次运行没写入的 tuple 都不同。请在收到 tick tuple 时写入剩下的。`,
   };
 }
 
@@ -193,6 +210,17 @@ export function notePartialView(bolt: string): Text {
   return {
     en: `Some fields of the tuples that reach "${bolt}" differ from run to run. Only the others were compared.`,
     zh: `到达 "${bolt}" 的 tuple 里，有些字段每次运行都不同。只比较了其余的字段。`,
+  };
+}
+
+export function noteIgnored({ name, ignored = [] }: ComparedView): Text {
+  const names = [
+    ...ignored.slice(0, namesMax).map((each) => `"${shorten(each)}"`),
+    ...(ignored.length > namesMax ? ["…"] : []),
+  ];
+  return {
+    en: `check has left out the time of day or the random value in ${names.join(", ")} (${shorten(name)}).`,
+    zh: `${names.join("、")}（${shorten(name)}）里的当前时间或随机值没有参与比较。`,
   };
 }
 

@@ -102,7 +102,10 @@ export interface Scenario {
    * The user's spout hears nothing of these copies, and one that fails is not emitted again.
    */
   readonly replays: readonly MessageRef[];
-  /** These messages are neither sent nor recorded, and the user's spout hears their ack. */
+  /**
+   * These messages are neither sent nor recorded, and the user's spout hears their ack.
+   * A coordinator of Trident that is named here begins no batch.
+   */
   readonly omissions: readonly MessageRef[];
   /**
    * The `encoded` tuples of the reference, by a spout's id. Each message of such a spout, and each replay of it,
@@ -210,6 +213,10 @@ export interface RunRecord {
   readonly limitedSpouts: readonly string[];
   /** True means that the code reaches outside, and not each of its writes has an event. The check sets it. */
   readonly mayWriteUnseen?: boolean;
+  /** Only for Java code that uses databases. `unread`: `stored` lacks what it writes there. */
+  readonly databases?: "read" | "unread" | undefined;
+  /** When the run took place, since 1970. Default: unknown. */
+  readonly interval?: { readonly startMs: number; readonly endMs: number };
   /** What the databases hold at the end, by a name for people. */
   readonly stored: Readonly<Record<string, ResultValue>>;
   /** The text of each file that a task has written. Null means that it is no text, or too long. Default: none. */
@@ -299,7 +306,15 @@ export type TaskEvent = {
    * `print`: a line of the task's standard output.
    * `write`: the task writes to the file, socket or database that `text` names.
    */
-  | { readonly kind: "print" | "write"; readonly text: string; readonly isFile?: boolean }
+  | {
+      readonly kind: "print" | "write";
+      readonly text: string;
+      readonly isFile?: boolean;
+      /** The key or the table that it changes, if that is known. */
+      readonly target?: string | null;
+      /** True means that it removes keys, rows or tables. */
+      readonly isRemoval?: boolean;
+    }
   /** The user's code threw after a fault. The worker dies, and starts again. */
   | { readonly kind: "error"; readonly text: string }
   /**

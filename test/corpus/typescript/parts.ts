@@ -5,7 +5,7 @@ import {
   BaseRichBolt,
   BaseRichSpout,
   BaseStatefulBolt,
-  type Conf,
+  BaseWindowedBolt, type TupleWindow, type Conf,
   type KeyValueState,
   type OutputCollector,
   type OutputFieldsDeclarer,
@@ -111,6 +111,18 @@ export function print(): BaseRichBolt {
     console.log(tuple.getValues().join(" "));
     collector.ack(tuple);
   });
+}
+
+/** Prints a heading with the time of day, and one line with the dearest order of each customer. */
+export class PrintDearest extends BaseWindowedBolt {
+  execute(window: TupleWindow): void {
+    const dearest = new Map<string, number>();
+    for (const { customer, amount } of window.get().map(readOrder))
+      dearest.set(customer, Math.max(amount, dearest.get(customer) ?? 0));
+    console.log(`=== ${new Date().toISOString().slice(11, 16)} ===`);
+    console.log([...dearest].map((entry) => entry.join("----")).sort().join(", "));
+    console.log("===");
+  }
 }
 
 /** Adds up the amounts of each customer. Without options it knows a replayed order by its id. */

@@ -134,7 +134,7 @@ class ProgressLine {
   readonly #runtime: Runtime;
   readonly #t: CheckTranslator;
   #shownMs: number;
-  #hasShownFinding = false;
+  readonly #announced = new Set<string>();
 
   constructor(context: CommandContext, runtime: Runtime, t: CheckTranslator) {
     this.#context = context;
@@ -144,14 +144,18 @@ class ProgressLine {
     if (context.stderr.interactive) this.show({ stage: "reference", done: 0, total: 0 });
   }
 
-  show({ stage, done, total, finding }: CheckProgress): void {
+  show({ stage, done, total, finding, doubt }: CheckProgress): void {
     const { stderr, globals } = this.#context;
     const nowMs = this.#runtime.clock.monotonicMs();
     const text = this.#t(stage, { done, total });
-    if (finding !== undefined && !this.#hasShownFinding && globals.output === "text") {
-      this.#hasShownFinding = true;
+    for (const [key, sentence] of [
+      ["firstDoubt", doubt],
+      ["firstFinding", finding],
+    ] as const) {
+      if (sentence === undefined || this.#announced.has(key) || globals.output !== "text") continue;
+      this.#announced.add(key);
       this.clear();
-      const line = this.#t("firstFinding", { sentence: finding[this.#t.language] });
+      const line = this.#t(key, { sentence: sentence[this.#t.language] });
       stderr.write(`${wrapText(line, diagramColumns).join("\n")}\n\n`);
     }
     if (stderr.interactive) stderr.write(`\r${text}\u001b[K`);

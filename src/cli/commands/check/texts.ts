@@ -8,6 +8,7 @@ export const checkMessages = {
   parallel: { en: "running it in parallel", zh: "正在并行运行" },
   faults: { en: "running it with faults: {done} of {total}", zh: "正在带故障运行：{done}/{total}" },
   firstFinding: { en: "Found so far: {sentence}", zh: "目前已发现：{sentence}" },
+  firstDoubt: { en: "check can only look for mistakes here: {sentence}", zh: "这里 check 只能查找错误：{sentence}" },
   simulator: {
     en: "{topology}: {runs|run} on the simulator, in {seconds} s",
     zh: "{topology}：在模拟器上运行了 {runs} 次，用时 {seconds} 秒",

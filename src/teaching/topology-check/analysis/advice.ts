@@ -91,7 +91,23 @@ const tridentAdvice: Partial<typeof advice> = {
   },
 };
 
-export function chooseAdvice({ cause, component, property, file, emit, run }: Diagnosis): Text {
+const databaseAdvice: typeof tridentAdvice = {
+  "early-ack": {
+    en: "Keep the tuples of a batch, and ack them when it is written and committed.",
+    zh: "留着这一批的 tuple，等写入并提交之后再 ack。",
+  },
+  "replay-ignored": {
+    en: "Write the id and the result in one transaction.",
+    zh: "把 id 和结果放在同一个事务里写入。",
+  },
+  "file-overwritten": {
+    en: "Remove old results before you submit the topology, not in prepare.",
+    zh: "在提交 topology 之前删除旧的结果，不要在 prepare 里删。",
+  },
+};
+
+export function chooseAdvice({ cause, component, property, file, database, emit, run }: Diagnosis): Text {
+  if (database !== undefined) return databaseAdvice[cause] ?? advice[cause];
   if (cause === "file-overwritten" && property === "same-in-parallel")
     return {
       en: "Give each task a file of its own, or give the bolt one task.",

@@ -21,6 +21,8 @@ export interface Evidence {
   readonly isDiverted?: boolean;
   /** The file whose lines are lost. */
   readonly file?: string | undefined;
+  /** The database whose writes are lost. */
+  readonly database?: string | undefined;
   /** The emit that has the mistake. */
   readonly emit?: Emit | undefined;
   /** The line that has it. Default: it follows from the cause and the emit. */

@@ -20,7 +20,7 @@
  */
 
 import type { Text } from "../../../platform/i18n/index.ts";
-import { listUpstream } from "../graph.ts";
+import { isWindowed, listSpouts, listUpstream } from "../graph.ts";
 import {
   explainInstability,
   explainOutsideWriter,
@@ -35,6 +35,7 @@ import { areEqual, compareEntries, countItems, isMissing, isRepeated } from "./e
 import { explainLostLines } from "./file-uses.ts";
 import {
   blameIgnoredReplay,
+  compareEmits,
   type DroppedTuple,
   findChangedReplay,
   findDroppedTuple,
@@ -49,7 +50,8 @@ import { describeDifference, describeDropped, describeLoss, describeRepeat, desc
 import { getTrace } from "./trace.ts";
 import { listFieldViews } from "./value-views.ts";
 import { type ComparedView, readsTuples, type View, type ViewDifference } from "./view.ts";
-import { listDifferences } from "./views.ts";
+import { hasTaskReports, listDifferences } from "./views.ts";
+import { explainLostWrites, findInterruptedWrites } from "./write-causes.ts";
 
 export interface FaultVerdict {
   readonly diagnoses: Diagnosis[];
@@ -108,6 +110,8 @@ class FaultJudge {
     const { views } = this.#baseline;
     for (const view of views) {
       if (this.#verdict.diagnoses.length > 0) break;
+      // The decisive faults have struck a single task, whose report is whole.
+      if (hasTaskReports(view, this.#run)) continue;
       const differences = listDifferences(view, this.#run);
       if (differences.length === 0 || this.#isOthersDifference(view)) continue;
       // Each task of Trident keeps the id of its last batch.
@@ -157,7 +161,9 @@ class FaultJudge {
     const dropped = this.#findDropped(view.component);
     const evidence =
       dropped?.message == null
-        ? (this.#findMissingAnchor(view) ?? findChangedReplay(this.#baseline, this.#run))
+        ? (this.#findMissingAnchor(view) ??
+          findChangedReplay(this.#baseline, this.#run) ??
+          this.#findInterruptedWrites(view))
         : dropped;
     if (evidence !== null) return this.#addLoss(evidence, shown);
     if (this.#listDead(view).some((id) => this.#context.forgetful.has(id))) return;
@@ -206,14 +212,22 @@ class FaultJudge {
     const losses = differences.filter((each) => !isRepeated(each) && !isNewLine(each));
     const shown = losses.find(isMissing) ?? losses[0] ?? differences.find(isRepeated);
     if (shown === undefined) return;
-    const repeater = this.#listDead(view).find((id) => losses.length === 0 || this.#onlyRepeatsEmits(id));
+    const repeater = this.#listDead(view).find(
+      (id) =>
+        (losses.length === 0 && (id === view.component || compareEmits(this.#baseline, this.#run, id).length > 0)) ||
+        this.#onlyRepeatsEmits(id),
+    );
     if (repeater !== undefined) return this.#addRepeat(repeater, shown);
     if (losses.length === 0) return this.#addDuplicates(differences);
     // These may be replays that have kept nothing of their message.
     if (hasMoreEmits(this.#baseline.reference, this.#run) && this.#findDropped(view.component) === null)
       return this.#doubt(explainUnknownDifference(describeDifference(shown)), "nothing-lost", "nothing-twice");
     const evidence = this.#explainLoss(shown);
-    if (view.instability !== "time" || evidence.file !== undefined || this.#acksBeforeItsWork(evidence.component))
+    if (
+      view.instability !== "time" ||
+      (evidence.file ?? evidence.database) !== undefined ||
+      this.#acksBeforeItsWork(evidence.component)
+    )
       this.#addLoss(evidence, shown);
     else this.#doubtView(view, "nothing-lost", "nothing-twice");
   }
@@ -268,7 +282,7 @@ class FaultJudge {
     const { reference, isTransactional } = this.#baseline;
     const { view } = difference;
     const run = this.#run;
-    const dead = this.#listDead(view);
+    const dead = this.#listSuspects(view);
     const listWitnesses = (component: string) => () => findWitnesses(getTrace(run), component, difference);
     const dropped = this.#findDropped(view.component);
     const traced = dropped?.message != null || !run.killsOnlyAtRest ? dropped : null;
@@ -276,7 +290,7 @@ class FaultJudge {
     const deferring =
       run.killsOnlyAtRest || isTransactional ? undefined : dead.find((id) => this.#acksBeforeItsWork(id));
     if (traced !== null && (traced.message !== null || dead.length === 0)) return traced;
-    const lines = explainLostLines(reference, run, view);
+    const lines = explainLostLines(reference, run, view) ?? explainLostWrites(reference, run, view);
     if (lines !== null) return { ...lines, listWitnesses: listWitnesses(view.component) };
     if (deferring !== undefined && !this.#context.forgetful.has(deferring))
       return { cause: "early-ack", component: deferring, listWitnesses: listWitnesses(deferring) };
@@ -302,18 +316,35 @@ class FaultJudge {
     // The death of one stateful bolt rolls back all of them, so an earlier one may be the one that lacks changes.
     const saving = reference.get(component).written.length > 0 ? listUpstream(run.nodes, component) : [];
     const changing = saving.find((id) => reference.hasChangedValue(id));
-    if (changing === undefined) return { ...evidence, cause: "state-in-memory" };
+    if (changing === undefined)
+      return this.#findEarlierLoss(component, difference) ?? { ...evidence, cause: "state-in-memory" };
     return { cause: "state-not-put", component: changing, listWitnesses: listWitnesses(changing) };
+  }
+
+  /** A bolt that has lost nothing at rest is not at fault for tuples that a living bolt has never sent it. */
+  #findEarlierLoss(dead: string, difference: ViewDifference): Evidence | null {
+    const run = this.#run;
+    if (run.killsOnlyAtRest || run.hasBatches || this.#context.forgetful.has(dead)) return null;
+    const component = listUpstream(run.nodes, dead)
+      .slice(1)
+      .findLast((id) => compareEmits(this.#baseline, run, id).some(isMissing));
+    if (component === undefined) return null;
+    const cause = isWindowed(run.nodes, component) ? "late-replay" : "unknown";
+    return { cause, component, listWitnesses: () => findWitnesses(getTrace(run), component, difference) };
   }
 
   /** Picks the difference that tells most. A bolt that gets a tuple again and leaves it out has not counted it. */
   #reportDuplicate(): void {
     const run = this.#run;
     const counted = this.#duplicates.filter(({ view }) => {
-      const output = this.#baseline.views.find(
-        ({ kind, component }) => kind === "output" && component === view.component,
+      const outputs = this.#baseline.views.filter(
+        (each) =>
+          each.component === view.component &&
+          (each.kind === "output" || (each.kind === "lines" && each.instability === null)),
       );
-      return view.kind !== "tuples" || output === undefined || this.#duplicates.some((each) => each.view === output);
+      return (
+        view.kind !== "tuples" || outputs.length === 0 || this.#duplicates.some((each) => outputs.includes(each.view))
+      );
     });
     const isOutside = ({ view }: ViewDifference) =>
       (readsTuples(view) || view.kind === "output") &&
@@ -391,6 +422,22 @@ class FaultJudge {
     return this.#baseline.isTransactional ? null : findMissingAnchor(this.#run, component);
   }
 
+  /** A bolt that is known to forget may write less for that reason. */
+  #findInterruptedWrites(view: View): Evidence | null {
+    if (this.#context.forgetful.has(view.component)) return null;
+    return findInterruptedWrites(this.#baseline.reference, this.#run, view);
+  }
+
+  /** A death alone is no evidence. A bolt that has emitted all that it should, and nothing else, has forgotten nothing. */
+  #listSuspects(view: View): string[] {
+    const spouts = listSpouts(this.#run.nodes);
+    const dead = this.#listDead(view);
+    const deviates = (id: string) => !compareEmits(this.#baseline, this.#run, id).every(isRepeated);
+    return dead.filter(
+      (id) => id === view.component || spouts.includes(id) || this.#baseline.isTransactional || deviates(id),
+    );
+  }
+
   /** Returns the components on the way to the view whose worker has died, the nearest first. */
   #listDead(view: View): string[] {
     return listUpstream(this.#run.nodes, view.component).filter((id) => this.#run.get(id).died.size > 0);
@@ -438,7 +485,7 @@ class FaultJudge {
 
   #addDiagnosis(
     property: PropertyName,
-    { cause, component, listWitnesses, file, emit, site }: Evidence,
+    { cause, component, listWitnesses, file, database, emit, site }: Evidence,
     sentence: Text,
   ): void {
     this.#verdict.diagnoses.push({
@@ -447,6 +494,7 @@ class FaultJudge {
       component,
       listWitnesses,
       file,
+      database,
       emit,
       site,
       sentence,

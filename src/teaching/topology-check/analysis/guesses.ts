@@ -52,6 +52,13 @@ export function hasTotals(history: readonly Readonly<Record<string, number>>[]):
   );
 }
 
+/** A windowed bolt fills a map anew for each window if a key goes, or its number shrinks. */
+export function isRefilled(history: readonly Readonly<Record<string, number>>[]): boolean {
+  return history.some((map, at) =>
+    Object.entries(history[at - 1] ?? {}).some(([key, was]) => !(Number(map[key]) >= was)),
+  );
+}
+
 /** Numbers are running totals if some of a series change, and no series ever shrinks. */
 export function areRunningTotals(series: readonly (readonly number[])[]): boolean {
   const grows = (numbers: readonly number[]) => numbers.every((each, at) => each >= (numbers[at - 1] ?? each));
@@ -75,6 +82,13 @@ export function beginWithTask(
 ): boolean {
   const firsts = lines.map((line) => listNumbers(line)[0]);
   return lines.length > 0 && [task.id, task.index].some((number) => firsts.every((first) => first === number));
+}
+
+/** A number behind the word "task" and the name of a thread say who prints, if one task prints no other. */
+export function createTaskMask(lines: readonly string[]): (line: string) => string {
+  const task = /(?<=(?:\btask|任务)[ _]?(?:id|index)?[-#=:：[( ]{0,3})\d+|\bThread-\d+-\S+\[\d+, \d+\]/gi;
+  const isOwn = new Set(lines.flatMap((line) => line.match(task) ?? [])).size === 1;
+  return (line) => (isOwn ? line.replaceAll(task, "…") : line);
 }
 
 /** Times and random ids in a printed line are no part of the result. */

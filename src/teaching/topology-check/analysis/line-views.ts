@@ -1,12 +1,15 @@
 /** The views of what a last bolt prints. This code is pure. */
 import type { ResultValue } from "../../../storm/results/values.ts";
+import { isWindowed } from "../graph.ts";
+import { createClockMask } from "./clock-mask.ts";
 import { countItems, type Entries, formatValue, round, setEntry } from "./entries.ts";
-import { areRunningTotals, beginWithTask, isAboutTuple, maskVolatileText } from "./guesses.ts";
+import { areRunningTotals, beginWithTask, createTaskMask, isAboutTuple, maskVolatileText } from "./guesses.ts";
 import type { PrintedLine, RunSummary } from "./run-summary.ts";
 import { mergeTasks } from "./value-views.ts";
 import type { Variations, View } from "./view.ts";
 
-const number = /(?<![\p{L}\p{N}.])-?\d+(?:\.\d+)?(?![\p{L}\p{N}])/gu;
+/** A row of hyphens is no sign. A Chinese unit may follow without a blank, but 1号 is a name. */
+const number = /(?<![\p{L}\p{N}.])(?:(?<!-)-)?\d+(?:\.\d+)?(?![\p{LC}\p{N}号楼])/gu;
 /** A word or a phrase, and the number behind it. */
 const labelledNumber = new RegExp(`(?<label>.*?)(?<number>${number.source})`, "gu");
 
@@ -17,26 +20,42 @@ const labelledNumber = new RegExp(`(?<label>.*?)(?<number>${number.source})`, "g
 export function listLineViews(
   reference: RunSummary,
   component: string,
+  variations: Variations,
   { isFinal, areTuplesExact }: { readonly isFinal: boolean; readonly areTuplesExact: boolean },
 ): View[] {
   const select = (run: RunSummary) => run.get(component).lines.filter((line) => line.isFinal === isFinal);
   const own = select(reference);
   if (own.length === 0) return [];
-  const isByTask = !own.every(({ text, values }) => values !== null && isAboutTuple(text, values));
+  const hasWindows = isWindowed(reference.nodes, component) && !reference.hasBatches;
+  const isByTask = hasWindows || !own.every(({ text, values }) => values !== null && isAboutTuple(text, values));
   const clean = createCleaner(reference, own);
-  return [clean, (text: string) => maskVolatileText(clean(text))].flatMap((toText) => {
+  const mask = createClockMask(reference, variations, (run) =>
+    select(run)
+      .map(({ text }) => text)
+      .join("\n"),
+  );
+  return [mask, (text: string) => maskVolatileText(mask(text))].flatMap((hide) => {
     const createView = (kind: View["kind"], read: (lines: readonly string[]) => Entries): View => {
-      const readRun = (run: RunSummary) => read(select(run).map(({ text }) => toText(text)));
-      return { component, kind, name: "printed", trend: 0, isByTask, read: readRun };
+      const readAll = (lines: readonly PrintedLine[]) => read(lines.map(({ text }) => hide(clean(text))));
+      const readLines = (run: RunSummary) =>
+        [...Map.groupBy(select(run), ({ task }) => task).values()].flatMap((lines) => toLines(readAll(lines)));
+      return { component, kind, name: "printed", trend: 0, isByTask, read: (run) => readAll(select(run)), readLines };
     };
     const all = createView("lines", countItems);
-    if (isFinal) return [all];
+    // No window takes the place of an earlier one.
+    if (isFinal || hasWindows) return [all];
     const last = [
       createView("last-lines", readLastOfEachForm),
       { ...createView("last-lines", readLast), isByTask: true },
     ];
     return areTuplesExact ? [all, ...last] : last;
   });
+}
+
+function toLines(entries: Entries): string[] {
+  return [...entries.values()].flatMap(({ item, value }) =>
+    item === undefined ? [JSON.parse(String(value)) as string] : new Array<string>(Number(value)).fill(String(item)),
+  );
 }
 
 /** Returns true if the bolt prints one line for each tuple, and the tuple alone decides it. */
@@ -124,8 +143,11 @@ export function createCleaner(
   const task = reference.record.tasks.find(({ id }) => id === lines[0]?.task);
   const texts = lines.map(({ text }) => text);
   const hasTask = task !== undefined && beginWithTask(texts, task);
+  const maskTask = createTaskMask(texts);
   return (text) =>
-    (hasTask ? text.replace(/\d+/, "…") : text).replaceAll(/\d+\.\d{9,}/g, (each) => String(round(Number(each))));
+    maskTask(hasTask ? text.replace(/\d+/, "…") : text).replaceAll(/\d+\.\d{9,}/g, (each) =>
+      String(round(Number(each))),
+    );
 }
 
 /** Lines have the same form if they differ only in their numbers. */

@@ -1,11 +1,12 @@
 /** Looks in the trace of a run for the way in which something was lost. This code is pure. */
-import { listUpstream } from "../graph.ts";
+import { isWindowed, listUpstream } from "../graph.ts";
 import type { Baseline, Evidence } from "./diagnosis.ts";
-import { formatValue } from "./entries.ts";
+import { compareEntries, countItems, type Difference, formatValue } from "./entries.ts";
 import { isKeyColumn, mayBePartOf } from "./guesses.ts";
 import type { Message } from "./messages.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { type Emit, type Execution, getTrace, listPath, type Trace } from "./trace.ts";
+import { keepColumns } from "./tuple-views.ts";
 
 /** A tuple that was not processed, and whose message its spout has not emitted again. */
 export interface DroppedTuple extends Evidence {
@@ -63,7 +64,7 @@ export function findMissingAnchor(run: RunSummary, last: string): Evidence | nul
   const holding = executions.filter((each) => each.ackedAt !== null && !each.isSettledOnReturn && !anchors.has(each));
   for (const lost of holding.length === 0 ? [] : lostEmits) {
     // A stateful bolt acks each input at the next checkpoint, and a window anchors by itself.
-    if (run.get(lost.component).written.length > 0 || isWindowed(run, lost.component)) continue;
+    if (run.get(lost.component).written.length > 0 || isWindowed(run.nodes, lost.component)) continue;
     const own = executions.filter(({ event }) => event.task === lost.event.task);
     const nextAt = own.find(({ at }) => at > lost.at)?.at ?? Number.POSITIVE_INFINITY;
     // Later tuples wait in the pipe to a subprocess, which has not seen them yet.
@@ -113,7 +114,7 @@ export function blameIgnoredReplay(run: RunSummary, last: string): Evidence | nu
   if (message === undefined) return null;
   const { executions } = getTrace(run).follow(message.emits.at(-1) as Emit);
   const onTheWay = executions.filter(({ component }) => upstream.includes(component));
-  const ignored = onTheWay.find(({ component }) => isWindowed(run, component)) ?? onTheWay.at(-1);
+  const ignored = onTheWay.find(({ component }) => isWindowed(run.nodes, component)) ?? onTheWay.at(-1);
   return ignored === undefined ? null : explainIgnored(run, message, ignored);
 }
 
@@ -139,6 +140,12 @@ export function findChangedReplay({ stableColumns }: Baseline, run: RunSummary):
       };
   }
   return null;
+}
+
+/** Returns how the tuples that the component has emitted differ from those of the reference. */
+export function compareEmits({ reference, stableColumns }: Baseline, run: RunSummary, id: string): Difference[] {
+  const count = (each: RunSummary) => countItems(keepColumns(each.get(id).emitted, stableColumns.get(id) ?? []));
+  return compareEntries(count(reference), count(run));
 }
 
 /** A bolt that ends with the same tuple for a key again and again sends all that it knows each time. */
@@ -169,17 +176,13 @@ function explainIgnored(run: RunSummary, message: Message, ignored: Execution): 
     return [...first.executions.filter((each) => each.component === component).slice(0, 1), ignored];
   };
   const isDiverted = getTrace(run).emits.some(({ parents }) => parents.length === 1 && parents[0] === ignored);
-  if (isWindowed(run, component)) return { cause: "late-replay", component, isDiverted, listWitnesses };
+  if (isWindowed(run.nodes, component)) return { cause: "late-replay", component, isDiverted, listWitnesses };
   const { died, written } = run.get(component);
   return {
     cause: died.size > 0 && written.length === 0 ? "state-in-memory" : "replay-ignored",
     component,
     listWitnesses,
   };
-}
-
-function isWindowed(run: RunSummary, component: string): boolean {
-  return run.nodes.some(({ id, isWindowed }) => id === component && isWindowed === true);
 }
 
 /** Finds the first place on the path at which the tuple left its tree. */

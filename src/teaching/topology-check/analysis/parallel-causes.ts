@@ -34,12 +34,14 @@
 
 import type { Text } from "../../../platform/i18n/index.ts";
 import { isKeyedGrouping } from "../../../storm/topology/index.ts";
-import { listLastBolts, listSpouts, listUpstream } from "../graph.ts";
-import { explainInstability, explainSplitReport } from "../reasons.ts";
+import { followsWindow, isWindowed, listLastBolts, listSpouts, listUpstream } from "../graph.ts";
+import { explainInstability, explainSplitReport, explainUnwrittenRest } from "../reasons.ts";
+import type { Runner } from "../runner.ts";
 import { type Baseline, type Diagnosis, findWitnesses, takeEnds } from "./diagnosis.ts";
 import { areEqual, countItems, flatten, formatValue, isRepeated, type Values } from "./entries.ts";
 import { findSharedFile, listUsesOfView } from "./file-uses.ts";
 import { concernsTuple, isAboutTuple, isGenerator } from "./guesses.ts";
+import { compareEmits } from "./loss-causes.ts";
 import type { RunSummary } from "./run-summary.ts";
 import {
   describeDifference,
@@ -49,10 +51,12 @@ import {
   describeSharedFile,
   mentionSum,
 } from "./sentences.ts";
+import { compareTaskReports } from "./task-reports.ts";
 import { type Execution, getTrace, listPath } from "./trace.ts";
 import { keepColumns } from "./tuple-views.ts";
 import type { ComparedView, ViewDifference } from "./view.ts";
-import { isKeyedOverTasks, listDifferences } from "./views.ts";
+import { hasTaskReports, isKeyedOverTasks, listDifferences } from "./views.ts";
+import { findBuffering } from "./write-causes.ts";
 
 export interface ParallelVerdict {
   readonly diagnosis: Diagnosis | null;
@@ -94,22 +98,24 @@ export function findReadTwice(
   return { property, cause: "input-read-twice", component, sentence, run, listWitnesses: () => witnesses };
 }
 
-/**
- * Call it for a run whose spouts emit what they emit in the reference.
- * `isTimeExact`: the simulator runs it, so its pace is the same.
- */
-export function judgeParallelRun(baseline: Baseline, run: RunSummary, isTimeExact: boolean): ParallelVerdict {
+/** Call it for a run whose spouts emit what they emit in the reference. */
+export function judgeParallelRun(baseline: Baseline, run: RunSummary, engine: Runner["engine"]): ParallelVerdict {
   const { views } = baseline;
-  const splitReport = views.find(
-    (view) => view.isByTask === true && isKeyedOverTasks(run, view.component) && lacksNumbers(view, run),
-  );
-  let doubt = splitReport === undefined ? null : explainSplitReport(splitReport.component);
+  let doubt: Text | null = null;
   for (const view of views.filter(({ kind }) => kind !== "output")) {
-    // Each task may print the heading of its report.
-    const [difference] = listDifferences(view, run).filter((each) => view.isByTask !== true || !isRepeated(each));
-    if (difference === undefined) continue;
+    const difference = findDifference(baseline, run, view);
+    if (difference === "unknown") {
+      doubt ??= explainSplitReport(view.component);
+      continue;
+    }
+    if (difference === null) continue;
+    if (findBuffering(baseline.reference, view) === "count") {
+      doubt ??= explainUnwrittenRest(view.component);
+      continue;
+    }
     const component = findFirstDeviation(baseline, run, view.component);
-    const cause = chooseCause(view, run, component);
+    const isSplit = hasTaskReports(view, run) && component === view.component && hasOneWorker(run);
+    const cause = isSplit ? "key-split" : chooseCause(view, run, component);
     const shared =
       component === view.component && view.instability !== "chance" ? findSharedFile(run, view) : undefined;
     if (shared !== undefined) {
@@ -123,6 +129,9 @@ export function judgeParallelRun(baseline: Baseline, run: RunSummary, isTimeExac
       if (!baseline.isTransactional) doubt ??= explainSplitReport(component);
       continue;
     }
+    // Java's windows do not go by the machine's clock, either.
+    const isTimeExact =
+      engine === "simulator" || (engine === "java" && !run.hasBatches && followsWindow(run.nodes, view.component));
     const isComparable = view.instability !== "time" || (isTimeExact && hasOneWorker(run));
     if (view.instability !== "chance" && isComparable && cause !== null)
       return { diagnosis: diagnose(run, difference, { cause, component }), doubt: null };
@@ -133,6 +142,16 @@ export function judgeParallelRun(baseline: Baseline, run: RunSummary, isTimeExac
   if (split === undefined) return { diagnosis: null, doubt };
   const cause = hasOneWorker(run) ? "key-split" : "shared-variable";
   return { diagnosis: diagnose(run, split, { cause, component: split.view.component }), doubt };
+}
+
+function findDifference(
+  { reference }: Baseline,
+  run: RunSummary,
+  view: ComparedView,
+): ViewDifference | "unknown" | null {
+  if (hasTaskReports(view, run)) return compareTaskReports(reference, run, view);
+  // Each task may print the heading of its report.
+  return listDifferences(view, run).find((each) => view.isByTask !== true || !isRepeated(each)) ?? null;
 }
 
 function diagnose(
@@ -171,6 +190,8 @@ function chooseCause(view: ComparedView, run: RunSummary, component: string): Di
   const { executions } = getTrace(run);
   const own = executions.filter((execution) => execution.component === component);
   if (view.dependsOnOrder && !areInOrder(own, ({ event }) => `${event.task}`)) {
+    // A window by count has other tuples in any other order, whichever grouping comes before it.
+    if (isWindowed(run.nodes, component) && view.kind === "lines") return null;
     const isNear = listUpstream(run.nodes, view.component).slice(0, 2).includes(component);
     const isCause =
       component === view.component ||
@@ -212,16 +233,6 @@ function findShuffledFeeder(run: RunSummary, component: string): string | undefi
     ({ id, inputs }) =>
       (run.scenario.placement[id]?.length ?? 1) > 1 && inputs.some(({ grouping }) => !isKeyedGrouping(grouping)),
   )?.id;
-}
-
-/** Returns true if the reports of all tasks together lack a number that the report of one task has. */
-function lacksNumbers(view: ComparedView, run: RunSummary): boolean {
-  const listWords = (text: unknown) => String(text).match(/[\p{L}\p{N}.]+/gu) ?? [];
-  const printed = new Set(run.get(view.component).lines.flatMap(({ text }) => listWords(text)));
-  const expected = [...view.expected.values()].flatMap(({ item, value }) =>
-    listWords(item ?? JSON.parse(String(value))),
-  );
-  return view.instability === null && expected.some((word) => /\d/.test(word) && !printed.has(word));
 }
 
 /** Tasks that each have their own keys may each write a line about all of them, such as their sum. */
@@ -276,12 +287,11 @@ function sharesValue(view: ComparedView, run: RunSummary): boolean {
  * Returns the first bolt on the way to `last` that emits other tuples than in the reference.
  * One with several tasks comes first.
  */
-function findFirstDeviation({ reference, stableColumns }: Baseline, run: RunSummary, last: string): string {
+function findFirstDeviation(baseline: Baseline, run: RunSummary, last: string): string {
   const upstream = listUpstream(run.nodes, last);
   const deviating = run.nodes.filter(({ id, kind }) => {
     if (kind === "spout" || !upstream.includes(id)) return false;
-    const count = (each: RunSummary) => countItems(keepColumns(each.get(id).emitted, stableColumns.get(id) ?? []));
-    return id === last || !areEqual(count(reference), count(run));
+    return id === last || compareEmits(baseline, run, id).length > 0;
   });
   return (deviating.find(({ id }) => (run.scenario.placement[id]?.length ?? 1) > 1) ?? deviating[0])?.id ?? last;
 }

@@ -25,6 +25,10 @@ export interface ComponentSummary {
   /** What its tasks print and write between `prepare` and `cleanup`. */
   readonly printed: string[];
   readonly written: string[];
+  /** The keys or tables that its tasks change after `prepare`, as far as they are known, by their database or state. */
+  readonly targets: Map<string, Set<string>>;
+  /** The databases from which `prepare` removes something. */
+  readonly clearedAtStart: Set<string>;
   /** Its tasks open and write these files. `written` does not have them. `isFinal`: in `cleanup`. */
   readonly fileEvents: {
     readonly event: TaskEvent & { readonly kind: "open" | "print" | "write" };
@@ -84,6 +88,8 @@ export class RunSummary {
         executed: [],
         printed: [],
         written: [],
+        targets: new Map(),
+        clearedAtStart: new Set(),
         fileEvents: [],
         isSubprocess: false,
         lines: [],
@@ -185,13 +191,15 @@ export class RunSummary {
 
   #addOutput(
     at: number,
-    { task, kind, text, isFile }: TaskEvent & { kind: "print" | "write" },
+    { task, kind, text, isFile, target, isRemoval }: TaskEvent & { kind: "print" | "write" },
     state: TaskState,
   ): void {
     const summary = this.get(this.getComponent(task));
     const isFinal = this.isInCleanup(at);
     if (!isFinal) summary.steps++;
+    if (!state.hasStarted && isRemoval === true) summary.clearedAtStart.add(text);
     if (!state.hasStarted || state.hasCopy || isFile === true) return;
+    if (kind === "write") summary.targets.set(text, (summary.targets.get(text) ?? new Set<string>()).add(target ?? ""));
     if (!isFinal) summary[kind === "print" ? "printed" : "written"].push(text);
     if (kind === "print" && (state.hasWorked || isFinal))
       summary.lines.push({ task, text, values: isFinal ? null : state.executing, isFinal });

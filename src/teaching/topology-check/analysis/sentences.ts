@@ -224,8 +224,9 @@ export function describeSharedFile(component: string, file: string, effect: Text
   );
 }
 
-export function describeLoss({ cause, component, isDiverted, file, emit }: Evidence, effect: Text): Text {
+export function describeLoss({ cause, component, isDiverted, file, database, emit }: Evidence, effect: Text): Text {
   const name = `"${component}"`;
+  if (database !== undefined) return join(describeLostWrite(cause, name, shorten(database)), effect);
   if (cause === "no-message-id" && emit !== undefined && isReplay(emit))
     return join(
       {
@@ -296,6 +297,23 @@ export function describeLoss({ cause, component, isDiverted, file, emit }: Evide
     causes[cause] ?? { en: `A fault changes the outcome at ${name}`, zh: `故障改变了 ${name} 的结果` },
     effect,
   );
+}
+
+function describeLostWrite(cause: Cause, bolt: string, database: string): Text {
+  if (cause === "early-ack")
+    return {
+      en: `${bolt} acks a tuple before it is in ${database}, so nobody replays it`,
+      zh: `${bolt} 还没把 tuple 写进 ${database} 就 ack 了，所以没有人重发它`,
+    };
+  if (cause === "replay-ignored")
+    return {
+      en: `${bolt} dies between two writes to ${database}, and then leaves out the replay as one that it has seen`,
+      zh: `${bolt} 在对 ${database} 的两次写入之间崩溃，之后把重发的 tuple 当成见过的跳过了`,
+    };
+  return {
+    en: `${bolt} removes its results from ${database} at each start, and nobody replays the acked tuples`,
+    zh: `${bolt} 每次启动都删掉它在 ${database} 里的结果，而已经 ack 的 tuple 没有人重发`,
+  };
 }
 
 export function describeReplay(component: string, effect: Text, isBatch: boolean): Text {

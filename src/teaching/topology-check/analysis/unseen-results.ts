@@ -1,28 +1,42 @@
-/**
- * Finds the last bolts whose result a check does not see. The tuples that reach one do not show what it keeps.
- * This code is pure.
- */
+/** Finds the bolts whose result a check does not see. This code is pure. */
 import type { Text } from "../../../platform/i18n/index.ts";
 import { listLastBolts } from "../graph.ts";
-import { explainUnreadFile, explainUnseenResult } from "../reasons.ts";
+import { explainInstability, explainUnnoticedControl, explainUnreadFile, explainUnseenResult } from "../reasons.ts";
 import { listFileUses } from "./file-uses.ts";
 import type { RunSummary } from "./run-summary.ts";
-import type { View } from "./view.ts";
+import { type ComparedView, listResultViews, readsTuples } from "./view.ts";
 
-/** Returns why the check cannot tell, or null if it sees the result of each last bolt. */
-export function findUnseenResult(reference: RunSummary, views: readonly View[]): Text | null {
-  const { files = {}, stored, mayWriteUnseen } = reference.record;
-  for (const { id } of listLastBolts(reference.nodes)) {
-    const { executed, written, lines, isSubprocess } = reference.get(id);
-    const isSeen = views.some(
-      ({ component, kind }) => component === id && ["published", "stored", "file", "answers"].includes(kind),
-    );
-    if (isSeen || executed.length === 0) continue;
-    const file = listFileUses(reference, id).find(({ name, isChanged }) => isChanged && Object.hasOwn(files, name));
-    if (file !== undefined) return explainUnreadFile(id, file.name, files[file.name] === "");
-    const writesOutside = mayWriteUnseen === true && written.some((name) => !Object.hasOwn(stored, name));
-    if (writesOutside || ((isSubprocess || mayWriteUnseen === true) && lines.length === 0 && written.length === 0))
-      return explainUnseenResult(id);
-  }
-  return null;
+/** Returns why the check cannot tell, by the bolt's id. `isNamed`: the user has chosen the views. */
+export function findUnseenResults(
+  reference: RunSummary,
+  views: readonly ComparedView[],
+  isNamed: boolean,
+): Map<string, Text> {
+  const lastBolts = listLastBolts(reference.nodes).map(({ id }) => id);
+  const results = listResultViews(views);
+  const hasSeenAny = results.some(({ showsControl }) => showsControl);
+  const reasons = reference.nodes.flatMap(({ id }) => {
+    const own = results.filter(({ component }) => component === id);
+    const isLast = lastBolts.includes(id) && reference.get(id).executed.length > 0;
+    // A bolt may have a constant beside its result, such as a line in `cleanup`. Each database counts by itself.
+    const needsAll = !hasSeenAny || (isLast && !own.some(({ showsControl }) => showsControl));
+    const blind = own.find(({ kind, showsControl }) => !showsControl && (needsAll || kind === "stored"));
+    const explain = blind?.instability === "chance" ? explainInstability : explainUnnoticedControl;
+    const reason = (isLast && !isNamed ? findUnreadOutput(reference, id, own) : null) ?? (blind && explain(blind));
+    return reason === undefined ? [] : [[id, reason] as const];
+  });
+  return new Map(reasons);
+}
+
+/** No control can show in a file or a server that has no view. */
+function findUnreadOutput(reference: RunSummary, bolt: string, views: readonly ComparedView[]): Text | null {
+  if (views.some(({ kind }) => ["published", "stored", "file", "answers"].includes(kind))) return null;
+  const { files = {}, stored, mayWriteUnseen, databases } = reference.record;
+  const { written, lines, isSubprocess } = reference.get(bolt);
+  const file = listFileUses(reference, bolt).find(({ name, isChanged }) => isChanged && Object.hasOwn(files, name));
+  if (file !== undefined) return explainUnreadFile(bolt, file.name, files[file.name] === "");
+  const writesOutside = mayWriteUnseen === true && written.some((name) => !Object.hasOwn(stored, name));
+  const mayWrite = isSubprocess || mayWriteUnseen === true || (databases === "read" && views.every(readsTuples));
+  const isSilent = lines.length === 0 && written.length === 0;
+  return writesOutside || databases === "unread" || (mayWrite && isSilent) ? explainUnseenResult(bolt) : null;
 }

@@ -1,7 +1,8 @@
-/** The views of what a bolt holds: published values, totals in fields, and what it stores. This code is pure. */
+/** The views of what a bolt holds: published values, and totals in fields. This code is pure. */
 import { mergeByName, type ResultValue } from "../../../storm/results/values.ts";
+import { isWindowed } from "../graph.ts";
 import { type Entries, flatten } from "./entries.ts";
-import { findTrend, hasTotals } from "./guesses.ts";
+import { findTrend, hasTotals, isRefilled } from "./guesses.ts";
 import type { RunSummary } from "./run-summary.ts";
 import type { View } from "./view.ts";
 
@@ -14,23 +15,12 @@ export function listPublishedViews(reference: RunSummary, component: string): Vi
 export function listFieldViews(reference: RunSummary, component: string): View[] {
   const { snapshots } = reference.get(component);
   const names = Object.keys(snapshots.at(-1)?.fields ?? {});
-  return names
-    .filter(
-      (name) => name === snapshots.at(-1)?.windowState || hasTotals(snapshots.map(({ fields }) => fields[name] ?? {})),
-    )
-    .map((name) => createSnapshotView(reference, component, "fields", name));
-}
-
-export function listStoredViews(reference: RunSummary, component: string): View[] {
-  const { written, fileEvents } = reference.get(component);
-  const names = new Set(
-    [...written, ...fileEvents.map(({ event }) => event.text)].filter((name) =>
-      Object.hasOwn(reference.record.stored, name),
-    ),
-  );
-  return [...names].map((name) => {
-    return { component, kind: "stored", trend: 0, name, read: ({ record }) => flatten(record.stored[name] ?? {}, []) };
-  });
+  const isResult = (name: string) => {
+    const history = snapshots.map(({ fields }) => fields[name] ?? {});
+    const isScratch = name !== "state" && isWindowed(reference.nodes, component) && isRefilled(history);
+    return name === snapshots.at(-1)?.windowState || (hasTotals(history) && !isScratch);
+  };
+  return names.filter(isResult).map((name) => createSnapshotView(reference, component, "fields", name));
 }
 
 /** Merges the values of tasks as storm-lab's results do. */

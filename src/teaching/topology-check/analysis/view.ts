@@ -1,7 +1,7 @@
 /** A view is one way to read a part of a run's result. */
 import type { ResultValue } from "../../../storm/results/values.ts";
 import type { ComparedResult } from "../report.ts";
-import type { Difference, Entries } from "./entries.ts";
+import { areEqual, type Difference, type Entries } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 
 export interface View {
@@ -32,6 +32,8 @@ export interface View {
   readonly name: string;
   /** True means that the view leaves out the fields of tuples that change from run to run. */
   readonly isPartial?: boolean;
+  /** The keys and columns in which times of day and random values are not compared. */
+  readonly ignored?: readonly string[];
   /** True means that each task prints a report of its own, so several tasks rightly print other lines than one. */
   readonly isByTask?: boolean;
   /** True means that the bolt holds its result, and these lines only show whether its tasks get the right tuples. */
@@ -39,6 +41,8 @@ export interface View {
   /** 1: its numbers only grow with each tuple. -1: they only shrink. 0: neither is known. */
   readonly trend: -1 | 0 | 1;
   read(run: RunSummary): Entries;
+  /** Only for printed lines: those that count, of one task after the other. */
+  readLines?(run: RunSummary): string[];
   /** Only for a value that each task has: the value by the task's id. */
   readTasks?(run: RunSummary): Map<number, ResultValue>;
 }
@@ -53,6 +57,8 @@ export interface ComparedView extends View {
   /** The first of chance, time and order on which the view depends. Null means that the runs without faults agree. */
   readonly instability: Instability | null;
   readonly dependsOnOrder: boolean;
+  /** True means that it has changed when input was withheld. Only then can it support "holds". */
+  readonly showsControl: boolean;
   /** What the reference has. */
   readonly expected: Entries;
 }
@@ -71,14 +77,30 @@ export function readsTuples({ kind }: View): boolean {
   return kind === "tuples" || kind === "totals" || kind === "latest" || kind === "sums";
 }
 
+/** `controls`: the runs that lack a part of the input. */
+export function showsControl(view: Omit<ComparedView, "showsControl">, controls: readonly RunSummary[]): boolean {
+  if (view.instability === "chance") return false;
+  // A call is input, too, and Trident's control withholds none. An answer that is read at all is missed when it is gone.
+  if (view.kind === "answers") return view.expected.size > 0;
+  return controls.some((control) => !areEqual(view.expected, view.read(control)));
+}
+
+/** The tuples that reach a bolt help to find a cause, but they are its result only if it shows no other. */
+export function listResultViews(views: readonly ComparedView[]): ComparedView[] {
+  const all = views.filter(({ kind, name }) => kind !== "output" || name === "printed");
+  const showing = new Set(all.filter((view) => !readsTuples(view)).map(({ component }) => component));
+  return all.filter((view) => !readsTuples(view) || !showing.has(view.component));
+}
+
 /** Says for a report what the views compare. */
-export function listCompared(views: readonly View[]): ComparedResult[] {
-  const all = views.flatMap((view): ComparedResult[] => {
+export function listCompared(views: readonly ComparedView[]): ComparedResult[] {
+  const seen = listResultViews(views).filter((view) => view.showsControl);
+  const all = seen.flatMap((view): ComparedResult[] => {
     const { component, kind, name } = view;
     if (isState(view)) return [{ component, kind: "stored", name }];
     if (kind === "published" || kind === "stored" || kind === "fields" || kind === "answers" || kind === "file")
       return [{ component, kind, name }];
-    return kind === "output" ? [] : [{ component, kind: readsTuples(view) ? "tuples" : "printed", name: component }];
+    return [{ component, kind: readsTuples(view) ? "tuples" : "printed", name: component }];
   });
   return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
 }

@@ -5,7 +5,7 @@
  */
 
 import { groupingProperties } from "../../../storm/topology/index.ts";
-import { listLastBolts } from "../graph.ts";
+import { isWindowed, listLastBolts } from "../graph.ts";
 import { nameState } from "../runner.ts";
 import { createAnswerView, createBatchAnswerView } from "./answer-view.ts";
 import { areEqual, compareEntries, type Entries, flatten } from "./entries.ts";
@@ -14,19 +14,22 @@ import { listFileViews, listResultFiles } from "./file-views.ts";
 import { isMetric, namesTask } from "./guesses.ts";
 import { listLineViews, listPrintedTotalViews, mayPrintOwnId, printsEachTuple } from "./line-views.ts";
 import type { RunSummary } from "./run-summary.ts";
+import { listStoredViews, listStores } from "./stored-views.ts";
 import { createSumView, listOutputViews, listTupleViews } from "./tuple-views.ts";
-import { createSnapshotView, listFieldViews, listPublishedViews, listStoredViews, mergeTasks } from "./value-views.ts";
-import { type ComparedView, isState, type Variations, type View, type ViewDifference } from "./view.ts";
+import { createSnapshotView, listFieldViews, listPublishedViews, mergeTasks } from "./value-views.ts";
+import { type ComparedView, isState, showsControl, type Variations, type View, type ViewDifference } from "./view.ts";
 
 export interface ViewOptions {
   readonly isTransactional: boolean;
   /** The name of the result. Default: it is inferred. */
   readonly result?: string | undefined;
+  /** The runs that lack a part of the input. A view that shows this comes before all others. Default: none. */
+  readonly controls?: readonly RunSummary[];
 }
 
 /** Returns no view if the topology has no such result. */
 export function chooseViews(reference: RunSummary, variations: Variations, options: ViewOptions): ComparedView[] {
-  const chooser = new ViewChooser(reference, variations, options.isTransactional);
+  const chooser = new ViewChooser(reference, variations, options);
   return options.result === undefined ? chooser.infer(options.isTransactional) : chooser.find(options.result);
 }
 
@@ -59,7 +62,6 @@ export function listDifferences(
   run: RunSummary,
   expected: Entries = view.expected,
 ): ViewDifference[] {
-  if (view.isByTask === true && isKeyedOverTasks(run, view.component)) return [];
   let differences = compareEntries(expected, view.read(run));
   if (differences.length > 0 && (view.kind === "fields" || view.kind === "printed")) {
     // A static field is the same map in all tasks of a worker.
@@ -91,13 +93,20 @@ export function isKeyedOverTasks(run: RunSummary, component: string): boolean {
   return isKeyed && (run.scenario.placement[component]?.length ?? 1) > 1;
 }
 
+/** Returns true if each of several tasks has printed a report about its own keys. `task-reports.ts` compares these. */
+export function hasTaskReports(view: View, run: RunSummary): boolean {
+  return view.isByTask === true && isKeyedOverTasks(run, view.component);
+}
+
 class ViewChooser {
+  readonly #controls: readonly RunSummary[];
   readonly #reference: RunSummary;
   readonly #variations: Variations;
   readonly #bolts: readonly string[];
   readonly #lastBolts: readonly string[];
 
-  constructor(reference: RunSummary, variations: Variations, isTransactional: boolean) {
+  constructor(reference: RunSummary, variations: Variations, { isTransactional, controls = [] }: ViewOptions) {
+    this.#controls = controls;
     this.#reference = reference;
     this.#variations = variations;
     // Trident runs all operations up to the first repartitioning in the tasks of their source.
@@ -121,7 +130,7 @@ class ViewChooser {
         .filter((field) => `${id}.${field}` === name || (field === name && this.#lastBolts.includes(id)))
         .map((field) => createSnapshotView(reference, id, "fields", field)),
     );
-    const stored = this.#bolts.flatMap((id) => listStoredViews(reference, id)).filter((view) => view.name === name);
+    const stored = this.#bolts.flatMap((id) => this.#chooseStoredViews(id)).filter((view) => view.name === name);
     return ([published, fields, stored].find((views) => views.length > 0) ?? []).map((view) => this.#compare(view));
   }
 
@@ -141,14 +150,14 @@ class ViewChooser {
     const views = this.#bolts.flatMap((id) => {
       const files = this.#inferFiles(id, isTransactional);
       const own = published.filter(({ component }) => component === id);
-      const stored = listStoredViews(reference, id);
+      const stored = this.#chooseStoredViews(id);
       if (isTransactional) return [...[...own, ...stored].map((view) => this.#compare(view)), ...files];
       // The state of a stateful bolt also has what it only needs for itself, such as the ids that it has seen.
       const values = [...own, ...stored.filter(({ name }) => name !== nameState(id))].map((view) =>
         this.#compare(view),
       );
       if (!this.#lastBolts.includes(id)) return [...values, ...files];
-      if (files.length === 0) return this.#inferLastBolt(id, values);
+      if (files.length === 0) return values.length > 0 ? values : this.#inferLastBolt(id);
       // A file may be only a log, beside totals in memory.
       return [
         ...files,
@@ -166,9 +175,7 @@ class ViewChooser {
     );
     const all = [...views, ...[...answering].map((id) => this.#compare(createBatchAnswerView(id)))];
     if (all.length > 0) return all;
-    return this.#lastBolts.flatMap((id) =>
-      this.#choose(listLineViews(reference, id, { isFinal: false, areTuplesExact: true })),
-    );
+    return this.#lastBolts.flatMap((id) => this.#chooseLineViews(id, false, true));
   }
 
   /** A file that differs from run to run is a log or a position, unless it is all that a last bolt writes. */
@@ -185,26 +192,34 @@ class ViewChooser {
     );
   }
 
-  #inferLastBolt(id: string, values: readonly ComparedView[]): readonly ComparedView[] {
+  #chooseStoredViews(id: string): ComparedView[] {
+    return listStores(this.#reference, id).flatMap((name) =>
+      this.#choose(listStoredViews(this.#reference, id, name, this.#variations)),
+    );
+  }
+
+  #chooseLineViews(id: string, isFinal: boolean, areTuplesExact: boolean): ComparedView[] {
+    return this.#choose(listLineViews(this.#reference, id, this.#variations, { isFinal, areTuplesExact }));
+  }
+
+  #inferLastBolt(id: string): readonly ComparedView[] {
     const reference = this.#reference;
-    const tuples = this.#chooseTupleViews(id);
-    if (values.length > 0) {
-      // The rows of a table have the extra fields of their tuples.
-      const hasExtras = values.every(({ kind, instability }) => kind === "stored" && instability === "chance");
-      return hasExtras && tuples[0]?.isPartial === true ? tuples : values;
-    }
     const fields = listFieldViews(reference, id);
-    const held = fields.length > 0 ? fields : listStoredViews(reference, id);
+    const held = fields.length > 0 ? fields : this.#chooseStoredViews(id);
+    const hasWindows = isWindowed(reference.nodes, id);
     if (held.length > 0) {
       // The states of several tasks may look like one, although each task has taken the same key for a new one.
-      return [...held.map((view) => this.#compare(view)), ...this.#listParallelLineViews(id)];
+      const lines =
+        hasWindows && !held.some(isState) ? this.#chooseLineViews(id, false, true) : this.#listParallelLineViews(id);
+      return [...held.map((view) => this.#compare(view)), ...lines];
     }
+    const tuples = this.#chooseTupleViews(id);
     const areTuplesExact = tuples[0]?.kind === "tuples";
-    // If totals reach the bolt, those that it prints are not its own.
-    const totals = areTuplesExact ? listPrintedTotalViews(reference, id, this.#variations) : [];
+    // If totals reach the bolt, those that it prints are not its own. Those of windows may grow by chance.
+    const totals = areTuplesExact && !hasWindows ? listPrintedTotalViews(reference, id, this.#variations) : [];
     const isLinePerTuple = printsEachTuple(reference, id, this.#variations);
     const phases = isLinePerTuple ? [true] : [false, true];
-    const lines = phases.flatMap((isFinal) => this.#choose(listLineViews(reference, id, { isFinal, areTuplesExact })));
+    const lines = phases.flatMap((isFinal) => this.#chooseLineViews(id, isFinal, areTuplesExact));
     // A line may have a part from a variable that only one worker has.
     const parallelLines =
       isLinePerTuple && areTuplesExact && !mayPrintOwnId(reference, id) ? this.#listParallelLineViews(id) : [];
@@ -218,7 +233,7 @@ class ViewChooser {
   }
 
   #listParallelLineViews(id: string): ComparedView[] {
-    const [first] = listLineViews(this.#reference, id, { isFinal: false, areTuplesExact: true });
+    const [first] = listLineViews(this.#reference, id, this.#variations, { isFinal: false, areTuplesExact: true });
     const all = first && this.#compare(first);
     return all?.isByTask === false && all.instability === null ? [{ ...all, isOnlyForParallel: true }] : [];
   }
@@ -243,7 +258,9 @@ class ViewChooser {
    * If no view is stable, one that chance does not change can still be compared with a run of the same order and pace.
    */
   #choose(views: readonly View[]): ComparedView[] {
-    const compared = views.map((view) => this.#compare(view));
+    const all = views.map((view) => this.#compare(view));
+    const seen = all.filter((view) => view.showsControl);
+    const compared = seen.length > 0 ? seen : all;
     const best =
       compared.find(({ instability }) => instability === null) ??
       compared.find(({ instability }) => instability !== "chance") ??
@@ -256,6 +273,7 @@ class ViewChooser {
     const causes = (["chance", "time", "order"] as const).filter(
       (cause) => !areEqual(expected, view.read(this.#variations[cause])),
     );
-    return { ...view, expected, instability: causes[0] ?? null, dependsOnOrder: causes.includes("order") };
+    const compared = { ...view, expected, instability: causes[0] ?? null, dependsOnOrder: causes.includes("order") };
+    return { ...compared, showsControl: showsControl(compared, this.#controls) };
   }
 }

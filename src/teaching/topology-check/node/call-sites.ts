@@ -5,7 +5,8 @@ import { listUserFrames } from "../../../storm/user-code/index.ts";
 import { nameFile } from "../files/run-files.ts";
 
 /** The wrappers of the check and of a stateful bolt lie above the user's line. */
-const framesMax = 20;
+const framesMax = 21;
+const streakMax = 20;
 
 const sites = new Map<string | undefined, string | undefined>();
 
@@ -18,6 +19,20 @@ export function findCallSite(): string | undefined {
   if (!sites.has(here.stack))
     sites.set(here.stack, toSite(listUserFrames(here).find((frame) => !frame.includes("node_modules"))));
   return sites.get(here.stack);
+}
+
+/** A stack is slow to take. So calls of one kind share their line once it has been the same for a while. */
+export class CallSites {
+  readonly #streaks = new Map<string, { readonly site: string | undefined; count: number }>();
+
+  find(kind: string): string | undefined {
+    const streak = this.#streaks.get(kind);
+    if (streak !== undefined && streak.count >= streakMax) return streak.site;
+    const site = findCallSite();
+    if (streak === undefined) this.#streaks.set(kind, { site, count: 1 });
+    else streak.count = site === streak.site ? streak.count + 1 : Number.NEGATIVE_INFINITY;
+    return site;
+  }
 }
 
 function toSite(frame = ""): string | undefined {

@@ -16,7 +16,7 @@ import {
 import { isInternalId } from "../graph.ts";
 import { limits } from "../limits.ts";
 import { type MessageRef, referenceSeed, type Scenario } from "../runner.ts";
-import { findCallSite } from "./call-sites.ts";
+import { CallSites } from "./call-sites.ts";
 import { SpoutMessages } from "./spout-messages.ts";
 import type { SpoutState, TaskProbe } from "./task-probe.ts";
 import type { Timing } from "./timing.ts";
@@ -53,6 +53,7 @@ export class ProbedSpout extends BaseRichSpout {
   readonly #runtime: Runtime;
   readonly #timing: Timing;
   readonly #random: SeededRandom;
+  readonly #replaySites = new CallSites();
   readonly #messages = new SpoutMessages();
   /** The first emit of each message, by its index. */
   readonly #firstEmits = new Map<number, Message>();
@@ -196,7 +197,8 @@ export class ProbedSpout extends BaseRichSpout {
     if (isInternalId(emit.stream)) return this.#forward(emit);
     const { tuplesMax, omissions, input } = this.#scenario;
     const replayed = this.#messages.takeReplay(emit.values, emit.messageId, this.#dropped > 1);
-    if (replayed !== null) return this.#send(this.#toMessage(emit, replayed), findCallSite());
+    if (replayed !== null)
+      return this.#send(this.#toMessage(emit, replayed), this.#replaySites.find(typeof emit.messageId));
     if (this.#messages.size >= tuplesMax) {
       if (this.#dropped++ === 0)
         this.#probe.listener.onSignal({ kind: "limit", component: this.#context.thisComponentId });

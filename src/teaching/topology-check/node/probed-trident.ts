@@ -27,8 +27,13 @@ export function probeBatchBolt({ plan }: BatchBolt, probe: TaskProbe, calls: rea
   return new BatchBolt({ ...plan, steps });
 }
 
-/** Turns the ack of a commit into its failure when a fault says so. */
-export function probeCoordinator(coordinator: MasterBatchCoordinator, probe: TaskProbe): MasterBatchCoordinator {
+/** Turns the ack of a commit into its failure when a fault says so. `isWithheld`: no batch begins. */
+export function probeCoordinator(
+  coordinator: MasterBatchCoordinator,
+  probe: TaskProbe,
+  isWithheld: boolean,
+): MasterBatchCoordinator {
+  if (isWithheld) coordinator.nextTuple = () => {};
   const open = coordinator.open.bind(coordinator);
   // Runs are compared, so the size of their batches must not follow the clock.
   coordinator.open = (conf, ...rest) => open({ [batchSizeKey]: Number.MAX_SAFE_INTEGER, ...conf }, ...rest);

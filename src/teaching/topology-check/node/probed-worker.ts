@@ -197,7 +197,8 @@ export class ProbedWorker implements ProbeListener {
     );
     const faults = scenario.faults.filter((fault) => fault.component === id && fault.taskIndex === task.index);
     const probe = new TaskProbe(task.id, faults, this);
-    if (component instanceof MasterBatchCoordinator) return probeCoordinator(component, probe);
+    const isWithheld = scenario.omissions.some((each) => each.component === id);
+    if (component instanceof MasterBatchCoordinator) return probeCoordinator(component, probe, isWithheld);
     if (component instanceof BatchCallSpout) {
       const caller = new CallSpout(calls, component.functionName, scenario.faults.length);
       caller.isWaiting = true;

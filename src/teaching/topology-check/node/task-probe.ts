@@ -5,7 +5,7 @@
 
 import type { Fault, TaskEvent } from "../runner.ts";
 import { stepKinds } from "../runner.ts";
-import { findCallSite } from "./call-sites.ts";
+import { CallSites } from "./call-sites.ts";
 
 /** A `TaskEvent` before it gets the task's id. */
 export type OwnEvent = TaskEvent extends infer Each ? (Each extends unknown ? Omit<Each, "task"> : never) : never;
@@ -44,6 +44,8 @@ export class TaskProbe {
   readonly listener: ProbeListener;
   readonly faults: readonly Fault[];
   readonly #task: number;
+  readonly #sites = new CallSites();
+  #lastKind = "";
   #steps = 0;
   #tuples = 0;
 
@@ -69,7 +71,8 @@ export class TaskProbe {
       }
     }
     if (this.listener.recordsSites && locatedKinds.has(event.kind))
-      Object.assign(event, { site: event.site ?? findCallSite() });
+      Object.assign(event, { site: event.site ?? this.#sites.find(`${this.#lastKind} ${describeCall(event)}`) });
+    this.#lastKind = event.kind;
     (event as { task?: number }).task = this.#task;
     this.listener.onEvent(event as TaskEvent);
     return true;
@@ -85,4 +88,10 @@ export class TaskProbe {
     }
     return null;
   }
+}
+
+/** Calls that differ in this may be a mistake, so each needs its own line. */
+function describeCall(event: OwnEvent): string {
+  if (event.kind === "emit") return `${event.stream} ${event.anchors.length > 0} ${event.messageId === null}`;
+  return event.kind === "open" ? `${event.mode} ${event.text}` : event.kind;
 }

@@ -7,16 +7,18 @@ import { blameIgnoredReplay, findMissingAnchor } from "../analysis/loss-causes.t
 import { countFailuresUntilGivenUp } from "../analysis/replays.ts";
 import type { RunSummary } from "../analysis/run-summary.ts";
 import { describeDifference, describeDropped, describeLoss } from "../analysis/sentences.ts";
-import type { ComparedView } from "../analysis/view.ts";
+import { type ComparedView, readsTuples } from "../analysis/view.ts";
 import { listDifferences } from "../analysis/views.ts";
 import {
   listEveryFault,
   listKillsOfChangedStates,
   listOtherMoments,
   listOvertakenLosses,
+  loseFirstMessages,
   type PlannedFaults,
   planDecisiveFaults,
 } from "../fault-plans.ts";
+import { followsWindow, isWindowed } from "../graph.ts";
 import { getRunCounts } from "../limits.ts";
 import * as texts from "../reasons.ts";
 import type { Cause } from "../report.ts";
@@ -82,6 +84,7 @@ class FaultStage {
       if (seed === firstFaultSeed) for (const view of unstable) await this.#tryOvertakenReplays(view, seed);
       if (seed === firstFaultSeed + decisive.length - 1) {
         await this.#tryUntilLoss(listKillsOfChangedStates(reference, counts.followUps), seed);
+        await this.#tryLateReplays(seed);
         await trySharedStates(session, this.#baseline, this.#parallel, seed);
       }
     }
@@ -155,7 +158,10 @@ class FaultStage {
     if (property === "nothing-lost" && this.#mayBeKnownLoss(diagnosis)) return;
     if (
       property === "nothing-lost" &&
-      (cause === "state-in-memory" || cause === "state-not-put" || diagnosis.file !== undefined)
+      (cause === "state-in-memory" ||
+        cause === "state-not-put" ||
+        diagnosis.file !== undefined ||
+        (diagnosis.database !== undefined && cause !== "replay-ignored"))
     )
       this.#forgetful.add(component);
     if (property === "nothing-twice" && cause === "state-in-memory") this.#repeating.add(component);
@@ -203,24 +209,46 @@ class FaultStage {
     if (isTransactional || session.findings.hasFailed("nothing-lost")) return;
     let found: Diagnosis | null = null;
     for (const plan of listOvertakenLosses(reference, view.component)) {
-      const run = await session.run(this.#toScenario(plan, seed));
-      const third = toThirdScenario(reference, run);
-      const differences = run.record.ending === "complete" ? listDifferences(view, run) : [];
-      const difference = differences.find(({ expected }) => expected !== undefined);
-      const evidence = blameIgnoredReplay(run, view.component);
-      const isIgnored =
-        difference !== undefined && evidence !== null && areEqual(view.read(run), view.read(await session.run(third)));
-      if (!isIgnored && view.dependsOnOrder) return;
-      if (isIgnored)
-        found ??= {
-          ...evidence,
-          property: "nothing-lost",
-          sentence: describeLoss(evidence, describeDifference(difference)),
-          run,
-        };
-      if (isIgnored && !view.dependsOnOrder) break;
+      const ignored = await this.#findIgnoredReplay(view, this.#toScenario(plan, seed));
+      if (ignored === null && view.dependsOnOrder) return;
+      found ??= ignored;
+      if (ignored !== null && !view.dependsOnOrder) break;
     }
     if (found !== null) session.findings.add(found, seed, reference);
+  }
+
+  /** No replay is late for a window by arrival, whose result depends on time. */
+  async #tryLateReplays(seed: number): Promise<void> {
+    const { findings, nodes } = this.#session;
+    const { reference, views, isTransactional } = this.#baseline;
+    for (const view of isTransactional ? [] : views) {
+      const { component, kind, instability } = view;
+      const isResult = kind !== "output" && !(readsTuples(view) && isWindowed(nodes, component));
+      if (!isResult || !followsWindow(nodes, component) || instability === "time" || instability === "chance") continue;
+      if (findings.hasFailed("nothing-lost")) return;
+      const found = await this.#findIgnoredReplay(
+        view,
+        this.#toScenario(loseFirstMessages(reference, component), seed),
+      );
+      if (found !== null) findings.add(found, seed, reference);
+    }
+  }
+
+  /** Returns null unless the scenario's result is that of a run without the replayed messages. */
+  async #findIgnoredReplay(view: ComparedView, scenario: Scenario): Promise<Diagnosis | null> {
+    const run = await this.#session.run(scenario);
+    const differences = run.record.ending === "complete" ? listDifferences(view, run) : [];
+    const difference = differences.find(({ expected }) => expected !== undefined);
+    const evidence = blameIgnoredReplay(run, view.component);
+    if (difference === undefined || evidence === null) return null;
+    const third = await this.#session.run(toThirdScenario(this.#baseline.reference, run));
+    if (!areEqual(view.read(run), view.read(third))) return null;
+    return {
+      ...evidence,
+      property: "nothing-lost",
+      sentence: describeLoss(evidence, describeDifference(difference)),
+      run,
+    };
   }
 
   #toScenario(plan: PlannedFaults, seed: number): Scenario {

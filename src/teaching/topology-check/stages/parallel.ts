@@ -37,7 +37,7 @@ export async function judgeWithoutFaults(session: CheckSession, baseline: Baseli
   for (const each of missing) await session.report(baseline, each);
   if (run.record.ending === "unfinished") findings.doubt(texts.reasons.unfinished, "same-in-parallel");
   if (run.record.ending === "unfinished" || missing.length > 0) return missing.length === 0;
-  const { diagnosis, doubt } = judgeParallelRun(baseline, run, session.engine === "simulator");
+  const { diagnosis, doubt } = judgeParallelRun(baseline, run, session.engine);
   if (doubt !== null) findings.doubt(doubt, "same-in-parallel");
   if (diagnosis !== null) await session.report(baseline, diagnosis);
   return diagnosis === null;
@@ -105,7 +105,7 @@ class ParallelStage {
     const { recordedInput } = this.#baseline.reference.scenario;
     const isWrong = (run: RunSummary) =>
       run.record.ending === "complete" &&
-      judgeParallelRun(this.#baseline, run, this.#session.engine === "simulator").diagnosis !== null;
+      judgeParallelRun(this.#baseline, run, this.#session.engine).diagnosis !== null;
     let shown = await this.#run(5, bolts, 1, recordedInput);
     for (const id of bolts.length > 1 && isWrong(shown) ? bolts : []) {
       const alone = await this.#run(5, [id], 1, recordedInput);

@@ -7,13 +7,12 @@ import { listFileUses } from "../analysis/file-uses.ts";
 import { RunSummary } from "../analysis/run-summary.ts";
 import { getTrace } from "../analysis/trace.ts";
 import { findStableColumns } from "../analysis/tuple-views.ts";
-import { findUnseenResult } from "../analysis/unseen-results.ts";
-import { chooseViews } from "../analysis/views.ts";
 import { isCoordinatorId, listLastBolts, listSpouts } from "../graph.ts";
 import { limits } from "../limits.ts";
 import * as texts from "../reasons.ts";
 import { nameState, referenceSeed, type Scenario } from "../runner.ts";
 import { placeTasks } from "../scenarios.ts";
+import { runControl } from "./control.ts";
 import type { CheckSession } from "./session.ts";
 
 export async function runReference(session: CheckSession): Promise<RunSummary> {
@@ -39,7 +38,7 @@ export async function runReference(session: CheckSession): Promise<RunSummary> {
 
 /** Returns null if there is nothing to compare further runs with. */
 export async function judgeReference(session: CheckSession, first: RunSummary): Promise<Baseline | null> {
-  const { findings, nodes, options } = session;
+  const { findings, nodes } = session;
   const { isTransactional } = session.topology;
   findings.countRun("acked-or-failed");
   for (const each of isTransactional ? [] : [...findUntracked(first), ...findMissingAcks(first)])
@@ -70,16 +69,8 @@ export async function judgeReference(session: CheckSession, first: RunSummary): 
     time: await vary(scenario, 3, "slow"),
   };
   for (const spout of inventing) session.notes.push(texts.noteInventedInput(spout));
-  const views = chooseViews(reference, variations, { isTransactional, result: options.result });
-  const unseen = options.result === undefined ? findUnseenResult(reference, views) : null;
-  if (unseen !== null) findings.doubt(unseen, "same-in-parallel", "nothing-lost", "nothing-twice");
-  if (views.length === 0) {
-    const reason =
-      options.result === undefined
-        ? texts.reasons.noOutcome
-        : texts.explainUnknownResult(options.result, first.toOutcome());
-    findings.doubt(reason, "same-in-parallel", "nothing-lost", "nothing-twice");
-  }
+  const views = await runControl(session, reference, variations);
+  if (views === null) return null;
   const stableColumns = new Map(
     nodes.map(({ id, kind }) => {
       const other = kind === "spout" ? unchanged : variations.chance;

@@ -22,6 +22,7 @@ export class CheckSession {
   readonly notes: Text[] = [];
   progress: CheckProgress = { stage: "reference", done: 0, total: 0 };
   runs = 0;
+  #doubt: Text | undefined;
   readonly #runner: Runner;
   readonly #context: CheckContext;
 
@@ -38,12 +39,18 @@ export class CheckSession {
     return this.options.expect ?? "at-least-once";
   }
 
+  /** No property of the result can hold any more. On real workers, the user hears that at once. */
+  doubtResult(reason: Text): void {
+    this.findings.doubt(reason, "same-in-parallel", "nothing-lost", "nothing-twice");
+    if (this.engine !== "simulator") this.#doubt ??= reason;
+  }
+
   async run(scenario: Scenario): Promise<RunSummary> {
     const { signal, onProgress } = this.#context;
     signal.throwIfAborted();
     // The simulator's whole report comes within seconds.
     const first = this.engine === "simulator" ? undefined : this.findings.findFirst(this.expected);
-    onProgress({ ...this.progress, finding: first?.sentence });
+    onProgress({ ...this.progress, finding: first?.sentence, doubt: this.#doubt });
     this.runs++;
     const record = await this.#runner.run(scenario, signal);
     // A component in another language has events of its own.
@@ -79,7 +86,7 @@ export class CheckSession {
     const context = { forgetful: new Set<string>(), run: (scenario: Scenario) => this.run(scenario) };
     const untracked = baseline.isTransactional ? [] : findUntracked(run);
     if (run.hasFault) return [...untracked, ...(await judgeFaultRun(baseline, run, context)).diagnoses];
-    const { diagnosis } = judgeParallelRun(baseline, run, true);
+    const { diagnosis } = judgeParallelRun(baseline, run, this.engine);
     return diagnosis === null || run.scenario.faults.length > 0 ? [] : [diagnosis];
   }
 }

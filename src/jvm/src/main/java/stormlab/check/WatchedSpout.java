@@ -118,7 +118,8 @@ final class WatchedSpout extends WatchedTask implements ISpout {
 
     @Override
     public void nextTuple() {
-        if (CheckWorker.isStopping()) {
+        // A coordinator of Trident that has omissions begins no batch.
+        if (CheckWorker.isStopping() || (isInternal() && !omissions.isEmpty())) {
             return;
         }
         guard(() -> {

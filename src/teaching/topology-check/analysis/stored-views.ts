@@ -1,0 +1,111 @@
+/** The views of what a bolt leaves in a database or a state. This code is pure. */
+import { copyObject, isObject, mergeByName, type ResultValue } from "../../../storm/results/values.ts";
+import { createClockMask, type Mask } from "./clock-mask.ts";
+import { type Entries, flatten, formatValue } from "./entries.ts";
+import type { RunSummary } from "./run-summary.ts";
+import { findStableColumns } from "./tuple-views.ts";
+import type { Variations, View } from "./view.ts";
+
+/** Returns the names of the databases and states that the component writes. */
+export function listStores(reference: RunSummary, component: string): string[] {
+  const { targets, fileEvents } = reference.get(component);
+  const names = new Set([...targets.keys(), ...fileEvents.map(({ event }) => event.text)]);
+  return [...names].filter((name) => Object.hasOwn(reference.record.stored, name));
+}
+
+/** Returns the views of one of `listStores`, the one that tells most first. */
+export function listStoredViews(
+  reference: RunSummary,
+  component: string,
+  name: string,
+  variations: Variations,
+): View[] {
+  const readOwn = (run: RunSummary) => selectOwn(run, component, name);
+  const mask = createClockMask(reference, variations, (run) => JSON.stringify(readOwn(run)));
+  const ignored = new Set<string>();
+  const masked = maskValue(readOwn(reference), mask, (path) => ignored.add(namePlace(path)));
+  const readMasked = (run: RunSummary) => (ignored.size === 0 ? readOwn(run) : maskValue(readOwn(run), mask));
+  const random = findRandomColumns(masked, readMasked(variations.chance));
+  for (const [table, columns] of random) for (const column of columns) ignored.add(`${table}.${column}`);
+  const createView = (select: (rows: ResultValue[]) => ResultValue[]): View => {
+    const read = (run: RunSummary): Entries => {
+      const value = readMasked(run);
+      const tables = listTables(value).map(([table, rows]) => [table, select(omitColumns(rows, random.get(table)))]);
+      return flatten(isObject(value) ? { ...value, ...Object.fromEntries(tables) } : value, []);
+    };
+    return { component, kind: "stored", name, trend: 0, ignored: [...ignored], read };
+  };
+  return [createView((rows) => rows), ...(listTables(masked).length > 0 ? [createView(keepLastOfEachKey)] : [])];
+}
+
+/** Leaves out the keys and tables that only other components write. */
+function selectOwn(run: RunSummary, component: string, name: string): ResultValue {
+  const value = run.record.stored[name] ?? {};
+  const writes = (id: string, key: string) => run.get(id).targets.get(name)?.has(key) === true;
+  const isOwn = (key: string) => writes(component, key) || !run.nodes.some(({ id }) => writes(id, key));
+  return isObject(value) ? Object.fromEntries(Object.entries(value).filter(([key]) => isOwn(key))) : value;
+}
+
+/** Entries whose keys have become equal are added up if they are counters, and otherwise listed. */
+function maskValue(
+  value: ResultValue,
+  mask: Mask,
+  onMask?: (path: string[]) => void,
+  path: string[] = [],
+): ResultValue {
+  if (Array.isArray(value)) return value.map((item) => maskValue(item, mask, onMask, path));
+  if (!isObject(value)) {
+    const text = mask(String(value));
+    if (text === String(value)) return value;
+    onMask?.(path);
+    return text;
+  }
+  const object = copyObject({});
+  for (const [key, entries] of Map.groupBy(Object.entries(value), ([key]) => mask(key))) {
+    const items = entries.map(([, item]) => maskValue(item, mask, onMask, [...path, key]));
+    const isMasked = entries[0]?.[0] !== key;
+    if (isMasked) onMask?.(path.length === 0 ? [key] : path);
+    object[key] = !isMasked || items.every(isCounter) ? (mergeByName([{ items }]).items ?? null) : items.flat();
+  }
+  return object;
+}
+
+function isCounter(value: ResultValue): boolean {
+  return typeof value === "number" || (isObject(value) && Object.values(value).every(isCounter));
+}
+
+/** Names a key, a field or a column, without the row. */
+function namePlace(path: readonly string[]): string {
+  return [...path.slice(0, 1), ...path.slice(1).slice(-1)].join(".");
+}
+
+/** Returns the lists of rows, by their names. */
+function listTables(value: ResultValue): [string, ResultValue[]][] {
+  return Object.entries(isObject(value) ? value : {}).filter(
+    (entry): entry is [string, ResultValue[]] =>
+      Array.isArray(entry[1]) && entry[1].some((row) => typeof row === "object"),
+  );
+}
+
+/** Returns the columns that differ from run to run, of the tables that have others, too. */
+function findRandomColumns(value: ResultValue, other: ResultValue): Map<string, string[]> {
+  const others = new Map(listTables(other));
+  const toCells = (rows: ResultValue[] = []) => rows.map((row) => Object.values(row ?? {}));
+  return new Map(
+    listTables(value).map(([table, rows]) => {
+      const isStable = findStableColumns(toCells(rows), toCells(others.get(table)));
+      return [table, Object.keys(rows[0] ?? {}).filter((_, at) => !isStable[at] && isStable.includes(true))];
+    }),
+  );
+}
+
+function omitColumns(rows: ResultValue[], columns: readonly string[] = []): ResultValue[] {
+  if (columns.length === 0) return rows;
+  return rows.map((row) => Object.entries(row ?? {}).flatMap(([name, cell]) => (columns.includes(name) ? [] : [cell])));
+}
+
+/** A table may get a row for each running total. The key of such a row is all that is no number. */
+function keepLastOfEachKey(rows: ResultValue[]): ResultValue[] {
+  const toKey = (row: ResultValue) => formatValue(Object.values(row ?? {}).filter((cell) => typeof cell !== "number"));
+  return [...new Map(rows.map((row) => [toKey(row), row])).values()];
+}

@@ -1,0 +1,80 @@
+/** Says how a bolt writes to its database, and which mistake that is if something is lost there. This code is pure. */
+import { findMax } from "../../../platform/base/index.ts";
+import { nameState } from "../runner.ts";
+import type { Evidence } from "./diagnosis.ts";
+import { formatValue } from "./entries.ts";
+import type { RunSummary } from "./run-summary.ts";
+import { type Execution, getTrace } from "./trace.ts";
+import { listFieldViews } from "./value-views.ts";
+import type { View } from "./view.ts";
+
+/** Returns the indexes of the execution's writes to a database. */
+export function listWrites({ record }: RunSummary, { steps, component }: Execution): number[] {
+  return steps.filter((at) => {
+    const event = record.events[at];
+    return event?.kind === "write" && event.isFile !== true && event.text !== nameState(component);
+  });
+}
+
+/**
+ * Tells whether the bolt acks each tuple at once, and writes it later. `count`: only with each n-th tuple, so the last
+ * ones may never be written. `time`: on a tick, in a timer or in `cleanup`. Null means that it does neither.
+ */
+export function findBuffering(reference: RunSummary, view: View): "count" | "time" | null {
+  const own = listExecutions(reference, view);
+  if (own.length === 0 || !own.every(({ isSettledOnReturn }) => isSettledOnReturn)) return null;
+  const counts = own.map((each) => listWrites(reference, each).length);
+  const steps = new Set(own.flatMap((each) => each.steps));
+  const [{ at: firstAt, event: first }] = own as [Execution];
+  const writesLater = reference.record.events.some(
+    ({ kind, task }, at) => kind === "write" && task === first.task && at > firstAt && !steps.has(at),
+  );
+  const usual = counts[0] ?? 0;
+  const size = 1 + counts.findIndex((count) => count > usual);
+  const isPeriodic = size > 0 && counts.every((count, at) => count > usual === ((at + 1) % size === 0));
+  if (writesLater) return "time";
+  return isPeriodic ? "count" : null;
+}
+
+/** Returns null if the way in which the bolt writes does not explain a loss after its death. */
+export function explainLostWrites(
+  reference: RunSummary,
+  run: RunSummary,
+  view: View,
+): Omit<Evidence, "listWitnesses"> | null {
+  const { component, name: database } = view;
+  if (run.get(component).died.size === 0 || listExecutions(reference, view).length === 0) return null;
+  // No other way of writing would save totals that begin anew.
+  if (listFieldViews(reference, component).length > 0) return null;
+  if (reference.get(component).clearedAtStart.has(database)) return { cause: "file-overwritten", component, database };
+  return findBuffering(reference, view) === null ? null : { cause: "early-ack", component, database };
+}
+
+/**
+ * Looks for a tuple between whose writes the bolt has died, and whose replay has not made up for the rest.
+ * The first write has marked it as seen.
+ */
+export function findInterruptedWrites(reference: RunSummary, run: RunSummary, view: View): Evidence | null {
+  const own = listExecutions(run, view);
+  for (const interrupted of own.filter(({ diedAt, hasReturned }) => diedAt !== null && !hasReturned)) {
+    const tuple = formatValue(interrupted.event.values);
+    const isSame = ({ event }: Execution) => formatValue(event.values) === tuple;
+    const count = (each: RunSummary, all: Execution[]) =>
+      findMax(
+        all.map((one) => listWrites(each, one).length),
+        0,
+      );
+    const attempts = own.filter(isSame);
+    const needed = count(reference, listExecutions(reference, view).filter(isSame));
+    const isPartial = count(run, [interrupted]) > 0 && count(run, attempts) < needed;
+    if (isPartial && attempts.length > 1 && findBuffering(reference, view) === null)
+      return { cause: "replay-ignored", component: view.component, database: view.name, listWitnesses: () => attempts };
+  }
+  return null;
+}
+
+/** Returns none unless the view is that of a database, and the user's own code acks. */
+function listExecutions(run: RunSummary, { kind, component, name }: View): Execution[] {
+  if (kind !== "stored" || name === nameState(component) || run.hasBatches) return [];
+  return getTrace(run).executions.filter((execution) => execution.component === component);
+}
