@@ -57,8 +57,13 @@ export function createMysqlQuery(runtime: Runtime, port: number = servicePorts.m
  * Runs the file's statements, and returns MariaDB's message for each that has failed. Those before the first USE go to
  * `database`; null means one with the file's name. Throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
  */
-export async function loadSql(runtime: Runtime, file: SqlFile, database: string | null): Promise<string[]> {
-  if (!(await isOwnMysql(runtime)))
+export async function loadSql(
+  runtime: Runtime,
+  file: SqlFile,
+  database: string | null,
+  port: number = servicePorts.mysql,
+): Promise<string[]> {
+  if (!(await isOwnMysql(runtime, port)))
     throw sqlError({
       what: { en: `${file.path} was not loaded`, zh: `没有载入 ${file.path}` },
       why: {
@@ -70,13 +75,13 @@ export async function loadSql(runtime: Runtime, file: SqlFile, database: string 
         zh: "用那台服务器自己的客户端载入文件，并去掉 --sql；或者停止那台服务器",
       },
     });
-  const { errors } = await runClient(runtime, prepareSql(file, database));
+  const { errors } = await runClient(runtime, prepareSql(file, database), { port });
   return errors;
 }
 
 /** True if storm-lab has started the MySQL of this machine. Throws SL-SERVICE-MISSING. */
-export async function isOwnMysql(runtime: Runtime): Promise<boolean> {
-  return (await runClient(runtime, "SELECT @@report_host;")).rows.includes(mysqlMark);
+export async function isOwnMysql(runtime: Runtime, port: number = servicePorts.mysql): Promise<boolean> {
+  return (await runClient(runtime, "SELECT @@report_host;", { port })).rows.includes(mysqlMark);
 }
 
 async function runClient(

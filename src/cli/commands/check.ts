@@ -91,11 +91,19 @@ export const checkCommand = defineCommand({
     },
     {
       flags: "--with <services>",
-      type: choiceList(["kafka", "redis"]),
+      type: choiceList(["kafka", "redis", "mysql"]),
       repeatable: true,
       summary: {
-        en: "kafka: read the topics from this machine's Kafka, whichever address the code names; Redis is always a private one",
-        zh: "kafka：从本机的 Kafka 读取 topic，不管代码里写的是哪个地址；Redis 总是用一个私有的",
+        en: "kafka: read the topics from this machine's Kafka, whichever address the code names; Redis and MySQL are always private ones",
+        zh: "kafka：从本机的 Kafka 读取 topic，不管代码里写的是哪个地址；Redis 和 MySQL 总是用私有的",
+      },
+    },
+    {
+      flags: "--sql <file>",
+      repeatable: true,
+      summary: {
+        en: "make the tables of the private MySQL with this file; by default, with the project's .sql files",
+        zh: "用这个文件在私有的 MySQL 里建表；默认用项目里的 .sql 文件",
       },
     },
     {

@@ -2,11 +2,13 @@
  * Finds out whether anything in a worker still moves.
  * At the end of a local run, it makes components release the tuples that they hold, and sends the last ticks.
  */
+
 import { findMin } from "../../platform/base/index.ts";
 import type { AckBatcher } from "./ack-batcher.ts";
 import type { BoltExecutor, Executor, SpoutExecutor } from "./executor.ts";
 import { LastTicks } from "./last-ticks.ts";
 import { computeDepths, type TopologyPlan } from "./plan.ts";
+import { runInTaskScope } from "./task-scope.ts";
 
 export interface IdleCheckOptions {
   readonly plan: TopologyPlan;
@@ -45,7 +47,12 @@ export class IdleCheck {
   /** Tells the components at this depth that no further tuples will come. */
   releaseHeld(depth: number): void {
     for (const executor of this.#listComponents())
-      if (this.#getDepth(executor) === depth) for (const { context } of executor.tasks) context.holder?.releaseHeld();
+      if (this.#getDepth(executor) === depth)
+        for (const { context } of executor.tasks) {
+          // What the last windows print belongs to their task.
+          const scope = { componentId: context.thisComponentId, taskIds: [context.thisTaskId] };
+          runInTaskScope(scope, () => context.holder?.releaseHeld());
+        }
   }
 
   /** The lowest depth of a bolt whose last tick is due. Null means that there is none. */

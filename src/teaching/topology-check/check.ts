@@ -46,6 +46,8 @@ export interface CheckOptions {
    * The values of the records of some topics, by the topics' names. Kafka is not asked for these topics. Default: none.
    */
   readonly topics?: Readonly<Record<string, readonly string[]>> | undefined;
+  /** Only for Java: the paths of the .sql files that make the tables of the check's MySQL. Default: the project's. */
+  readonly sqlFiles?: readonly string[] | undefined;
 }
 
 export interface CheckProgress {

@@ -1,6 +1,6 @@
 /** Says why a check cannot tell, and what limits it. This code is pure. */
 
-import { pluralize, quoteTypedArg } from "../../platform/base/index.ts";
+import { escapeControls, pluralize, quoteTypedArg } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { shorten } from "./analysis/sentences.ts";
 import { type ComparedView, type Instability, readsTuples } from "./analysis/view.ts";
@@ -255,5 +255,21 @@ export function noteFixedBatches(stream: string): Text {
   return {
     en: `check has kept the position of the FixedBatchSpout "${stream}" after each kill. On a cluster, that spout would begin anew.`,
     zh: `每次杀掉 worker 后，check 都保留了 FixedBatchSpout "${stream}" 的位置。在集群上，这个 spout 会从头开始。`,
+  };
+}
+
+/** `error`: MariaDB's message for the first statement that has failed. */
+export function noteSqlFile(path: string, error: string | undefined): Text {
+  const rest = error === undefined ? "" : ` ${escapeControls(error)}`;
+  return {
+    en: `check has loaded ${shorten(path)} into a MySQL of its own.${rest}`,
+    zh: `check 把 ${shorten(path)} 载入了它自己的 MySQL。${rest}`,
+  };
+}
+
+export function noteNoSqlFile(): Text {
+  return {
+    en: "check has used an empty MySQL of its own. If the program does not make its tables, add --sql FILE.",
+    zh: "check 用的是它自己的一个空的 MySQL。如果程序不自己建表，请加上 --sql 文件。",
   };
 }

@@ -79,7 +79,18 @@ async function check(
   const calls = parseCalls([...options.call, ...lines]);
   const topics = Object.fromEntries(await Promise.all(options.topic.map((each) => readTopicFile(runtime, each))));
   const bootstrapServers = options.with.flat().includes("kafka") ? getServiceAddress("kafka") : undefined;
-  const checkOptions = { expect, result, calls, seeds, exhaustive, seed, tuples, topics, bootstrapServers };
+  const checkOptions = {
+    expect,
+    result,
+    calls,
+    seeds,
+    exhaustive,
+    seed,
+    tuples,
+    topics,
+    bootstrapServers,
+    sqlFiles: options.sql,
+  };
   if (!(await isJavaProgram(file))) return checkFile(runtime, source, checkOptions, checkContext);
   // Downloads and the compiler print lines of their own.
   progress.clear();
@@ -119,6 +130,7 @@ function formatCommand({ args, rest, options }: Input, seed: number): string {
     ...options.call.flatMap((call) => ["--call", call]),
     ...(options.calls === undefined ? [] : ["--calls", options.calls]),
     ...options.topic.flatMap((topic) => ["--topic", topic]),
+    ...options.sql.flatMap((path) => ["--sql", path]),
     ...options.with.flat().flatMap((service) => ["--with", service]),
     ...(options.exhaustive ? ["--exhaustive"] : []),
     ...(options.tuples === undefined ? [] : ["--tuples", `${options.tuples}`]),

@@ -33,7 +33,8 @@ export async function checkNeeds(
   };
 }
 
-async function listSqlFiles({ fs }: Runtime, folder: string): Promise<string[]> {
+/** Returns the absolute paths of a project's first files with SQL. */
+export async function listSqlFiles({ fs }: Runtime, folder: string): Promise<string[]> {
   const paths = await new SourceTree(fs).listBelow(folder);
   return paths.filter((path) => path.endsWith(".sql")).slice(0, sqlFilesMax);
 }

@@ -5,7 +5,7 @@ export { spawnJava } from "../java-channel.ts";
 export { formatJavaException, readJavaException } from "../java-exception.ts";
 export { parseJavaOptions } from "../jvm.ts";
 export { openLocalArchive } from "../local/local-archive.ts";
-export { checkNeeds } from "../needs/check-needs.ts";
+export { checkNeeds, listSqlFiles } from "../needs/check-needs.ts";
 export type { Needs } from "../needs/find-needs.ts";
 export type { Mapping } from "../needs/mapping.ts";
 export { listOpenOptions } from "../open-packages.ts";

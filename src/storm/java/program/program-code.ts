@@ -146,24 +146,37 @@ export class ProgramCode {
   }
 
   /**
-   * Returns the changed classes of a library by their file names, for a jar that stands before all others.
-   * `prefix` is the start of their names. The map is empty if no such class makes one of these calls,
-   * or if the program's Storm has no ASM.
+   * Returns a changed copy of a library for each jar that has it. `files` matches the names of its entries.
+   * The list is empty if none of its classes makes one of these calls, or if the program's Storm has no ASM.
    */
-  async redirectLibrary(
-    { toolchain }: PreparedProgram,
-    prefix: string,
-    redirects: CallRedirects,
-  ): Promise<Map<string, Buffer>> {
-    const names = new Set(this.#jars.flatMap((jar) => [...jar.names].filter((name) => name.startsWith(prefix))));
-    const classes = [...names]
-      .filter((name) => name.endsWith(".class"))
-      .flatMap((name) => this.#jars.find((jar) => jar.has(name))?.read(name) ?? [])
-      .map((bytes) => new ClassFile(bytes))
-      .filter((file) => hasCall(file, redirects));
+  async redirectLibrary({ toolchain }: PreparedProgram, files: RegExp, redirects: CallRedirects): Promise<Buffer[]> {
+    const jobs = this.#jars.flatMap((jar) => {
+      const names = [...jar.names].filter((name) => files.test(name) && name.endsWith(".class"));
+      const all = names.flatMap((name) => jar.read(name) ?? []).map((bytes) => new ClassFile(bytes));
+      const classes = all.filter((file) => hasCall(file, redirects));
+      return classes.length === 0 ? [] : [{ jar, classes }];
+    });
     const rewriter = await findRewriter(toolchain);
-    if (classes.length === 0 || rewriter === null) return new Map();
-    const [rewritten = []] = await rewriteClasses(rewriter, [{ classes, redirects }]);
-    return new Map(rewritten.map(({ name, bytes }) => [`${name}.class`, bytes]));
+    if (jobs.length === 0 || rewriter === null) return [];
+    const rewritten = await rewriteClasses(
+      rewriter,
+      jobs.map(({ classes }) => ({ classes, redirects })),
+    );
+    return jobs.map(({ jar }, at) => {
+      const changes = new Map<string, Buffer | null>(rewritten[at]?.map(({ name, bytes }) => [`${name}.class`, bytes]));
+      for (const name of jar.names) if (!files.test(name)) changes.set(name, null);
+      return jar.copy(changes);
+    });
+  }
+
+  /** Returns the classes that the jars offer as JDBC drivers, such as `com.mysql.jdbc.Driver`. */
+  listJdbcDrivers(): string[] {
+    return this.#jars.flatMap(
+      (jar) =>
+        jar
+          .read("META-INF/services/java.sql.Driver")
+          ?.toString()
+          .match(/^[\w.]+/gm) ?? [],
+    );
   }
 }

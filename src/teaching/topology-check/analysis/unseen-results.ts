@@ -1,6 +1,6 @@
 /** Finds the bolts whose result a check does not see. This code is pure. */
 import type { Text } from "../../../platform/i18n/index.ts";
-import { listLastBolts } from "../graph.ts";
+import { isWindowed, listLastBolts } from "../graph.ts";
 import { explainInstability, explainUnnoticedControl, explainUnreadFile, explainUnseenResult } from "../reasons.ts";
 import { listFileUses } from "./file-uses.ts";
 import type { RunSummary } from "./run-summary.ts";
@@ -36,7 +36,8 @@ function findUnreadOutput(reference: RunSummary, bolt: string, views: readonly C
   const file = listFileUses(reference, bolt).find(({ name, isChanged }) => isChanged && Object.hasOwn(files, name));
   if (file !== undefined) return explainUnreadFile(bolt, file.name, files[file.name] === "");
   const writesOutside = mayWriteUnseen === true && written.some((name) => !Object.hasOwn(stored, name));
-  const mayWrite = isSubprocess || mayWriteUnseen === true || (databases === "read" && views.every(readsTuples));
+  const shouldShowMore = databases === "read" || isWindowed(reference.nodes, bolt);
+  const mayWrite = isSubprocess || mayWriteUnseen === true || (shouldShowMore && views.every(readsTuples));
   const isSilent = lines.length === 0 && written.length === 0;
   return writesOutside || databases === "unread" || (mayWrite && isSilent) ? explainUnseenResult(bolt) : null;
 }

@@ -1,6 +1,7 @@
 /** Runs a topology in Java for a check: in Apache Storm's own workers. Decisions 081 and 121 say how. */
 
 import { escapeControls } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import {
   createTemporaryFolder,
   Scope,
@@ -21,7 +22,7 @@ import {
   prepareProgram,
   programFailedError,
 } from "../../../storm/java/program/index.ts";
-import { unpackCode, zipFiles } from "../../../storm/user-code/index.ts";
+import { unpackCode } from "../../../storm/user-code/index.ts";
 import { assertCallsFit } from "../calls.ts";
 import { RunFiles } from "../files/run-files.ts";
 import { isCoordinatorId, listSpouts, listUserComponents } from "../graph.ts";
@@ -47,20 +48,16 @@ import {
   listOutside,
   mayChangeFiles,
   reachesKafka,
-  redis,
   skippedClasses,
-  usesOnlyJedis,
 } from "./outside-calls.ts";
-import { jedisRedirects, PrivateRedis } from "./private-redis.ts";
+import { type PrivateServers, readServers, type ServerOptions, startPrivateServers } from "./private-servers.ts";
 import { TridentInput } from "./trident-batches.ts";
 import { nameTridentComponent } from "./trident-names.ts";
 import { addStates, isBookkeeping } from "./trident-states.ts";
 import { ProcessChoice, readsClock, usesProcessState } from "./warm-processes.ts";
 import { type PoolOptions, type ProcessKind, WorkerPool } from "./worker-pool.ts";
 
-export interface JavaRunnerOptions extends JarOptions, RecorderOptions {
-  /** Ends the wait for the program's `main`. */
-  readonly signal: AbortSignal;
+export interface JavaRunnerOptions extends JarOptions, RecorderOptions, ServerOptions {
   /** The input of a DRPC topology. Default: none. */
   readonly calls?: readonly DrpcCall[] | undefined;
 }
@@ -98,9 +95,7 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
   return scope.start(async () => {
     const temporary = scope.use(await createTemporaryFolder(runtime, "storm-lab-check-"));
     const code = await ProgramCode.read(runtime.fs, program, skippedClasses);
-    const jedis = await redirectJedis(program, code, temporary.path);
-    const privateRedis = jedis === null ? null : await PrivateRedis.start(runtime, temporary.path, options.signal);
-    if (privateRedis !== null) scope.use(privateRedis);
+    const servers = await startPrivateServers(scope, { runtime, program, code, folder: temporary.path }, options);
     // The overlay needs ASM, which an old Storm lacks. The user is then asked before a file is written.
     const hasOverlay = mayChangeFiles(code.calls) && (await findRewriter(program.toolchain)) !== null;
     const poolOptions = {
@@ -109,8 +104,9 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
       program,
       hasOverlay,
       folder: temporary.path,
-      jars: [...(jedis === null ? [] : [jedis]), ...program.linked.paths],
-      jvmOptions: [...(options.jvmOptions ?? []), ...(privateRedis === null ? [] : [privateRedis.jvmOption])],
+      jars: [...servers.jars, ...program.linked.paths],
+      jvmOptions: [...(options.jvmOptions ?? []), ...servers.jvmOptions],
+      sharedJars: servers.sharedJars,
     };
     const pool = scope.use(await WorkerPool.open(poolOptions));
     const run = { ...program.run, ownClasses: code.ownClasses };
@@ -122,10 +118,10 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
         calls,
         topology.components.flatMap(({ functionName }) => functionName ?? []),
       );
-    await privateRedis?.save();
+    for (const server of servers.byName.values()) await server.save();
     const recorder = new TopicRecorder(runtime, options);
     const partitions = await readSpoutTopics(runtime, recorder, topology.components);
-    const input = { calls, partitions, topics: recorder.summaries, privateRedis };
+    const input = { calls, partitions, topics: recorder.summaries, servers };
     return {
       ...(await createRunner(context, pool, poolOptions, code, topology, input)),
       [Symbol.asyncDispose]: () => scope.close(),
@@ -136,20 +132,7 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
 /** What the runs get besides the topology. */
 interface RunInput extends Pick<StartCommand, "calls" | "partitions"> {
   readonly topics: readonly TopicSummary[];
-  /** Null means that the program uses no Redis, or the user's own. */
-  readonly privateRedis: PrivateRedis | null;
-}
-
-/**
- * Returns the path of a jar whose classes lead Jedis to a private Redis.
- * Null means that there is no such need, or no such way.
- */
-async function redirectJedis(program: PreparedProgram, code: ProgramCode, folder: string): Promise<string | null> {
-  if (!usesOnlyJedis(code.calls)) return null;
-  const classes = await code.redirectLibrary(program, "redis/clients/", jedisRedirects);
-  if (classes.size === 0) return null;
-  await program.toolchain.runtime.fs.writeFile(`${folder}/jedis.jar`, await zipFiles(classes));
-  return `${folder}/jedis.jar`;
+  readonly servers: PrivateServers;
 }
 
 async function createRunner(
@@ -158,11 +141,11 @@ async function createRunner(
   { runtime, program, folder, hasOverlay, jars: allJars }: PoolOptions,
   code: ProgramCode,
   { name, components, conf }: CapturedTopology,
-  { calls, partitions, topics, privateRedis }: RunInput,
+  { calls, partitions, topics, servers }: RunInput,
 ): Promise<Omit<Runner, typeof Symbol.asyncDispose>> {
   const unknownSpouts = reachesKafka(code.calls, components) ? [kafka] : [];
   const reached = [...new Set([...listOutside(code.calls, conf), ...unknownSpouts])].filter(
-    (each) => each !== redis || privateRedis === null,
+    (each) => !servers.replaced.includes(each),
   );
   const outside = reached.filter((each) => each !== fileWrites || !hasOverlay);
   const reachesServers = outside.some((each) => each !== fileWrites && each !== childProcesses);
@@ -178,7 +161,7 @@ async function createRunner(
   const jvmOptions = childOptions.filter((option) =>
     /^(-D(?!com\.sun\.management)|-Xmx|-Xss|--add-opens=)/.test(option),
   );
-  const topology = { name, outside, ...describeComponents(components, code) };
+  const topology = { name, outside, ...describeComponents(components, code, servers.notes) };
   const isTrident = topology.isTransactional;
   const spouts = listSpouts(listUserComponents(topology));
   const input = new TridentInput();
@@ -195,7 +178,8 @@ async function createRunner(
     await using files = new RunFiles(runtime.fs, `${folder}/run-${runs++}`, scenario, folder);
     files.overlay.inherit(`${folder}/main`);
     if (hasChildren) await files.preparePython();
-    await privateRedis?.restore();
+    for (const server of servers.byName.values()) await server.restore();
+    const startMs = runtime.clock.nowMs();
     const hasSteadySpouts = isSteady.get(key) === true;
     const batches = isTrident ? input.begin(scenario, traits.readsClock && !hasSteadySpouts) : undefined;
     const run = new JavaRun(
@@ -219,9 +203,14 @@ async function createRunner(
     const record = await run.run(signal);
     isSteady.set(key, isSteady.get(key) !== false && !(batches ?? run).hasPaused && !reachesServers);
     const isResult = (key: string) => !run.store.has(`redis/${key}`) && !(isTrident && isBookkeeping(key));
-    const stored = privateRedis === null ? {} : { [redis]: await privateRedis.read(isResult) };
-    const whole = await files.addTo({ ...record, stored, topics });
-    return isTrident ? addStates(whole, run.states, reachesServers || privateRedis !== null) : whole;
+    const read = await readServers(servers, record, { code, outside, isResult });
+    const whole = await files.addTo({
+      ...record,
+      ...read,
+      topics,
+      interval: { startMs, endMs: runtime.clock.nowMs() },
+    });
+    return isTrident ? addStates(whole, run.states, reachesServers || servers.byName.size > 0) : whole;
   };
   const choice = new ProcessChoice(chooseProcessKind(context, code, reached));
   return {
@@ -234,6 +223,7 @@ async function createRunner(
 function describeComponents(
   all: CapturedTopology["components"],
   code: ProgramCode,
+  notes: readonly Text[],
 ): Omit<TopologyGraph, "name" | "outside"> {
   const calls = code.listLocatedCalls();
   const nodes = all.map(({ functionName, trident, kafka, ...node }) => ({
@@ -243,7 +233,10 @@ function describeComponents(
   return {
     components: addDeclarations(nodes, calls),
     isTransactional: all.some(({ trident }) => trident !== null),
-    notes: all.flatMap(({ trident }) => (trident?.isFixed === true ? [noteFixedBatches(trident.stream ?? "")] : [])),
+    notes: [
+      ...notes,
+      ...all.flatMap(({ trident }) => (trident?.isFixed === true ? [noteFixedBatches(trident.stream ?? "")] : [])),
+    ],
   };
 }
 

@@ -7,6 +7,7 @@ import type { CapturedComponent } from "./messages.ts";
 
 export const childProcesses = "child processes";
 export const fileWrites = "file writes";
+export const jdbc = "java.sql";
 export const kafka = "Kafka";
 export const redis = "Redis";
 
@@ -14,9 +15,11 @@ const kafkaSpouts = /^(org\/apache\/)?storm\/kafka\/(spout\/)?(KafkaSpout|triden
 
 /**
  * The code of these classes does not count.
- * The agent takes the place of the spouts, and Jedis is known by the calls to it.
+ * The agent takes the place of the spouts, and Jedis, JDBC drivers and pools are known by the calls to them.
  */
-export const skippedClasses = new RegExp(`${kafkaSpouts.source}|^redis/clients/`);
+export const skippedClasses = new RegExp(
+  `${kafkaSpouts.source}|^(redis/clients|com/(mysql|zaxxer|mchange|alibaba/druid)|org/mariadb)/`,
+);
 
 /** These clients need another kind of Redis than a plain single server, or they do not connect through Jedis. */
 const otherRedisClients =
@@ -41,6 +44,16 @@ export function reachesKafka(
   );
 }
 
+/** Returns true if one of these words of `listOutside` is a place for results. */
+export function hasDatabase(outside: readonly string[]): boolean {
+  return outside.some((each) => [jdbc, redis, "Hadoop", "MongoDB"].includes(each));
+}
+
+/** Returns true if the program collects statements, which a short input may never make it send. */
+export function usesJdbcBatches({ own }: ProgramCode["calls"]): boolean {
+  return [...own].some((call) => /^java\/sql\/\w*Statement\.addBatch/.test(call));
+}
+
 function listOwners({ own }: ProgramCode["calls"]): string[] {
   return [...own].map((call) => call.slice(0, call.indexOf(".")));
 }
@@ -49,13 +62,13 @@ function listOwners({ own }: ProgramCode["calls"]): string[] {
 const strongSigns: Readonly<Record<string, RegExp>> = {
   "java.net":
     /^javax?\/(net\/\w*Socket\.<init>|net\/.*\.createSocket|nio\/channels\/\w*(Socket|Datagram)Channel\.open)/,
-  "java.sql": /^(java\/sql\/DriverManager|javax\/sql\/DataSource)\.getConnection/,
+  [jdbc]: /^(java\/sql\/DriverManager|javax\/sql\/DataSource)\.getConnection/,
   [redis]: /^redis\/clients\//,
 };
 
 const ownSigns: Readonly<Record<string, RegExp>> = {
   "java.net": /^(java\/net\/(URL\.open|http\/)|org\/apache\/(http|hc)\/|okhttp3\/)/,
-  "java.sql": /^(java\/sql\/(Connection|\w*Statement)\.|org\/apache\/storm\/jdbc\/|org\/springframework\/jdbc\/)/,
+  [jdbc]: /^(java\/sql\/(Connection|\w*Statement)\.|org\/apache\/storm\/jdbc\/|org\/springframework\/jdbc\/)/,
   [redis]: /^(redis\/clients|io\/lettuce|org\/redisson|org\/apache\/storm\/redis)\//,
   // reachesKafka looks at Storm's own spouts.
   [kafka]:

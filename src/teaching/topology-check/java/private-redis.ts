@@ -3,30 +3,11 @@
  * Jedis reaches no other, and each run begins with what `main` has written.
  */
 import { startPrivateServer } from "../../../../provision/services/index.ts";
-import { type Database, type Runtime, Scope } from "../../../runtime/index.ts";
-import type { CallRedirects } from "../../../storm/java/program/index.ts";
+import type { Database, Runtime, Scope } from "../../../runtime/index.ts";
 import { readRedisTables } from "../../../storm/results/stored/index.ts";
 import type { ResultObject } from "../../../storm/results/values.ts";
 import { storedLimits } from "../limits.ts";
-import { toRedisContent } from "./redis-content.ts";
-
-const owner = "stormlab/check/RedirectedJedis";
-
-/** All versions of Jedis from 2.1 to 5.1 connect through these calls. */
-export const jedisRedirects: CallRedirects = new Map([
-  [
-    "java/net/Socket.connect:(Ljava/net/SocketAddress;I)V",
-    { owner, name: "connect", descriptor: "(Ljava/net/Socket;Ljava/net/SocketAddress;I)V" },
-  ],
-  [
-    "java/net/Socket.getOutputStream:()Ljava/io/OutputStream;",
-    { owner, name: "getOutputStream", descriptor: "(Ljava/net/Socket;)Ljava/io/OutputStream;" },
-  ],
-  [
-    "java/net/InetAddress.getAllByName:(Ljava/lang/String;)[Ljava/net/InetAddress;",
-    { owner, name: "getAllByName", descriptor: "(Ljava/lang/String;)[Ljava/net/InetAddress;" },
-  ],
-]);
+import { toRedisContent } from "./stored-content.ts";
 
 /** Programs may use Redis's usual databases. One more keeps the copy of what `main` has written. */
 const databases = 16;
@@ -50,32 +31,23 @@ for db = ${databases - 1}, 0, -1 do
   for at = 1, #dumps, 2 do redis.call("RESTORE", dumps[at], 0, dumps[at + 1]) end
 end`;
 
-export class PrivateRedis implements AsyncDisposable {
-  /** It tells RedirectedJedis.java the port. */
-  readonly jvmOption: string;
-  readonly #scope: Scope;
+export class PrivateRedis {
+  readonly port: number;
   readonly #database: Database;
 
-  private constructor(scope: Scope, database: Database, port: number) {
-    this.jvmOption = `-Dstorm-lab.check.redis=${port}`;
-    this.#scope = scope;
+  private constructor(database: Database, port: number) {
+    this.port = port;
     this.#database = database;
   }
 
-  /** `folder` exists. Throws SL-SERVICE-MISSING and SL-SERVICE-START. */
-  static async start(runtime: Runtime, folder: string, signal: AbortSignal): Promise<PrivateRedis> {
-    const scope = new Scope(runtime);
-    return scope.start(async () => {
-      const args = ["--databases", `${databases + 1}`];
-      const port = await startPrivateServer(runtime, scope, {
-        server: "redis",
-        folder: `${folder}/redis`,
-        args,
-        signal,
-      });
-      const database = scope.own(await runtime.databases.open(`redis://127.0.0.1:${port}`), (each) => each.close());
-      return new PrivateRedis(scope, database, port);
-    });
+  /** The server ends with `scope`. Throws SL-SERVICE-MISSING and SL-SERVICE-START. */
+  static async start(runtime: Runtime, scope: Scope, folder: string, signal: AbortSignal): Promise<PrivateRedis> {
+    const args = ["--databases", `${databases + 1}`];
+    const port = await startPrivateServer(runtime, scope, { server: "redis", folder: `${folder}/redis`, args, signal });
+    return new PrivateRedis(
+      scope.own(await runtime.databases.open(`redis://127.0.0.1:${port}`), (each) => each.close()),
+      port,
+    );
   }
 
   /** Call it after `main`. */
@@ -89,14 +61,10 @@ export class PrivateRedis implements AsyncDisposable {
     await this.#evaluate(restoreScript);
   }
 
-  /** Returns the keys that `isWanted` accepts, with their values. */
-  async read(isWanted: (key: string) => boolean): Promise<ResultObject> {
+  /** Returns the keys that `isWanted` accepts, with their values. Null means that they are too large. */
+  async read(isWanted: (key: string) => boolean): Promise<ResultObject | null> {
     const selection = { isWanted, databases: Array.from({ length: databases }, (_, index) => index) };
-    return toRedisContent((await readRedisTables(this.#database, storedLimits, selection)).tables);
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.#scope.close();
+    return toRedisContent(await readRedisTables(this.#database, storedLimits, selection));
   }
 
   async #evaluate(script: string): Promise<unknown> {

@@ -25,6 +25,8 @@ export interface PoolOptions {
   readonly jvmOptions: readonly string[];
   /** True means that each process uses an overlay in place of the user's files. */
   readonly hasOverlay: boolean;
+  /** The libraries that a process loads only once, before the user's jars. */
+  readonly sharedJars: readonly string[];
   /** The user's jars for `main`. */
   readonly jars: readonly string[];
 }
@@ -93,6 +95,7 @@ export class WorkerPool implements AsyncDisposable {
       this.#agent.capture,
       ...listStormJars(home, "lib"),
       this.#agent.worker,
+      ...this.#options.sharedJars,
       ...linked.front,
       ...jars,
     ];
@@ -153,7 +156,13 @@ export class WorkerPool implements AsyncDisposable {
     const finish = () => this.#serialize(async () => archive?.finish());
     return this.#start(
       flags,
-      [...(isTrident ? [this.#agent.trident] : []), ...storm, this.#agent.worker, ...(kind === "new" ? jars : [])],
+      [
+        ...(isTrident ? [this.#agent.trident] : []),
+        ...storm,
+        this.#agent.worker,
+        ...this.#options.sharedJars,
+        ...(kind === "new" ? jars : []),
+      ],
       ["stormlab.check.CheckWorker", folder, own, ...(kind === "warm" ? jars : [])],
       finish,
     );

@@ -67,6 +67,7 @@ public final class CheckWorker {
             // This loads Kryo while the worker has nothing else to do.
             new KryoValuesSerializer(conf);
             LogAppender.install();
+            System.setErr(new PrintStream(new ErrorOutput(System.err), true, "UTF-8"));
             while (true) {
                 Scenario scenario = new Scenario(Channel.receive().getArgument(0));
                 URLClassLoader loader = WarmProcess.loadClasses(jars);

@@ -27,7 +27,7 @@ final class LogAppender extends AbstractAppender {
     @Override
     public void append(LogEvent event) {
         WatchedTask task = WatchedTask.CURRENT.get();
-        if (task == null || task.isSpout() || !Scenario.current().isOwnClass(findCaller())) {
+        if (task == null || task.isSpout() || !Scenario.current().isOwnClass(findCaller(LOGGING))) {
             return;
         }
         for (String line :
@@ -36,9 +36,10 @@ final class LogAppender extends AbstractAppender {
         }
     }
 
-    private static String findCaller() {
+    /** Returns the innermost class on the stack whose name does not begin with {@code skipped}. */
+    static String findCaller(Pattern skipped) {
         for (StackTraceElement frame : new Throwable().getStackTrace()) {
-            if (!LOGGING.matcher(frame.getClassName()).lookingAt()) {
+            if (!skipped.matcher(frame.getClassName()).lookingAt()) {
                 return frame.getClassName();
             }
         }

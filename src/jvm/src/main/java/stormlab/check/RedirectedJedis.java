@@ -2,18 +2,15 @@ package stormlab.check;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import stormlab.channel.Json;
 
 /**
- * The classes of Jedis call these methods in place of Java's; see private-redis.ts. Each connection then goes to the
+ * The classes of Jedis call these methods in place of Java's; see private-servers.ts. Each connection then goes to the
  * check's own Redis.
  */
 public final class RedirectedJedis {
@@ -28,12 +25,8 @@ public final class RedirectedJedis {
 
     private RedirectedJedis() {}
 
-    public static InetAddress[] getAllByName(String host) {
-        return new InetAddress[] {InetAddress.getLoopbackAddress()};
-    }
-
     public static void connect(Socket socket, SocketAddress named, int timeoutMs) throws IOException {
-        socket.connect(new InetSocketAddress("127.0.0.1", PORT), timeoutMs);
+        PrivateServers.connect(socket, PORT, timeoutMs);
     }
 
     public static OutputStream getOutputStream(Socket socket) throws IOException {
@@ -53,7 +46,8 @@ public final class RedirectedJedis {
                 || Arrays.stream(new Throwable().getStackTrace())
                         .anyMatch(frame -> frame.getClassName().contains(".storm.redis.state."));
         if (!isOfState) {
-            task.step("write", Json.object("text", "Redis"));
+            boolean isRemoval = words.get(0).matches("(?i)DEL|UNLINK|FLUSH.*");
+            PrivateServers.recordWrite(task, "Redis", words.size() > 1 ? words.get(1) : null, isRemoval);
             return;
         }
         // MSET has pairs of a key and a value. Any other command of a state has one key, which comes first.

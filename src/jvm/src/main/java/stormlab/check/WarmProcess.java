@@ -24,9 +24,10 @@ final class WarmProcess {
 
     /**
      * All workers of a process share Storm's MetricStatTimer, and the threads in which Java waits for child processes.
-     * The timer of a JedisPool only closes idle connections.
+     * The threads of pools and of JDBC drivers only tend connections.
      */
-    private static final String SHARED_THREADS = "metric/stat timer|process reaper.*|commons-pool-.*";
+    private static final String SHARED_THREADS = "metric/stat timer|process reaper.*|commons-pool-.*"
+            + "|(?i)(abandoned connection|mysql|mariadb|hikari|druid-|c3p0|com\\.mchange).*";
 
     private static Set<Thread> threadsBefore;
     private static int workers;
@@ -52,7 +53,7 @@ final class WarmProcess {
     /**
      * Returns only if nothing of the worker is left. It calls neither {@code close} nor {@code cleanup} of the user.
      */
-    static void kill(Worker worker) throws InterruptedException {
+    static void kill(Worker worker) throws InterruptedException, IOException {
         long deadlineNs = System.nanoTime() + STOP_NS;
         for (WatchedTask task : WatchedTask.ALL) {
             if (task.hasThreads || task.isBlocked()) {
@@ -64,6 +65,7 @@ final class WarmProcess {
             halt();
         }
         Activity.markKilled();
+        PrivateServers.disconnect();
         // The user's code must not see the interruption.
         for (WatchedTask task : WatchedTask.ALL) {
             while (task.isInUserCode) {

@@ -118,7 +118,7 @@ public abstract class WatchedTask implements Serializable {
     }
 
     /**
-     * A coordinated bolt has a thread that only forgets old requests, and a pool one that closes idle connections.
+     * A coordinated bolt has a thread that only forgets old requests, and pools and drivers tend their connections.
      * Subprocess watches a ShellBolt's.
      */
     private static boolean isStartingHelper() {
@@ -126,6 +126,7 @@ public abstract class WatchedTask implements Serializable {
                 .map(StackTraceElement::getClassName)
                 .anyMatch(name -> name.endsWith(".utils.TimeCacheMap")
                         || name.endsWith(".impl.EvictionTimer")
+                        || name.matches("(com\\.(mysql|zaxxer|mchange|alibaba\\.druid)|org\\.mariadb)\\..*")
                         || name.equals(ShellBolt.class.getName()));
     }
 

@@ -1,0 +1,54 @@
+/** Turns what Redis and MySQL hold into a result. This code is pure. */
+import type { StoredColumn, StoredTable, StoredTables } from "../../../storm/results/stored/index.ts";
+import type { ResultObject, ResultValue } from "../../../storm/results/values.ts";
+import { toRedisValue } from "../redis-value.ts";
+
+/**
+ * A key outside of the first database has that database's number in its name. A member of a set has the value true.
+ * Null means that not all was read.
+ */
+export function toRedisContent(read: StoredTables): ResultObject | null {
+  if (!isWhole(read)) return null;
+  return Object.fromEntries(
+    read.tables.map((key) => [key.database === "0" ? key.name : `${key.name} (db ${key.database})`, toValue(key)]),
+  );
+}
+
+/**
+ * A table has its rows by their primary key, or else as a list. Ids from AUTO_INCREMENT are left out, since they depend
+ * on the order, and each failed insert takes one. Null means that not all was read.
+ */
+export function toMysqlContent(read: StoredTables, isWanted: (column: string) => boolean): ResultObject | null {
+  if (!isWhole(read)) return null;
+  const toName = ({ database, name }: StoredTable) =>
+    read.tables.some((other) => other.name === name && other.database !== database) ? `${database}.${name}` : name;
+  return Object.fromEntries(read.tables.map((table) => [toName(table), toRows(table, isWanted)]));
+}
+
+function isWhole(read: StoredTables): boolean {
+  return ![read, ...read.tables].some(({ isTruncated }) => isTruncated);
+}
+
+function toRows({ columns, rows }: StoredTable, isWanted: (column: string) => boolean): ResultValue {
+  const kept = columns.filter(({ name, type, isGenerated }) => isWanted(name) && !(isGenerated && type === "number"));
+  const keys = columns.filter(({ isKey }) => isKey);
+  const others = kept.filter(({ isKey }) => !isKey);
+  const pick = (row: StoredTable["rows"][number], wanted: readonly StoredColumn[]): ResultObject =>
+    Object.fromEntries(
+      wanted.map((column) => {
+        const cell = row[columns.indexOf(column)] ?? null;
+        const isNumber = cell !== null && column.type === "number" && Math.abs(Number(cell)) <= Number.MAX_SAFE_INTEGER;
+        return [column.name, isNumber ? Number(cell) : cell];
+      }),
+    );
+  if (keys.length === 0 || others.length === 0 || keys.some((key) => !kept.includes(key)))
+    return rows.map((row) => pick(row, kept));
+  return Object.fromEntries(rows.map((row) => [Object.values(pick(row, keys)).join(", "), pick(row, others)]));
+}
+
+function toValue({ type, rows }: StoredTable): ResultValue {
+  if (type === "list") return rows.map(([item]) => toRedisValue(item ?? ""));
+  if (type === "set") return Object.fromEntries(rows.map(([member]) => [member, true]));
+  if (type !== "hash" && type !== "zset") return toRedisValue(rows[0]?.[0] ?? "");
+  return Object.fromEntries(rows.map(([name, value]) => [name, toRedisValue(value ?? "")]));
+}

@@ -1,0 +1,45 @@
+/** Checks pipelines from a topic into MySQL. The user's server must get no connection. */
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { join } from "node:path";
+import { describe, it } from "node:test";
+import type { CheckReport } from "../../../src/index.ts";
+import { assertExpectation } from "../../corpus/expectation.ts";
+import { repositoryRoot, timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { createJavaCheck } from "./java-check.ts";
+
+const project = join(repositoryRoot, "test", "corpus", "kafka", "mysql");
+const expectations = {
+  batch: "fails early-ack in save",
+  steps: "fails replay-ignored in save",
+  transaction: "holds exactly-once",
+  "storm-jdbc": "holds at-least-once",
+};
+
+describe("check of a pipeline from Kafka into MySQL", { skip: interopSkipped }, () => {
+  for (const [kind, expectation] of Object.entries(expectations))
+    it(`${kind}: ${expectation}`, async () => {
+      let connections = 0;
+      await using server = createServer((socket) => {
+        connections++;
+        socket.destroy();
+      }).listen(0, "127.0.0.1");
+      await once(server, "listening");
+      const url = `jdbc:mysql://127.0.0.1:${(server.address() as AddressInfo).port}/school`;
+      const options = ["--output", "json", "--seeds", "0", "--topic", `meals=${join(project, "meals.csv")}`];
+      await using java = await createJavaCheck();
+      await using run = java.start(...options, project, kind, url);
+      await run.exit(timeouts.test);
+      assert.match(run.stdout, /^\{/, run.stderr);
+      const report = JSON.parse(run.stdout) as CheckReport;
+      assertExpectation(`// check: ${expectation}`, report);
+      assert.equal(
+        report.notes.some(({ en }) => en.includes('"total.updated"')),
+        kind !== "batch",
+      );
+      assert.equal(connections, 0);
+      await java.assertNothingLeft();
+    });
+});
