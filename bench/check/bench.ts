@@ -2,6 +2,7 @@
  * `npm run bench -- check` measures `check`, `grade` and `local` beside an earlier commit.
  * The two builds take turns, and each time is that of a whole command. `--only PATTERN` selects rows by their names,
  * `--rounds N` sets the turns, `--submissions N` the size of the class, and `--before COMMIT` the commit.
+ * The row java-mysql needs `--before 34fcf12c` and MariaDB.
  * The rows for Java need a JDK and Maven. It runs only on Linux.
  */
 import { readFileSync } from "node:fs";
@@ -30,7 +31,7 @@ const commandMsMax = 3 * 3_600_000;
 /** Linux counts processor time in hundredths of a second. */
 const ticksPerSecond = 100;
 
-const all = listRows(Number(values.submissions));
+const all = listRows(Number(values.submissions)).filter(({ before = values.before }) => before === values.before);
 const rows = all.filter(({ name }) => new RegExp(values.only).test(name));
 if (rows.length === 0) throw new Error(`--only matches none of ${all.map(({ name }) => name).join(", ")}`);
 await using directory = await createTemporaryDirectory();
@@ -51,7 +52,8 @@ for (const row of rows) await measure(row);
 async function measure(row: Row): Promise<void> {
   const folder = directory.join(row.name);
   await mkdir(folder);
-  await row.prepare(folder, (...args) => run("now", folder, args));
+  await using resources = new AsyncDisposableStack();
+  await row.prepare(folder, (...args) => run("now", folder, args), resources);
   for (const build of builds) await warmUp(build, folder, row.warmUp ?? row.args);
   const times: Record<Build, Times[]> = { before: [], now: [] };
   const results = new Set<string>();
@@ -60,7 +62,7 @@ async function measure(row: Row): Promise<void> {
       await row.change?.(folder);
       const { stdout, ...measured } = await run(build, folder, row.args);
       times[build].push(measured);
-      results.add(await row.readResult(stdout, folder));
+      results.add(await row.readResult(stdout, folder, build));
     }
   if (results.size > 1 || results.has(""))
     throw new Error(`${row.name} has these results: ${JSON.stringify([...results])}`);

@@ -2,7 +2,9 @@
 import { appendFile, cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
+import { loadSql, readSqlFiles, startPrivateServer } from "../../provision/services/index.ts";
 import type { CheckReport } from "../../src/index.ts";
+import { createRealRuntime, getSelfCommand, Scope } from "../../src/runtime/index.ts";
 import { repositoryRoot } from "../../test/kit/index.ts";
 
 /** In seconds. */
@@ -16,13 +18,19 @@ export interface Row {
   readonly args: readonly string[];
   /** A shorter command that fills the same caches. Default: `args`. */
   readonly warmUp?: readonly string[];
+  /** The row is measured only beside this commit. Default: beside any. */
+  readonly before?: string;
   /** The greatest ratios that count as good. */
   readonly goals: Partial<Times>;
-  prepare(folder: string, stormLab: (...args: string[]) => Promise<unknown>): Promise<unknown>;
+  prepare(
+    folder: string,
+    stormLab: (...args: string[]) => Promise<unknown>,
+    resources: AsyncDisposableStack,
+  ): Promise<unknown>;
   /** Called before each measured command. */
   change?(folder: string): Promise<void>;
   /** Returns a text that each run of both builds must have. */
-  readResult(stdout: string, folder: string): string | Promise<string>;
+  readResult(stdout: string, folder: string, build: "before" | "now"): string | Promise<string>;
 }
 
 const check = ["--output", "json", "check"];
@@ -34,7 +42,7 @@ export function listRows(submissions: number): Row[] {
     {
       name: "typescript-check",
       args: [...check, "topology.ts", "--input", "text.txt"],
-      goals: {},
+      goals: { processor: 1 },
       prepare: writeWordCount,
       readResult: readVerdicts,
     },
@@ -46,6 +54,7 @@ export function listRows(submissions: number): Row[] {
       prepare,
       readResult: readVerdicts,
     },
+    createMysqlRow(),
     {
       name: "java-grade",
       args: ["grade", "lab", "submissions"],
@@ -68,6 +77,34 @@ export function listRows(submissions: number): Row[] {
       readResult: readCounts,
     },
   ];
+}
+
+/** The earlier commit writes to the server that the program names, whose time does not count. It has no verdict. */
+function createMysqlRow(): Row {
+  const args = [...check, "--yes", "--topic", "meals=meals.csv", ".", "batch"];
+  return {
+    name: "java-mysql",
+    before: "34fcf12c",
+    args,
+    goals: { processor: 0.35 },
+    prepare: async (folder, _, resources) => {
+      await cp(join(repositoryRoot, "test", "corpus", "kafka", "mysql"), folder, { recursive: true });
+      const runtime = createRealRuntime({ name: "bench", self: { command: getSelfCommand() } });
+      const scope = resources.use(new Scope(runtime));
+      const port = await startPrivateServer(runtime, scope, {
+        server: "mysql",
+        folder: `${folder}-server`,
+        signal: scope.signal,
+      });
+      for (const file of await readSqlFiles(runtime, [join(folder, "school.sql")]))
+        await loadSql(runtime, file, null, port);
+      args.push(`jdbc:mysql://127.0.0.1:${port}/school`);
+    },
+    readResult: (stdout, _, build) => {
+      const { verdict } = JSON.parse(stdout) as CheckReport;
+      return verdict === (build === "now" ? "fails" : "unknown") ? "as expected" : "";
+    },
+  };
 }
 
 async function writeWordCount(folder: string): Promise<void> {

@@ -50,7 +50,7 @@ function isWithin(text: string, { startMs, endMs }: NonNullable<RunRecord["inter
     return true;
   const parts = text.replace(/([:时点]\d\d)[:分].*/, "$1").match(/\d+/g) ?? [];
   const digits = parts.map((part) => part.padStart(2, "0")).join("");
-  for (let ms = startMs - minuteMs; ms < endMs + 2 * minuteMs; ms += minuteMs)
+  for (let ms = startMs - roundingMs; ms < endMs + roundingMs + minuteMs; ms += minuteMs)
     for (const offset of [0, new Date(ms).getTimezoneOffset()]) {
       const minute = new Date(ms - offset * minuteMs).toISOString().slice(0, 16).replaceAll(/\D/g, "");
       if (minute.endsWith(digits) || minute.startsWith(digits) || digits.startsWith(minute)) return true;

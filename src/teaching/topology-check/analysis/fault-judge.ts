@@ -343,7 +343,9 @@ class FaultJudge {
           (each.kind === "output" || (each.kind === "lines" && each.instability === null)),
       );
       return (
-        view.kind !== "tuples" || outputs.length === 0 || this.#duplicates.some((each) => outputs.includes(each.view))
+        view.kind !== "tuples" ||
+        outputs.length === 0 ||
+        this.#duplicates.some((each) => each.view.kind === "output" && outputs.includes(each.view))
       );
     });
     const isOutside = ({ view }: ViewDifference) =>
@@ -423,7 +425,7 @@ class FaultJudge {
   }
 
   /** A bolt that is known to forget may write less for that reason. */
-  #findInterruptedWrites(view: View): Evidence | null {
+  #findInterruptedWrites(view: ComparedView): Evidence | null {
     if (this.#context.forgetful.has(view.component)) return null;
     return findInterruptedWrites(this.#baseline.reference, this.#run, view);
   }

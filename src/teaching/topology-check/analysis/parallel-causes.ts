@@ -109,7 +109,7 @@ export function judgeParallelRun(baseline: Baseline, run: RunSummary, engine: Ru
       continue;
     }
     if (difference === null) continue;
-    if (findBuffering(baseline.reference, view) === "count") {
+    if (findBuffering(baseline.reference, view)?.byTime === false) {
       doubt ??= explainUnwrittenRest(view.component);
       continue;
     }

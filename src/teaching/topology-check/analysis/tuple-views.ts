@@ -1,4 +1,5 @@
 /** The views of the tuples that reach a last bolt. This code is pure. */
+import { createClockMask } from "./clock-mask.ts";
 import { areEqual, countItems, type Entries, formatValue, round, setEntry, type Values } from "./entries.ts";
 import { areRunningTotals, isKeyColumn } from "./guesses.ts";
 import type { RunSummary } from "./run-summary.ts";
@@ -6,18 +7,19 @@ import type { Variations, View } from "./view.ts";
 
 /** Returns the views that may apply, the one that tells most first. */
 export function listTupleViews(reference: RunSummary, component: string, variations: Variations): View[] {
-  const listSeries = (run: RunSummary) => groupNumbers(run.get(component).executed).map(({ numbers }) => numbers);
+  const source = createSource(reference, component, variations);
+  const listSeries = (run: RunSummary) => groupNumbers(source.list(run)).map(({ numbers }) => numbers);
   const changes = listSeries(reference).some((numbers) => new Set(numbers).size > 1);
   const areTotals = changes && areRunningTotals([reference, ...Object.values(variations)].flatMap(listSeries));
   // A field that changes from run to run is an extra, such as a time. One that only the order changes is a result.
-  const isStable = findStableColumns(reference.get(component).executed, variations.chance.get(component).executed);
-  const partial = createView(component, "tuples", (tuples) => countItems(keepColumns(tuples, isStable)));
+  const isStable = findStableColumns(source.list(reference), source.list(variations.chance));
+  const partial = createView(source, "tuples", (tuples) => countItems(keepColumns(tuples, isStable)));
   return [
     ...(areTotals
-      ? [{ ...createView(component, "totals", (all) => readSeries(all, findGreatest)), trend: 1 as const }]
+      ? [{ ...createView(source, "totals", (all) => readSeries(all, findGreatest)), trend: 1 as const }]
       : []),
-    createView(component, "tuples", countItems),
-    ...(changes ? [createView(component, "latest", (all) => readSeries(all, (numbers) => numbers.at(-1) ?? 0))] : []),
+    createView(source, "tuples", countItems),
+    ...(changes ? [createView(source, "latest", (all) => readSeries(all, (numbers) => numbers.at(-1) ?? 0))] : []),
     ...(isStable.includes(true) && isStable.includes(false) ? [{ ...partial, isPartial: true }] : []),
   ];
 }
@@ -26,10 +28,11 @@ export function listTupleViews(reference: RunSummary, component: string, variati
  * Counts and sums of tumbling windows add up to the same at any speed.
  * The view leaves out the columns that depend on chance.
  */
-export function createSumView(reference: RunSummary, component: string, { chance }: Variations): View {
-  const isStable = findStableColumns(reference.get(component).executed, chance.get(component).executed);
+export function createSumView(reference: RunSummary, component: string, variations: Variations): View {
+  const source = createSource(reference, component, variations);
+  const isStable = findStableColumns(source.list(reference), source.list(variations.chance));
   const add = (numbers: readonly number[]) => numbers.reduce((sum, each) => sum + each, 0);
-  return createView(component, "sums", (tuples) => readSeries(keepColumns(tuples, isStable), add));
+  return createView(source, "sums", (tuples) => readSeries(keepColumns(tuples, isStable), add));
 }
 
 /** A bolt that writes or prints once for each tuple has done its work only then. */
@@ -52,8 +55,31 @@ export function keepColumns(tuples: readonly Values[], isKept: readonly boolean[
   return tuples.map((values) => values.filter((_, column) => isKept[column] !== false));
 }
 
-function createView(component: string, kind: View["kind"], read: (tuples: readonly Values[]) => Entries): View {
-  return { component, kind, name: component, trend: 0, read: (run) => read(run.get(component).executed) };
+interface TupleSource {
+  readonly component: string;
+  list(run: RunSummary): readonly Values[];
+}
+
+/** On a real clock, a text with the time of day may seem stable for a minute. */
+function createSource(reference: RunSummary, component: string, variations: Variations): TupleSource {
+  const list = (run: RunSummary) => run.get(component).executed;
+  if (reference.record.interval === undefined) return { component, list };
+  const mask = createClockMask(reference, variations, (run) =>
+    list(run)
+      .flat()
+      .filter((value) => typeof value === "string")
+      .join("\n"),
+  );
+  const maskTexts = (values: Values) => values.map((value) => (typeof value === "string" ? mask(value) : value));
+  return { component, list: (run) => list(run).map(maskTexts) };
+}
+
+function createView(
+  { component, list }: TupleSource,
+  kind: View["kind"],
+  read: (tuples: readonly Values[]) => Entries,
+): View {
+  return { component, kind, name: component, trend: 0, read: (run) => read(list(run)) };
 }
 
 function findGreatest(numbers: readonly number[]): number {

@@ -6,7 +6,7 @@ import { formatValue } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { type Execution, getTrace } from "./trace.ts";
 import { listFieldViews } from "./value-views.ts";
-import type { View } from "./view.ts";
+import type { ComparedView, View } from "./view.ts";
 
 /** Returns the indexes of the execution's writes to a database. */
 export function listWrites({ record }: RunSummary, { steps, component }: Execution): number[] {
@@ -16,45 +16,61 @@ export function listWrites({ record }: RunSummary, { steps, component }: Executi
   });
 }
 
-/**
- * Tells whether the bolt acks each tuple at once, and writes it later. `count`: only with each n-th tuple, so the last
- * ones may never be written. `time`: on a tick, in a timer or in `cleanup`. Null means that it does neither.
- */
-export function findBuffering(reference: RunSummary, view: View): "count" | "time" | null {
+/** When a bolt writes the tuples that it has acked at once. */
+interface Buffering {
+  /** With each n-th tuple. */
+  readonly byCount: boolean;
+  /** On a tick, in a timer or in `cleanup`. */
+  readonly byTime: boolean;
+}
+
+/** Returns null if the bolt does not ack before it writes in one of these ways. */
+export function findBuffering(reference: RunSummary, view: ComparedView): Buffering | null {
   const own = listExecutions(reference, view);
   if (own.length === 0 || !own.every(({ isSettledOnReturn }) => isSettledOnReturn)) return null;
   const counts = own.map((each) => listWrites(reference, each).length);
   const steps = new Set(own.flatMap((each) => each.steps));
   const [{ at: firstAt, event: first }] = own as [Execution];
-  const writesLater = reference.record.events.some(
-    ({ kind, task }, at) => kind === "write" && task === first.task && at > firstAt && !steps.has(at),
-  );
   const usual = counts[0] ?? 0;
+  // A bolt that writes for each tuple may still commit later, and a commit has no target.
+  const byTime = reference.record.events.some(
+    (event, at) =>
+      event.kind === "write" &&
+      event.text === view.name &&
+      event.task === first.task &&
+      at > firstAt &&
+      !steps.has(at) &&
+      (usual === 0 || event.target === null),
+  );
   const size = 1 + counts.findIndex((count) => count > usual);
-  const isPeriodic = size > 0 && counts.every((count, at) => count > usual === ((at + 1) % size === 0));
-  if (writesLater) return "time";
-  return isPeriodic ? "count" : null;
+  const isPeriodic = size > 0 && counts.every((count, at) => ((at + 1) % size === 0 ? count > usual : count <= usual));
+  // A single write may be an alert.
+  const byCount = isPeriodic && (2 * size <= own.length || view.expected.size >= size);
+  return byCount || byTime ? { byCount, byTime } : null;
 }
 
 /** Returns null if the way in which the bolt writes does not explain a loss after its death. */
 export function explainLostWrites(
   reference: RunSummary,
   run: RunSummary,
-  view: View,
+  view: ComparedView,
 ): Omit<Evidence, "listWitnesses"> | null {
   const { component, name: database } = view;
   if (run.get(component).died.size === 0 || listExecutions(reference, view).length === 0) return null;
   // No other way of writing would save totals that begin anew.
   if (listFieldViews(reference, component).length > 0) return null;
   if (reference.get(component).clearedAtStart.has(database)) return { cause: "file-overwritten", component, database };
-  return findBuffering(reference, view) === null ? null : { cause: "early-ack", component, database };
+  const buffering = findBuffering(reference, view);
+  // At rest, a tick has emptied the buffer. What is lost then was a total, unless each tuple has its own entry.
+  const isTotal = run.killsOnlyAtRest && view.expected.size < reference.get(component).executed.length;
+  return buffering === null || (isTotal && !buffering.byCount) ? null : { cause: "early-ack", component, database };
 }
 
 /**
  * Looks for a tuple between whose writes the bolt has died, and whose replay has not made up for the rest.
  * The first write has marked it as seen.
  */
-export function findInterruptedWrites(reference: RunSummary, run: RunSummary, view: View): Evidence | null {
+export function findInterruptedWrites(reference: RunSummary, run: RunSummary, view: ComparedView): Evidence | null {
   const own = listExecutions(run, view);
   for (const interrupted of own.filter(({ diedAt, hasReturned }) => diedAt !== null && !hasReturned)) {
     const tuple = formatValue(interrupted.event.values);

@@ -1,0 +1,88 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { createClockMask } from "../../../../src/teaching/topology-check/analysis/clock-mask.ts";
+import { createTaskMask, isRefilled } from "../../../../src/teaching/topology-check/analysis/guesses.ts";
+import { readNumbers } from "../../../../src/teaching/topology-check/analysis/line-views.ts";
+import { RunSummary } from "../../../../src/teaching/topology-check/analysis/run-summary.ts";
+import { listStoredViews } from "../../../../src/teaching/topology-check/analysis/stored-views.ts";
+import { compareTaskReports } from "../../../../src/teaching/topology-check/analysis/task-reports.ts";
+import type { ComparedView } from "../../../../src/teaching/topology-check/analysis/view.ts";
+import type { RunRecord, Scenario } from "../../../../src/teaching/topology-check/runner.ts";
+
+const startMs = Date.UTC(2030, 0, 1, 12, 30);
+
+function createRun(record: Partial<RunRecord>): RunSummary {
+  const tasks = [0, 1].map((id) => ({ id, component: "last", index: id, worker: 0 }));
+  const nodes = [{ id: "last", kind: "bolt", tasks: 2, isWindowed: true, inputs: [] }] as const;
+  const interval = { startMs, endMs: startMs + 1000 };
+  return new RunSummary(nodes, {} as Scenario, {
+    tasks,
+    interval,
+    events: [],
+    stored: {},
+    ending: "complete",
+    limitedSpouts: [],
+    ...record,
+  });
+}
+
+/** `keys`: those that reach each of two tasks. */
+function judgeReports(whole: string[], parts: string[], keys = [["east"], ["west", "西区"]]) {
+  const arrival = { kind: "execute", source: 9, stream: "default", isTracked: true } as const;
+  const events = keys.flatMap((own, task) => own.map((key, input) => ({ ...arrival, task, input, values: [key] })));
+  const [reference, run] = [createRun({ events }), createRun({ events })];
+  const view = { component: "last", readLines: (each) => (each === run ? parts : whole) } as ComparedView;
+  const found = compareTaskReports(reference, run, view);
+  return found === "unknown" ? found : (found?.item ?? "same");
+}
+
+describe("the result of a check", () => {
+  it("has a negative number only behind a single minus", () => {
+    const read = (line: string) => [...readNumbers([line]).values()][0]?.value;
+    assert.deepEqual(["aqn----5", "aqn-5", "aqn -5", "aqn-->-5", "茶: 5元"].map(read), [5, 5, -5, -5, 5]);
+  });
+
+  it("lacks the time of day even if all runs have the same, and keeps a time of the input", () => {
+    const run = createRun({});
+    const mask = createClockMask(
+      run,
+      { chance: run, time: run, order: run },
+      () => "12:30 2023-11-14 22:14 1700000041000",
+    );
+    assert.equal(mask("12:47 2023-11-14 22:14 1700000041000"), "… 2023-11-14 22:14 1700000041000");
+  });
+
+  it("names the key that has the time of day, and compares the others", () => {
+    const store = (total: number, updated: number) => createRun({ stored: { Redis: { total, updated } } });
+    const [reference, other] = [store(3, startMs), store(3, startMs + 5)];
+    const [view] = listStoredViews(reference, "last", "Redis", { chance: other, time: other, order: other });
+    assert.deepEqual(view?.ignored, ["updated"]);
+    assert.deepEqual(view?.read(other), view?.read(reference));
+    assert.notDeepEqual(view?.read(store(2, startMs)), view?.read(reference));
+  });
+
+  it("lacks the number of the task that prints, and a map that each window fills anew", () => {
+    assert.equal(createTaskMask(["a=1 task 3", "b=2 task 3"])("a=1 task 4"), "a=1 task …");
+    assert.equal(createTaskMask(["task 1 done", "task 2 done"])("task 1 done"), "task 1 done");
+    assert.deepEqual([isRefilled([{ a: 2 }, { a: 1 }]), isRefilled([{ a: 2 }, { a: 3, b: 1 }])], [true, false]);
+  });
+});
+
+describe("the reports of several tasks", () => {
+  it("may each have a heading and a part of a map", () => {
+    assert.equal(
+      judgeReports(["window 1", "{east=3, west=5}"], ["window 1", "{east=3}", "window 1", "{west=5}"]),
+      "same",
+    );
+  });
+
+  it("must not split a key, a ranking or the only total", () => {
+    assert.equal(judgeReports(["西区最高5元"], ["西区最高5元", "西区最高4元"], [["西区"], ["西区"]]), "西区最高4元");
+    assert.equal(judgeReports(["1. west 5"], ["1. west 5", "1. east 3"]), "1. east 3");
+    assert.equal(judgeReports(["sum 8"], ["sum 3", "sum 5"]), "sum 8");
+  });
+
+  it("leave it open whether totals beside the right keys add up", () => {
+    assert.equal(judgeReports(["east 3", "west 5", "sum 8"], ["east 3", "sum 3", "west 5", "sum 5"]), "unknown");
+  });
+});
