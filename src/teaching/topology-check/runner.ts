@@ -79,7 +79,7 @@ export interface Scenario {
   /**
    * `reversed`: each of the user's spouts holds its tuples until it is silent or at its limit,
    * and then emits them from the last to the first. `slow`: it pauses now and then, for seconds in all.
-   * Both show what depends on order or time, and come without faults.
+   * Both show what depends on order or time. Only `slow` may have a fault: a kill at rest.
    * `irregular`: the seed decides short pauses. A runner may treat it as `unchanged`.
    */
   readonly input: "unchanged" | "reversed" | "slow" | "irregular";

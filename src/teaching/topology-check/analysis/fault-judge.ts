@@ -430,7 +430,7 @@ class FaultJudge {
     return findInterruptedWrites(this.#baseline.reference, this.#run, view);
   }
 
-  /** A death alone is no evidence. A bolt that has emitted all that it should, and nothing else, has forgotten nothing. */
+  /** A death alone is no evidence. A bolt that has emitted just what it should has forgotten nothing. */
   #listSuspects(view: View): string[] {
     const spouts = listSpouts(this.#run.nodes);
     const dead = this.#listDead(view);

@@ -91,6 +91,11 @@ export function createTaskMask(lines: readonly string[]): (line: string) => stri
   return (line) => (isOwn ? line.replaceAll(task, "…") : line);
 }
 
+/** "window #3" counts the windows of one task since its start. */
+export function maskWindowNumber(line: string): string {
+  return line.replaceAll(/(?<=(?:window|窗口) ?#?)\d{1,3}(?![:./-]?\d)|(?<=第 ?)\d+(?= ?个?窗口)/gi, "…");
+}
+
 /** Times and random ids in a printed line are no part of the result. */
 export function maskVolatileText(line: string): string {
   return line.replaceAll(volatileText, "…");

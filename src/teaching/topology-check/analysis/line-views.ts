@@ -3,7 +3,14 @@ import type { ResultValue } from "../../../storm/results/values.ts";
 import { isWindowed } from "../graph.ts";
 import { createClockMask } from "./clock-mask.ts";
 import { countItems, type Entries, formatValue, round, setEntry } from "./entries.ts";
-import { areRunningTotals, beginWithTask, createTaskMask, isAboutTuple, maskVolatileText } from "./guesses.ts";
+import {
+  areRunningTotals,
+  beginWithTask,
+  createTaskMask,
+  isAboutTuple,
+  maskVolatileText,
+  maskWindowNumber,
+} from "./guesses.ts";
 import type { PrintedLine, RunSummary } from "./run-summary.ts";
 import { mergeTasks } from "./value-views.ts";
 import type { Variations, View } from "./view.ts";
@@ -36,7 +43,8 @@ export function listLineViews(
   );
   return [mask, (text: string) => maskVolatileText(mask(text))].flatMap((hide) => {
     const createView = (kind: View["kind"], read: (lines: readonly string[]) => Entries): View => {
-      const readAll = (lines: readonly PrintedLine[]) => read(lines.map(({ text }) => hide(clean(text))));
+      const readAll = (lines: readonly PrintedLine[]) =>
+        read(lines.map(({ text }) => hide(clean(hasWindows ? maskWindowNumber(text) : text))));
       const readLines = (run: RunSummary) =>
         [...Map.groupBy(select(run), ({ task }) => task).values()].flatMap((lines) => toLines(readAll(lines)));
       return { component, kind, name: "printed", trend: 0, isByTask, read: (run) => readAll(select(run)), readLines };

@@ -1,7 +1,7 @@
 /** The views of the tuples that reach a last bolt. This code is pure. */
 import { createClockMask } from "./clock-mask.ts";
 import { areEqual, countItems, type Entries, formatValue, round, setEntry, type Values } from "./entries.ts";
-import { areRunningTotals, isKeyColumn } from "./guesses.ts";
+import { areRunningTotals, isKeyColumn, maskVolatileText } from "./guesses.ts";
 import type { RunSummary } from "./run-summary.ts";
 import type { Variations, View } from "./view.ts";
 
@@ -41,7 +41,10 @@ export function listOutputViews(reference: RunSummary, component: string): View[
   const name = written.length > 0 ? "written" : "printed";
   if (executed.length === 0 || reference.get(component)[name].length !== executed.length) return [];
   const read = (run: RunSummary) => countItems(run.get(component)[name].map(() => name));
-  return [{ component, kind: "output", name, trend: 1, read }];
+  // A window may emit as many tuples for half of its input.
+  const readTexts = (run: RunSummary) => countItems(run.get(component)[name].map(maskVolatileText));
+  const hasChanged = (run: RunSummary) => !areEqual(readTexts(reference), readTexts(run));
+  return [{ component, kind: "output", name, trend: 1, read, hasChanged, isAuxiliary: name === "written" }];
 }
 
 /** Says for each column whether both lists have the same values in it. */

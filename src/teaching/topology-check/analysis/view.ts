@@ -38,9 +38,13 @@ export interface View {
   readonly isByTask?: boolean;
   /** True means that the bolt holds its result, and these lines only show whether its tasks get the right tuples. */
   readonly isOnlyForParallel?: boolean;
+  /** True means that it only shows whether the bolt has done its work for each tuple, and is no result. */
+  readonly isAuxiliary?: boolean;
   /** 1: its numbers only grow with each tuple. -1: they only shrink. 0: neither is known. */
   readonly trend: -1 | 0 | 1;
   read(run: RunSummary): Entries;
+  /** Returns true if the output that this view stands for differs from the reference. Default: if its entries do. */
+  hasChanged?(run: RunSummary): boolean;
   /** Only for printed lines: those that count, of one task after the other. */
   readLines?(run: RunSummary): string[];
   /** Only for a value that each task has: the value by the task's id. */
@@ -80,14 +84,14 @@ export function readsTuples({ kind }: View): boolean {
 /** `controls`: the runs that lack a part of the input. */
 export function showsControl(view: Omit<ComparedView, "showsControl">, controls: readonly RunSummary[]): boolean {
   if (view.instability === "chance") return false;
-  // A call is input, too, and Trident's control withholds none. An answer that is read at all is missed when it is gone.
+  // Each answer belongs to one call, so it cannot be there without that input.
   if (view.kind === "answers") return view.expected.size > 0;
-  return controls.some((control) => !areEqual(view.expected, view.read(control)));
+  return controls.some((control) => view.hasChanged?.(control) ?? !areEqual(view.expected, view.read(control)));
 }
 
 /** The tuples that reach a bolt help to find a cause, but they are its result only if it shows no other. */
 export function listResultViews(views: readonly ComparedView[]): ComparedView[] {
-  const all = views.filter(({ kind, name }) => kind !== "output" || name === "printed");
+  const all = views.filter(({ isAuxiliary }) => isAuxiliary !== true);
   const showing = new Set(all.filter((view) => !readsTuples(view)).map(({ component }) => component));
   return all.filter((view) => !readsTuples(view) || !showing.has(view.component));
 }

@@ -121,7 +121,7 @@ class ViewChooser {
       .filter((view) => view.name === name);
     if (published.length === 0 && this.#lastBolts.includes(name)) {
       const tuples = this.#chooseTupleViews(name);
-      return [...tuples, ...this.#chooseOutputViews(name, tuples)];
+      return [...tuples, ...this.#chooseOutputViews(name, tuples).map((view) => ({ ...view, isAuxiliary: true }))];
     }
     const files = this.#bolts.flatMap((id) => this.#chooseFileViews(id)).filter((view) => view.name === name);
     if (files.length > 0) return files;

@@ -89,7 +89,7 @@ export async function startPrivateServers(
   return servers;
 }
 
-/** Call it after a run. `outside`: what the code still reaches. `isResult` gets the names of keys, tables and columns. */
+/** Call it after a run. `outside`: what the code still reaches. `isResult` selects keys, tables and columns. */
 export async function readServers(
   { byName }: PrivateServers,
   { events }: RunRecord,

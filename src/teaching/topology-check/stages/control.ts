@@ -1,4 +1,4 @@
-/** The control of a check: it withholds input on purpose. A result in which that does not show would hide a loss, too. */
+/** The control withholds input on purpose. A result in which that does not show would hide a loss, too. */
 import type { RunSummary } from "../analysis/run-summary.ts";
 import { getTrace } from "../analysis/trace.ts";
 import { findUnseenResults } from "../analysis/unseen-results.ts";

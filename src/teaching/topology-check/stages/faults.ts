@@ -27,6 +27,7 @@ import { createSeededScenario, firstFaultSeed, toScenario } from "../scenarios.t
 import { judgeWithoutFaults } from "./parallel.ts";
 import type { CheckSession } from "./session.ts";
 import { trySharedStates } from "./shared-states.ts";
+import { tryWindowMemory } from "./window-memory.ts";
 
 const tracedCauses: readonly Cause[] = ["no-message-id", "no-replay", "replay-changed", "unanchored-emit", "early-ack"];
 
@@ -85,6 +86,7 @@ class FaultStage {
       if (seed === firstFaultSeed + decisive.length - 1) {
         await this.#tryUntilLoss(listKillsOfChangedStates(reference, counts.followUps), seed);
         await this.#tryLateReplays(seed);
+        await tryWindowMemory(session, this.#baseline, seed);
         await trySharedStates(session, this.#baseline, this.#parallel, seed);
       }
     }

@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createClockMask } from "../../../../src/teaching/topology-check/analysis/clock-mask.ts";
-import { createTaskMask, isRefilled } from "../../../../src/teaching/topology-check/analysis/guesses.ts";
+import {
+  createTaskMask,
+  isRefilled,
+  maskWindowNumber,
+} from "../../../../src/teaching/topology-check/analysis/guesses.ts";
 import { readNumbers } from "../../../../src/teaching/topology-check/analysis/line-views.ts";
 import { RunSummary } from "../../../../src/teaching/topology-check/analysis/run-summary.ts";
 import { listStoredViews } from "../../../../src/teaching/topology-check/analysis/stored-views.ts";
@@ -61,9 +65,10 @@ describe("the result of a check", () => {
     assert.notDeepEqual(view?.read(store(2, startMs)), view?.read(reference));
   });
 
-  it("lacks the number of the task that prints, and a map that each window fills anew", () => {
+  it("lacks the numbers of tasks and windows, and a map that each window fills anew", () => {
     assert.equal(createTaskMask(["a=1 task 3", "b=2 task 3"])("a=1 task 4"), "a=1 task …");
     assert.equal(createTaskMask(["task 1 done", "task 2 done"])("task 1 done"), "task 1 done");
+    assert.deepEqual(["window #3: 5", "window 12:30"].map(maskWindowNumber), ["window #…: 5", "window 12:30"]);
     assert.deepEqual([isRefilled([{ a: 2 }, { a: 1 }]), isRefilled([{ a: 2 }, { a: 3, b: 1 }])], [true, false]);
   });
 });

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The JDBC drivers for MySQL call these methods in place of Java's; see private-servers.ts. Each connection then goes to
- * the check's own server.
+ * The JDBC drivers for MySQL call these methods in place of Java's; see private-servers.ts. Each connection then goes
+ * to the check's own server.
  */
 public final class RedirectedMysql {
     private static final int PORT = Integer.getInteger("storm-lab.check.mysql", 0);

@@ -1,0 +1,52 @@
+/**
+ * A short input fits into one window by arrival. What a bolt carries from window to window shows only if one closes
+ * before the bolt dies.
+ */
+import type { Baseline } from "../analysis/diagnosis.ts";
+import { formatValue } from "../analysis/entries.ts";
+import { listReplays } from "../analysis/replays.ts";
+import type { RunSummary } from "../analysis/run-summary.ts";
+import { describeDifference, describeLoss } from "../analysis/sentences.ts";
+import { getTrace } from "../analysis/trace.ts";
+import { listDifferences } from "../analysis/views.ts";
+import { followsWindow, listUpstream } from "../graph.ts";
+import { explainUnknownDifference } from "../reasons.ts";
+import { toScenario } from "../scenarios.ts";
+import type { CheckSession } from "./session.ts";
+
+/** Kills each windowed bolt, and each bolt behind one, in a pause in which its windows have closed. */
+export async function tryWindowMemory(session: CheckSession, baseline: Baseline, seed: number): Promise<void> {
+  const { nodes, topology, findings, engine } = session;
+  const { reference, views, isTransactional } = baseline;
+  const pause = Math.floor(getTrace(reference).messages.length / 2);
+  // Java's windows see time pass only in a slow input.
+  const input = engine === "java" ? "slow" : "unchanged";
+  for (const { id: component } of nodes.filter(({ id }) => followsWindow(nodes, id))) {
+    if (isTransactional || pause === 0 || findings.hasFailed("nothing-lost")) return;
+    const faults = [{ kind: "kill-at-rest", component, taskIndex: 0, pause }] as const;
+    const scenario = { ...toScenario(topology, reference, { faults, pauses: [pause] }, seed), input } as const;
+    const run = await session.run(scenario);
+    if (run.record.ending !== "complete" || listReplays(reference, run).length > 0) continue;
+    const second = await session.run({ ...scenario, faults: [] });
+    const difference = views
+      .filter((view) => view.instability !== "chance" && listUpstream(nodes, view.component).includes(component))
+      .flatMap((view) => listDifferences(view, run, view.read(second)))
+      .find((each) => each.item === undefined || each.actual === undefined);
+    if (difference === undefined) continue;
+    const effect = describeDifference(difference);
+    const evidence = { cause: "state-in-memory", component, listWitnesses: () => [] } as const;
+    if (formatFields(run, component) !== formatFields(second, component))
+      findings.add(
+        { ...evidence, property: "nothing-lost", sentence: describeLoss(evidence, effect), run },
+        seed,
+        reference,
+      );
+    // A new worker counts the time of its windows anew, so keys with that time may meet earlier ones.
+    else if ((difference.view.ignored ?? []).length === 0)
+      findings.doubt(explainUnknownDifference(effect), "nothing-lost");
+  }
+}
+
+function formatFields(run: RunSummary, component: string): string {
+  return formatValue([...run.get(component).finals.values()].map(({ fields }) => fields));
+}
