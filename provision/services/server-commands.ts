@@ -67,7 +67,7 @@ function listKafkaArgs(home: string): string[] {
  * Many programs send the password of their author's Redis, and a Redis without one answers with an error.
  * With these options AUTH is the command ECHO, which never fails. The server has no ECHO then.
  */
-export const anyPasswordArgs = ["--rename-command", "AUTH", "", "--rename-command", "ECHO", "AUTH"] as const;
+const anyPasswordArgs = ["--rename-command", "AUTH", "", "--rename-command", "ECHO", "AUTH"] as const;
 
 /** A state that promises exactly once needs each write on disk before its answer. */
 function listRedisArgs(): string[] {

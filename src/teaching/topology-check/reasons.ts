@@ -97,7 +97,7 @@ export function explainUnseenResult(bolt: string): Text {
 export function explainUnnoticedControl(view: ComparedView): Text {
   const { en, zh } = describeView(view);
   return {
-    en: `check has withheld input on purpose, and ${en} has stayed the same. So it would not see a loss there. Give it an input that changes this result.`,
+    en: `check has withheld input on purpose, and ${en} has stayed the same, so a loss would not show. Try an input that changes it.`,
     zh: `check 故意扣下了一些输入，${zh}却没有变化，所以那里丢了数据它也看不出来。请换一个能改变这个结果的输入。`,
   };
 }

@@ -5,7 +5,8 @@ import {
   BaseRichBolt,
   BaseRichSpout,
   BaseStatefulBolt,
-  BaseWindowedBolt, type TupleWindow, type Conf,
+  BaseWindowedBolt,
+  type Conf,
   type KeyValueState,
   type OutputCollector,
   type OutputFieldsDeclarer,
@@ -13,6 +14,7 @@ import {
   TopologyBuilder,
   type TopologyContext,
   type Tuple,
+  type TupleWindow,
 } from "storm-lab";
 
 type Order = readonly (string | number)[];
@@ -120,7 +122,12 @@ export class PrintDearest extends BaseWindowedBolt {
     for (const { customer, amount } of window.get().map(readOrder))
       dearest.set(customer, Math.max(amount, dearest.get(customer) ?? 0));
     console.log(`=== ${new Date().toISOString().slice(11, 16)} ===`);
-    console.log([...dearest].map((entry) => entry.join("----")).sort().join(", "));
+    console.log(
+      [...dearest]
+        .map((entry) => entry.join("----"))
+        .sort()
+        .join(", "),
+    );
     console.log("===");
   }
 }

@@ -16,7 +16,8 @@ describe("the reader of stored results", { skip: interopSkipped }, () => {
       const port = await startPrivateServer(runtime, scope, { server: "redis", folder, signal: scope.signal });
       const open = async () =>
         scope.own(await runtime.databases.open(`redis://127.0.0.1:${port}`), (each) => each.close());
-      const [writer, reader] = [await open(), await open()];
+      const writer = await open();
+      const reader = await open();
       await writer.run([
         ["SET", "a*", "一二三四五六七八九"],
         ["HSET", "ab", "f", 1],

@@ -20,7 +20,7 @@
  */
 
 import type { Text } from "../../../platform/i18n/index.ts";
-import { isWindowed, listSpouts, listUpstream } from "../graph.ts";
+import { listUpstream } from "../graph.ts";
 import {
   explainInstability,
   explainOutsideWriter,
@@ -30,6 +30,7 @@ import {
 import type { PropertyName } from "../report.ts";
 import type { MessageRef, Scenario } from "../runner.ts";
 import { findRestartedSpout, findShortenedBatch, hasLongerBatches, listReplayedBatches } from "./batches.ts";
+import { acksBeforeItsWork, findEarlierLoss, mayHaveForgotten } from "./death-causes.ts";
 import { type Baseline, type Diagnosis, type Evidence, findWitnesses } from "./diagnosis.ts";
 import { areEqual, compareEntries, countItems, isMissing, isRepeated } from "./entries.ts";
 import { explainLostLines } from "./file-uses.ts";
@@ -226,7 +227,7 @@ class FaultJudge {
     if (
       view.instability !== "time" ||
       (evidence.file ?? evidence.database) !== undefined ||
-      this.#acksBeforeItsWork(evidence.component)
+      acksBeforeItsWork(this.#baseline, evidence.component)
     )
       this.#addLoss(evidence, shown);
     else this.#doubtView(view, "nothing-lost", "nothing-twice");
@@ -282,13 +283,15 @@ class FaultJudge {
     const { reference, isTransactional } = this.#baseline;
     const { view } = difference;
     const run = this.#run;
-    const dead = this.#listSuspects(view);
+    const dead = this.#listDead(view).filter(
+      (id) => id === view.component || mayHaveForgotten(this.#baseline, run, id),
+    );
     const listWitnesses = (component: string) => () => findWitnesses(getTrace(run), component, difference);
     const dropped = this.#findDropped(view.component);
     const traced = dropped?.message != null || !run.killsOnlyAtRest ? dropped : null;
     const ignored = isTransactional ? null : findIgnoredReplay(reference, run, view.component);
     const deferring =
-      run.killsOnlyAtRest || isTransactional ? undefined : dead.find((id) => this.#acksBeforeItsWork(id));
+      run.killsOnlyAtRest || isTransactional ? undefined : dead.find((id) => acksBeforeItsWork(this.#baseline, id));
     if (traced !== null && (traced.message !== null || dead.length === 0)) return traced;
     const lines = explainLostLines(reference, run, view) ?? explainLostWrites(reference, run, view);
     if (lines !== null) return { ...lines, listWitnesses: listWitnesses(view.component) };
@@ -316,21 +319,11 @@ class FaultJudge {
     // The death of one stateful bolt rolls back all of them, so an earlier one may be the one that lacks changes.
     const saving = reference.get(component).written.length > 0 ? listUpstream(run.nodes, component) : [];
     const changing = saving.find((id) => reference.hasChangedValue(id));
-    if (changing === undefined)
-      return this.#findEarlierLoss(component, difference) ?? { ...evidence, cause: "state-in-memory" };
+    const earlier = this.#context.forgetful.has(component)
+      ? null
+      : findEarlierLoss(this.#baseline, run, component, difference);
+    if (changing === undefined) return earlier ?? { ...evidence, cause: "state-in-memory" };
     return { cause: "state-not-put", component: changing, listWitnesses: listWitnesses(changing) };
-  }
-
-  /** A bolt that has lost nothing at rest is not at fault for tuples that a living bolt has never sent it. */
-  #findEarlierLoss(dead: string, difference: ViewDifference): Evidence | null {
-    const run = this.#run;
-    if (run.killsOnlyAtRest || run.hasBatches || this.#context.forgetful.has(dead)) return null;
-    const component = listUpstream(run.nodes, dead)
-      .slice(1)
-      .findLast((id) => compareEmits(this.#baseline, run, id).some(isMissing));
-    if (component === undefined) return null;
-    const cause = isWindowed(run.nodes, component) ? "late-replay" : "unknown";
-    return { cause, component, listWitnesses: () => findWitnesses(getTrace(run), component, difference) };
   }
 
   /** Picks the difference that tells most. A bolt that gets a tuple again and leaves it out has not counted it. */
@@ -430,35 +423,9 @@ class FaultJudge {
     return findInterruptedWrites(this.#baseline.reference, this.#run, view);
   }
 
-  /** A death alone is no evidence. A bolt that has emitted just what it should has forgotten nothing. */
-  #listSuspects(view: View): string[] {
-    const spouts = listSpouts(this.#run.nodes);
-    const dead = this.#listDead(view);
-    const deviates = (id: string) => !compareEmits(this.#baseline, this.#run, id).every(isRepeated);
-    return dead.filter(
-      (id) => id === view.component || spouts.includes(id) || this.#baseline.isTransactional || deviates(id),
-    );
-  }
-
   /** Returns the components on the way to the view whose worker has died, the nearest first. */
   #listDead(view: View): string[] {
     return listUpstream(this.#run.nodes, view.component).filter((id) => this.#run.get(id).died.size > 0);
-  }
-
-  /** Returns true if the bolt emits or prints between its tuples, holds none of them, and saves nothing. */
-  #acksBeforeItsWork(component: string): boolean {
-    const { reference } = this.#baseline;
-    const { deferring, executions } = getTrace(reference);
-    if (reference.get(component).isSubprocess) {
-      // All its steps may come after `execute`, so their order tells.
-      const own = reference.record.events.filter(({ task }) => reference.getComponent(task) === component);
-      return (
-        own.findLastIndex(({ kind }) => kind === "print" || kind === "emit") >
-        own.findLastIndex(({ kind }) => kind === "ack")
-      );
-    }
-    const acksAtOnce = executions.every((each) => each.component !== component || each.isSettledOnReturn);
-    return deferring.has(component) && acksAtOnce && reference.get(component).written.length === 0;
   }
 
   /**

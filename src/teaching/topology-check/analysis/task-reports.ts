@@ -46,7 +46,8 @@ export function compareTaskReports(
   if (differences.some(isMissing)) return "unknown";
   // Each task has ranked its own keys.
   if (further !== undefined) return differences.every(isRepeated) ? "unknown" : show(further.line);
-  const [wanted, printed] = [listOtherNumbers(before), listOtherNumbers(after)];
+  const wanted = listOtherNumbers(before);
+  const printed = listOtherNumbers(after);
   const isWhole = isWindowed(run.nodes, view.component) && count(before).size === 0;
   if ([...wanted].every((each) => printed.has(each)) && (!isWhole || printed.size === wanted.size)) return null;
   // Windows by count rightly have other tuples in each task.

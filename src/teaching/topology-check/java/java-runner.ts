@@ -156,11 +156,7 @@ async function createRunner(
   if (shortened !== null) await runtime.fs.writeFile(shortenedJar, shortened);
   const jars = allJars.map((path) => (shortened !== null && path === program.linked.paths[0] ? shortenedJar : path));
   if (hasChildren) await unpackCode(runtime.fs, await runtime.fs.readFile(program.run.jar), folder);
-  const childOptions = [conf["topology.worker.childopts"]].flat().flatMap(parseJavaOptions);
-  // Other options may name a port, or a collector that does not fit ours.
-  const jvmOptions = childOptions.filter((option) =>
-    /^(-D(?!com\.sun\.management)|-Xmx|-Xss|--add-opens=)/.test(option),
-  );
+  const jvmOptions = listWorkerOptions(conf);
   const topology = { name, outside, ...describeComponents(components, code, servers.notes) };
   const isTrident = topology.isTransactional;
   const spouts = listSpouts(listUserComponents(topology));
@@ -218,6 +214,12 @@ async function createRunner(
     topology,
     run: (scenario, signal) => choice.run(signal, (kind) => runIn(kind, scenario, signal)),
   };
+}
+
+/** Other options may name a port, or a collector that does not fit ours. */
+function listWorkerOptions(conf: CapturedTopology["conf"]): string[] {
+  const all = [conf["topology.worker.childopts"]].flat().flatMap(parseJavaOptions);
+  return all.filter((option) => /^(-D(?!com\.sun\.management)|-Xmx|-Xss|--add-opens=)/.test(option));
 }
 
 function describeComponents(

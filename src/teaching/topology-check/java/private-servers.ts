@@ -81,7 +81,7 @@ export async function startPrivateServers(
     const files = await findSqlFiles(runtime, options);
     const server = await PrivateMysql.start(runtime, scope, { folder, signal, databases, files });
     servers.byName.set(mysql, server);
-    servers.notes.push(...(files.length === 0 ? [noteNoSqlFile()] : server.notes));
+    for (const note of files.length === 0 ? [noteNoSqlFile()] : server.notes) servers.notes.push(note);
     if (code.listJdbcDrivers().every((name) => knownDrivers.test(name))) servers.replaced.push(jdbc);
   }
   for (const [name, { port }] of servers.byName)

@@ -34,7 +34,8 @@ function createRun(record: Partial<RunRecord>): RunSummary {
 function judgeReports(whole: string[], parts: string[], keys = [["east"], ["west", "西区"]]) {
   const arrival = { kind: "execute", source: 9, stream: "default", isTracked: true } as const;
   const events = keys.flatMap((own, task) => own.map((key, input) => ({ ...arrival, task, input, values: [key] })));
-  const [reference, run] = [createRun({ events }), createRun({ events })];
+  const reference = createRun({ events });
+  const run = createRun({ events });
   const view = { component: "last", readLines: (each) => (each === run ? parts : whole) } as ComparedView;
   const found = compareTaskReports(reference, run, view);
   return found === "unknown" ? found : (found?.item ?? "same");
@@ -58,7 +59,8 @@ describe("the result of a check", () => {
 
   it("names the key that has the time of day, and compares the others", () => {
     const store = (total: number, updated: number) => createRun({ stored: { Redis: { total, updated } } });
-    const [reference, other] = [store(3, startMs), store(3, startMs + 5)];
+    const reference = store(3, startMs);
+    const other = store(3, startMs + 5);
     const [view] = listStoredViews(reference, "last", "Redis", { chance: other, time: other, order: other });
     assert.deepEqual(view?.ignored, ["updated"]);
     assert.deepEqual(view?.read(other), view?.read(reference));
