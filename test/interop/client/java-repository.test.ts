@@ -26,6 +26,7 @@ const files = {
   "one/src/jvm/book/Main.java": formatMain(
     "import backtype.storm.Config; import sun.gone.Unused;",
     `new Config().setDebug(true);
+     System.out.println("package " + ClassLoader.getSystemResource("book/").getProtocol());
      System.out.println("read " + java.nio.file.Files.readAllLines(java.nio.file.Paths.get("drinks.txt")));`,
   ),
   "two/pom.xml": formatPom(formatDependency("com.google.code.gson:gson", "2.8.9"), gone),
@@ -60,6 +61,7 @@ describe("a repository with chapters", { skip: interopSkipped }, () => {
   it("runs code for Storm 0.x in its own folder, without Maven, beside a broken file and a library that is gone", async () => {
     const output = await runChapter("one");
     assert.match(output, /^read \[tea\]$/m);
+    assert.match(output, /^package jar$/m);
     assert.doesNotMatch(output, /by Maven/);
   });
 

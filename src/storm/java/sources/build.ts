@@ -114,8 +114,16 @@ async function buildJar(
   if (builtFor !== null) files.set(builtForFile, Buffer.from(builtFor));
   await removeOldBuilds(fs, builds);
   await fs.makeDirectory(dirname(jar));
-  await replaceFile(fs, jar, await zipFiles(new Map([...files, ...classes])), `.${random.uint32()}`);
+  await replaceFile(fs, jar, await zipFiles(addFolders(new Map([...files, ...classes]))), `.${random.uint32()}`);
   return jar;
+}
+
+/** A library that scans a package, as Spring and MyBatis do, finds it by the entry of its folder. */
+function addFolders(files: ReadonlyMap<string, Uint8Array>): Map<string, Uint8Array> {
+  const folders = [...files.keys()].flatMap((path) =>
+    [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index + 1)),
+  );
+  return new Map([...folders.map((folder) => [folder, new Uint8Array()] as const), ...files]);
 }
 
 /**

@@ -23,6 +23,10 @@ export interface SearchScope {
 /** A repository may hold a copy of these, which the program of another project does not mean. */
 const foreignPackage = /^(javax?|backtype\.storm|storm\.trident|org\.apache)(\.|$)/;
 
+/** Spring finds its beans by their annotations, so no code names them. */
+const springContext = /\b(SpringApplication(Builder)?|\w+(Xml|Config)ApplicationContext)\b/;
+const springBean = /@(Component|Service|Repository|Configuration|(Rest)?Controller|Mapper|Entity)\b/;
+
 /** `names`: further classes that the program may load, by their full names, such as those in its resources. */
 export async function collectNeeded(
   tree: SourceTree,
@@ -57,6 +61,9 @@ export async function collectNeeded(
     if (identifiers.has("forName") || identifiers.has("loadClass"))
       await add(source, source.packageName, new Set(source.literals.map((literal) => literal.slice(1, -1))));
     for (const name of source.literals.flatMap(listClassNames)) await addByName(source, name);
+    if (scope.project !== null && springContext.test(source.code))
+      for (const bean of await tree.readBelow(scope.project))
+        if (springBean.test(bean.code)) await add(source, bean.packageName, new Set([bean.name]));
   }
   return [...needed];
 }

@@ -319,3 +319,11 @@ describe("a folder with Flux files", () => {
     assert.deepEqual(await choose(directory.path), ["Top"]);
   });
 });
+
+it("a program with Spring needs its beans, although no code names them", async () => {
+  const others = { "a/b/Store.java": "package a.b; @Service class Store {}", "a/Old.java": "package a; class Old {}" };
+  const list = async (field: string) =>
+    (await listNeeded({ ...others, "a/App.java": `package a; class App { ${field} ${main} }` })).sources;
+  assert.deepEqual(await list("SpringApplication application;"), ["a/App.java", "a/b/Store.java"]);
+  assert.deepEqual(await list(""), ["a/App.java"]);
+});
