@@ -5,6 +5,7 @@
 import type { StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { type ArtifactFiles, artifactDownloadError, listArtifactFiles } from "./get-artifacts.ts";
+import { readMavenSettings } from "./maven-settings.ts";
 import { findRelease, parseMissingArtifacts } from "./missing-artifacts.ts";
 import { type Artifact, type ArtifactName, hasName, type Poms } from "./pom.ts";
 import { copyPoms } from "./pom-copy.ts";
@@ -37,8 +38,6 @@ export interface AvailableArtifacts {
 
 /** Each attempt starts Maven, which stops at a missing parent, then at missing poms, and then at missing jars. */
 const attemptsMax = 10;
-/** A library's own pom may name a further repository, so a failure there does not count. */
-const centralUnreachable = /Could not transfer \S+ \S+ from\/to central |Cannot access central /;
 const pluginMissing = /Plugin \S+ or one of its dependencies/;
 
 /**
@@ -59,7 +58,7 @@ export async function getAvailableArtifacts(runtime: Runtime, request: ArtifactR
     if (files !== null) return { files, missing, failure };
     if (run === null || pluginMissing.test(run.output) || lacking.length === 0 || attempt === attemptsMax)
       return { files: {}, missing: [], failure: failure ?? artifactDownloadError(run) };
-    if (centralUnreachable.test(run.output)) failure ??= artifactDownloadError(run);
+    if (await isCentralUnreachable(runtime, run.output)) failure ??= artifactDownloadError(run);
     if (mayAskRepositories) {
       mayAskRepositories = false;
       const further = await resolve(runtime, request, missing, true);
@@ -92,6 +91,13 @@ async function resolve(
     return { ...each, group: known.group };
   });
   return { files, run, lacking };
+}
+
+/** A mirror counts as Maven Central. A library's own pom may name a further repository, which does not. */
+async function isCentralUnreachable(runtime: Runtime, output: string): Promise<boolean> {
+  const { url } = await readMavenSettings(runtime);
+  const failures = [...output.matchAll(/(?:Could not transfer \S+ \S+ from\/to|Cannot access) (.+?) \((\S+?)\/*\)/g)];
+  return failures.some(([, id, address]) => id === "central" || address === url);
 }
 
 /** An artifact keeps the version that was first asked for. */

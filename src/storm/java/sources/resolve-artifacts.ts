@@ -30,6 +30,11 @@ interface Resolution {
   readonly missing: readonly MissingArtifact[];
 }
 
+const incomplete = {
+  en: "the program may lack a library: Maven is missing, has no network, or refuses pom.xml",
+  zh: "程序可能缺少某个库：本机没有 Maven，或者连不上网络，或者 Maven 不接受 pom.xml",
+};
+
 export const noLibraries: Libraries = { jars: [], failure: null, remember: async () => {} };
 
 /**
@@ -69,7 +74,9 @@ export async function resolveArtifacts(
     const [group = "", artifact = ""] = coordinates.split(":");
     return path.endsWith(".jar") && isProgramLibrary({ group, artifact }) ? path : [];
   });
-  if (failure !== null) return { ...noLibraries, jars, failure };
+  // A program that compiles all the same may lack a driver.
+  if (failure !== null)
+    return { jars, failure, remember: async () => onEvent({ type: "jarWarning", text: incomplete }) };
   // Old Storms need libraries for their UI that Maven Central lacks, so only those that the pom names are reported.
   const resolution = { jars, missing: missing.filter((each) => request.artifacts.some((one) => hasName(one, each))) };
   const write = async (path: string) => {

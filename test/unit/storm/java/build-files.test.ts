@@ -84,6 +84,9 @@ describe("the libraries of a program", () => {
    */
   async function countDownloads(output: string | null): Promise<number> {
     await using directory = await createTemporaryDirectory();
+    const mirror = "<mirror><mirrorOf>central</mirrorOf><url>http://127.0.0.1/school/</url></mirror>";
+    await fs.makeDirectory(directory.join(".m2"));
+    await writeFile(directory.join(".m2", "settings.xml"), `<settings><mirrors>${mirror}</mirrors></settings>`);
     const spawn = async ({ program, args }: { program: string; args: string[] }) => {
       if (program !== "mvn" || output === null) throw new Error(`there is no ${program}`);
       const pom = args[args.indexOf("-f") + 1] ?? "";
@@ -97,7 +100,7 @@ describe("the libraries of a program", () => {
     const runtime = {
       fs,
       random: { uint32: () => process.pid },
-      processes: { spawn, environment: {} },
+      processes: { spawn, environment: { HOME: directory.path } },
     } as unknown as Runtime;
     let count = 0;
     const onEvent = ({ type }: { type: string }) => void (type === "artifactsDownloadStarted" && count++);
@@ -111,6 +114,9 @@ describe("the libraries of a program", () => {
 
   it("are asked for again if Maven or the network was missing, but not if they are gone", async () => {
     assert.equal(await countDownloads(null), 2);
+    const failed = "[ERROR] Could not transfer artifact a:driver:pom:1 from/to";
+    assert.equal(await countDownloads(`${failed} school (http://127.0.0.1/school/)`), 2);
+    assert.equal(await countDownloads(`${failed} gone (http://127.0.0.1/gone/)`), 1);
     assert.equal(await countDownloads("[ERROR] Could not transfer artifact a:driver:pom:1 from/to central (URL)"), 2);
     assert.equal(await countDownloads("[ERROR] Could not find artifact a:driver:jar:1 in central (URL)"), 1);
   });
