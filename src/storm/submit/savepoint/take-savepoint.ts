@@ -8,6 +8,7 @@ import { dirname } from "../../../platform/base/paths.ts";
 import { isJavaTopology, type StormTopology } from "../../../platform/wire/thrift/index.ts";
 import { FsError, stretchTimeout, waitFor } from "../../../runtime/index.ts";
 import { downloadBlob } from "../../client/index.ts";
+import { hasDebugger } from "../../conf/index.ts";
 import {
   type Section,
   type StoredSection,
@@ -149,8 +150,9 @@ async function fetchRunning(
   const silent = parts.map((part) => part.id).filter((part) => ![...components.values()].includes(part));
   if (silent.length > 0) throw noRestError(name, 0, silent, []);
   const conf = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
-  const defaultSecs =
-    stretchTimeout(runtime.timers, timeoutMsMin) / 1000 + 2 * Number(conf["topology.message.timeout.secs"] ?? 30);
+  // A savepoint must not wait as long as a breakpoint may hold.
+  const messageSecs = hasDebugger(conf) ? undefined : conf["topology.message.timeout.secs"];
+  const defaultSecs = stretchTimeout(runtime.timers, timeoutMsMin) / 1000 + 2 * Number(messageSecs ?? 30);
   return { id, name, components, timeoutSecs: timeoutSecs ?? defaultSecs, isInactive: status === "INACTIVE" };
 }
 
