@@ -52,7 +52,6 @@ export async function importBundle(
   if ((await fs.stat(folder)) !== null && !(await isEmpty(fs, folder))) throw pathOccupiedError(folder);
   const archive = await fs.readFile(file).catch((error: Error) => Promise.reject(bundleUnreadableError(file, error)));
   const carried = readVerifiedFiles(file, archive);
-  const jdk = await installJdkFiles(context, installation.system, carried);
   const software = await installSoftware(context, carried);
   const maven = await installMavenFiles(context, installation, carried);
   const files = excludeSoftware(carried);
@@ -65,6 +64,8 @@ export async function importBundle(
     await fs.remove(partial);
     throw error;
   }
+  // The rest is of use even if this fails.
+  const jdk = await installJdkFiles(context, installation.system, carried);
   return { folder, files: files.length, software, maven, jdk };
 }
 

@@ -1,6 +1,7 @@
 /** Lets a user without root have Redis and MariaDB, each in a folder below STORM_LAB_HOME/packages. */
-import { join } from "../../src/platform/base/paths.ts";
+
 import { quoteTypedArg } from "../../src/platform/base/index.ts";
+import { join } from "../../src/platform/base/paths.ts";
 import { type FileSystem, findProgram, getLabHome, listFolderIfExists, type Runtime } from "../../src/runtime/index.ts";
 
 /** apt keeps its lists in a folder of the user's, since only root may refresh those of the system. */
@@ -51,12 +52,16 @@ export async function listUserProgramFolders({ fs, processes }: Runtime): Promis
   // winget adds its folder to PATH, but only for terminals that are opened later.
   const { LOCALAPPDATA: data } = processes.environment;
   const ofWinget = data === undefined ? [] : await listSubfolders(fs, join(data, "Microsoft/WinGet/Packages"));
-  const packages = [...(await listSubfolders(fs, getPackagesFolder())), ...ofWinget.filter((path) => path.includes("redis-windows"))];
+  const packages = [
+    ...(await listSubfolders(fs, getPackagesFolder())),
+    ...ofWinget.filter((path) => path.includes("redis-windows")),
+  ];
   // Windows unpacks an archive into a folder of its name, so the archive's own folder is one level deeper.
   const below = (await Promise.all(packages.map((folder) => listSubfolders(fs, folder)))).flat();
   const found: string[] = [];
   for (const PATH of [...packages, ...below, ...below.map((folder) => `${folder}/bin`)])
-    if ((await findProgram(fs, { PATH }, "redis-server")) ?? (await findProgram(fs, { PATH }, "mariadbd"))) found.push(PATH);
+    if ((await findProgram(fs, { PATH }, "redis-server")) ?? (await findProgram(fs, { PATH }, "mariadbd")))
+      found.push(PATH);
   return found;
 }
 

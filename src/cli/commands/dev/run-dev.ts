@@ -29,6 +29,7 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   const file = await resolveProgramPath(input.args.file);
   const isJava = await isJavaProgram(file);
   if (!isJava) await checkModuleFile(runtime, resolve(file));
+  if (isJava && !file.endsWith(".jar")) await requireJdk(runtime);
   if (opened !== null) await requireNimbus(context, opened);
   // Only a run knows the database of a Java program, so the first run loads the files.
   const request = { ...parseServiceRequest(input), ...(isJava ? { sqlFiles: [] } : {}) };
@@ -113,4 +114,11 @@ function printDevEvent(context: CommandContext, event: DevEvent): void {
   }
   // A run that was killed has left the cursor hidden.
   stdout.resetCursor();
+}
+
+/** Only this process has the keyboard, so only its error can lead to the offer of a JDK. */
+async function requireJdk(runtime: Runtime): Promise<void> {
+  const { requireJava } = await import("../../../storm/java/daemon/index.ts");
+  const { readLocalJavaFacts } = await import("../../../tools/index.ts");
+  await requireJava(runtime, await readLocalJavaFacts(runtime, []));
 }
