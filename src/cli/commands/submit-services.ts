@@ -31,8 +31,8 @@ const texts = {
     zh: "要给集群加上缺少的服务，请运行 {command}，再加上 --replace 重新提交。",
   },
   absent: {
-    en: "The program uses {titles}, which the cluster does not have.",
-    zh: "程序用到了 {titles}，而集群没有这些服务。",
+    en: "The program uses {titles}, which the cluster does not have. That is right if the program has a server of its own.",
+    zh: "程序用到了 {titles}，而集群没有这些服务。如果程序有自己的服务器，这就没有问题。",
   },
   mapped: {
     en: "The program's connections to {titles} lead to the cluster's own. Other machines need --allow-host. The workers log each address.",
@@ -89,7 +89,7 @@ export async function provideForJava(
   }
   // Apache's supervisors do not start the agent.
   const canMap = layout.spec.engine === "storm-lab";
-  if (own.length > 0 && needs.servers.length + needs.others.length > 0)
+  if (own.length > 0 && (canMap || needs.servers.length > 0))
     print(
       canMap
         ? t("mapped", { titles: formatTitles(own) })

@@ -21,7 +21,10 @@ import type { Screen } from "./screen.ts";
 
 const texts = {
   uses: { en: "The program uses {titles}.", zh: "程序用到了 {titles}。" },
-  offer: { en: "Start {titles} on this machine for this run?", zh: "要为这次运行在本机启动 {titles} 吗？" },
+  offer: {
+    en: "Start {titles} on this machine for this run? Answer no if the program has a server of its own.",
+    zh: "要为这次运行在本机启动 {titles} 吗？如果程序有自己的服务器，请回答否。",
+  },
   command: {
     en: "This command starts {titles} on this machine, and leads the program there:",
     zh: "下面的命令会在本机启动 {titles}，并把程序引到那里：",
@@ -62,7 +65,7 @@ export class ProgramServices implements AsyncDisposable {
     for (const text of warnings) screen.printNote(`! ${escapeControls(text[language])}`);
     const found = request.sqlFiles.length > 0 ? [] : report.sqlFiles.map((path) => relative(".", path));
     if (report.wanted.length > 0) {
-      const services = allServices.filter((each) => [...request.services, ...report.wanted].includes(each));
+      const services = allServices.filter((each) => [...request.services, ...running, ...report.wanted].includes(each));
       const loaded = services.includes("mysql") && found.length === 1 ? found : [];
       const offered = { ...request, services, sqlFiles: [...request.sqlFiles, ...loaded] };
       const titles = report.wanted.map((each) => serviceTitles[each]).join(", ");

@@ -65,6 +65,8 @@ export function adviseOtherClient(
   chain: readonly JavaException[],
   isOwn: (frame: string) => boolean,
 ): Advice | undefined {
+  // The first has its own advice, and the second is the answer of a server that has been reached.
+  if (/^ClassNotFoundException$|SQL/.test(chain.at(-1)?.type ?? "")) return undefined;
   const [name] = chain.toReversed().flatMap(({ message, frames }) => {
     // Such a client may also call the program, whose exception is then its own.
     const ownIndex = frames.findIndex(isOwn);

@@ -77,6 +77,13 @@ function suggestServer({ kind, host, server }: MissingServer, command: JarComman
     };
   if (service === undefined) return kind === "refused" ? startServer : correctAddress;
   const option = `--with ${service}`;
+  if (kind === "blocked") {
+    const starter = command === "local" ? "local" : "up";
+    return {
+      en: `add --allow-host ${host} if that server is yours. For storm-lab's own ${server}, add ${option} to ${starter}`,
+      zh: `如果那是你自己的服务器，请加上 --allow-host ${host}。要用 storm-lab 的 ${server}，请给 ${starter} 加上 ${option}`,
+    };
+  }
   if (command === "local")
     return {
       en: `add ${option} to the same command; it starts ${server} on this machine`,

@@ -102,7 +102,10 @@ export class NeedReader {
       kind === "mapped" || kind === "direct" || isReached(target.server) ? [] : { ...target, kind },
     );
     const observed = failed.find(({ port }) => port !== null) ?? failed[0];
-    return observed ?? this.#found ?? parseNeed(this.#trace);
+    const printed = this.#found ?? parseNeed(this.#trace);
+    // An unknown server may be one that a library only asks for updates.
+    const isSideIssue = observed?.server === null && printed !== null && !("host" in printed);
+    return isSideIssue ? printed : (observed ?? printed);
   }
 
   add(whole: string): void {

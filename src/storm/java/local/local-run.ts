@@ -172,7 +172,7 @@ export class JavaProgram {
     const need = await this.#findUnmetNeed();
     const exception = this.#log.firstException;
     const { foreseen = null } = this.#options;
-    if (need !== null) return formatNeedWarning(need, "local");
+    if (need !== null) return appendSentence(formatNeedWarning(need, "local"), need.kind === "file" ? null : foreseen);
     if (exception === null) return foreseen;
     const printed = {
       en: `the run has printed an exception, so its results may lack something. The first one was ${exception}`,

@@ -3,7 +3,7 @@
  * Source: BasicContainer.mkLaunchCommand of Storm 2.8.
  */
 
-import { delimiter } from "../../../platform/base/paths.ts";
+import { delimiter, relative } from "../../../platform/base/paths.ts";
 import {
   gzipThrift,
   isJavaTopology,
@@ -159,10 +159,10 @@ export function buildJavaCommand(worker: JavaWorker): Pick<SpawnOptions, "progra
   const classPath = [
     `${storm}/${worker.library}/*`,
     `${codeDirectory}/stormjar.jar`,
-    // A wildcard would lose the order of the program's class path.
+    // A wildcard would lose the order of the program's class path. Windows limits the length of a command.
     ...Array.from(
       { length: worker.dependencyCount },
-      (_, index) => `${codeDirectory}/${dependenciesFolder}/${index}.jar`,
+      (_, index) => `${relative(home, codeDirectory)}/${dependenciesFolder}/${index}.jar`,
     ),
     ...splitArgs(merged["topology.classpath"]),
     worker.extension,

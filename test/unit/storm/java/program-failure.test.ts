@@ -42,6 +42,11 @@ describe("the error of a program that has failed", () => {
       /uses HBase, which storm-lab does not provide\nrun the program where/,
     ],
     [
+      "a statement that a reachable server refuses",
+      "org.postgresql.util.PSQLException: syntax error\n\tat org.postgresql.jdbc.PgStatement.execute(PgStatement.java:1)",
+      /thrown at a\.Main\.main.*\ncorrect the program/,
+    ],
+    [
       "a name with a dot",
       "java.lang.RuntimeException: Topology name w.c is either not allowed or it already exists on the cluster" +
         "\n\tat org.apache.storm.StormSubmitter.submitTopologyAs(StormSubmitter.java:1)",

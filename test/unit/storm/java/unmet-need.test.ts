@@ -119,6 +119,12 @@ describe("the first server or file that a program has missed", () => {
     assert.equal(explain(report("a", "refused") + report("b", "direct")), null);
   });
 
+  it("is a file, and not an unknown server that was blocked beside it", () => {
+    const output =
+      "storm-lab: connection to updates:80 (other) by a.B: blocked\njava.nio.file.NoSuchFileException: a.txt";
+    assert.match(`${explain(output)}`, /could not read a\.txt/);
+  });
+
   it("may be a table", () =>
     assert.match(
       `${explain("java.sql.SQLSyntaxErrorException: Table 'shop.sales' doesn't exist")}`,

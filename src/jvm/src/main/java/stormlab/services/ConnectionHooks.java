@@ -107,7 +107,8 @@ public final class ConnectionHooks {
         if (server == Server.KAFKA || server == Server.ZOOKEEPER) {
             KafkaHooks.noteConnection(outcome.equals("mapped") || outcome.equals("direct"));
         }
-        if (OUTCOMES.size() >= REPORTS_MAX || outcome.equals(OUTCOMES.put(address, outcome))) {
+        boolean isFull = OUTCOMES.size() >= REPORTS_MAX && !OUTCOMES.containsKey(address);
+        if (isFull || outcome.equals(OUTCOMES.put(address, outcome))) {
             return;
         }
         String line = String.format(
