@@ -85,11 +85,13 @@ describe("the ui daemon", () => {
       "storm-lab/happenings",
       "storm-lab/logs",
       "storm-lab/nodes",
+      "storm-lab/services",
       "storm-lab/sessions",
       "storm-lab/znode",
       `storm-lab/topology/${id}/tuples`,
       `storm-lab/topology/${id}/curves`,
       `storm-lab/topology/${id}/results`,
+      `storm-lab/topology/${id}/pipeline`,
     ];
     for (const path of own) {
       const answer = await ui.get(path);

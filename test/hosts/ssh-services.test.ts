@@ -3,7 +3,8 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
-import { timeouts, waitForOutput } from "../kit/index.ts";
+import type { UiPipeline, UiResponses } from "../../src/storm/client/index.ts";
+import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { startAtHome } from "./home-override.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -26,7 +27,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
   const useHosts = (...numbers: number[]) =>
     writeClusterFile(
       lab,
-      fewDaemons,
+      fewDaemons.replace("ui: { count: 0 }\n", ""),
       numbers.map((number) => getHost(number).address),
     );
   const run = (...args: string[]) => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
@@ -54,6 +55,38 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
   });
 
   describeServicesContract(() => ({ home: lab.localHome, start: (argv) => startAtHome(lab.localHome, argv) }));
+
+  it("are shown by the UI, with the lag of a topology that does not read", async () => {
+    const get = async <T>(path: string): Promise<T> => {
+      const url = `http://${getHost(1).address}:8080/api/v1/${path}`;
+      const args = ["-e", "fetch(process.argv[1]).then((answer) => answer.text()).then(console.log)", url];
+      return JSON.parse(await waitForOutput(getHost(1).startInside(process.execPath, args), timeouts.command));
+    };
+    const { services } = await get<UiResponses["storm-lab/services"]>("storm-lab/services");
+    assert.deepEqual(
+      services.flatMap(({ name, isRunning }) => (isRunning ? name : [])),
+      ["Kafka", "Redis", "MySQL"],
+    );
+    const { id, name } = must(
+      (await get<UiResponses["topology/summary"]>("topology/summary")).topologies[0],
+      "a topology",
+    );
+    const waitForLag = (isRight: (lag: number) => boolean, before?: () => Promise<unknown>) => {
+      const probe = async () => {
+        await before?.();
+        const { components } = await get<UiPipeline>(`storm-lab/topology/${id}/pipeline`);
+        return components.find(({ lag }) => typeof lag === "number" && isRight(lag));
+      };
+      return eventually(probe, timeouts.largeCluster, "the lag");
+    };
+    await waitForLag((lag) => lag === 0);
+    await run("deactivate", name);
+    // The worker may still read the first records.
+    await waitForLag(
+      (lag) => lag > 0,
+      () => run("kafka", "send", "words", join(lab.localHome, "shop.sql")),
+    );
+  });
 
   it("answer the cluster's hosts, and no fourth machine, even if it is on the allow list", async () => {
     const [kafka = "", redis, mysql = ""] = await ask(2, 1);

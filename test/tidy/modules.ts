@@ -77,7 +77,7 @@ export const modules: readonly Module[] = [
     path: "src/storm/topology",
     job: "what a user writes: fields, tuples, streams, groupings, spouts, bolts, builder, conf, validation",
     mayImport: ["base", "runtime", "i18n"],
-    entryPoints: ["index.ts", "topology-id.ts", "states.ts"],
+    entryPoints: ["index.ts", "topology-id.ts", "states.ts", "watermark-status.ts"],
   },
   {
     path: "src/storm/conf",
@@ -261,7 +261,7 @@ export const modules: readonly Module[] = [
     job: "what shows a cluster: Storm's REST API and the event stream",
     mayImport: [
       "base", "runtime", "i18n", "conf", "wire", "http", "logviewer", "metrics", "zookeeper", "cluster-state", "client", "results",
-      "rpc", "connectors",
+      "rpc", "connectors", "topology",
     ],
     entryPoints: ["index.ts", "log-service.ts"],
   },

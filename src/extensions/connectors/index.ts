@@ -1,5 +1,6 @@
 /** These spouts and bolts connect a topology to files, databases and Kafka. */
 export type { BatchDescription, BatchLimit, SourcePartition } from "./batch-description.ts";
+export { sinkAddressKey } from "./batch-writer-bolt.ts";
 export { FileSpout } from "./file-spout.ts";
 export { FileOffsets, type Offset } from "./files/file-offsets.ts";
 export { requireFilesHost } from "./files/files-host.ts";
@@ -22,7 +23,7 @@ export {
   type Partition,
 } from "./kafka/kafka-reader.ts";
 export { loadKafkaWriter, type ProducerRecord } from "./kafka/kafka-writer.ts";
-export { fetchKafkaLag, type KafkaLag } from "./kafka/offset-lag.ts";
+export { fetchKafkaLag, type KafkaLag, type LagSource, type OffsetReader, readLagConf } from "./kafka/offset-lag.ts";
 export type { BatchRanges } from "./kafka/offset-range.ts";
 export { RangePlanner } from "./kafka/range-planner.ts";
 export { RangeReader } from "./kafka/range-reader.ts";

@@ -61,6 +61,7 @@ export function aggregateBatch(flow: Flow, specs: readonly AggregateSpec[], grou
   if (!specs.every(({ aggregator }) => isCombiner(aggregator)))
     return addAggregation(withRepartition(initialized, together), specs, groupedBy, isSingle);
   const parts = addAggregation(initialized, specs, groupedBy, false);
+  parts.node.isPartial = true;
   return addAggregation(withRepartition(parts, together), specs.map(toPartialSpec), groupedBy, isSingle);
 }
 
@@ -74,13 +75,14 @@ export function combinePartitions(flow: Flow, spec: AggregateSpec, groupedBy: re
   const input = select(initialized, spec.input);
   const groups = select(initialized, groupedBy);
   const make = () => new CombineStep({ aggregator: copyForTask(spec.aggregator), input, output: spec.output }, groups);
-  const parts = addOperation([initialized], { fields: [...groupedBy, ...spec.output], make });
+  const parts = addOperation([initialized], { fields: [...groupedBy, ...spec.output], make, isPartial: true });
   return addPassThrough(withRepartition(parts, { type: "fields", fields: groupedBy }));
 }
 
 /** Combines each batch in the first task, which keeps a total. An empty batch gives the combiner's zero. */
 export function combineGlobally(flow: Flow, spec: AggregateSpec): Flow {
   const parts = withRepartition(aggregatePartitions(flow, spec), { type: "global" });
+  parts.node.isPartial = true;
   // This is one group without fields, so the other tasks emit nothing.
   return addAggregation(parts, [toPartialSpec(spec)], [], false);
 }

@@ -56,6 +56,15 @@ export function describeUptime(seconds: number): Text {
   return { en: en.join(" "), zh: zh.join(" ") };
 }
 
+/** An error counts as a present problem for this long. */
+export const freshErrorSecs = 600;
+
+/** Says how long ago something was, in its largest unit: `31m ago`. */
+export function describeAge(seconds: number): Text {
+  const { en, zh } = describeUptime(Math.max(1, seconds));
+  return { en: `${en.split(" ")[0]} ago`, zh: `${zh.split(" ", 2).join(" ")}前` };
+}
+
 /** Storm names a window of its statistics by its seconds, or `:all-time`. */
 export function describeWindow(window: string): Text {
   return window === ":all-time" ? { en: "All time", zh: "全部时间" } : describeUptime(Number(window));

@@ -21,6 +21,7 @@ import type {
   UiComponent,
   UiCurves,
   UiGraph,
+  UiPipeline,
   UiResponses,
   UiResults,
   UiTopology,
@@ -102,6 +103,10 @@ export class UiClient {
 
   getResults(id: string, options?: UiRequestOptions): Promise<UiResults> {
     return this.getPath(buildUiPath("storm-lab", "topology", id, "results"), options) as Promise<UiResults>;
+  }
+
+  getPipeline(id: string, options?: UiRequestOptions): Promise<UiPipeline> {
+    return this.getPath(buildUiPath("storm-lab", "topology", id, "pipeline"), options) as Promise<UiPipeline>;
   }
 
   getGraph(id: string, options?: UiRequestOptions): Promise<UiGraph> {

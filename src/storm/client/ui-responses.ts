@@ -10,8 +10,10 @@ import type {
   logsShape,
   nimbusSummaryShape,
   nodesShape,
+  pipelineShape,
   resultsShape,
   ShapeType,
+  servicesShape,
   sessionsShape,
   supervisorSummaryShape,
   topologiesShape,
@@ -30,6 +32,7 @@ export interface UiResponses {
   readonly "topology/summary": ShapeType<typeof topologiesShape>;
   readonly "storm-lab/ensemble": ShapeType<typeof ensembleShape>;
   readonly "storm-lab/nodes": ShapeType<typeof nodesShape>;
+  readonly "storm-lab/services": ShapeType<typeof servicesShape>;
   readonly "storm-lab/sessions": UiSessions;
   readonly "storm-lab/logs": ShapeType<typeof logsShape>;
   readonly "storm-lab/znode": ShapeType<typeof znodeShape>;
@@ -41,12 +44,14 @@ export type UiNimbus = UiResponses["nimbus/summary"]["nimbuses"][number];
 export type UiSupervisor = UiResponses["supervisor/summary"]["supervisors"][number];
 export type UiTopologySummary = UiResponses["topology/summary"]["topologies"][number];
 export type UiNode = UiResponses["storm-lab/nodes"]["nodes"][number];
+export type UiService = UiResponses["storm-lab/services"]["services"][number];
 export type UiMember = UiResponses["storm-lab/ensemble"]["members"][number];
 export type UiSessions = ShapeType<typeof sessionsShape>;
 export type UiLog = UiResponses["storm-lab/logs"]["logs"][number];
 export type UiZnode = NonNullable<UiResponses["storm-lab/znode"]["znode"]>;
 
 export type UiTopology = ShapeType<typeof topologyPageShape>;
+export type UiPipeline = ShapeType<typeof pipelineShape>;
 export type UiSpoutNumbers = UiTopology["spouts"][number];
 export type UiBoltNumbers = UiTopology["bolts"][number];
 export type UiTopologyMetrics = ShapeType<typeof topologyMetricsShape>;

@@ -5,9 +5,12 @@
 import type { UiAddress, UiClusterEvent } from "./ui-responses.ts";
 
 export { isSystemId } from "../topology/topology-id.ts";
+export { mergeWatermarks, type TaskProgress } from "../topology/watermark-status.ts";
 export * from "./charts.ts";
 export * from "./cluster-events.ts";
+export * from "./pipeline-graph.ts";
 export { formatShortNumber, getEdgeKey, Rates } from "./rates.ts";
+export { describeWatermark } from "./watermark-text.ts";
 
 export interface UiSnapshotError {
   /** `__system`: a worker died of it. */

@@ -1,5 +1,6 @@
 /** Sums up the snapshots of tasks, by task and by component. This code is pure. */
 import { findMax } from "../../platform/base/index.ts";
+import { mergeWatermarks, type WatermarkStatus } from "../topology/index.ts";
 import type { TaskSnapshot } from "./counters.ts";
 import { addLatency, computeMeanMs, computeQuantileMs, type LatencySnapshot, noLatency } from "./stats.ts";
 import type { UserMetrics } from "./task-context.ts";
@@ -51,6 +52,12 @@ export interface ComponentMetrics {
    * The user's gauges by name, then by task id. They are not summed, since a size or an age may have no meaningful sum.
    */
   readonly gauges: Readonly<Record<string, Readonly<Record<number, number>>>>;
+  /**
+   * Only for a component with operations in event time.
+   *
+   * @internal
+   */
+  readonly watermarks?: readonly WatermarkStatus[];
 }
 
 /** Adds up a task's streams. `userMetrics` are the counters and gauges that the task has registered. */
@@ -107,6 +114,7 @@ function sumUp(tasks: readonly TaskMetrics[], uptimeMs: number): ComponentMetric
     completeLatencyP99Ms: computeQuantileMs(complete, 0.99),
     capacity: findMax(capacities, 0),
     ...sumUserMetrics(tasks),
+    ...(tasks.some(({ watermarks }) => watermarks) && { watermarks: mergeWatermarks(tasks) }),
   };
 }
 

@@ -16,6 +16,7 @@ import {
   savepointKeys,
   stateKeys,
   type TaskHook,
+  type TaskProgress,
   type TransactionalState,
   type TupleHolder,
 } from "../topology/index.ts";
@@ -50,7 +51,7 @@ export type TaskSystem = Pick<
 >;
 
 /** The user's counters and gauges by name. Gauges are read now. */
-export interface UserMetrics {
+export interface UserMetrics extends TaskProgress {
   readonly counters: Readonly<Record<string, number>>;
   readonly gauges: Readonly<Record<string, number>>;
 }
@@ -83,6 +84,7 @@ export class TaskContext implements SystemContext {
   readonly defersTaskIds: boolean = false;
   unfinished = 0;
   holder: TupleHolder | null = null;
+  readProgress: SystemContext["readProgress"] = null;
   /** It does nothing in a process of its own, since the worker makes the trees there. */
   shareAnchors: SystemContext["shareAnchors"] = () => {};
   readonly resourcesDirectory: string;
@@ -221,7 +223,11 @@ export class TaskContext implements SystemContext {
 
   userMetrics(): UserMetrics {
     const gauges = [...this.#gauges].map(([name, read]): [string, number] => [name, Number(read())]);
-    return { counters: Object.fromEntries(this.#counters), gauges: Object.fromEntries(gauges) };
+    return {
+      counters: Object.fromEntries(this.#counters),
+      gauges: Object.fromEntries(gauges),
+      ...this.readProgress?.(),
+    };
   }
 
   #getComponent(componentId: string): PlannedComponent {

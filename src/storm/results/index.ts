@@ -1,6 +1,7 @@
 /** The results of a running topology: what its tasks publish and print, from its workers to a screen. */
 export { formatResults } from "./format.ts";
 export { ResultsClient, type ResultsClientOptions } from "./results-client.ts";
+export { throttle } from "./throttle.ts";
 export type { TopologyResults } from "./types.ts";
 export { buildResultsView } from "./view.ts";
 export { WorkerResultsReader } from "./worker-reader.ts";

@@ -8,6 +8,7 @@ import { pause, type Runtime } from "../../runtime/index.ts";
 import { detectEngine, type Engine, type NimbusCalls } from "../client/index.ts";
 import { completeValues } from "./fetch-listings.ts";
 import { joinOutputs } from "./printed-lines.ts";
+import { mergeProgress } from "./progress.ts";
 import type { NodeResults, ResultsRequest, TaskOutput, TopologyResults, WorkerResults } from "./types.ts";
 import { countOmittedEntries, mergeByName, mergeOmissions } from "./values.ts";
 import { WorkerResultsReader } from "./worker-reader.ts";
@@ -79,7 +80,7 @@ export class ResultsClient {
         if (signal.aborted || NotAliveException.is(error)) return null;
         throw error;
       });
-      const json = JSON.stringify(results);
+      const json = JSON.stringify(results && { ...results, records: undefined });
       if (json !== previous && !signal.aborted) yield results;
       previous = json;
       await pause(timers, clock.monotonicMs() < quickUntilMs ? firstPolls.pollMs : pollMs, signal);
@@ -97,7 +98,7 @@ export class ResultsClient {
       requireListable(info.name, answers);
       answers = await completeValues(runtime, answers, (listing) => ask({ entriesMax, listing }));
     }
-    return assembleResults(info, slots, answers, this.#engineWithoutResults ?? "storm-lab");
+    return assembleResults(info, slots, answers, this.#engineWithoutResults ?? "storm-lab", runtime.clock.nowMs());
   }
 
   /** Returns null if this nimbus does not know the call. */
@@ -139,6 +140,7 @@ function assembleResults(
   slots: readonly Executors[],
   nodes: readonly NodeResults[],
   engine: Engine,
+  nowMs: number,
 ): TopologyResults {
   const reached = new Set(nodes.map(({ host }) => host));
   const workers = slots.map((executors) => {
@@ -162,11 +164,17 @@ function assembleResults(
     values: mergeByName(values),
     omitted: mergeOmissions(found),
     printed: joinOutputs(printed),
+    ...mergeProgress(found, info.losses),
     workers: workers.map(({ host, port, answer }) => {
       // A supervisor that answers without this worker has not read its assignment yet.
       return { host, port, state: answer?.state ?? (reached.has(host) ? "starting" : "unreachable") };
     }),
-    errors: [...info.errors].flatMap(([component, [newest]]) => (newest ? [{ component, error: newest.error }] : [])),
+    errors: [...info.errors].flatMap(([component, [newest]]) => {
+      if (newest === undefined) return [];
+      // Whole minutes, or `watch` would see a change each second.
+      const secondsAgo = Math.max(0, Math.floor((nowMs / 1000 - newest.error_time_secs) / 60) * 60);
+      return [{ component, error: newest.error, secondsAgo }];
+    }),
   };
 }
 

@@ -17,9 +17,10 @@ export const texts = {
     zh: "{command}   列出所有条目",
   },
   error: {
-    en: "{component} has reported an error: {error}\n{command}   shows all of it",
-    zh: "{component} 报告了错误：{error}\n{command}   显示完整内容",
+    en: "{component} has reported an error ({age}): {error}\n{command}   shows all of it",
+    zh: "{component} 报告了错误（{age}）：{error}\n{command}   显示完整内容",
   },
+  justNow: { en: "just now", zh: "刚刚" },
   silent: {
     en: "No answer from the worker at {workers}. You see the values that it has saved last.\n{command}   shows its log",
     zh: "{workers} 上的 worker 没有应答。显示的是它最后保存的值。\n{command}   显示它的日志",

@@ -2,6 +2,7 @@
 
 import type { SchedulingDetail } from "../../platform/i18n/storm-texts.ts";
 import type { Engine } from "../client/index.ts";
+import type { TopologyProgress } from "./progress.ts";
 import type { PublishedValues } from "./values.ts";
 
 /**
@@ -55,7 +56,7 @@ export interface WorkerResults extends PublishedValues {
   readonly listing?: ListingPart | null;
 }
 
-export interface TopologyResults extends PublishedValues {
+export interface TopologyResults extends PublishedValues, TopologyProgress {
   /** A topology that is submitted again has the same name, but another id. */
   readonly id: string;
   readonly name: string;
@@ -70,6 +71,6 @@ export interface TopologyResults extends PublishedValues {
   /** In the order of the tasks. */
   readonly printed: readonly TaskOutput[];
   readonly workers: readonly { readonly host: string; readonly port: number; readonly state: WorkerState }[];
-  /** The newest error of each component that has one, as nimbus has it. */
-  readonly errors: readonly { readonly component: string; readonly error: string }[];
+  /** The newest error of each component that has one, as nimbus has it. Its age is rounded down to minutes. */
+  readonly errors: readonly { readonly component: string; readonly error: string; readonly secondsAgo: number }[];
 }

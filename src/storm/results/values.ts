@@ -1,4 +1,5 @@
 /** Merges published values, and cuts them to a size that can be sent. This code is pure. */
+import type { TaskProgress } from "../client/ui-snapshot.ts";
 
 /** A value that JSON can hold; maps have become objects. */
 export type ResultValue = null | boolean | number | string | ResultValue[] | { [key: string]: ResultValue };
@@ -14,16 +15,21 @@ export type ValuesByTask = Readonly<Record<string, readonly ResultValue[]>>;
  */
 export type Omissions = Readonly<Record<string, { readonly entries: number; readonly sum: number }>>;
 
+type ComponentTask = TaskProgress & { readonly componentId: string };
+
 export interface PublishedValues {
   /** The merged value of each published name. */
   readonly values: Readonly<Record<string, ResultValue>>;
   readonly omitted: Omissions;
+  /** Only the tasks that tell any. */
+  readonly progress?: readonly (ComponentTask & { readonly late: number })[];
 }
 
 /** What a worker has read from its tasks. */
 export interface SavedReport {
   readonly results: ValuesByTask;
   readonly omitted?: Omissions;
+  readonly tasks?: readonly (ComponentTask & { readonly counters: Readonly<Record<string, number>> })[];
 }
 
 /** The values of one worker take about this many characters of JSON at most. */
@@ -62,7 +68,17 @@ export function mergeOmissions(sources: readonly { readonly omitted?: Omissions 
 }
 
 export function mergeSaved(reports: readonly SavedReport[]): PublishedValues {
-  return { values: mergeByName(reports.map(({ results }) => results)), omitted: mergeOmissions(reports) };
+  const progress = reports
+    .flatMap(({ tasks = [] }) => tasks)
+    .filter(({ watermarks, recordsByStream }) => watermarks ?? recordsByStream)
+    .map(({ componentId, watermarks, recordsByStream, counters }) => ({
+      componentId,
+      watermarks,
+      recordsByStream,
+      late: counters["late-tuples"] ?? 0,
+    }));
+  const values = mergeByName(reports.map(({ results }) => results));
+  return { values, omitted: mergeOmissions(reports), ...(progress.length > 0 && { progress }) };
 }
 
 export function countOmittedEntries(omitted: Omissions): number {
@@ -72,7 +88,7 @@ export function countOmittedEntries(omitted: Omissions): number {
 /**
  * Small values stay whole, and the large ones share the room that is left. A map of numbers keeps its largest entries.
  */
-export function limitValues({ values, omitted: earlier }: PublishedValues): PublishedValues {
+export function limitValues({ values, omitted: earlier, ...rest }: PublishedValues): PublishedValues {
   const sized = Object.entries(values).map(([name, value]) => ({ name, value, size: measure(value) }));
   const kept = copyObject(values);
   const omissions = [{ omitted: earlier }];
@@ -86,7 +102,7 @@ export function limitValues({ values, omitted: earlier }: PublishedValues): Publ
     const omission = { entries: countEntries(value) - countEntries(part), sum: sumEntries(value) - sumEntries(part) };
     omissions.push({ omitted: { [name]: omission } });
   }
-  return { values: kept, omitted: mergeOmissions(omissions) };
+  return { ...rest, values: kept, omitted: mergeOmissions(omissions) };
 }
 
 /** Returns null if the value is no map of numbers. */

@@ -3,8 +3,9 @@
  */
 import { quoteTypedArg, truncateText } from "../../platform/base/index.ts";
 import { fillStoredText, type Text, type TextKey, type TextValues } from "../../platform/i18n/index.ts";
-import { describeScheduling } from "../../platform/i18n/storm-texts.ts";
+import { describeAge, describeScheduling, freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import type { UiResults } from "../client/index.ts";
+import { describeWatermark } from "../client/ui-snapshot.ts";
 import { tabulate } from "./tables.ts";
 import { listNoteCommands, texts } from "./texts.ts";
 import type { TaskOutput, TopologyResults, WorkerState } from "./types.ts";
@@ -26,7 +27,7 @@ export function buildResultsView(results: TopologyResults, rowsMax: number): UiR
       task: formatTask(output),
       lines: output.lines.map(({ text }) => text),
     })),
-    notes: listNotes(results),
+    notes: listNotes({ ...results, errors: results.errors.filter(({ secondsAgo }) => secondsAgo < freshErrorSecs) }),
   };
 }
 
@@ -65,7 +66,11 @@ function listNotes(results: TopologyResults): Note[] {
     ...(cut.length === 0
       ? []
       : [{ ...listAll, en: `${cutNote.en}\n${listAll.en}`, zh: `${cutNote.zh}\n${listAll.zh}` }]),
-    ...results.errors.map(({ component, error }) => note("error", { component, error: summarizeError(error) })),
+    ...results.errors.map(({ component, error, secondsAgo }) => {
+      const age = secondsAgo === 0 ? texts.justNow : describeAge(secondsAgo);
+      return note("error", { component, age, error: summarizeError(error) });
+    }),
+    ...(results.watermarks ?? []).map((status) => ({ ...describeWatermark(status.component, status), commands: [] })),
   ];
 }
 

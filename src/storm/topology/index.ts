@@ -138,6 +138,7 @@ export {
 } from "./topology.ts";
 export { isSystemId, parseTopologyName } from "./topology-id.ts";
 export { MemoryTransactionalState, type TransactionalState } from "./transactional-state.ts";
+export { type TridentOutline, tridentOutlineKey } from "./trident-outline.ts";
 export {
   hidePassword,
   hideStatePasswords,
@@ -150,3 +151,4 @@ export type { Shape, Tuple } from "./tuple.ts";
 export type { TupleStep } from "./tuple-step.ts";
 export { parallelismMax, validateTopologyName } from "./validate.ts";
 export { fieldUnknownError } from "./validation-errors.ts";
+export { listWindowEnds, mergeWatermarks, type TaskProgress, type WatermarkStatus } from "./watermark-status.ts";

@@ -9,6 +9,7 @@ import type { PublishedEntries, RegisteredState } from "./state-reports.ts";
 import type { ComponentSpec } from "./topology.ts";
 import type { TransactionalState } from "./transactional-state.ts";
 import type { Tuple } from "./tuple.ts";
+import type { TaskProgress } from "./watermark-status.ts";
 
 export interface SystemContext extends TopologyContext {
   readonly runtime: Runtime;
@@ -48,6 +49,8 @@ export interface SystemContext extends TopologyContext {
   readonly savepoints: TaskSavepoints;
   /** Set by a component that holds tuples while it waits for more. */
   holder: TupleHolder | null;
+  /** Set by a component that has a watermark or partial results. It is called when the metrics are read. */
+  readProgress: (() => TaskProgress) | null;
   /**
    * For a windowed bolt: until the next call, all emits whose anchors are this very list share one node in the
    * tuple trees. The guarantee stays the same. Null ends the sharing, and no tree of the list is complete before that.

@@ -4,15 +4,15 @@ import { isStormLabError, splitLines } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import {
   applyClusterEvent,
-  getEdgeKey,
   Rates,
   type UiClient,
   type UiClusterEvent,
   type UiSnapshot,
   type UiTopology,
 } from "../../storm/client/index.ts";
+import { computeEdgeRates } from "../../storm/client/ui-snapshot.ts";
 import { describeFailedRequest } from "./error-line.ts";
-import { type ClusterModel, sortByUrgency, type TopologyLoad, topologiesShown } from "./model.ts";
+import { type ClusterModel, findPipeline, sortByUrgency, type TopologyLoad, topologiesShown } from "./model.ts";
 import { startPolling } from "./polling.ts";
 import type { Focus } from "./state.ts";
 
@@ -34,6 +34,7 @@ export class ClusterFeed {
   readonly #rates = new Rates();
   readonly #poller;
   readonly #resultsPoller;
+  readonly #pipelinePoller;
 
   constructor(options: {
     readonly runtime: Runtime;
@@ -49,6 +50,7 @@ export class ClusterFeed {
     this.#changed = options.changed;
     this.#poller = startPolling(options.runtime.timers, pollIntervalMs, () => this.#poll(this.#focus()));
     this.#resultsPoller = startPolling(options.runtime.timers, resultsMs, () => this.#pollResults(this.#focus()));
+    this.#pipelinePoller = startPolling(options.runtime.timers, resultsMs, () => this.#pollPipeline(this.#focus()));
   }
 
   get model(): ClusterModel {
@@ -64,6 +66,7 @@ export class ClusterFeed {
   refresh(): void {
     this.#poller.now();
     this.#resultsPoller.now();
+    this.#pipelinePoller.now();
   }
 
   /** Runs until `signal` is aborted. */
@@ -73,7 +76,7 @@ export class ClusterFeed {
       onConnected: () => this.patch({ connection: "live" }),
       onDisconnected: () => this.patch({ connection: "away" }),
     });
-    await Promise.all([this.#poller.run(signal), this.#resultsPoller.run(signal)]);
+    await Promise.all([this.#poller.run(signal), this.#resultsPoller.run(signal), this.#pipelinePoller.run(signal)]);
     await stream.stop();
   }
 
@@ -120,6 +123,13 @@ export class ClusterFeed {
     if (this.#focus().view === view) this.patch({ results: results ?? undefined });
   }
 
+  /** A Kafka that is away makes this request slow. Without an answer, the graph has Storm's names. */
+  async #pollPipeline({ view }: Focus): Promise<void> {
+    const id = this.#model.topology?.id;
+    if (id === undefined || !["overview", "topologies", "graph", "results", "lab"].includes(view)) return;
+    this.patch({ pipeline: await this.#client.getPipeline(id).catch(() => null) });
+  }
+
   async #fetchViewData({ view, topology, component, znode, log }: Focus): Promise<Partial<ClusterModel>> {
     const client = this.#client;
     const { topologies } = await client.get("topology/summary");
@@ -129,13 +139,14 @@ export class ClusterFeed {
     const fetchPreview = () => this.#fetchTopology(id).catch(() => noTopology);
     switch (view) {
       case "overview": {
-        const [{ nimbuses }, { supervisors }, { members }, shown] = await Promise.all([
+        const [{ nimbuses }, { supervisors }, { members }, { services }, shown] = await Promise.all([
           client.get("nimbus/summary"),
           client.get("supervisor/summary"),
           client.get("storm-lab/ensemble"),
+          client.get("storm-lab/services"),
           fetchPreview(),
         ]);
-        return { ...shown, topologies, nimbuses, supervisors, members, loads: await this.#fetchLoads() };
+        return { ...shown, topologies, nimbuses, supervisors, members, services, loads: await this.#fetchLoads() };
       }
       case "topologies":
         return { ...(await fetchPreview()), topologies };
@@ -186,14 +197,8 @@ export class ClusterFeed {
       client.getTopologyMetrics(id),
       client.getCurves(id),
     ]);
-    const rates = new Map<string, number>();
-    const nowMs = this.#runtime.clock.monotonicMs();
-    for (const bolt of metrics.bolts)
-      for (const { component_id, stream_id, value } of bolt.executed) {
-        const key = getEdgeKey(component_id, stream_id, bolt.id);
-        const rate = this.#rates.add(`${id} ${key}`, value, nowMs);
-        if (rate !== null) rates.set(key, rate);
-      }
+    const counts = { id, metrics, pipeline: findPipeline(this.#model, id) };
+    const rates = computeEdgeRates(this.#rates, counts, graph, this.#runtime.clock.monotonicMs());
     return { topology: page, graph, rates, curves, cores: metrics };
   }
 

@@ -10,7 +10,9 @@ import {
   type UiLog,
   type UiMember,
   type UiNimbus,
+  type UiPipeline,
   type UiResults,
+  type UiService,
   type UiSessions,
   type UiSnapshot,
   type UiSnapshotTopology,
@@ -78,6 +80,9 @@ export interface ClusterModel {
   readonly sessions: UiSessions["sessions"] | undefined;
   readonly topology: UiTopology | null;
   readonly graph: UiGraph | null;
+  /** It may still be that of the topology that was shown before. */
+  readonly pipeline?: UiPipeline | null;
+  readonly services?: readonly UiService[];
   /** Tuples in a second, by `from stream to` (as JSON). */
   readonly rates: ReadonlyMap<string, number>;
   /** The curves of the topology that is shown. */
@@ -131,6 +136,10 @@ export function createEmptyModel(given: Pick<ClusterModel, "cluster" | "url" | "
     lab: null,
     classViews: null,
   };
+}
+
+export function findPipeline({ pipeline }: ClusterModel, topologyId: string): UiPipeline | null {
+  return pipeline?.id === topologyId ? pipeline : null;
 }
 
 /** Shows the exact number as long as it is easy to read. */

@@ -1,13 +1,24 @@
 /** Collects what the graph and the table show of one topology from several answers of the daemon. This code is pure. */
 import { escapeControls } from "../../platform/base/index.ts";
+import { describeAge, freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import { formatShortNumber, getEdgeKey, type UiGraph, type UiTopology } from "../../storm/client/index.ts";
-import { formatClockTime, isSystemId } from "../../storm/client/ui-snapshot.ts";
+import {
+  describeGrouping,
+  describeNode,
+  isCoordinationId,
+  isSystemId,
+  listWatermarkLines,
+  toUserGraph,
+} from "../../storm/client/ui-snapshot.ts";
 import { type Line, type Style, span } from "../cells.ts";
-import { type ClusterModel, formatAddress, formatUptime, getStatusMark } from "./model.ts";
+import { type ClusterModel, findPipeline, formatAddress, formatUptime, getStatusMark } from "./model.ts";
 import { type DashboardTranslator, formatCountWithNoun } from "./view.ts";
 
 export interface ComponentSummary {
   readonly id: string;
+  /** The name that the user knows, and lines with its services, its lag and its watermark. */
+  readonly label: string;
+  readonly details: readonly string[];
   readonly type: "spout" | "bolt";
   readonly mark: string;
   readonly style: Style;
@@ -39,15 +50,32 @@ export interface TopologySummary {
   readonly facts: Line;
   /** Each component comes after those that it reads from, as far as the graph has no cycle. */
   readonly components: readonly ComponentSummary[];
+  /** The components that coordinate Trident's batches. Only the table has them. */
+  readonly coordinators: readonly ComponentSummary[];
+  readonly watermarks: readonly string[];
   readonly streams: readonly StreamSummary[];
   /** The last error of each component, newest first, and a bolt that one core holds back. */
   readonly problems: readonly Line[];
 }
 
+type InputLabeller = (from: string, stream: string, grouping: string) => string;
+
 /** Returns null if no topology is loaded. */
 export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): TopologySummary | null {
-  const { topology, graph, snapshot } = model;
-  if (topology === null || graph === null) return null;
+  const { topology, graph: whole, snapshot } = model;
+  if (topology === null || whole === null) return null;
+  const graph = toUserGraph(whole);
+  const pipeline = findPipeline(model, topology.id);
+  const summarize = (id: string): ComponentSummary => ({
+    ...summarizeComponent(id, (graph[id] ?? whole[id])?.[":type"] ?? "bolt", topology),
+    ...describeNode(pipeline, id, t.language),
+  });
+  const coordinators = Object.keys(whole).filter(isCoordinationId).map(summarize);
+  const labelInput: InputLabeller = (from, stream, grouping) =>
+    // Trident makes up the names of its streams.
+    stream === "default" || coordinators.length > 0
+      ? describeGrouping(pipeline, from, grouping, t.language)
+      : `${stream}: ${grouping}`;
   const seen = snapshot.topologies.find(({ id }) => id === topology.id);
   const beating = seen?.beating.length ?? topology.workersTotal;
   const slots = seen?.slots.length ?? topology.workersTotal;
@@ -70,8 +98,10 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
       ),
     ],
     facts: [span(facts.join("  "))],
-    components: ids.map((id) => summarizeComponent(id, graph[id]?.[":type"] ?? "bolt", topology)),
-    streams: ids.flatMap((to) => summarizeInputs(to, graph, model.rates, t)),
+    components: ids.map(summarize),
+    coordinators,
+    watermarks: listWatermarkLines(pipeline, t.language).map(escapeControls),
+    streams: ids.flatMap((to) => summarizeInputs(to, graph, model.rates, labelInput, t)),
     problems: renderProblems(model, topology.id, t),
   };
 }
@@ -81,9 +111,7 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
  * Only edges of a cycle then lead backwards.
  */
 function sortComponents(graph: UiGraph): string[] {
-  const ids = Object.keys(graph)
-    .filter((id) => !isSystemId(id))
-    .reverse();
+  const ids = Object.keys(graph).reverse();
   const isSpout = (id: string) => graph[id]?.[":type"] === "spout";
   const seen = new Set<string>();
   const sorted: string[] = [];
@@ -97,7 +125,11 @@ function sortComponents(graph: UiGraph): string[] {
   return [...sorted.filter(isSpout), ...sorted.filter((id) => !isSpout(id))];
 }
 
-function summarizeComponent(id: string, type: ComponentSummary["type"], topology: UiTopology): ComponentSummary {
+function summarizeComponent(
+  id: string,
+  type: ComponentSummary["type"],
+  topology: UiTopology,
+): Omit<ComponentSummary, "label" | "details"> {
   const spout = topology.spouts.find(({ spoutId }) => spoutId === id);
   const bolt = topology.bolts.find(({ boltId }) => boltId === id);
   const { executors = 0, emitted = 0, failed = 0, lastError = "" } = spout ?? bolt ?? {};
@@ -117,15 +149,15 @@ function summarizeInputs(
   to: string,
   graph: UiGraph,
   rates: ClusterModel["rates"],
+  labelInput: InputLabeller,
   t: DashboardTranslator,
 ): StreamSummary[] {
-  return (graph[to]?.[":inputs"] ?? []).flatMap(({ ":component": from, ":stream": stream, ":grouping": grouping }) => {
-    if (isSystemId(from) || isSystemId(stream)) return [];
-    const label = escapeControls(stream === "default" ? grouping : `${stream}: ${grouping}`);
+  return (graph[to]?.[":inputs"] ?? []).map(({ ":component": from, ":stream": stream, ":grouping": grouping }) => {
+    const label = escapeControls(labelInput(from, stream, grouping));
     const rate = rates.get(getEdgeKey(from, stream, to)) ?? null;
     const rateText = t("perSecond", { rate: rate === null ? "–" : formatShortNumber(rate) });
     const text = `${escapeControls(from)} ── ${label} ── ${rateText} ──▶ ${escapeControls(to)}`;
-    return [{ from, to, label, rate, rateText, text }];
+    return { from, to, label, rate, rateText, text };
   });
 }
 
@@ -137,8 +169,11 @@ function renderProblems(model: ClusterModel, id: string, t: DashboardTranslator)
       .map(({ component, error, timeSecs, place }): Line => {
         const where = place === null ? "" : ` (${formatAddress(model, place.host, place.port)})`;
         const who = isSystemId(component) ? "worker" : component;
-        return [span(escapeControls(`✗ ${formatClockTime(timeSecs * 1000)} ${who}${where}: ${error}`), "bad")];
+        const seconds = model.nowMs / 1000 - timeSecs;
+        const text = `✗ ${describeAge(seconds)[t.language]} ${who}${where}: ${error}`;
+        return [span(escapeControls(text), seconds < freshErrorSecs ? "bad" : "plain")];
       }),
+    ...(findPipeline(model, id)?.problems ?? []).map((text) => [span(`✗ ${escapeControls(text[t.language])}`, "bad")]),
     ...(model.cores?.heldBack ?? [])
       .slice(0, 1)
       .flatMap(({ component, command }): Line[] => [

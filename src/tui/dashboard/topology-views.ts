@@ -24,12 +24,12 @@ export function buildGraphView(model: ClusterModel, t: DashboardTranslator): Vie
       rows: [],
       empty: t(model.topologies?.length === 0 ? "noTopology" : "connecting"),
     };
-  const rows = topology.components.map(
-    ({ id, mark, style, executors, emitted, capacity, latencyMs, failed }): Row => ({
+  const rows = [...topology.components, ...topology.coordinators].map(
+    ({ id, label, mark, style, executors, emitted, capacity, latencyMs, failed }): Row => ({
       target: { to: "component", topology: topology.id, component: id },
       topology: topology.name,
       cells: [
-        cell(`${mark} ${escapeControls(id)}`, style),
+        cell(`${mark} ${escapeControls(label === id ? id : `${label} (${id})`)}`, style),
         cell(executors),
         cell(countText(emitted)),
         cell(capacity ?? ""),
@@ -45,6 +45,7 @@ export function buildGraphView(model: ClusterModel, t: DashboardTranslator): Vie
     rows,
     bottom: [
       ...topology.streams.map(({ text }) => [span(text, "accent")]),
+      ...topology.watermarks.map((line) => [span(line)]),
       ...renderThreads(model, t),
       ...topology.problems,
     ],

@@ -1,7 +1,7 @@
 /** Places the components of a topology in its graph, with the spouts on the left or at the top. This code is pure. */
 import { Graph, layout } from "@dagrejs/dagre";
 import type { UiGraph } from "../../storm/client/index.ts";
-import { getEdgeKey, isSystemId } from "../../storm/client/ui-snapshot.ts";
+import { getEdgeKey, toUserGraph } from "../../storm/client/ui-snapshot.ts";
 
 export interface LayoutNode {
   readonly id: string;
@@ -32,17 +32,22 @@ export const nodeHeight = 76;
 const edgeLabel = { width: 90, height: 40, labelpos: "c" } as const;
 
 /** With `withSystem`, system streams and components are placed too. With `isVertical`, tuples flow downwards. */
-export function layoutGraph(shape: UiGraph, withSystem: boolean, isVertical = false): GraphLayout {
+export function layoutGraph(
+  whole: UiGraph,
+  withSystem: boolean,
+  isVertical = false,
+  boxHeight = nodeHeight,
+): GraphLayout {
+  const shape = withSystem ? whole : toUserGraph(whole);
   const graph = new Graph({ multigraph: true });
   const direction = isVertical ? ({ rankdir: "TB", ranksep: 56 } as const) : ({ rankdir: "LR", ranksep: 130 } as const);
   graph.setGraph({ ...direction, nodesep: 36, marginx: 12, marginy: 24 });
   graph.setDefaultEdgeLabel(() => ({}));
-  const isShown = (name: string) => withSystem || !isSystemId(name);
-  const ids = Object.keys(shape).filter(isShown);
-  for (const id of ids) graph.setNode(id, { width: nodeWidth, height: nodeHeight });
+  const ids = Object.keys(shape);
+  for (const id of ids) graph.setNode(id, { width: nodeWidth, height: boxHeight });
   const inputs = ids.flatMap((to) =>
     (shape[to]?.[":inputs"] ?? [])
-      .filter((input) => ids.includes(input[":component"]) && isShown(input[":stream"]))
+      .filter((input) => ids.includes(input[":component"]))
       .map((input) => ({ to, from: input[":component"], stream: input[":stream"], grouping: input[":grouping"] })),
   );
   for (const { from, to, stream } of inputs) graph.setEdge(from, to, { ...edgeLabel }, stream);

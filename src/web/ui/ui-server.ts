@@ -7,8 +7,8 @@ import { type HttpHandler, serveHttp } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";
 import { type RunningDaemon, type Runtime, Scope } from "../../runtime/index.ts";
 import { NimbusClient, type UiMember } from "../../storm/client/index.ts";
-import { createUuid, openClusterState } from "../../storm/cluster-state/index.ts";
-import { getZooKeeperSettings, type StormConf } from "../../storm/conf/index.ts";
+import { createUuid, openClusterState, TransactionalZnodes } from "../../storm/cluster-state/index.ts";
+import { getTransactionalSettings, getZooKeeperSettings, type StormConf } from "../../storm/conf/index.ts";
 import { buildResultsView, ResultsClient } from "../../storm/results/index.ts";
 import { formatHost, parseConnectString, sendFourLetterWord } from "../../zookeeper/index.ts";
 import { LogCleaner, LogViewer } from "../logviewer/index.ts";
@@ -17,10 +17,12 @@ import { createDrpcCaller } from "./drpc-caller.ts";
 import { ClusterWatcher } from "./events/cluster-watcher.ts";
 import { createEventStream } from "./events/event-stream.ts";
 import { listNodeNames, listNodesToClean, logFolders } from "./log-folders.ts";
+import type { PipelineReader } from "./pipeline/pipeline-reader.ts";
 import { listRemoteNodes } from "./remote-logs.ts";
 import { createHandler, createLogHandler, type UiServices } from "./request-handlers.ts";
 import { Api } from "./rest/api.ts";
 import { logLinks } from "./rest/links.ts";
+import { listServices } from "./services.ts";
 import { fetchSessions } from "./sessions.ts";
 import { readSettings, type UiSettings } from "./settings.ts";
 import { readStaticFiles, type StaticFiles } from "./static-files.ts";
@@ -126,6 +128,14 @@ function openServices(
   const curves = scope.own(new CurveWatcher(runtime, nimbus.calls, watch), (watcher) => watcher.stop());
   const znodes = scope.use(new Znodes(runtime, memory));
   const drpc = scope.use(createDrpcCaller(runtime, conf));
+  const store = scope.own(new TransactionalZnodes(runtime, getTransactionalSettings(conf)), (own) => own.close());
+  let pipelines: PipelineReader | undefined;
+  // Most daemons are never asked, so they do not load the connectors.
+  const loadPipelines = async () => {
+    const loaded = await import("./pipeline/pipeline-reader.ts");
+    pipelines ??= new loaded.PipelineReader({ runtime, nimbus: nimbus.calls, results, store });
+    return pipelines;
+  };
   const api = new Api({
     readZnode: (path) => znodes.read(path),
     callFunction: (name, args) => drpc.call(name, args),
@@ -136,14 +146,16 @@ function openServices(
     listLogs: () => logs.listAll(),
     readTupleTrees: (topologyId) => readTrees(logs, topologyId),
     findCurves: (topology) => curves.find(topology),
-    fetchResults: async (topologyId) => buildResultsView(await results.fetchById(topologyId), resultRowsMax),
+    // The graph shows the watermarks.
+    fetchResults: async (topologyId) =>
+      buildResultsView({ ...(await results.fetchById(topologyId)), watermarks: [] }, resultRowsMax),
     displaysResources: conf.getBoolean("scheduler.display.resource"),
     fetchEnsemble: () => fetchEnsemble(runtime, servers),
     fetchSessions: () => fetchSessions(runtime, servers),
     listEvents: () => watch.log.listNewest(recentEventsMax),
-    // Most daemons are never asked, so they do not load the connectors.
-    fetchKafkaLag: async (spoutConf) =>
-      (await import("../../extensions/connectors/index.ts")).fetchKafkaLag(runtime, spoutConf),
+    fetchLags: async (topologyId) => (await loadPipelines()).fetchLags(topologyId),
+    fetchPipeline: async (topologyId) => (await loadPipelines()).fetchPipeline(topologyId),
+    listServices: () => listServices(runtime, settings),
     nowMs: () => runtime.clock.nowMs(),
   });
   const events = createEventStream(runtime, watch, createUuid(runtime.random));

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { Consumer } from "@platformatic/kafka";
-import { fetchKafkaLag } from "../../../src/extensions/connectors/index.ts";
+import { fetchKafkaLag, readLagConf } from "../../../src/extensions/connectors/index.ts";
 import { KafkaSpout, type KafkaSpoutConfig } from "../../../src/index.ts";
 import { SeededRandom } from "../../../src/runtime/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
@@ -53,7 +53,10 @@ function deleteRecords(name: string, partition: number, offset: bigint): Promise
 
 function readLags(config: KafkaSpoutConfig): Promise<number[]> {
   const read = async () => {
-    const lag = await fetchKafkaLag(runtime, new KafkaSpout(config).getComponentConfiguration());
+    const lag = await fetchKafkaLag(
+      runtime,
+      readLagConf(new KafkaSpout(config).getComponentConfiguration()) ?? assert.fail(),
+    );
     if (lag !== null && "spoutLagResult" in lag)
       return Object.values(lag.spoutLagResult).flatMap((topic) => Object.values(topic).map((each) => each.lag));
     // On a busy machine the broker can be too slow.

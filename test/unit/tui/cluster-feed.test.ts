@@ -12,7 +12,15 @@ const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: 
 for (const view of ["graph", "component", "results"] as const) {
   it(`shows nothing of a topology that has ended in the view ${view}`, async () => {
     const refuse = () => Promise.reject(new Error("it is not alive"));
-    const ofTopology = ["getTopology", "getGraph", "getTopologyMetrics", "getCurves", "getComponent", "getResults"];
+    const ofTopology = [
+      "getTopology",
+      "getGraph",
+      "getTopologyMetrics",
+      "getCurves",
+      "getComponent",
+      "getResults",
+      "getPipeline",
+    ];
     const client = {
       ...Object.fromEntries(ofTopology.map((name) => [name, refuse])),
       get: async () => ({ topologies: [] }),

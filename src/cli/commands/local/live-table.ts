@@ -1,11 +1,11 @@
 /** Draws a table again and again in the same place on a terminal. Lines that are printed meanwhile scroll above it. */
 import { escapeControls } from "../../../platform/base/index.ts";
-import { truncateLine } from "../../../platform/i18n/index.ts";
+import { truncateLine, wrapText } from "../../../platform/i18n/index.ts";
 import type { Timer, Timers } from "../../../runtime/index.ts";
 import type { TopologyReport } from "../../../storm/local/index.ts";
 import type { Terminal } from "../../command.ts";
 import type { CommandTranslator } from "../texts.ts";
-import { type Components, countHandled, renderComponentTable, renderResults } from "./report-text.ts";
+import { type Components, countHandled, renderComponentTable, renderResults, renderWatermarks } from "./report-text.ts";
 
 /** Drawing is slow, so lines that come fast are collected for this time and shown together. */
 const printMs = 50;
@@ -46,7 +46,9 @@ export class LiveTable {
     const spanSeconds = Math.max(0.001, seconds - before.seconds);
     const getRate = (id: string) => (countHandled(components[id]) - countHandled(before.components[id])) / spanSeconds;
     this.#before = { components, seconds };
-    this.#show(this.#renderTable(components, getRate, seconds), renderResults(values, this.#options.t));
+    const { t, terminal } = this.#options;
+    const watermarks = renderWatermarks(components, t).flatMap((line) => wrapText(line, terminal.columns - 1));
+    this.#show(this.#renderTable(components, getRate, seconds), [...watermarks, ...renderResults(values, t)]);
   }
 
   /** The last table stays on the screen, with the mean rates of the whole run. */

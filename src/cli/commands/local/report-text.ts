@@ -4,6 +4,7 @@
  */
 import { escapeControls } from "../../../platform/base/index.ts";
 import { displayWidth, formatLeftTable, formatTable, type Row } from "../../../platform/i18n/index.ts";
+import { describeWatermark } from "../../../storm/client/ui-snapshot.ts";
 import type { TopologyReport } from "../../../storm/local/index.ts";
 import { formatValues } from "../../../storm/results/format.ts";
 import type { CommandTextKey, CommandTranslator } from "../texts.ts";
@@ -97,6 +98,14 @@ export function renderResults(
   t: CommandTranslator,
 ): string[] {
   return formatValues(results, { language: t.language }, omitted);
+}
+
+/** Returns a line for each operation in event time, as `storm-lab results` does. */
+export function renderWatermarks(components: Components, t: CommandTranslator): string[] {
+  return Object.entries(components).flatMap(([id, { watermarks = [], counters }]) => {
+    const late = counters["late-tuples"] ?? 0;
+    return watermarks.map((status) => escapeControls(describeWatermark(id, { ...status, late })[t.language]));
+  });
 }
 
 /** Formats the components' own metrics: a counter's sum, and a gauge's value for each task. */

@@ -24,7 +24,7 @@ import type { CommandTranslator } from "../texts.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
 import { waitForNodeDebugger } from "./local-debugger.ts";
 import { warnOfLoss } from "./losses.ts";
-import { renderProgress } from "./report-text.ts";
+import { renderProgress, renderWatermarks } from "./report-text.ts";
 import { endRun, Screen } from "./screen.ts";
 import { UserCodeGuard } from "./user-code-guard.ts";
 import { printStayEvent } from "./waiting.ts";
@@ -173,7 +173,9 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
     if (report === null) screen.printNote(screen.t("stoppedBeforeOpen", { seconds: seconds.toFixed(1) }));
     else {
       const last = renderSummary(localArgs, seconds, interrupted.aborted, screen.t);
-      endRun(context, { live: screen.live, flow: run.flow }, report, seconds, last);
+      // A run that ends by itself has closed all windows.
+      const watermarks = interrupted.aborted ? renderWatermarks(report.components, screen.t) : [];
+      endRun(context, { live: screen.live, flow: run.flow }, report, seconds, [...watermarks, ...last]);
       for (const [component, { counters }] of Object.entries(report.components))
         for (const kind of lossKinds) warnOfLoss(context, { kind, component, count: counters[kind] ?? 0 });
     }
@@ -208,6 +210,7 @@ function showProgress({ flow }: LocalRun, screen: Screen): ProgressOptions {
       onProgress: (report, seconds) => live.draw(report, seconds),
     };
   let lastCounts = "";
+  let lastWatermarks: readonly string[] = [];
   return {
     intervalMs: plainLineMs,
     resultsIntervalMs: null,
@@ -217,6 +220,9 @@ function showProgress({ flow }: LocalRun, screen: Screen): ProgressOptions {
       if (!screen.isWaiting || counts !== lastCounts)
         screen.printNote(renderProgress(components, flow, seconds, screen.t));
       lastCounts = counts;
+      const watermarks = renderWatermarks(components, screen.t);
+      for (const line of watermarks) if (!lastWatermarks.includes(line)) screen.printNote(line);
+      lastWatermarks = watermarks;
     },
   };
 }

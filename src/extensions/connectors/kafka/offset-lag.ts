@@ -3,9 +3,9 @@
  * storm-kafka-monitor and TopologySpoutLag, 2.8.
  */
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
-import type { Conf } from "../../../storm/topology/index.ts";
+import type { Conf, KafkaSource } from "../../../storm/topology/index.ts";
 import { missingTopicsError } from "./errors.ts";
-import { findRootCause, formatPartition, type KafkaReaderOptions } from "./kafka-reader.ts";
+import { findRootCause, formatPartition, type KafkaReader, type KafkaReaderOptions } from "./kafka-reader.ts";
 import { loadKafkaReader } from "./source-config.ts";
 
 interface PartitionLag {
@@ -21,6 +21,16 @@ export type KafkaLag =
   | { readonly spoutLagResult: Record<string, Record<number, PartitionLag>> }
   | { readonly errorInfo: string };
 
+export interface LagSource extends KafkaSource {
+  readonly groupId?: string;
+  /** Kafka's `security.protocol`. Default: `PLAINTEXT`. */
+  readonly protocol?: string;
+}
+
+/** Returns the offset after the last committed record, by `formatPartition`. */
+export type OffsetReader = KafkaReader["fetchCommitted"];
+
+const clientId = "storm-lab-ui";
 const keys = { topics: "config.topics", group: "config.groupid", servers: "config.bootstrap.servers" } as const;
 /** Clients of the UI wait ten seconds for an answer. */
 const timeoutMs = 5000;
@@ -34,18 +44,25 @@ export function createLagConf({
   return { [keys.topics]: topics.join(","), [keys.group]: groupId, [keys.servers]: bootstrapServers };
 }
 
-/** `conf` is the conf of a spout, in any language. Returns null if it is no Kafka spout. Never rejects. */
-export async function fetchKafkaLag({ timers }: Pick<Runtime, "timers">, conf: Conf): Promise<KafkaLag | null> {
-  const topics = conf[keys.topics];
-  const groupId = conf[keys.group];
-  const bootstrapServers = conf[keys.servers];
+/** `conf` is the conf of a spout, in any language. Returns null if it is no Kafka spout. */
+export function readLagConf(conf: Conf): LagSource | null {
+  const { [keys.topics]: topics, [keys.group]: groupId, [keys.servers]: bootstrapServers } = conf;
   if (typeof topics !== "string" || typeof groupId !== "string" || typeof bootstrapServers !== "string") return null;
+  const protocol = String(conf["config.security.protocol"] ?? "PLAINTEXT");
+  return { bootstrapServers, topics: topics.split(","), groupId, protocol };
+}
+
+/** `readOffsets` is for a source with offsets outside of Kafka. Default: its group has them. Never rejects. */
+export async function fetchKafkaLag(
+  { timers }: Pick<Runtime, "timers">,
+  { bootstrapServers, topics, groupId = clientId, protocol = "PLAINTEXT" }: LagSource,
+  readOffsets?: OffsetReader,
+): Promise<KafkaLag> {
   const toErrorInfo = (reason: string) => ({ errorInfo: `Unable to get offset lags for kafka. Reason: ${reason}` });
-  if ((conf["config.security.protocol"] ?? "PLAINTEXT") !== "PLAINTEXT")
-    return toErrorInfo("storm-lab speaks to Kafka only without encryption and login");
+  if (protocol !== "PLAINTEXT") return toErrorInfo("storm-lab speaks to Kafka only without encryption and login");
   // Like Kafka's own tool, the lag counts the records of open transactions, whatever the spout reads.
-  const client = { clientId: "storm-lab-ui", isolationLevel: "read_uncommitted" } as const;
-  const request = fetchLags({ bootstrapServers, topics: topics.split(","), groupId, ...client }).then(
+  const client = { clientId, isolationLevel: "read_uncommitted" } as const;
+  const request = fetchLags({ bootstrapServers, topics, groupId, ...client }, readOffsets).then(
     (spoutLagResult): KafkaLag => ({ spoutLagResult }),
     (error: unknown) => toErrorInfo(findRootCause(error)),
   );
@@ -54,13 +71,16 @@ export async function fetchKafkaLag({ timers }: Pick<Runtime, "timers">, conf: C
   );
 }
 
-async function fetchLags(options: KafkaReaderOptions): Promise<Record<string, Record<number, PartitionLag>>> {
+async function fetchLags(
+  options: KafkaReaderOptions,
+  readOffsets?: OffsetReader,
+): Promise<Record<string, Record<number, PartitionLag>>> {
   const reader = await loadKafkaReader(options);
   try {
     const partitions = await reader.listPartitions();
     if (partitions.length === 0) throw missingTopicsError(options.topics);
     // The head is read last, so that no commit lies beyond it.
-    const committed = await reader.fetchCommitted(partitions);
+    const committed = await (readOffsets?.(partitions) ?? reader.fetchCommitted(partitions));
     const uncommitted = partitions.filter((partition) => !committed.has(formatPartition(partition)));
     const earliest = uncommitted.length === 0 ? null : await reader.listOffsets("earliest", uncommitted);
     const heads = await reader.listOffsets("latest", partitions);

@@ -49,6 +49,8 @@ export interface Operator {
   merge?(all: readonly Cells[]): readonly Cells[];
   /** Emits and drops what is complete, now that all tuples before `closedMs` are there. */
   advance(closedMs: number, emit: Emit | null): void;
+  /** Only windows of a fixed length have it. Returns the ends of those that are open. */
+  listOpenEnds?(): number[];
   /** Lists cells that give the same state again. */
   snapshot(writer: SnapshotWriter): void;
 }

@@ -5,7 +5,14 @@
  */
 
 import { pushAll } from "../../../platform/base/index.ts";
-import { countBatchLoss, LossCounter, toSystemContext, type Values } from "../../../storm/topology/index.ts";
+import {
+  countBatchLoss,
+  LossCounter,
+  mergeWatermarks,
+  toSystemContext,
+  type Values,
+  type WatermarkStatus,
+} from "../../../storm/topology/index.ts";
 import { KeyedMapState } from "../state/map-state.ts";
 import type { MapState } from "../state/state.ts";
 import { type Batch, type StateNode, Step, type StepContext } from "../steps/step.ts";
@@ -18,6 +25,7 @@ import { findClosedMs, findExpiredMs, findFinalWatermarkMs, type TimeRule, type 
 import { allGroups } from "./send-steps.ts";
 import {
   advanceWatermark,
+  formatPartitionName,
   noWatermark,
   type PartitionTime,
   raiseWatermark,
@@ -85,8 +93,21 @@ export class CommitStep extends Step {
     this.groupNumbers = all.filter((group) => group % tasks === thisTaskIndex);
     this.state = (await step.getState(this.options.state)) as MapState<JournalValue | undefined>;
     const { shape } = this.options;
-    for (const head of (await this.state.multiGet(this.groupNumbers.map(toHeadKey))) as (JournalHead | undefined)[])
-      if (head !== undefined && head.shape !== shape) throw otherShapeError(head.shape, shape);
+    const heads = (await this.state.multiGet(this.groupNumbers.map(toHeadKey))) as (JournalHead | undefined)[];
+    this.watermark = heads[0]?.watermark ?? noWatermark;
+    for (const head of heads) if (head !== undefined && head.shape !== shape) throw otherShapeError(head.shape, shape);
+  }
+
+  /** A new worker knows its open windows only after its first batch. */
+  override readWatermark(): WatermarkStatus | null {
+    const { kind } = this.options.rule;
+    if (kind === "unbounded" || this.groupNumbers.length === 0) return null;
+    const status = { atMs: this.watermark.atMs, heldBy: formatPartitionName(this.watermark.heldBy) };
+    const groups = [...this.groups.values()].map(({ operator }) => {
+      const open = kind === "sessions" ? { sessions: operator.size } : { endsMs: operator.listOpenEnds?.() };
+      return { watermarks: [{ ...status, ...open }] };
+    });
+    return mergeWatermarks(groups)[0] ?? status;
   }
 
   execute(batch: Batch, [group, content]: Values): void {

@@ -1,8 +1,7 @@
 /** Recognizes a watermark that a wrong time has pushed into the future. This code is pure. */
 import { defineError, findMax, type StormLabError } from "../../../platform/base/index.ts";
-import { decodeKey } from "../../../storm/topology/index.ts";
 import { findClosedMs, findFinalWatermarkMs, type TimeRule, type WatermarkRule } from "./options.ts";
-import type { PartitionTime, Watermark } from "./watermark.ts";
+import { formatPartitionName, type PartitionTime, type Watermark } from "./watermark.ts";
 
 /** The first watermark counts as a jump over a year. A tuple that is even older has a wrong time itself, such as 0. */
 const firstJumpMs = 366 * 86_400_000;
@@ -19,7 +18,7 @@ export function diagnoseJump(
   if (times.length === 0 || tuplesMs >= beforeMs || tuplesMs < (jump.fromMs ?? jump.toMs - firstJumpMs)) return null;
   // The windows of these tuples may have been emitted, and should not come again.
   const rewindToMs = findClosedMs(rule, findFinalWatermarkMs(rule, tuplesMs));
-  const partition = (decodeKey(jump.partition) as unknown[]).join("-");
+  const partition = formatPartitionName(jump.partition);
   return watermarkAheadError(partition, formatDate(atMs), formatDate(tuplesMs), formatDate(rewindToMs));
 }
 

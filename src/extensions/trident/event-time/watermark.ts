@@ -17,6 +17,7 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { findMax } from "../../../platform/base/index.ts";
+import { decodeKey } from "../../../storm/topology/index.ts";
 import type { InputPartitions } from "./input-partitions.ts";
 import type { WatermarkRule } from "./options.ts";
 
@@ -42,6 +43,8 @@ export interface Watermark {
   readonly activeMs?: number;
   /** Its last step of more than `jumpMs`, and the partition whose time it took then. */
   readonly jump?: { readonly fromMs: number | null; readonly toMs: number; readonly partition: string };
+  /** The partition whose time it follows, or for whose first tuple it waits. */
+  readonly heldBy?: string;
   /** The `rewindTo` that was applied last. */
   readonly rewoundToMs?: number;
 }
@@ -97,8 +100,13 @@ export function advanceWatermark(before: Watermark, batch: BatchTimes, rule: Wat
     times.map(([, , , each]) => each),
     before.latestMs ?? undefined,
   );
-  const after = moveTo({ ...before, latestMs, partitions, activeMs }, deciding, rule);
+  const after = moveTo({ ...before, latestMs, partitions, activeMs, heldBy: deciding?.[1] ?? unseen }, deciding, rule);
   return times.length === 0 && isDeepStrictEqual(after, before) ? before : after;
+}
+
+/** Returns a partition's name for people, such as `shop-0`. It may be empty. */
+export function formatPartitionName(name = unseen): string {
+  return name === unseen ? "" : (decodeKey(name) as unknown[]).join("-");
 }
 
 export function raiseWatermark(watermark: Watermark, atMs: number): Watermark {

@@ -5,7 +5,7 @@
  * Sources: Li et al., "No pane, no gain" (2005); the Two-Stacks algorithm, as in Tangwongsan et al.,
  * "Low-latency sliding-window aggregation in worst-case constant time" (2017). This code is pure.
  */
-import type { MapKey } from "../../../storm/topology/index.ts";
+import { listWindowEnds, type MapKey } from "../../../storm/topology/index.ts";
 import { copyValue } from "../copy-value.ts";
 import type { CombinerAggregator } from "../operations.ts";
 import { type Cells, type Emit, type Operator, type SnapshotWriter, toWindowRow } from "./cells.ts";
@@ -37,6 +37,8 @@ export class WindowOperator implements Operator {
   readonly #slices = new Map<number, Slice>();
   readonly #queues = new Map<MapKey, Queue>();
   #closedMs = Number.NEGATIVE_INFINITY;
+  /** The start of the newest slice in the queues. */
+  #queuedMs = 0;
 
   constructor(rule: WindowRule, combiner: CombinerAggregator<unknown>) {
     this.#rule = rule;
@@ -73,6 +75,15 @@ export class WindowOperator implements Operator {
     this.#closedMs = closedMs;
   }
 
+  listOpenEnds(): number[] {
+    const rule = this.#rule;
+    const starts = [...this.#slices.keys(), ...(this.#queues.size > 0 ? [this.#queuedMs] : [])];
+    return listWindowEnds(
+      starts.map((startMs) => [findFirstEndMs(rule, Math.max(startMs, this.#closedMs)), startMs + rule.lengthMs]),
+      rule.slideMs,
+    );
+  }
+
   snapshot(writer: SnapshotWriter): void {
     for (const [key, { front, back }] of this.#queues)
       for (const top of [front, back])
@@ -102,6 +113,7 @@ export class WindowOperator implements Operator {
   }
 
   #enqueue(startMs: number): void {
+    this.#queuedMs = startMs;
     for (const [key, value] of this.#takeSlice(startMs)) {
       const item: Item = { startMs, value, total: value, below: null };
       const queue = this.#queues.get(key);

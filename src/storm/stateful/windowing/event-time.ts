@@ -44,6 +44,17 @@ export class EventTime<T> {
     return this.#ahead.map(({ item }) => item);
   }
 
+  get times(): readonly number[] {
+    return this.#ahead.map(({ atMs }) => atMs);
+  }
+
+  /** Returns the input that holds the watermark back. One that has sent nothing comes first. */
+  findSlowest(inputs: readonly StreamId[]): StreamId | undefined {
+    const getLatestMs = ({ componentId, streamId }: StreamId) =>
+      this.#findStream(componentId, streamId)?.latestMs ?? Number.MIN_SAFE_INTEGER;
+    return inputs.toSorted((a, b) => getLatestMs(a) - getLatestMs(b))[0];
+  }
+
   /** Returns false when the tuple is late. */
   add(item: T, componentId: string, streamId: string, atMs: number): boolean {
     const stream = this.#getStream(componentId, streamId);
@@ -78,8 +89,12 @@ export class EventTime<T> {
     return passed.sort((a, b) => a.atMs - b.atMs);
   }
 
+  #findStream(componentId: string, streamId: string): InputStream | undefined {
+    return this.#streams.find((each) => each.streamId === streamId && each.componentId === componentId);
+  }
+
   #getStream(componentId: string, streamId: string): InputStream {
-    const known = this.#streams.find((each) => each.streamId === streamId && each.componentId === componentId);
+    const known = this.#findStream(componentId, streamId);
     if (known !== undefined) return known;
     const stream = { componentId, streamId, latestMs: Number.NEGATIVE_INFINITY };
     this.#streams.push(stream);

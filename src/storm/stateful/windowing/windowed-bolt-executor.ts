@@ -147,9 +147,16 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     this.windows = new Windows(readWindowShape(settings), originMs, (tuple) => this.collector.ack(tuple));
     if (!isEventTime) return;
     // Checkpoint markers are not the user's tuples.
-    const streams = [...context.getSources(context.thisComponentId).values()].flatMap((each) => [...each.keys()]);
-    const inputs = streams.filter((streamId) => streamId !== checkpointStreamId).length;
-    this.eventTime = new EventTime(inputs, readEventTimeConf(settings).lagMs);
+    const inputs = [...context.getSources(context.thisComponentId)]
+      .flatMap(([componentId, streams]) => [...streams.keys()].map((streamId) => ({ componentId, streamId })))
+      .filter(({ streamId }) => streamId !== checkpointStreamId);
+    const eventTime = new EventTime<Tuple>(inputs.length, readEventTimeConf(settings).lagMs);
+    this.eventTime = eventTime;
+    context.readProgress = () => {
+      const atMs = Number.isFinite(eventTime.markMs) ? eventTime.markMs : null;
+      const heldBy = eventTime.findSlowest(inputs)?.componentId ?? "";
+      return { watermarks: [{ atMs, heldBy, endsMs: this.windows.listOpenEnds(eventTime.times) }] };
+    };
   }
 
   /** Adds the tuples that the watermark has passed. */

@@ -3,6 +3,8 @@
  * This code has no clock: its caller passes the time, and adds items in the order of their time.
  * Source of the rules: WindowManager and its policies, Storm 2.8; docs/differences.md tells the differences.
  */
+
+import { listWindowEnds } from "../../topology/index.ts";
 import type { Count, Duration } from "./window-length.ts";
 
 export interface WindowShape {
@@ -93,6 +95,22 @@ export class Windows<T> {
 
   get items(): readonly T[] {
     return this.#items.slice(this.#first);
+  }
+
+  /**
+   * Returns the ends of the windows that have an item, or will get one with a time of `comingMs`.
+   * Returns undefined for windows by count.
+   */
+  listOpenEnds(comingMs: readonly number[]): number[] | undefined {
+    const lengthMs = this.#lengthMs;
+    const slideMs = this.#slideMs;
+    if (lengthMs === null || slideMs === null) return undefined;
+    const ranges = new Map<number, number>();
+    for (const atMs of this.#times.slice(this.#first).concat(comingMs)) {
+      const firstMs = Math.max(this.#endAfter(atMs, slideMs), this.#endMs);
+      ranges.set(firstMs, Math.max(ranges.get(firstMs) ?? atMs, atMs + lengthMs - 1));
+    }
+    return listWindowEnds(ranges, slideMs);
   }
 
   /** `atMs` must not be earlier than that of the last item. */

@@ -14,7 +14,7 @@ export interface Measurements {
   readonly before: readonly TaskCounters[];
   readonly elapsedMs: number;
   /** The counters and gauges that the user has registered. */
-  readonly registered: readonly Pick<TaskMetrics, "taskId" | "componentId" | "counters" | "gauges">[];
+  readonly registered: readonly Pick<TaskMetrics, "taskId" | "componentId" | "counters" | "gauges" | "watermarks">[];
 }
 
 const helps = {
@@ -27,6 +27,9 @@ const helps = {
   storm_execute_latency: "Recent mean time of execute, in milliseconds.",
   storm_process_latency: "Recent mean time from execute to ack, in milliseconds.",
   storm_capacity: "The recent share of time that the task spent in execute.",
+  storm_watermark_seconds: "The watermark of an operation in event time, in seconds since 1970.",
+  storm_watermark_held_by: "Always 1. The label names the partition that holds the watermark back.",
+  storm_open_windows: "The windows in event time that wait for the watermark.",
 } as const;
 
 type Point = readonly [name: string, labels: Labels, value: number];
@@ -41,7 +44,7 @@ export function buildTaskFamilies({ worker, now, before, elapsedMs, registered }
     });
   const series = [
     ...now.flatMap((task) => addLabels(task, buildPoints(task, earlier.get(task.taskId), elapsedMs))),
-    ...registered.flatMap((task) => addLabels(task, buildUserPoints(task))),
+    ...registered.flatMap((task) => addLabels(task, [...buildWatermarkPoints(task), ...buildUserPoints(task)])),
   ];
   return [...Map.groupBy(series, ({ name }) => name)].map(([name, all]) => ({
     name,
@@ -81,6 +84,18 @@ function buildPoints(task: TaskCounters, before: TaskCounters | undefined, elaps
     );
   }
   if (task.kind === "bolt") points.push(["storm_capacity", { stream: "default" }, busyMs / Math.max(1, elapsedMs)]);
+  return points;
+}
+
+function buildWatermarkPoints({ watermarks = [] }: Pick<TaskMetrics, "watermarks">): StormPoint[] {
+  const points: StormPoint[] = [];
+  for (const [index, { atMs, heldBy, endsMs, sessions }] of watermarks.entries()) {
+    const labels = { operation: String(index) };
+    const open = sessions ?? endsMs?.length;
+    if (atMs !== null) points.push(["storm_watermark_seconds", labels, atMs / 1000]);
+    if (heldBy !== "") points.push(["storm_watermark_held_by", { ...labels, partition: heldBy }, 1]);
+    if (open !== undefined) points.push(["storm_open_windows", labels, open]);
+  }
   return points;
 }
 

@@ -1,6 +1,6 @@
 /** Draws a topology as boxes and arrows. Dots move along an arrow while tuples flow. This code is pure. */
 import { escapeControls } from "../../../platform/base/index.ts";
-import { displayWidth } from "../../../platform/i18n/index.ts";
+import { displayWidth, wrapText } from "../../../platform/i18n/index.ts";
 import { fit, fitLine, type Line, span } from "../../cells.ts";
 import type { ComponentSummary, StreamSummary, TopologySummary } from "../topology-summary.ts";
 import { type DashboardTranslator, formatCountWithNoun } from "../view.ts";
@@ -45,13 +45,15 @@ export function createGraphPane(
     ...each,
     width: Math.max(rateWidth, displayWidth(shorten(each.label))),
   }));
+  const notes = topology.watermarks.flatMap((line) => wrapText(line, room.width));
+  const detailRows = Math.max(0, ...topology.components.map(({ details }) => details.length));
   const place = (boxRows: number) => {
     const nodes = topology.components.map((each) => ({
       id: each.id,
       width: Math.max(...renderBoxText(each, boxRows, t).map(measure), boxRows === fullBoxRows ? factsWidth : 5) + 4,
     }));
-    const layout = layoutGraph(nodes, edges, { width: room.width, boxRows });
-    const rows = layout.height + layout.backEdges.length;
+    const layout = layoutGraph(nodes, edges, { width: room.width, boxRows: boxRows + detailRows });
+    const rows = layout.height + layout.backEdges.length + notes.length;
     return { layout, boxRows, rows, isWhole: layout.width <= room.width && rows <= room.height };
   };
   const full = place(fullBoxRows);
@@ -75,6 +77,7 @@ export function createGraphPane(
     }
     for (const [index, { text }] of layout.backEdges.entries())
       canvas.write(Math.max(0, left), layout.height + index, span(t("backEdge", { stream: text }), "accent"));
+    for (const [index, line] of notes.entries()) canvas.write(left + 1, rows - notes.length + index, span(line));
     return canvas.lines;
   });
   return { pane, rows: Math.min(rowsMax, rows + frameSize), isWhole };
@@ -90,15 +93,16 @@ function shorten(text: string): string {
 }
 
 function renderBoxText(component: ComponentSummary, boxRows: number, t: DashboardTranslator): Line[] {
-  const { id, mark, style, executors, capacity, latencyMs } = component;
-  const name = [span(`${mark} `, style), span(shorten(escapeControls(id)), "bold")];
-  if (boxRows < fullBoxRows) return [name];
+  const { label, mark, style, executors, capacity, latencyMs } = component;
+  const name = [span(`${mark} `, style), span(shorten(escapeControls(label)), "bold")];
+  const details = component.details.map((line) => [span(line, "accent")]);
+  if (boxRows < fullBoxRows) return [name, ...details];
   const filled = Math.min(gaugeWidth, Math.round(Number(capacity) * gaugeWidth));
   const load =
     capacity === null
       ? [span(latencyMs === null ? "" : fit(`${Number(latencyMs).toFixed(1)} ms`, factsWidth).trimEnd())]
       : [span("█".repeat(filled) + "░".repeat(gaugeWidth - filled), style), span(` ${Number(capacity).toFixed(2)}`)];
-  return [name, [span(formatCountWithNoun(executors, "executors", t))], load];
+  return [name, [span(formatCountWithNoun(executors, "executors", t))], load, ...details];
 }
 
 /** A spout has round corners, as on the page. `row` is the box's row in the table, or -1. */

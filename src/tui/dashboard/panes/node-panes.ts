@@ -24,7 +24,7 @@ export function createNodePanes(
   const perBand = Math.ceil(view.rows.length / bandCount);
   const inner = Math.floor(width / perBand) - frameSize;
   const nodes = view.rows.map((row, index) => {
-    const lines = [...renderDaemons(row, view), ...renderSlots(model, row, inner, t)];
+    const lines = [...renderDaemons(row, view), ...renderServices(model, row), ...renderSlots(model, row, inner, t)];
     return { pane: createNodePane(row, lines, index, index === chosen), rows: Math.max(1, lines.length) + frameSize };
   });
   const bands = Array.from({ length: Math.ceil(nodes.length / perBand) }, (_, band) => {
@@ -51,6 +51,13 @@ function renderDaemons({ cells }: Row, { columns }: View): Line[] {
       [span(` ${mark} `, style), span(columns[index + 1]?.title ?? "", "bold"), span(` ${state.join(" ")}`, style)],
     ];
   });
+}
+
+function renderServices({ services = [] }: ClusterModel, { host }: Row): Line[] {
+  const line = services
+    .filter((service) => service.host === host)
+    .flatMap(({ name, isRunning }) => [isRunning ? span(" ● ", "good") : span(" ✗ ", "bad"), span(name, "bold")]);
+  return line.length === 0 ? [] : [line];
 }
 
 /** If there is no room for a field for each slot, the row's own short form is shown. */

@@ -24,14 +24,20 @@ function drawInputs({ components, streams }: TopologySummary, index: number): Li
     .filter(({ to }) => to === components[index]?.id)
     .sort((a, b) => b.label.length - a.label.length);
   return [...new Map(inputs.map((stream) => [stream.from, stream])).values()].map(({ from, label, rateText }) => [
-    span(from === components[index - 1]?.id ? "   ▼ " : `   ${escapeControls(from)} ▶ `, "accent"),
+    span(
+      from === components[index - 1]?.id
+        ? "   ▼ "
+        : `   ${escapeControls(components.find(({ id }) => id === from)?.label ?? from)} ▶ `,
+      "accent",
+    ),
     span(rateText, "bold"),
     span(`  ${label}`),
   ]);
 }
 
-function renderLabel({ id, mark, style, executors }: ComponentSummary): Line {
-  return [span(` ${mark} `, style), span(escapeControls(id), "bold"), span(` (${executors}) `)];
+function renderLabel({ label, details, mark, style, executors }: ComponentSummary): Line {
+  const services = details.slice(0, 1).map((line) => span(`${line} `, "accent"));
+  return [span(` ${mark} `, style), span(escapeControls(label), "bold"), span(` (${executors}) `), ...services];
 }
 
 /** A spout has round corners. */

@@ -4,11 +4,18 @@
 import type {
   UiBoltNumbers,
   UiGraph,
+  UiPipeline,
   UiSpoutNumbers,
   UiTopology,
   UiTopologyMetrics,
 } from "../../../storm/client/index.ts";
-import { formatShortNumber, getEdgeKey, Rates } from "../../../storm/client/ui-snapshot.ts";
+import {
+  computeEdgeRates,
+  describeGrouping,
+  describeNode,
+  formatShortNumber,
+  Rates,
+} from "../../../storm/client/ui-snapshot.ts";
 import { type LayoutEdge, type LayoutNode, layoutGraph, nodeHeight, nodeWidth } from "../graph-layout.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
@@ -19,24 +26,26 @@ interface GraphProps {
   readonly page: UiTopology;
   readonly shape: UiGraph;
   readonly metrics: UiTopologyMetrics;
+  /** Null means that the graph has Storm's names, and counts tuples. */
+  readonly pipeline: UiPipeline | null;
   readonly withSystem: boolean;
 }
 
-export function GraphView({ t, page, shape, metrics, withSystem }: GraphProps): View {
+export function GraphView({ t, page, shape, metrics, pipeline, withSystem }: GraphProps): View {
   const form = JSON.stringify(Object.entries(shape).map(([id, each]) => [id, each[":inputs"]]));
   // A phone has no room for three components side by side. page.css has the same width.
   const isVertical = matchMedia("(max-width: 40rem)").matches;
-  const graph = useMemo(() => layoutGraph(shape, withSystem, isVertical), [form, withSystem, isVertical]);
-  const rates = useRef(new Rates()).current;
-  const nowMs = performance.now();
-  const rateOf = new Map(
-    metrics.bolts.flatMap(({ id, executed }) =>
-      executed.map(({ component_id: from = "", stream_id: stream, value }) => {
-        const key = getEdgeKey(from, stream, id);
-        return [key, rates.add(key, value, nowMs) ?? 0] as const;
-      }),
-    ),
+  const detailRows = Math.max(
+    0,
+    ...Object.keys(shape).map((id) => describeNode(pipeline, id, t.language).details.length),
   );
+  const height = nodeHeight + detailRows * detailHeight;
+  const graph = useMemo(
+    () => layoutGraph(shape, withSystem, isVertical, height),
+    [form, withSystem, isVertical, height],
+  );
+  const rates = useRef(new Rates()).current;
+  const rateOf = computeEdgeRates(rates, { id: page.id, metrics, pipeline }, shape, performance.now());
   const label = t("graphLabel", { name: page.name, nodes: graph.nodes.length, edges: graph.edges.length });
   return h(
     "div",
@@ -65,8 +74,11 @@ export function GraphView({ t, page, shape, metrics, withSystem }: GraphProps): 
           h("path", { d: "M0 0L10 5L0 10z" }),
         ),
       ),
-      graph.edges.map((edge) => renderEdge(t, edge, rateOf.get(edge.key) ?? 0)),
-      graph.nodes.map((node) => renderNode(t, node, page)),
+      graph.edges.map((edge) => {
+        const grouping = describeGrouping(pipeline, edge.from, edge.grouping, t.language);
+        return renderEdge(t, { ...edge, grouping }, rateOf.get(edge.key) ?? 0);
+      }),
+      graph.nodes.map((node) => renderNode(t, node, height, { page, pipeline })),
     ),
     renderLegend(t),
   );
@@ -116,7 +128,13 @@ function computeDashSecs(rate: number): number {
   return Math.round(Math.min(4, Math.max(0.15, 1 / rate)) * 100) / 100;
 }
 
-function renderNode(t: Translate, { id, type, x, y }: LayoutNode, page: UiTopology): View {
+function renderNode(
+  t: Translate,
+  { id, type, x, y }: LayoutNode,
+  height: number,
+  { page, pipeline }: Pick<GraphProps, "page" | "pipeline">,
+): View {
+  const { label: title, details } = describeNode(pipeline, id, t.language);
   const bolt = page.bolts.find(({ boltId }) => boltId === id);
   const numbers: UiSpoutNumbers | UiBoltNumbers | undefined = bolt ?? page.spouts.find(({ spoutId }) => spoutId === id);
   const capacity = Number(bolt?.capacity ?? 0);
@@ -127,10 +145,10 @@ function renderNode(t: Translate, { id, type, x, y }: LayoutNode, page: UiTopolo
     below = `${marks[getCapacityLevel(capacity)]} ${t("nodeCapacity", { capacity: capacity.toFixed(2) })}`;
   else if (numbers !== undefined)
     below = t("nodeLatency", { ms: Number((numbers as UiSpoutNumbers).completeLatency).toFixed(1) });
-  const name = numbers?.lastError ? `${errorMark} ${id}` : id;
+  const name = numbers?.lastError ? `${errorMark} ${title}` : title;
   const label = t("nodeLabel", { type, id, executors, tasks, capacity: capacity.toFixed(2) });
   const renderLine = (dy: number, kind: string, text: string) =>
-    h("text", { x, y: y + dy, class: kind, "aria-hidden": "true" }, text);
+    h("text", { x, y: y + dy - (details.length * detailHeight) / 2, class: kind, "aria-hidden": "true" }, text);
   return h(
     "a",
     {
@@ -138,20 +156,22 @@ function renderNode(t: Translate, { id, type, x, y }: LayoutNode, page: UiTopolo
       href: formatRoute({ view: "component", id: page.id, component: id }),
       class: `component ${type} ${level}`,
     },
-    h("title", null, label),
+    h("title", null, [label, ...details].join("; ")),
     h("rect", {
       x: x - nodeWidth / 2,
-      y: y - nodeHeight / 2,
+      y: y - height / 2,
       width: nodeWidth,
-      height: nodeHeight,
+      height,
       rx: type === "spout" ? nodeHeight / 2 : 10,
     }),
     renderLine(-12, "id", name.length > nameMax ? `${name.slice(0, nameMax - 1)}…` : name),
     renderLine(8, "small", t("nodeSize", { executors, tasks })),
     renderLine(27, "small", below),
+    details.map((text, index) => renderLine(27 + (index + 1) * detailHeight, "detail", text)),
   );
 }
 
+const detailHeight = 19;
 const nameMax = 18;
 const errorMark = "✗";
 

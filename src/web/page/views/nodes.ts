@@ -1,5 +1,5 @@
 /** The nodes of a cluster, with a square for each slot. */
-import type { UiSnapshot, UiSupervisor } from "../../../storm/client/index.ts";
+import type { UiService, UiSnapshot, UiSupervisor } from "../../../storm/client/index.ts";
 import { useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
@@ -17,13 +17,19 @@ export function NodesView({ t, snapshot }: { readonly t: Translate; readonly sna
   const [filter, setFilter] = useState("");
   const { value } = useQuery<{ supervisors: readonly UiSupervisor[] }>("supervisor/summary", everyMs);
   const supervisors = value?.supervisors ?? [];
+  const { services = [] } = useQuery<{ services: readonly UiService[] }>("storm-lab/services", everyMs).value ?? {};
   const slots = groupSlotsByHost(snapshot);
-  const getUsedSlots = ({ host }: UiSupervisor) => slots.get(host) ?? [];
-  const shown = supervisors
+  const getUsedSlots = ({ host }: Pick<UiSupervisor, "host">) => slots.get(host) ?? [];
+  // The node of the services may have no supervisor.
+  const others = [...new Set(services.map(({ host }) => host))]
+    .filter((host) => !supervisors.some((each) => each.host === host))
+    .map((host) => ({ id: host, host, slotsTotal: 0, blacklisted: false }));
+  const all = [...supervisors, ...others];
+  const shown = all
     .filter((each) => has(filter, each.host, t.formatAddress(each.host), ...getUsedSlots(each).map(({ name }) => name)))
     .sort((a, b) => inOrder(a.host, b.host));
   const drawn = useGrowing(shown.length);
-  const sought = { description: t("nodesAndTopologies"), found: [shown.length, supervisors.length] as const };
+  const sought = { description: t("nodesAndTopologies"), found: [shown.length, all.length] as const };
   const isBoxed = supervisors.length > boxedFrom;
   const box = isBoxed ? { class: "nodes boxed", tabindex: 0, "aria-label": t("nodes") } : { class: "nodes" };
   return h(
@@ -35,7 +41,8 @@ export function NodesView({ t, snapshot }: { readonly t: Translate; readonly sna
       box,
       shown.slice(0, drawn).map((each) => {
         const { id, host, slotsTotal, blacklisted } = each;
-        return mount(node, { t, host, slotsTotal, blacklisted, used: getUsedSlots(each) }, id);
+        const own = services.filter((service) => service.host === host);
+        return mount(node, { t, host, slotsTotal, blacklisted, services: own, used: getUsedSlots(each) }, id);
       }),
     ),
   );
@@ -70,19 +77,30 @@ interface NodeProps {
   readonly slotsTotal: number;
   readonly blacklisted: boolean;
   readonly used: readonly UsedSlot[];
+  readonly services: readonly UiService[];
 }
 
 const node = memo(
-  ({ t, host, slotsTotal, blacklisted, used }: NodeProps) =>
+  ({ t, host, slotsTotal, blacklisted, used, services }: NodeProps) =>
     h(
       "li",
       { class: "node" },
       h("h3", { title: host }, t.formatAddress(host)),
       blacklisted ? renderBadge("bad", t("blacklisted")) : null,
-      h("p", { class: "note" }, t("slotsUsed", { used: used.length, total: slotsTotal })),
+      slotsTotal === 0 ? null : h("p", { class: "note" }, t("slotsUsed", { used: used.length, total: slotsTotal })),
       renderSlotSquares(t, slotsTotal, used),
+      services.length === 0
+        ? null
+        : h(
+            "p",
+            null,
+            services.flatMap(({ name, isRunning }) => [
+              isRunning ? renderBadge("good", name) : renderBadge("bad", t("serviceDown", { name })),
+              " ",
+            ]),
+          ),
     ),
-  ["used"],
+  ["used", "services"],
 );
 
 function renderSlotSquares(t: Translate, slotsTotal: number, used: readonly UsedSlot[]): View {

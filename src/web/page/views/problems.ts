@@ -1,13 +1,12 @@
 /** What is wrong with topologies: slots without a living worker, and errors of the last ten minutes. */
 
+import { describeAge, freshErrorSecs } from "../../../platform/i18n/storm-texts.ts";
 import type { UiAddress, UiSnapshotTopology } from "../../../storm/client/index.ts";
 import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
 import { h, type View } from "../view.ts";
 
-/** An error is new for this long, here and in `storm-lab status`. */
-const freshSecs = 600;
 /** The errors about a worker's memory begin with their codes. */
 const memoryCodePrefix = "SL-MEMORY-";
 /** The rest of the page stays in sight. */
@@ -27,7 +26,7 @@ function listProblems(t: Translate, { status, slots, beating, errors }: UiSnapsh
   const formatAddress = ({ host, port }: UiAddress) => t.formatAddress(host, port);
   const living = new Set(beating.map(formatAddress));
   const silent = slots.map(formatAddress).filter((slot) => !living.has(slot));
-  const sinceSecs = Date.now() / 1000 - freshSecs;
+  const sinceSecs = Date.now() / 1000 - freshErrorSecs;
   return [
     ...(status === "ACTIVE" && silent.length > 0 ? [t("silentSlots", { slots: silent.join(", ") })] : []),
     ...errors
@@ -41,6 +40,7 @@ function listProblems(t: Translate, { status, slots, beating, errors }: UiSnapsh
         const where = {
           place: place === null ? "?" : formatAddress(place),
           time: formatClockTime(timeSecs * 1000),
+          age: describeAge(Date.now() / 1000 - timeSecs)[t.language],
           error,
         };
         if (error.startsWith(memoryCodePrefix)) return t("workerMemory", where);

@@ -4,11 +4,13 @@ import { describeScheduling, describeUptime, describeWindow } from "../../../pla
 import type {
   UiBoltNumbers,
   UiGraph,
+  UiPipeline,
   UiSnapshot,
   UiSpoutNumbers,
   UiTopology,
   UiTopologyMetrics,
 } from "../../../storm/client/index.ts";
+import { listWatermarkLines } from "../../../storm/client/ui-snapshot.ts";
 import { encodePathPart, useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
@@ -25,6 +27,7 @@ import { ResultsView } from "./results.ts";
 import { TuplesView } from "./tuples.ts";
 
 const everyMs = 1000;
+const pipelineEveryMs = 2000;
 const shapeEveryMs = 5000;
 const allTime = ":all-time";
 
@@ -42,6 +45,7 @@ export function TopologyView({ t, id, snapshot }: TopologyProps): View {
   const { value: page, failure } = useQuery<UiTopology>(`${path}?window=${window}${sys}`, everyMs);
   const metrics = useQuery<UiTopologyMetrics>(`storm-lab/${path}/streams?sys=true`, everyMs).value;
   const shape = useQuery<UiGraph>(`${path}/visualization?sys=true`, shapeEveryMs).value;
+  const pipeline = useQuery<UiPipeline>(`storm-lab/${path}/pipeline`, pipelineEveryMs).value;
   if (page === null) return renderLoading(t, failure);
   return h(
     "div",
@@ -62,7 +66,9 @@ export function TopologyView({ t, id, snapshot }: TopologyProps): View {
       ),
       shape === null || metrics === null
         ? renderLoading(t, null)
-        : mount(GraphView, { t, page, shape, metrics, withSystem }),
+        : mount(GraphView, { t, page, shape, metrics, pipeline: withSystem ? null : pipeline, withSystem }),
+      listWatermarkLines(pipeline, t.language).map((line) => h("p", null, line)),
+      pipeline?.problems.map((problem) => h("p", { class: "failure" }, problem[t.language])),
       metrics?.heldBack.map(({ component, command }) =>
         h(
           "p",

@@ -7,7 +7,9 @@ import type {
   UiCurves,
   UiMember,
   UiNode,
+  UiPipeline,
   UiResults,
+  UiService,
   UiSessions,
   UiTupleTree,
   UiZnode,
@@ -42,7 +44,10 @@ export interface ApiContext {
   findCurves(topology: string): UiCurves | null;
   /** Rejects with NotAliveException. */
   fetchResults(topologyId: string): Promise<UiResults>;
-  /** Asks Kafka how far the spout with this conf is behind. Returns null if it is no Kafka spout. */
-  fetchKafkaLag(spoutConf: Readonly<Record<string, unknown>>): Promise<KafkaLag | null>;
+  /** Asks how far the sources that read Kafka are behind, by their ids. Rejects with NotAliveException. */
+  fetchLags(topologyId: string): Promise<ReadonlyMap<string, KafkaLag>>;
+  /** Rejects with NotAliveException. */
+  fetchPipeline(topologyId: string): Promise<UiPipeline>;
+  listServices(): Promise<readonly UiService[]>;
   nowMs(): number;
 }

@@ -8,8 +8,10 @@ import {
   happeningsShape,
   logsShape,
   nodesShape,
+  pipelineShape,
   resultShape,
   resultsShape,
+  servicesShape,
   sessionsShape,
   treesShape,
   znodeShape,
@@ -62,6 +64,15 @@ export const ownRoutes: readonly Route[] = [
     resultsShape,
     ({ fetchResults }, { params: { id = "" } }) => fetchResults(id),
   ),
+  get(
+    "storm-lab/topology/{id}/pipeline",
+    "the user's names of its components, with their services, lags and watermarks",
+    pipelineShape,
+    ({ fetchPipeline }, { params: { id = "" } }) => fetchPipeline(id),
+  ),
+  get("storm-lab/services", "the cluster's Kafka, Redis and MySQL", servicesShape, async ({ listServices }) => ({
+    services: await listServices(),
+  })),
   post(
     "storm-lab/drpc",
     "call a function that a topology answers",

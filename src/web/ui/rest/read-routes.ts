@@ -106,12 +106,9 @@ async function getMetrics({ nimbus }: ApiContext, { params: { id = "" }, window,
   return buildTopologyMetrics(info, shape, window, sys);
 }
 
-async function getLag({ nimbus, fetchKafkaLag }: ApiContext, { params: { id = "" } }: GetCall) {
-  const lags = [...(await nimbus.getTopology({ id })).spouts].map(async ([spoutId, { common }]) => {
-    const found = await fetchKafkaLag(readJson(common.json_conf || "{}") as Readonly<Record<string, unknown>>);
-    return found === null ? [] : [[spoutId, { spoutId, spoutType: "KAFKA", ...found }] as const];
-  });
-  return Object.fromEntries((await Promise.all(lags)).flat());
+async function getLag({ fetchLags }: ApiContext, { params: { id = "" } }: GetCall) {
+  const lags = [...(await fetchLags(id))];
+  return Object.fromEntries(lags.map(([spoutId, lag]) => [spoutId, { spoutId, spoutType: "KAFKA", ...lag }] as const));
 }
 
 async function getVisualizationInit({ nimbus }: ApiContext, { params: { id = "" }, sys }: GetCall) {

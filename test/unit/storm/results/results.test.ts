@@ -110,6 +110,8 @@ describe("missing results", () => {
   const cases: readonly (readonly [string, Partial<TopologyResults>, RegExp])[] = [
     ["no task publishes", {}, /no task has published.*\nCall context\.publish/],
     ["no Java task prints", { isJava: true }, /no task has printed.*\n.*cleanup runs only.*\nstorm-lab logs /],
+    ["an error is new", { errors: [{ component: "b", error: "no", secondsAgo: 180 }] }, /^b .* \(3m ago\): no\n/],
+    ["an error is old", { errors: [{ component: "b", error: "no", secondsAgo: 1800 }] }, /^No results yet(?!.*error)/s],
     ["there is no slot", { workers: [] }, /has no worker.*\nstorm-lab status /],
     ["the topology is inactive", { status: "INACTIVE" }, /\nstorm-lab activate wc /],
     ["the workers start", { workers: [{ ...worker, state: "starting" }] }, /\nstorm-lab results wc --watch /],
@@ -120,6 +122,7 @@ describe("missing results", () => {
         errors: [
           {
             component: "b",
+            secondsAgo: 0,
             error:
               "Error: no\n    at f (/p/node_modules/x/i.js:1:2)\n    at B.execute (file:///p/topology.ts:7:9)\n    at g (/p/g.ts:1:1)",
           },
@@ -133,6 +136,7 @@ describe("missing results", () => {
         errors: [
           {
             component: "b",
+            secondsAgo: 0,
             error: [
               "java.lang.RuntimeException: java.lang.NumberFormatException: x",
               "\tat org.apache.storm.executor.Executor.accept(Executor.java:301)",

@@ -1,0 +1,29 @@
+/** Adds up what the tasks of a topology tell about their progress. This code is pure. */
+import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
+import type { UiPipeline } from "../client/index.ts";
+import { mergeWatermarks } from "../client/ui-snapshot.ts";
+import type { PublishedValues } from "./values.ts";
+
+export type TopologyProgress = Partial<Pick<UiPipeline, "watermarks" | "records">>;
+
+/** Leaves out the lists that are empty. */
+export function mergeProgress(
+  workers: readonly PublishedValues[],
+  losses: TopologyInfo["losses"] = [],
+): TopologyProgress {
+  const all = workers.flatMap(({ progress = [] }) => progress);
+  const components = [...Map.groupBy(all, ({ componentId }) => componentId)];
+  const watermarks = components.flatMap(([component, tasks]) => {
+    // Nimbus has the count of earlier workers too, but Apache Storm's has none.
+    const stored = losses.find((loss) => loss.kind === "late-tuples" && loss.component === component)?.count;
+    const late = stored ?? tasks.reduce((sum, task) => sum + task.late, 0);
+    return mergeWatermarks(tasks).map((status) => ({ component, ...status, late }));
+  });
+  const records = components.flatMap(([component, tasks]) =>
+    Object.keys(tasks[0]?.recordsByStream ?? {}).map((stream) => {
+      const count = tasks.reduce((sum, { recordsByStream }) => sum + (recordsByStream?.[stream] ?? 0), 0);
+      return { component, stream, count };
+    }),
+  );
+  return { ...(watermarks.length > 0 && { watermarks }), ...(records.length > 0 && { records }) };
+}

@@ -1,0 +1,97 @@
+/** Tells what each component of a topology is to its user, and where its offsets in Kafka are. This code is pure. */
+import {
+  type LagSource,
+  type OffsetReader,
+  readLagConf,
+  sinkAddressKey,
+} from "../../../extensions/connectors/index.ts";
+import { readJson } from "../../../platform/base/index.ts";
+import type { StormTopology } from "../../../platform/wire/thrift/index.ts";
+import type { UiPipeline } from "../../../storm/client/index.ts";
+import { isCoordinationId, isSystemId } from "../../../storm/client/ui-snapshot.ts";
+import {
+  type Conf,
+  listStreamPositionPaths,
+  listTridentStates,
+  resolveStatePath,
+  savepointKeys,
+  type TridentOutline,
+  tridentOutlineKey,
+} from "../../../storm/topology/index.ts";
+import { type JavaOutline, outlineJavaComponent } from "./java-outline.ts";
+import { type OffsetStore, readJavaOffsets, readTridentOffsets } from "./trident-offsets.ts";
+
+export interface ComponentOutline extends Omit<UiPipeline["components"][number], "lag"> {
+  readonly sources: readonly (LagSource & { readonly readOffsets?: OffsetReader })[];
+  /** True means that its tasks may tell a `TaskProgress`. */
+  readonly hasProgress: boolean;
+}
+
+/** Only the returned `readOffsets` use `store`. */
+export function outlineTopology(
+  { spouts, bolts }: StormTopology,
+  topologyConf: Conf,
+  store: OffsetStore,
+): ComponentOutline[] {
+  const components = [...spouts, ...bolts].map(([id, spec]) => {
+    const object = "bolt_object" in spec ? spec.bolt_object : spec.spout_object;
+    const bytes = "serialized_java" in object ? object.serialized_java : undefined;
+    return { id, bytes, conf: readJson(spec.common.json_conf || "{}") as Conf };
+  });
+  const createReader = (stream: string): OffsetReader => {
+    const listStreams = (conf: Conf) => (conf[savepointKeys.streams] ?? []) as readonly string[];
+    const conf = { ...topologyConf, ...components.find((each) => listStreams(each.conf).includes(stream))?.conf };
+    const [path] = listStreamPositionPaths(listStreams(conf));
+    const topologyName = String(topologyConf["topology.name"]);
+    return () => readTridentOffsets(store, resolveStatePath({ conf, topologyName }, path), stream);
+  };
+  return components
+    .filter(({ id }) => !isSystemId(id) && !isCoordinationId(id))
+    .map(({ id, bytes, conf }) => {
+      const trident = conf[tridentOutlineKey] as TridentOutline | undefined;
+      const java = bytes === undefined ? null : outlineJavaComponent(bytes);
+      const sources: ComponentOutline["sources"] =
+        trident?.sources.map((each) => (each.groupId ? each : { ...each, readOffsets: createReader(each.stream) })) ??
+        listSpoutSources(conf, java?.source ?? null, store);
+      const services = [...sources.map(() => "Kafka"), ...(java?.services ?? listServices(conf))];
+      return {
+        id,
+        label: trident?.label ?? (java?.label || id),
+        services: [...new Set(services)],
+        isCombining: java?.isCombining ?? false,
+        sources: sources.map((each) => ({
+          ...each,
+          bootstrapServers: mapBrokers(each.bootstrapServers, topologyConf),
+        })),
+        hasProgress:
+          trident !== undefined || (java === null && Object.keys(conf).some((key) => key.includes(".window."))),
+      };
+    });
+}
+
+function listSpoutSources(conf: Conf, trident: JavaOutline["source"], store: OffsetStore): ComponentOutline["sources"] {
+  if (trident !== null)
+    return [{ ...trident, readOffsets: (partitions) => readJavaOffsets(store, trident.stream, partitions) }];
+  const source = readLagConf(conf);
+  return source === null ? [] : [source];
+}
+
+function listServices(conf: Conf): string[] {
+  return [...listTridentStates(conf).map(({ address }) => address), conf[sinkAddressKey]]
+    .filter((address) => typeof address === "string")
+    .map((address) => {
+      if (/^rediss?:\/\//.test(address)) return "Redis";
+      return /:\d+$/.test(address) ? "Kafka" : "SQLite";
+    });
+}
+
+/** The agent of a Java worker leads its clients to the cluster's Kafka, whichever host the program names. */
+function mapBrokers(bootstrapServers: string, topologyConf: Conf): string {
+  const options = JSON.stringify(topologyConf);
+  const own = /-Dstorm-lab\.service\.kafka=([\w.:]+)/.exec(options)?.[1];
+  const allowed = /-Dstorm-lab\.allowed\.hosts=([\w.,-]*)/.exec(options)?.[1]?.split(",") ?? [];
+  const isAllowed = bootstrapServers
+    .split(",")
+    .some((address) => allowed.includes(address.trim().replace(/:\d+$/, "")));
+  return own === undefined || isAllowed ? bootstrapServers : own;
+}

@@ -1,0 +1,133 @@
+/** Tests the names, offsets and rates in the graph of a Trident topology, in both languages. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { it } from "node:test";
+import { gunzipSync } from "node:zlib";
+import {
+  Count,
+  DatabaseMapStateFactory,
+  FixedBatchSpout,
+  KafkaTridentSpoutOpaque,
+  MemoryMapStateFactory,
+  TridentTopology,
+} from "../../../../src/extensions/trident/index.ts";
+import { StormTopology } from "../../../../src/platform/wire/thrift/index.ts";
+import type { NimbusCalls, UiTopologyMetrics } from "../../../../src/storm/client/index.ts";
+import { computeEdgeRates, Rates, toUserGraph } from "../../../../src/storm/client/ui-snapshot.ts";
+import { ResultsClient } from "../../../../src/storm/results/index.ts";
+import { type SystemContext, toSystemContext } from "../../../../src/storm/topology/index.ts";
+import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
+import { outlineTopology } from "../../../../src/web/ui/pipeline/outline.ts";
+import { PipelineReader } from "../../../../src/web/ui/pipeline/pipeline-reader.ts";
+import type { OffsetStore } from "../../../../src/web/ui/pipeline/trident-offsets.ts";
+import { buildVisualization, type VisualizationInput } from "../../../../src/web/ui/rest/responses/visualization.ts";
+import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
+
+/** The `stormcode.ser` of lab 24's `Exact` in base64, from Storm 2.8.3. It reads the topic `cups` at `hadoop102`. */
+const recorded = readFileSync(new URL("java-trident-topology.txt", import.meta.url), "utf8");
+const inJava = StormTopology.decode(gunzipSync(Buffer.from(recorded, "base64")));
+const partition = { topic: "cups", partition: 0 };
+
+function createStore(nodes: Readonly<Record<string, unknown>> = {}): OffsetStore {
+  return {
+    get: async (path) => JSON.stringify(nodes[path]) ?? null,
+    list: async (folder) => Object.keys(nodes).flatMap((path) => path.split(`${folder}/`).slice(1)),
+  };
+}
+
+function buildGraph(topology: StormTopology) {
+  const input = { info: { id: "t", executors: [] }, page: {}, topology } as unknown as VisualizationInput;
+  return toUserGraph(buildVisualization(input, true));
+}
+
+function listArrows(topology: StormTopology): string[] {
+  const outlines = outlineTopology(topology, {}, createStore());
+  const names = new Map(outlines.map(({ id, label, services }) => [id, `${label}(${services})`]));
+  return Object.entries(buildGraph(topology))
+    .flatMap(([id, node]) => node[":inputs"].map((input) => `${names.get(input[":component"])} > ${names.get(id)}`))
+    .sort();
+}
+
+it("draws Java's Trident from the topic to the database", () => {
+  assert.deepEqual(listArrows(inJava), ["Parse() > total(Redis)", "exact-1(Kafka) > Parse()"]);
+  const combining = outlineTopology(inJava, {}, createStore()).filter(({ isCombining }) => isCombining);
+  assert.deepEqual(
+    combining.map(({ label }) => label),
+    ["Parse"],
+  );
+});
+
+it("finds the committed offsets of Java's Trident, and the broker that its workers reach", async () => {
+  const store = createStore({
+    "exact-1/coordinator/currtx": 10,
+    "exact-1/user/cups@0/9": { lastOffset: 59 },
+    "exact-1/user/cups@0/10": { lastOffset: 80 },
+  });
+  const findSource = (...allowedHosts: string[]) => {
+    const options = ["-Dstorm-lab.service.kafka=127.0.0.1:9092", `-Dstorm-lab.allowed.hosts=${allowedHosts}`];
+    return outlineTopology(inJava, { options }, store).flatMap(({ sources }) => sources)[0];
+  };
+  assert.equal(findSource()?.bootstrapServers, "127.0.0.1:9092");
+  assert.equal(findSource("hadoop102")?.bootstrapServers, "hadoop102:9092");
+  assert.deepEqual(await findSource()?.readOffsets?.([partition]), new Map([["cups-0", 60]]));
+});
+
+it("draws TypeScript's Trident, and finds its committed offsets", async () => {
+  const trident = new TridentTopology();
+  trident
+    .newStream("orders", new KafkaTridentSpoutOpaque({ bootstrapServers: "none", topics: ["cups"] }))
+    .groupBy(["value"])
+    .persistentAggregate(new DatabaseMapStateFactory("redis://127.0.0.1", "total"), [], new Count(), ["n"]);
+  const topology = topologyToThrift(trident.build().description, "topology.ts");
+  assert.deepEqual(listArrows(topology), ["orders(Kafka) > total(Redis)"]);
+  const metadata = { 4: { orders: [{ ...partition, to: 7 }] }, 5: { orders: [{ ...partition, to: 9 }] } };
+  const [orders] = outlineTopology(topology, {}, createStore({ "orders/coordinator": { currtx: 5, metadata } }));
+  assert.deepEqual(await orders?.sources[0]?.readOffsets?.([partition]), new Map([["cups-0", 7]]));
+});
+
+it("counts the records on an arrow that carries partial results", async () => {
+  const trident = new TridentTopology();
+  const tasks: SystemContext[] = [];
+  const spout = new FixedBatchSpout(["word"], 50, ...Array.from({ length: 100 }, () => ["same"]));
+  trident
+    .newStream("words", spout)
+    .each(
+      [],
+      {
+        prepare: (_conf, context) => void tasks.push(toSystemContext(context)),
+        execute: (_tuple, out) => out.emit([]),
+      },
+      [],
+    )
+    .groupBy(["word"])
+    .persistentAggregate(new MemoryMapStateFactory("counts"), [], new Count(), ["n"]);
+  const topology = trident.build();
+  await new VirtualCluster().complete(topology);
+  const records = tasks.flatMap(({ thisComponentId: component, readProgress }) =>
+    Object.entries(readProgress?.().recordsByStream ?? {}).map(([stream, count]) => ({ component, stream, count })),
+  );
+  const graph = buildGraph(topologyToThrift(topology.description, "topology.ts"));
+  const metrics = { bolts: [{ id: "b-1-n", executed: [] }] } as unknown as UiTopologyMetrics;
+  const rates = new Rates();
+  const measure = (counted: typeof records, nowMs: number) => {
+    const pipeline = { id: "t", components: [], watermarks: [], problems: [], records: counted };
+    return [...computeEdgeRates(rates, { id: "t", metrics, pipeline }, graph, nowMs).values()];
+  };
+  measure(
+    records.map((each) => ({ ...each, count: 0 })),
+    0,
+  );
+  assert.deepEqual(measure(records, 2000), [50]);
+});
+
+it("shows the late tuples of Java, whose component is unknown", async () => {
+  const { runtime } = new VirtualCluster();
+  const nimbus = {
+    getTopologyInfoWithOpts: async () => ({ losses: [{ kind: "late-tuples", count: 3 }] }),
+    getTopology: async () => ({ spouts: new Map(), bolts: new Map() }),
+    getTopologyConf: async () => "{}",
+  } as unknown as NimbusCalls;
+  const results = new ResultsClient({ runtime, calls: nimbus });
+  const { problems } = await new PipelineReader({ runtime, nimbus, results, store: createStore() }).fetchPipeline("t");
+  assert.match(problems[0]?.en ?? "", /^a window has dropped 3 late tuples/);
+});
