@@ -71,6 +71,10 @@ const settings: Readonly<Record<string, readonly string[]>> = {
     "there also SQLite in topology.state.provider and topology.state.provider.config, and storm-lab.state.changelog where named",
   ],
   regression: [workers, acked, unacked, trident],
+  "stored-results": [
+    "topology.max.spout.pending 1000",
+    "one ZooKeeper server, and a Redis that never rewrites its files",
+  ],
   ui: ["topology.workers 2", acked, fixedRate],
   watching: [
     acked,

@@ -34,10 +34,6 @@ export const writeExact = editExact(
   `const state = new trident.DatabaseMapStateFactory<number>(parts.redis, key, "opaque");
   orders.groupBy(["city"]).persistentAggregate(state, ["cups"], new trident.Sum(), ["total"]);`,
 );
-export const addChart = editExact(
-  '["total"]);',
-  '["total"])\n    .newValuesStream()\n    .each(["city", "total"], new parts.Chart(), []);',
-);
 
 export function editSales(from: string, to: string): EditAction {
   return { edit: "sales.ts", from, to };

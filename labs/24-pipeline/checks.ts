@@ -2,7 +2,7 @@
 import { type Check, type CheckContext, describeResubmit, type Evidence, type Text } from "storm-lab/lab";
 import type { UiTopology } from "../../src/storm/client/index.ts";
 import { listSilentServices, readOrders, readStored, topic } from "./services.ts";
-import { countForgotten, describeDifference, parseBars, type Stored, sumOrders, type Totals } from "./totals.ts";
+import { countForgotten, describeDifference, type Stored, sumOrders, type Totals } from "./totals.ts";
 
 type Verdict = Pick<Evidence, "met" | "seen" | "reality">;
 
@@ -30,9 +30,8 @@ export async function checkServices({ cluster }: CheckContext): Promise<Evidence
   return { met: silent.length === 0, expected, seen: silent.length === 0 ? expected : missing, where: "storm-lab ps" };
 }
 
-export async function checkSent({ cluster }: CheckContext): Promise<Evidence> {
-  const totals = sumOrders(await readOrders(cluster));
-  const cups = sum(totals);
+export async function checkSent(context: CheckContext): Promise<Evidence> {
+  const cups = await countCups(context);
   return {
     met: cups > 0,
     expected: { en: `orders in the topic ${topic}`, zh: `topic ${topic} 里有订单` },
@@ -94,13 +93,24 @@ export const checkStillExact = createCheck(
 
 export const checkChart = createCheck(
   "exact",
-  { en: "the chart shows the right total of each city", zh: "图上每个城市的总数都正确" },
+  {
+    en: "after further orders, the chart shows the right total of each city",
+    zh: "发送新的订单之后，图上每个城市的总数都正确",
+  },
   async (context, pipeline) => {
+    if (sum(pipeline.right) === context.baselines.get("chart"))
+      return fail({ en: "no new orders have come in this step", zh: "这一步里还没有新的订单" });
     const shown = await readChart(context, pipeline.running);
-    const difference = describeDifference(shown, pipeline.right, { en: "the chart", zh: "图上" });
+    // The chart has only the largest totals.
+    const right = shown.size === 0 ? pipeline.right : new Map([...pipeline.right].filter(([city]) => shown.has(city)));
+    const difference = describeDifference(shown, right, { en: "the chart", zh: "图上" });
     return difference === null ? judgeState(pipeline) : fail(difference);
   },
 );
+
+export async function countCups({ cluster }: CheckContext): Promise<number> {
+  return sum(sumOrders(await readOrders(cluster)));
+}
 
 export function createBaseline(name: string): (context: CheckContext) => Promise<Baseline> {
   return async ({ cluster }) => {
@@ -175,9 +185,9 @@ async function readFirstOrders(cluster: CheckContext["cluster"], running: UiTopo
 }
 
 async function readChart({ cluster }: CheckContext, running: UiTopology): Promise<Totals> {
-  if (await cluster.isJava(running.id)) return parseBars(await cluster.readTopologyLog(running));
-  const published = (await cluster.readPublished(running.id)).flatMap(({ results }) => results.cups ?? []);
-  return new Map(published.flatMap((cups) => Object.entries(cups as Record<string, number>)));
+  const { tables } = await cluster.ui.getResults(running.id);
+  const chart = tables.find(({ name }) => name === `${String(running.configuration["lab.redis.key"])} (Redis)`);
+  return new Map(chart?.rows.map(({ cells: [city = "", cups] }) => [city, Number(cups)]));
 }
 
 function sum(totals: Totals): number {

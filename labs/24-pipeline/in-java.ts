@@ -32,17 +32,10 @@ const writeExact = javaEdit(
         orders.groupBy(new Fields("city"))
             .persistentAggregate(state, new Fields("cups"), new Sum(), new Fields("total"));`,
 );
-const addChart = javaEdit(
-  "Exact",
-  'new Fields("total"));',
-  `new Fields("total"))
-            .newValuesStream()
-            .each(new Fields("city", "total"), new Chart(), new Fields());`,
-);
 
 export const pipelineLabInJava: JavaParts = {
   files: ["24-pipeline/monday.txt", "24-pipeline/tuesday.txt"],
-  edits: [...writeSales, writeExact, addChart],
+  edits: [...writeSales, writeExact],
   mistakes: {
     kill: [sendsWithoutKill],
     exact: [
@@ -56,6 +49,5 @@ export const pipelineLabInJava: JavaParts = {
   solutions: {
     count: [...writeSales, submit(".", "Sales", "1")],
     exact: [killSales, writeExact, submit(".", "Exact", "1")],
-    chart: [addChart, submit(".", "Exact", "2")],
   },
 };

@@ -3,7 +3,7 @@
  * A killed worker spoils the totals, and Trident makes them exact.
  */
 import type { ClusterLab } from "storm-lab/lab";
-import { addChart, killSales, killWorker, sendMonday, sendTuesday, submit, writeExact, writeSales } from "./actions.ts";
+import { killSales, killWorker, sendMonday, sendTuesday, submit, writeExact, writeSales } from "./actions.ts";
 import {
   checkChart,
   checkCounted,
@@ -12,6 +12,7 @@ import {
   checkSent,
   checkServices,
   checkStillExact,
+  countCups,
   createBaseline,
 } from "./checks.ts";
 import { mistakes } from "./mistakes.ts";
@@ -24,7 +25,7 @@ export const pipelineLab: ClusterLab = {
   topologies: ["sales", "exact"],
   fetches: "Apache Kafka",
   files: ["24-pipeline/monday.txt", "24-pipeline/tuesday.txt"],
-  edits: [...writeSales, writeExact, addChart],
+  edits: [...writeSales, writeExact],
   mistakes,
   steps: [
     {
@@ -65,8 +66,9 @@ export const pipelineLab: ClusterLab = {
     {
       id: "chart",
       kind: "do",
+      baseline: countCups,
       check: checkChart,
-      proof: { fails: /the chart has none/, solution: [addChart, submit("exact.ts", "2")] },
+      proof: { fails: /^no new orders/, solution: [sendMonday] },
     },
   ],
 };

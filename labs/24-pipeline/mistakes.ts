@@ -43,5 +43,5 @@ export const mistakes: Mistakes = {
     },
   ],
   "kill-again": [{ name: "kills, and sends nothing", actions: [killWorker], fails: /^no new worker has got an order/ }],
-  chart: [{ name: "sends orders, and adds no chart", actions: [sendMonday], fails: /the chart has none/ }],
+  chart: [{ name: "looks, and sends nothing", actions: [["results", "exact"]], fails: /^no new orders/ }],
 };

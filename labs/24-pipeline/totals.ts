@@ -69,8 +69,3 @@ export function parseState(key: string, texts: ReadonlyMap<string, string>): Sto
   }
   return { totals, isOpaque: [...texts.keys()].some((name) => name.startsWith(`${key}/transaction/`)) };
 }
-
-/** Returns the last bar of each city in the log of a Java worker. */
-export function parseBars(log: string): Totals {
-  return new Map([...log.matchAll(/([A-Za-z]+) +(\d+) \|#*$/gm)].map(([, city = "", cups]) => [city, Number(cups)]));
-}

@@ -1,6 +1,8 @@
 /** What commands and labs do with the services, wherever these run. Arguments and results can be sent as JSON. */
+
 import { getServiceAddress, type Service } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
+import { readRedisTables } from "../../src/storm/results/stored/index.ts";
 import {
   type Lines,
   type ReadOptions,
@@ -17,6 +19,8 @@ import { isServing } from "./probe.ts";
 import { listContents, type ServiceContents } from "./service-contents.ts";
 import type { SqlFile } from "./sql-text.ts";
 
+const redisLimits = { tables: 100_000, rows: 100_000, cellLength: 200 } as const;
+
 /** The calls with one answer. The functions of the same names say what they do and throw. */
 export interface ServiceCalls {
   /** Returns those that do not serve. */
@@ -29,7 +33,7 @@ export interface ServiceCalls {
   createDatabases(names: readonly string[]): Promise<void>;
   hasDatabase(name: string): Promise<boolean>;
   loadSql(file: SqlFile, database: string | null): Promise<readonly string[]>;
-  /** Throws SL-DATABASE-AWAY. */
+  /** Returns up to 100,000 entries, with 200 characters of each value. Throws SL-DATABASE-AWAY. */
   readRedis(key: string): Promise<RedisEntries>;
 }
 
@@ -68,12 +72,11 @@ export function createServiceClient(runtime: Runtime): ServiceClient {
 async function readRedis({ databases }: Runtime, key: string): Promise<RedisEntries> {
   const redis = await databases.open(`redis://${getServiceAddress("redis")}`);
   try {
-    const [fields, values] = (await redis.run([
-      ["HKEYS", key],
-      ["HVALS", key],
-    ])) as [string[], string[]];
-    if (fields.length === 0) return { isHash: false, entries: [...(await redis.scan(key))] };
-    return { isHash: true, entries: fields.map((field, index) => [field, values[index] ?? ""]) };
+    const { tables } = await readRedisTables(redis, redisLimits, { prefix: key, databases: [0], collectionsMax: 1 });
+    const hash = tables.find(({ name, type }) => name === key && type === "hash");
+    const rows =
+      hash?.rows ?? tables.flatMap((each) => (each.type === "string" ? [[each.name, each.rows[0]?.[0]]] : []));
+    return { isHash: hash !== undefined, entries: rows.map(([name, value]) => [name ?? "", value ?? ""]) };
   } finally {
     await redis.close();
   }

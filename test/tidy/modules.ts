@@ -106,9 +106,9 @@ export const modules: readonly Module[] = [
   {
     path: "src/storm/results",
     job: "what the tasks of a running topology publish and print: from its workers to a client, and as tables;" +
-      " reads Redis and MySQL (`stored/`)",
-    mayImport: ["base", "runtime", "i18n", "wire", "rpc", "client"],
-    entryPoints: ["index.ts", "format.ts", "values.ts", "stored/index.ts"],
+      " reads states, Redis and MySQL (`stored/`)",
+    mayImport: ["base", "runtime", "i18n", "wire", "rpc", "client", "topology", "stateful"],
+    entryPoints: ["index.ts", "format.ts", "values.ts", "open-stored.ts", "stored/index.ts"],
   },
   {
     path: "src/storm/multilang",
@@ -128,7 +128,7 @@ export const modules: readonly Module[] = [
     path: "src/storm/nimbus",
     job: "the daemon that takes topologies, places them, keeps their code and answers Storm's clients",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "cluster-state", "user-code", "scheduler", "metrics", "http",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "cluster-state", "user-code", "scheduler", "metrics", "http", "results",
     ],
     entryPoints: ["index.ts"],
   },

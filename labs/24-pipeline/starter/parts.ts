@@ -5,14 +5,12 @@
 import {
   BaseBasicBolt,
   type BasicOutputCollector,
-  type Conf,
   type OutputFieldsDeclarer,
   RedisDataTypeDescription,
   type RedisStoreMapper,
-  type TopologyContext,
   type Tuple,
 } from "storm-lab";
-import type { TridentCollector, TridentFunction, TridentTuple } from "storm-lab/trident";
+import type { TridentCollector, TridentTuple } from "storm-lab/trident";
 
 export const kafka = { bootstrapServers: "127.0.0.1:9092", topics: ["orders"] };
 export const redis = "redis://127.0.0.1:6379";
@@ -61,20 +59,4 @@ export class TotalsMapper implements RedisStoreMapper {
 
 export function parse(tuple: TridentTuple, collector: TridentCollector): void {
   emitOrder(tuple.getString(0), collector);
-}
-
-/**
- * Gets a city and its total, and publishes all totals. storm-lab draws them as bars.
- * 收到城市和总数，发布所有总数，由 storm-lab 画成条形图。
- */
-export class Chart implements TridentFunction {
-  private readonly totals = new Map<string, number>();
-
-  prepare(_conf: Conf, context: TopologyContext): void {
-    context.publish("cups", this.totals);
-  }
-
-  execute(tuple: TridentTuple): void {
-    this.totals.set(tuple.getString(0), tuple.getNumber(1));
-  }
 }

@@ -30,8 +30,16 @@ export const nimbusCommand = defineCommand({
   run: async (context, input) => {
     if (input.options.apache !== undefined) return execApacheDaemon(context, input, "nimbus", input.options.apache);
     const { startNimbus } = await import("../../storm/nimbus/index.ts");
+    const { openNodeServices } = await import("./cluster-services.ts");
     return runDaemon(context, input, "nimbus", (runtime, conf, signal) =>
-      startNimbus({ runtime, conf, signal, hostName: hostname(), user: getUserName() }),
+      startNimbus({
+        runtime,
+        conf,
+        signal,
+        hostName: hostname(),
+        user: getUserName(),
+        services: openNodeServices(runtime, conf),
+      }),
     );
   },
 });

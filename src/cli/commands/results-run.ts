@@ -19,6 +19,7 @@ import {
 import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
+import { openServices } from "./cluster-services.ts";
 import { checkNames, createRetryReporter } from "./nimbus-call.ts";
 import type { resultsCommand } from "./results.ts";
 import { type ClientContext, openClient } from "./storm-conf.ts";
@@ -67,19 +68,29 @@ export function createResultsClient(
   { calls }: Pick<NimbusClient, "calls">,
   entriesMax?: ResultsClientOptions["entriesMax"],
 ): ResultsClient {
-  const listLocalNodes = async () => {
+  const loadLocalLayout = async () => {
     const { createSite, listClusterNames, loadCluster } = await import("../../../provision/index.ts");
     const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
-    if (!(await listClusterNames(provisionContext)).includes(cluster)) return [];
-    return createSite(provisionContext, await loadCluster(provisionContext, cluster)).localLayout?.nodes ?? [];
+    if (!(await listClusterNames(provisionContext)).includes(cluster)) return null;
+    return createSite(provisionContext, await loadCluster(provisionContext, cluster)).localLayout;
   };
-  let nodes: ReturnType<typeof listLocalNodes> | null = null;
+  let layout: ReturnType<typeof loadLocalLayout> | null = null;
+  const getLayout = () => {
+    layout ??= loadLocalLayout();
+    return layout;
+  };
+  const services = openServices(runtime, async () => (await getLayout())?.spec.services ?? []);
   const findLogDir = async (host: string) => {
-    nodes ??= listLocalNodes();
-    const node = (await nodes).find(({ address }) => address === host);
+    const node = (await getLayout())?.nodes.find(({ address }) => address === host);
     return node === undefined ? null : `${node.folder}/logs`;
   };
-  return new ResultsClient({ runtime, calls, findLogDir, ...(entriesMax === undefined ? {} : { entriesMax }) });
+  return new ResultsClient({
+    runtime,
+    calls,
+    findLogDir,
+    services,
+    ...(entriesMax === undefined ? {} : { entriesMax }),
+  });
 }
 
 /** Prints the results again at each change, until the command is interrupted. */

@@ -15,9 +15,11 @@ export const resultsCommand = defineCommand({
   description: {
     en:
       "It shows the values of context.publish as tables or bars, and the last lines that each task has printed, also in Java. " +
+      "It draws what the topology has stored in its states, and in the cluster's Redis and MySQL. " +
       "With engine: apache-storm it shows only the workers whose files are on this machine.",
     zh:
       "context.publish 的值显示为表格或条形图；同时显示每个 task 最近打印的几行，Java 也一样。" +
+      "它还会画出 topology 存在状态里以及集群的 Redis 和 MySQL 里的数据。" +
       "使用 engine: apache-storm 时，只显示文件在本机上的 worker。",
   },
   args: [

@@ -28,7 +28,10 @@ export const uiCommand = defineCommand({
   options: [...confOptions, pidFileOption],
   run: async (context, input) => {
     const { startUi } = await import("../../web/ui/index.ts");
+    const { openNodeServices } = await import("./cluster-services.ts");
     const pageFolder = join(getPackageFolder(), "dist");
-    return runDaemon(context, input, "ui", (runtime, conf, signal) => startUi({ runtime, conf, signal, pageFolder }));
+    return runDaemon(context, input, "ui", (runtime, conf, signal) =>
+      startUi({ runtime, conf, signal, pageFolder, services: openNodeServices(runtime, conf) }),
+    );
   },
 });

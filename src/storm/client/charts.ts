@@ -3,7 +3,7 @@
  * This code is pure.
  */
 import { formatShortNumber } from "./rates.ts";
-import type { UiCurves } from "./ui-responses.ts";
+import type { UiCurves, UiResultCurve } from "./ui-responses.ts";
 
 export type ChartPoint = readonly [x: number, y: number];
 
@@ -111,15 +111,7 @@ function buildShapes({ timesMs, marks }: UiCurves, series: readonly Series[], to
   const buildVerticalLine = (timeMs: number, from: number, to: number): ChartPoint[] =>
     [from, to].map((at) => [toX(timeMs), at]);
   const shapes: ChartShape[] = [];
-  for (let row = 0; row <= rows; row++) {
-    const value = Number((row * step).toPrecision(3));
-    shapes.push({ points: [left, right].map((at) => [at, toY(value)]) });
-    shapes.push({
-      text: value < 100 ? `${value}` : formatShortNumber(value),
-      at: [left - 6, toY(value) + 4],
-      anchor: "end",
-    });
-  }
+  for (let row = 0; row <= rows; row++) shapes.push(...buildGridLine(row * step, toY));
   const tickMs = timeStepsMs.find((ms) => ms * columns >= endMs - startMs) ?? (endMs - startMs) / columns;
   for (let timeMs = Math.ceil(startMs / tickMs) * tickMs; timeMs <= endMs; timeMs += tickMs) {
     shapes.push({ points: buildVerticalLine(timeMs, bottom, bottom + 4) });
@@ -139,6 +131,40 @@ function buildShapes({ timesMs, marks }: UiCurves, series: readonly Series[], to
       if (run.length > 0) shapes.push({ points: run.length > 1 ? run : [...run, ...run], colour });
   }
   return shapes;
+}
+
+/** Returns the lowest and the highest value of a curve. Zero always lies between them. */
+export function findValueRange({ series }: UiResultCurve): readonly [low: number, high: number] {
+  const values = series.flatMap(({ points }) => points.map(({ value }) => value));
+  return [values.reduce((a, b) => Math.min(a, b), 0), values.reduce((a, b) => Math.max(a, b), 0)];
+}
+
+/** Lays out the curve of a stored table. */
+export function buildResultChart(curve: UiResultCurve): { shapes: ChartShape[]; legend: LegendEntry[] } {
+  const [low, high] = findValueRange(curve);
+  const step = roundUpForAxis((high - low || 1) / rows);
+  const first = Math.floor(low / step);
+  const last = Math.max(first + 1, Math.ceil(high / step));
+  const toY = (value: number) => roundToTenths(bottom - ((value / step - first) / (last - first)) * (bottom - top));
+  const shapes: ChartShape[] = [
+    { text: curve.from, at: [left, bottom + 19], anchor: "start" },
+    { text: curve.to, at: [right, bottom + 19], anchor: "end" },
+  ];
+  for (let row = first; row <= last; row++) shapes.push(...buildGridLine(row * step, toY));
+  for (const [index, { points }] of curve.series.entries()) {
+    const run = points.map(({ x, value }): ChartPoint => [roundToTenths(left + x * (right - left)), toY(value)]);
+    shapes.push({ points: run.length > 1 ? run : [...run, ...run], colour: getSeriesColour(index) });
+  }
+  const legend = curve.series.map(({ name }, at) => ({ text: name, colour: getSeriesColour(at), isDashed: false }));
+  return { shapes, legend: legend.filter(({ text }) => text !== "") };
+}
+
+function buildGridLine(exact: number, toY: (value: number) => number): ChartShape[] {
+  const value = Number(exact.toPrecision(3));
+  return [
+    { points: [left, right].map((at) => [at, toY(value)]) },
+    { text: value < 100 ? `${value}` : formatShortNumber(value), at: [left - 6, toY(value) + 4], anchor: "end" },
+  ];
 }
 
 function getSeriesColour(index: number): string {

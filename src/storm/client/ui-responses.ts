@@ -60,6 +60,7 @@ export type UiCurves = NonNullable<ShapeType<typeof curvesShape>["curves"]>;
 /** What the tasks of a topology publish and print. */
 export type UiResults = ShapeType<typeof resultsShape>;
 export type UiResultTable = UiResults["tables"][number];
+export type UiResultCurve = NonNullable<UiResultTable["curve"]>;
 /** The graph by component. */
 export type UiGraph = ShapeType<typeof visualizationShape>;
 

@@ -1,8 +1,10 @@
 /** The parts of a nimbus that its calls use. */
+
 import type { MaybeAsync } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { ClusterState, NimbusInfo } from "../cluster-state/index.ts";
 import type { StormConf } from "../conf/index.ts";
+import type { ClusterServices } from "../results/open-stored.ts";
 import type { BlacklistScheduler, Schedule } from "../scheduler/index.ts";
 import type { BlobStore } from "./blobs/blob-store.ts";
 import type { HeartbeatCache } from "./heartbeats.ts";
@@ -22,6 +24,8 @@ export interface NimbusOptions {
   readonly hostName: string;
   /** The owner of all topologies. Security is off, so everybody is the user that nimbus runs as. */
   readonly user: string;
+  /** Results are read from them. Default: the cluster has none. */
+  readonly services?: ClusterServices;
   /** Stops nimbus, also while it starts. */
   readonly signal?: AbortSignal;
 }

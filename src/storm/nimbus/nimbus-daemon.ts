@@ -39,6 +39,7 @@ export class NimbusDaemon {
   readonly #runtime: Runtime;
   readonly #servers: string;
   readonly #push: AssignmentPush;
+  readonly #services: NimbusOptions["services"];
   readonly #context: NimbusContext;
   readonly #sync: BlobSync;
   readonly #blobService: BlobService;
@@ -48,6 +49,7 @@ export class NimbusDaemon {
 
   constructor(scope: Scope, options: NimbusOptions, settings: NimbusSettings, info: NimbusInfo) {
     const { runtime, conf } = options;
+    this.#services = options.services;
     this.#scope = scope;
     this.#runtime = runtime;
     this.#servers = getConnectString(conf);
@@ -111,7 +113,7 @@ export class NimbusDaemon {
       ...createTopologyCalls(this.#context),
       ...createQueryCalls(this.#context),
       ...createPageCalls(this.#context),
-      ...createResultsCalls(this.#context),
+      ...createResultsCalls(this.#context, this.#services),
       ...createWorkerCalls(this.#context),
       ...this.#blobService.calls,
     });

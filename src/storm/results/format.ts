@@ -1,7 +1,9 @@
 /** Turns results into lines for a terminal. The lines hold no control characters. This code is pure. */
+
 import { escapeControls, findMax, rewriteCommands, toHint } from "../../platform/base/index.ts";
 import { createTranslator, displayWidth, type Language, padEnd, truncateLine } from "../../platform/i18n/index.ts";
-import type { UiResults, UiResultTable } from "../client/index.ts";
+import type { UiResultCurve, UiResults, UiResultTable } from "../client/index.ts";
+import { drawSparklines } from "./sparklines.ts";
 import { tabulate } from "./tables.ts";
 import { texts } from "./texts.ts";
 import type { TopologyResults } from "./types.ts";
@@ -67,8 +69,9 @@ export function formatValues(
   return [...tables.flatMap((table) => formatResultTable(table, options)), ...notes];
 }
 
-function formatResultTable(table: UiResultTable, { language, columns, ascii }: FormatResultsOptions): string[] {
-  const { text, total, size, head, rows, isCut } = table;
+function formatResultTable(table: UiResultTable, options: FormatResultsOptions): string[] {
+  const { language, columns, ascii } = options;
+  const { text, total, size, head, rows, isCut, curve } = table;
   const name = escapeControls(table.name);
   if (text !== null) return [`${name}: ${escapeControls(text)}`];
   const totalKey = isCut ? "inAllCut" : "inAll";
@@ -84,7 +87,30 @@ function formatResultTable(table: UiResultTable, { language, columns, ascii }: F
     const bar = share === null || room < 1 ? "" : (ascii ? "#" : "█").repeat(Math.ceil(share * room));
     return `  ${line}  ${bar}`.trimEnd();
   });
-  return [createTranslator(texts, language)(key, values), ...lines];
+  const t = createTranslator(texts, language);
+  if (curve === undefined) return [t(key, values), ...lines];
+  const title = `${t("allRows", { name })} ${escapeControls(curve.column)}`.trimEnd();
+  return [title, ...formatCurve(curve, options), `  ${t("newestRows", values)}`, ...lines];
+}
+
+/** Returns the span of time, and a line for each series that ends with its last value. */
+function formatCurve(curve: UiResultCurve, { language, columns = 80, ascii = false }: FormatResultsOptions): string[] {
+  const { from, to, series, seriesCount: count } = curve;
+  const format = (sparklines: readonly string[]) => {
+    const cells = series.map(({ name, points }, at) => [
+      shorten(escapeControls(name), cellColumnsMin),
+      sparklines[at] ?? "",
+      points.at(-1)?.value.toLocaleString("en-US") ?? "",
+    ]);
+    return alignCells(cells, 0);
+  };
+  const room = Math.min(barColumnsMax, columns - findMax(format([]).map(displayWidth)) - 4);
+  const part = createTranslator(texts, language)("someSeries", { shown: series.length, count });
+  return [
+    escapeControls(`${from} .. ${to}`),
+    ...format(drawSparklines(curve, Math.max(1, room), ascii)),
+    ...(count > series.length ? [part] : []),
+  ].map((line) => `  ${line}`);
 }
 
 /** Columns of numbers are right-aligned, except the first. */

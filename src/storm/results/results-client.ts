@@ -2,14 +2,16 @@
  * Fetches the results of a running topology. storm-lab's nimbus collects them from the supervisors, so whoever reaches
  * nimbus can see them. Apache Storm's nimbus cannot: then the workers' files are read, if they are on this machine.
  */
+
+import { mergeProgress } from "./progress.ts";
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { isApplicationError, NotAliveException, type TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
 import { detectEngine, type Engine, type NimbusCalls } from "../client/index.ts";
 import { completeValues } from "./fetch-listings.ts";
+import { type ClusterServices, deferStoredReader } from "./open-stored.ts";
 import { joinOutputs } from "./printed-lines.ts";
-import { mergeProgress } from "./progress.ts";
-import type { NodeResults, ResultsRequest, TaskOutput, TopologyResults, WorkerResults } from "./types.ts";
+import type { NodeResults, ResultsRequest, StoredResult, TaskOutput, TopologyResults, WorkerResults } from "./types.ts";
 import { countOmittedEntries, mergeByName, mergeOmissions } from "./values.ts";
 import { WorkerResultsReader } from "./worker-reader.ts";
 
@@ -21,6 +23,8 @@ export interface ResultsClientOptions {
    * Default: no host is.
    */
   readonly findLogDir?: (host: string) => Promise<string | null>;
+  /** The services that this machine reaches. Only Apache Storm needs it. Default: none. */
+  readonly services?: ClusterServices | undefined;
   /**
    * The entries that are wanted of each task's large value, up to 10,000. `all`: every entry; a fetch then rejects with
    * SL-RESULTS-TOO-LARGE if there are more than 5 million. Default: 100.
@@ -45,13 +49,20 @@ const timeoutMs = 20_000;
 
 export class ResultsClient {
   readonly #options: ResultsClientOptions;
+  readonly #openStored: ReturnType<typeof deferStoredReader>;
   readonly #reader: WorkerResultsReader;
   /** Null means that nimbus has not refused to collect results so far. */
   #engineWithoutResults: Engine | null = null;
 
   constructor(options: ResultsClientOptions) {
     this.#options = options;
-    this.#reader = new WorkerResultsReader(options.runtime);
+    const { runtime, calls, services } = options;
+    const loadTopology = async (id: string) => ({
+      topology: await calls.getUserTopology({ id }),
+      conf: JSON.parse(await calls.getTopologyConf({ id })) as Record<string, unknown>,
+    });
+    this.#openStored = deferStoredReader({ runtime, services, loadTopology });
+    this.#reader = new WorkerResultsReader(runtime, this.#openStored);
   }
 
   /** Rejects with NotAliveException if no topology has this name, and with the errors of `NimbusClient`. */
@@ -93,12 +104,31 @@ export class ResultsClient {
     const ask = async (request: ResultsRequest) =>
       (await this.#askNimbus(info.id, request)) ?? (await this.#readFiles(info.id, slots, request));
     const entriesMax = wanted === "all" ? defaultEntriesMax : wanted;
-    let answers = await ask({ entriesMax });
+    const storedRowsMax = wanted === "all" ? listedEntriesMax : wanted;
+    let [answers, ofServices] = await Promise.all([
+      ask({ entriesMax, states: { firstTasks: listFirstTasks(info.executors), rowsMax: storedRowsMax } }),
+      this.#readServices(info.id, storedRowsMax),
+    ]);
+    const ofStates = answers.flatMap(({ workers }) => workers.flatMap((worker) => worker.stored ?? []));
+    const stored = [...ofStates, ...ofServices];
     if (wanted === "all") {
       requireListable(info.name, answers);
       answers = await completeValues(runtime, answers, (listing) => ask({ entriesMax, listing }));
     }
-    return assembleResults(info, slots, answers, this.#engineWithoutResults ?? "storm-lab", runtime.clock.nowMs());
+    const results = assembleResults(info, slots, answers, this.#engineWithoutResults ?? "storm-lab", runtime.clock.nowMs());
+    return stored.length === 0 ? results : { ...results, stored };
+  }
+
+  async #readServices(id: string, rowsMax: number): Promise<StoredResult[]> {
+    try {
+      if (this.#engineWithoutResults !== "apache-storm") {
+        const request = { id, rows_max: Math.min(rowsMax, listedEntriesMax) };
+        return JSON.parse(await this.#options.calls.getServiceResults(request, { timeoutMs })) as StoredResult[];
+      }
+    } catch (error) {
+      if (!isApplicationError(error, "UNKNOWN_METHOD")) throw error;
+    }
+    return (await this.#openStored()).readServices(id, rowsMax);
   }
 
   /** Returns null if this nimbus does not know the call. */
@@ -126,6 +156,13 @@ export class ResultsClient {
     }
     return answers;
   }
+}
+
+function listFirstTasks(executors: Executors): [componentId: string, task: number][] {
+  return [...Map.groupBy(executors, ({ component_id: id }) => id)].map(([id, own]) => [
+    id,
+    own.reduce((first, { executor_info }) => Math.min(first, executor_info.task_start), Number.POSITIVE_INFINITY),
+  ]);
 }
 
 function requireListable(name: string, nodes: readonly NodeResults[]): void {

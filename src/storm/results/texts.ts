@@ -6,6 +6,20 @@ export const texts = {
   inAllCut: { en: "{name}: {total} in all, up to {count} different", zh: "{name}：共 {total}，最多 {count} 种" },
   allRows: { en: "{name}:", zh: "{name}：" },
   someRows: { en: "{name}: the first {shown} of {count}", zh: "{name}：{count} 项中的前 {shown} 项" },
+  newestRows: { en: "the newest {shown} of {count} rows:", zh: "{count} 行中最新的 {shown} 行：" },
+  someSeries: { en: "the highest {shown} of {count} curves", zh: "{count} 条曲线中最高的 {shown} 条" },
+  storedInPart: {
+    en: "Only a part of {source} was read, since it holds much. Larger or newer entries may be missing.",
+    zh: "{source} 里的数据很多，只读取了一部分。可能缺少更大或更新的条目。",
+  },
+  storedUnread: {
+    en: "{source} cannot be read, so its results are missing or old: {problem}\n{command}   shows what runs",
+    zh: "无法读取 {source}，所以它的结果缺失或已过时：{problem}\n{command}   显示哪些进程在运行",
+  },
+  nothingStored: {
+    en: "No results yet: nothing is stored in {sources}, and no task has printed a line.\n{command}   shows the log",
+    zh: "还没有结果：{sources} 里还没有数据，也没有 task 打印过内容。\n{command}   显示日志",
+  },
   printedBy: { en: "{task} printed:", zh: "{task} 打印的内容：" },
   printedOutside: { en: "printed outside of the tasks:", zh: "在 task 之外打印的内容：" },
   cut: {
@@ -84,6 +98,8 @@ export function listNoteCommands(name: string): NoteCommands {
     listAll: `storm-lab results ${name} --all`,
     error: `storm-lab get-errors ${name}`,
     silent: `storm-lab logs ${name}`,
+    storedUnread: "storm-lab status",
+    nothingStored: `storm-lab logs ${name}`,
     unreachable: "storm-lab status",
     apacheElsewhere: `storm-lab logs ${name}`,
     noWorkers: "storm-lab status",

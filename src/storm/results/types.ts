@@ -1,8 +1,9 @@
 /** The results of a worker and of a topology, as plain data. */
 
-import type { SchedulingDetail } from "../../platform/i18n/storm-texts.ts";
-import type { Engine } from "../client/index.ts";
 import type { TopologyProgress } from "./progress.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { SchedulingDetail } from "../../platform/i18n/storm-texts.ts";
+import type { Engine, UiResultTable } from "../client/index.ts";
 import type { PublishedValues } from "./values.ts";
 
 /**
@@ -27,6 +28,24 @@ export interface ResultsRequest {
   readonly entriesMax: number;
   /** Asks for a part of each worker's listing, instead of values. */
   readonly listing?: ListingRequest;
+  /** Asks for the states in databases, too. Each is read on the host that has the first task of its component. */
+  readonly states?: StatesRequest | undefined;
+}
+
+interface StatesRequest {
+  readonly firstTasks: readonly (readonly [componentId: string, task: number])[];
+  readonly rowsMax: number;
+}
+
+/** What a state, or a service of the cluster, holds. */
+export interface StoredResult {
+  /** Such as `MySQL`, or `counts (Redis)` for a state. */
+  readonly source: string;
+  readonly tables: readonly UiResultTable[];
+  /** True means that it holds more than was read. */
+  readonly isPartial: boolean;
+  /** Why it cannot be read now; the tables are then those that were read last. Null means that it was read. */
+  readonly problem: Text | null;
 }
 
 /** The client chooses the id. `offset` and `length` count characters. */
@@ -54,6 +73,8 @@ export interface WorkerResults extends PublishedValues {
   readonly printed: readonly TaskOutput[];
   /** If it is absent, none was asked for, or the worker has not answered. Null means that it has no such listing. */
   readonly listing?: ListingPart | null;
+  /** The states of the components whose first task it has. Default: none. */
+  readonly stored?: readonly StoredResult[];
 }
 
 export interface TopologyResults extends PublishedValues, TopologyProgress {
@@ -68,6 +89,8 @@ export interface TopologyResults extends PublishedValues, TopologyProgress {
   readonly engine: Engine;
   /** True means that Apache Storm's own workers run it. */
   readonly isJava: boolean;
+  /** Its states in databases, and the services that it uses. Default: none. */
+  readonly stored?: readonly StoredResult[];
   /** In the order of the tasks. */
   readonly printed: readonly TaskOutput[];
   readonly workers: readonly { readonly host: string; readonly port: number; readonly state: WorkerState }[];

@@ -20,9 +20,13 @@ const foreignFrame = /\/node_modules\/|^at (java|javax|jdk|sun|clojure|org\.apac
 
 /** `rowsMax`: the most rows of each table. */
 export function buildResultsView(results: TopologyResults, rowsMax: number): UiResults {
+  const stored = (results.stored ?? []).flatMap(({ tables }) => tables);
   return {
     id: results.id,
-    tables: tabulate(results, rowsMax),
+    tables: [
+      ...tabulate(results, rowsMax),
+      ...stored.map((table) => ({ ...table, rows: table.rows.slice(0, rowsMax) })),
+    ],
     printed: results.printed.map((output) => ({
       task: formatTask(output),
       lines: output.lines.map(({ text }) => text),
@@ -51,7 +55,12 @@ function listNotes(results: TopologyResults): Note[] {
     const found = results.workers.filter(({ state }) => state === wanted).map(({ host, port }) => `${host}:${port}`);
     return found.length === 0 ? [] : [note(key, { workers: found.join(", ") })];
   };
-  const isEmpty = Object.keys(results.values).length === 0 && results.printed.length === 0;
+  const { stored = [] } = results;
+  const sources = stored.map(({ source }) => source).join(", ");
+  const isNothingStored = stored.every(
+    ({ tables, isPartial, problem }) => tables.length === 0 && !isPartial && !problem,
+  );
+  const isEmpty = isNothingStored && Object.keys(results.values).length === 0 && results.printed.length === 0;
   const reason = isEmpty ? explainEmpty(results) : null;
   const cut = Object.keys(results.omitted);
   const listAll = note("listAll", {});
@@ -59,10 +68,12 @@ function listNotes(results: TopologyResults): Note[] {
   return [
     ...(reason === null
       ? []
-      : [note(reason, { scheduling: describeScheduling(results.scheduling, results.schedulingDetail) })]),
+      : [note(reason, { sources, scheduling: describeScheduling(results.scheduling, results.schedulingDetail) })]),
     ...(isEmpty ? [] : noteWorkers("someStarting", "starting")),
     ...noteWorkers("silent", "silent"),
     ...noteWorkers(results.engine === "apache-storm" ? "apacheElsewhere" : "unreachable", "unreachable"),
+    ...stored.flatMap(({ source, problem }) => (problem === null ? [] : note("storedUnread", { source, problem }))),
+    ...stored.flatMap(({ source, isPartial }) => (isPartial ? note("storedInPart", { source }) : [])),
     ...(cut.length === 0
       ? []
       : [{ ...listAll, en: `${cutNote.en}\n${listAll.en}`, zh: `${cutNote.zh}\n${listAll.zh}` }]),
@@ -97,11 +108,13 @@ function explainEmpty({
   errors,
   isJava,
   engine,
-}: TopologyResults): TextKey<typeof texts, "scheduling" | "command"> | null {
+  stored = [],
+}: TopologyResults): TextKey<typeof texts, "scheduling" | "sources" | "command"> | null {
   if (workers.length === 0) return "noWorkers";
   if (errors.length > 0 || workers.some(({ state }) => state === "unreachable" || state === "silent")) return null;
   if (status === "INACTIVE") return "inactive";
   if (workers.some(({ state }) => state === "starting")) return "starting";
   if (engine === "apache-storm") return "nothingOnApache";
+  if (stored.length > 0) return "nothingStored";
   return isJava ? "nothingInJava" : "nothing";
 }

@@ -1,8 +1,10 @@
 /** Reads the results of the workers on this machine: it asks each one for its values, and follows its log. */
+
 import { splitLines } from "../../platform/base/index.ts";
 import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
 import { Listings } from "./listings.ts";
 import { PrintedLines } from "./printed-lines.ts";
+import type { StoredReader } from "./stored/stored-reader.ts";
 import { throttle } from "./throttle.ts";
 import type { ListingRequest, ResultsRequest, TaskOutput, WorkerResults } from "./types.ts";
 import { limitValues, mergeSaved, type SavedReport } from "./values.ts";
@@ -29,19 +31,30 @@ type Reader = (request: ResultsRequest) => Promise<WorkerResults>;
 
 export class WorkerResultsReader {
   readonly #runtime: Runtime;
+  readonly #openStored: (() => Promise<StoredReader>) | undefined;
   readonly #workers = new Map<string, Reader>();
 
-  constructor(runtime: Runtime) {
+  /** Without `openStored`, no states are read. */
+  constructor(runtime: Runtime, openStored?: () => Promise<StoredReader>) {
+    this.#openStored = openStored;
     this.#runtime = runtime;
   }
 
   /** Rejects with `FsError` if the worker's files exist, but cannot be read. */
-  read(query: WorkerQuery, request: ResultsRequest): Promise<WorkerResults> {
+  async read(query: WorkerQuery, request: ResultsRequest): Promise<WorkerResults> {
     const key = JSON.stringify(query);
     const read = this.#workers.get(key) ?? createReader(this.#runtime, query);
     this.#workers.set(key, read);
     if (this.#workers.size > workersMax) this.#workers.delete(this.#workers.keys().next().value ?? "");
-    return read(request);
+    const [results, stored] = await Promise.all([read(request), this.#readStates(query, request)]);
+    return stored.length === 0 ? results : { ...results, stored };
+  }
+
+  async #readStates({ topologyId, executors }: WorkerQuery, { states }: ResultsRequest) {
+    const { firstTasks = [], rowsMax = 0 } = states ?? {};
+    const ids = firstTasks.flatMap(([id, task]) => (executors.some((own) => own.task_start === task) ? id : []));
+    if (ids.length === 0 || this.#openStored === undefined) return [];
+    return (await this.#openStored()).readStates(topologyId, ids, rowsMax);
   }
 }
 

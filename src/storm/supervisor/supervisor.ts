@@ -41,6 +41,7 @@ import {
 import { getZooKeeperSettings, type StormConf } from "../conf/index.ts";
 import type { NodeJava } from "../java/worker/index.ts";
 import type { WorkerResultsReader } from "../results/index.ts";
+import { deferStoredReader } from "../results/open-stored.ts";
 import { computeAssignedSlots } from "./assigned-slots.ts";
 import { CodeStore, type Unpack } from "./code-store.ts";
 import { JavaLateTuples } from "./java-late-tuples.ts";
@@ -51,6 +52,7 @@ import { Slot, type SlotContext } from "./slot.ts";
 import { SlotCounts } from "./slot-counts.ts";
 import { loadSupervisorId, requireUniqueId } from "./supervisor-id.ts";
 import type { FileTools } from "./topology-blobs.ts";
+import { readSubmittedTopology } from "./topology-conf.ts";
 import { WorkerFiles } from "./worker-files.ts";
 import { WorkerHeartbeats } from "./worker-heartbeats.ts";
 import { WorkerLauncher } from "./worker-launcher.ts";
@@ -259,12 +261,18 @@ class SupervisorDaemon {
   /** Returns JSON. The id is the caller's, so it names a folder only if a slot has that topology. */
   async #readResults(topologyId: string, request: string): Promise<string> {
     const { WorkerResultsReader, parseRequest } = await import("../results/index.ts");
-    this.#results ??= new WorkerResultsReader(this.#runtime);
+    const runtime = this.#runtime;
+    const loadTopology = (id: string) =>
+      readSubmittedTopology(runtime, this.#options.conf, this.#code.getDirectory(id));
+    this.#results ??= new WorkerResultsReader(runtime, deferStoredReader({ runtime, loadTopology }));
+    // The code names the states. Until it is here, the worker counts as starting.
+    const hasCode = this.#code.getState(topologyId) === "present";
+    const asked = { ...parseRequest(request), ...(!hasCode && { states: undefined }) };
     const reader = this.#results;
     const { logDir } = this.#settings;
     const reads = [...this.#slots.values()].flatMap(({ port, desired }) =>
       desired?.topology_id === topologyId
-        ? reader.read({ logDir, topologyId, port, executors: desired.executors }, parseRequest(request))
+        ? reader.read({ logDir, topologyId, port, executors: desired.executors }, asked)
         : [],
     );
     return JSON.stringify(await Promise.all(reads));

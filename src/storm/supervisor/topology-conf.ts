@@ -1,7 +1,11 @@
 /** Reads the conf of a topology from `stormconf.ser`, which is gzipped JSON. */
+
 import { gunzipSync } from "node:zlib";
 import { getErrorMessage } from "../../platform/base/index.ts";
+import { gzipThrift, StormTopology } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import { stormDistFiles } from "../cluster-state/index.ts";
+import type { StormConf } from "../conf/index.ts";
 
 /** `topology.environment` is small. */
 const confBytesMax = 16 * 1024 * 1024;
@@ -21,4 +25,12 @@ export async function readTopologyConf(
     );
     return {};
   }
+}
+
+/** Returns the topology, and its conf over that of the node. Rejects with `FsError`. */
+export async function readSubmittedTopology(runtime: Runtime, nodeConf: StormConf, codeDirectory: string) {
+  return {
+    topology: gzipThrift(StormTopology).decode(await runtime.fs.readFile(`${codeDirectory}/${stormDistFiles.code}`)),
+    conf: { ...nodeConf.values, ...(await readTopologyConf(runtime, codeDirectory)) },
+  };
 }

@@ -20,6 +20,8 @@ export interface TridentStateSpec {
   readonly form: StateForm;
   /** True means that the state keeps no transactions, so several streams may write it. */
   readonly isShared: boolean;
+  /** True means that it holds open windows or a journal, and no results. Default: false. */
+  readonly isInternal?: boolean;
 }
 
 /** Returns the states of storm-lab's own classes that a component with this conf writes. */

@@ -16,6 +16,8 @@ const texts = {
   results: { en: "Results", zh: "结果" },
   resultTotal: { en: "{total} in all, {count} different", zh: "共 {total}，{count} 种" },
   resultTotalCut: { en: "{total} in all, up to {count} different", zh: "共 {total}，最多 {count} 种" },
+  resultNewestRows: { en: "the newest {shown} of {count} rows", zh: "{count} 行中最新的 {shown} 行" },
+  resultSeries: { en: "the highest {shown} of {count} curves", zh: "{count} 条曲线中最高的 {shown} 条" },
   resultRows: { en: "the first {shown} of {count}", zh: "{count} 项中的前 {shown} 项" },
   printedBy: { en: "{task} printed", zh: "{task} 打印的内容" },
   printedOutside: { en: "Printed outside of the tasks", zh: "在 task 之外打印的内容" },

@@ -10,6 +10,7 @@ import { NimbusClient, type UiMember } from "../../storm/client/index.ts";
 import { createUuid, openClusterState, TransactionalZnodes } from "../../storm/cluster-state/index.ts";
 import { getTransactionalSettings, getZooKeeperSettings, type StormConf } from "../../storm/conf/index.ts";
 import { buildResultsView, ResultsClient } from "../../storm/results/index.ts";
+import type { ClusterServices } from "../../storm/results/open-stored.ts";
 import { formatHost, parseConnectString, sendFourLetterWord } from "../../zookeeper/index.ts";
 import { LogCleaner, LogViewer } from "../logviewer/index.ts";
 import { CurveWatcher } from "./curves/curve-watcher.ts";
@@ -47,6 +48,8 @@ export interface UiOptions {
   readonly conf: StormConf;
   /** The folder with the page's files. Null means that there is only the API. */
   readonly pageFolder: string | null;
+  /** Results are read from them if nimbus is Apache's. Default: the cluster has none. */
+  readonly services?: ClusterServices;
   /** Stops the daemon, also while it starts. */
   readonly signal?: AbortSignal;
 }
@@ -65,10 +68,13 @@ export async function startUi(options: UiOptions): Promise<RunningUi> {
   return { ports, ended: scope.ended, stop: () => scope.close() };
 }
 
-async function openPorts(scope: Scope, { runtime, conf, pageFolder }: UiOptions): Promise<RunningUi["ports"]> {
+async function openPorts(
+  scope: Scope,
+  { runtime, conf, pageFolder, services }: UiOptions,
+): Promise<RunningUi["ports"]> {
   const settings = readSettings(conf);
   const page: StaticFiles = pageFolder === null ? new Map() : await readStaticFiles(runtime, pageFolder);
-  const served = openServices(runtime, scope, conf, settings, page);
+  const served = openServices(runtime, scope, conf, settings, page, services);
   const { host, port, logviewerPort, names } = settings;
   const listen = async (
     name: string,
@@ -100,6 +106,7 @@ function openServices(
   conf: StormConf,
   settings: UiSettings,
   page: StaticFiles,
+  services: ClusterServices | undefined,
 ): UiServices {
   const memory = getZooKeeperSettings(conf);
   const state = scope.use(openClusterState(runtime, memory));
@@ -114,7 +121,7 @@ function openServices(
   });
   const folders = logFolders(runtime, settings);
   const findLogDir = async (host: string) => (await folders())[host]?.[0] ?? null;
-  const results = new ResultsClient({ runtime, calls: nimbus.calls, findLogDir });
+  const results = new ResultsClient({ runtime, calls: nimbus.calls, findLogDir, services });
   const logs = new LogViewer(runtime, {
     folders,
     ...(servesAllNodes && {

@@ -48,6 +48,8 @@ describe("the reader of stored results", { skip: interopSkipped }, () => {
         ],
         ["f", [["2"]], false],
       ]);
+      const few = await readRedisTables(reader, limits, { firstKeys: ["missing", "e"], collectionsMax: 1 });
+      assert.deepEqual([few.tables.map(({ name }) => name), few.isTruncated], [["e", "a*", "f"], true]);
       assert.equal((await readRedisTables(reader, limits, { prefix: "a*" })).tables.length, 1);
       assert.equal((await readRedisTables(reader, { ...limits, tables: 6 })).isTruncated, true);
       assert.equal((await readRedisTables(reader, { ...limits, tables: 7 })).isTruncated, false);

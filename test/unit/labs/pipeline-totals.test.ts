@@ -1,7 +1,7 @@
 /** Tests how lab 24 compares the totals in Redis with the orders in Kafka. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { countForgotten, parseBars, parseHash, parseState, sumOrders } from "../../../labs/24-pipeline/totals.ts";
+import { countForgotten, parseHash, parseState, sumOrders } from "../../../labs/24-pipeline/totals.ts";
 
 const toTotals = (cups: Readonly<Record<string, number>>) => new Map(Object.entries(cups));
 
@@ -29,10 +29,5 @@ describe("the totals of the pipeline", () => {
     const texts = { 'exact-1:["Wuhan"]': "9", 'exact-11:["Harbin"]': "1", "exact-11/transaction/0": "{}" };
     const stored = parseState("exact-1", new Map(Object.entries(texts)));
     assert.deepEqual(stored, { totals: toTotals({ Wuhan: 9 }), isOpaque: false });
-  });
-
-  it("are the last bars that a Java worker has printed", () => {
-    const log = "[INFO] Wuhan      3 |####\n[INFO] Wuhan    900 |####\n[INFO] Harbin     1 |\n";
-    assert.deepEqual(parseBars(log), toTotals({ Wuhan: 900, Harbin: 1 }));
   });
 });

@@ -55,7 +55,8 @@ export function describeStates(nodes: readonly Node[], getGroup: (node: Node) =>
     const group = nodes.filter((each) => getGroup(each) === getGroup(node));
     const stream = group.flatMap(({ source }) => source?.streamId ?? []).join("+");
     const index = [...states.values()].filter((each) => each.stream === stream && each.name === state.name).length;
-    states.set(node, { ...state, stream, index });
+    const isInternal = node.state?.use === "window" || node.state?.use === "journal";
+    states.set(node, { ...state, stream, index, ...(isInternal && { isInternal }) });
   }
   return states;
 }

@@ -1,9 +1,23 @@
 /** The results of a topology, ready to be shown. */
 import * as z from "zod";
 
+const resultCurveShape = z.strictObject({
+  /** The name of the column that is drawn. It may be empty. */
+  column: z.string(),
+  /** The first and the last time. */
+  from: z.string(),
+  to: z.string(),
+  /** The number of series, also those that are left out. */
+  seriesCount: z.number(),
+  /** Oldest points first. `x` is 0 at `from`, and 1 at `to`. */
+  series: z.array(
+    z.strictObject({ name: z.string(), points: z.array(z.strictObject({ x: z.number(), value: z.number() })) }),
+  ),
+});
+
 export const resultsShape = z.strictObject({
   id: z.string(),
-  /** One for each published name. */
+  /** One for each published name, and then those that are read from databases. */
   tables: z.array(
     z.strictObject({
       name: z.string(),
@@ -16,12 +30,14 @@ export const resultsShape = z.strictObject({
        * If the value is cut, a key may count once for each task that has it.
        */
       size: z.number(),
-      /** True means that a worker has sent only a part of the value. */
+      /** True means that only a part of the value was sent or read. */
       isCut: z.boolean(),
       /** An empty value means that the columns have no names. */
       head: z.array(z.string()),
       /** `share` is the length of the row's bar, from 0 to 1. Null means that it has none. */
       rows: z.array(z.strictObject({ cells: z.array(z.string()), share: z.number().nullable() })),
+      /** Only stored rows with a time have it. They come newest first. */
+      curve: resultCurveShape.exactOptional(),
     }),
   ),
   /**

@@ -1,5 +1,6 @@
 /** Leads a submitted program to the services of its cluster: its `main`, and its workers. */
 
+import { getServiceAddress } from "../../../platform/base/index.ts";
 import type { JarOptions } from "../context.ts";
 import type { LinkedJars } from "../link/link-jars.ts";
 import { listAgentOptions } from "../needs/agent-options.ts";
@@ -8,6 +9,9 @@ import { listMappingOptions, type Mapping } from "../needs/mapping.ts";
 import { ProgramCode } from "../program/program-code.ts";
 import type { Toolchain } from "../support/support-classes.ts";
 import { agentOptionsKey } from "../worker/launch-command.ts";
+
+/** In a topology's conf: the databases that its code uses. Its results are read from them. */
+const addressesKey = "storm-lab.results.addresses";
 
 /** Is called before Java starts. */
 export type Provide = (needs: Needs) => Promise<Mapping>;
@@ -30,5 +34,19 @@ export async function mapServices(
   if (mapping.services.length === 0) return none;
   const options = listMappingOptions(mapping);
   const jvmOptions = isLocal ? [...(await listAgentOptions(toolchain)), ...options] : [];
-  return { jvmOptions, overrides: [`${agentOptionsKey}=${JSON.stringify(options)}`] };
+  return {
+    jvmOptions,
+    overrides: [
+      `${agentOptionsKey}=${JSON.stringify(options)}`,
+      `${addressesKey}=${JSON.stringify(listAddresses(needs))}`,
+    ],
+  };
+}
+
+function listAddresses({ servers, databases }: Needs): string[] {
+  const names = databases.length === 0 ? [""] : databases;
+  return [
+    ...(servers.includes("redis") ? [`redis://${getServiceAddress("redis")}`] : []),
+    ...(servers.includes("mysql") ? names.map((name) => `mysql://${getServiceAddress("mysql")}/${name}`) : []),
+  ];
 }

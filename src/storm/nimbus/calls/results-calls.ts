@@ -1,12 +1,15 @@
 /**
  * Collects the results of a topology's workers from their supervisors. Nimbus passes them on unread, and keeps nothing.
+ * It reads the cluster's services itself.
  */
 
 import { connectThrift } from "../../../network/rpc/index.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { Supervisor } from "../../../platform/wire/thrift/index.ts";
+import { type ClusterServices, deferStoredReader } from "../../results/open-stored.ts";
 import type { NimbusContext } from "../nimbus-context.ts";
 import type { NimbusCalls } from "../readiness.ts";
+import { requireStored } from "./topology-calls.ts";
 
 const connectTimeoutMs = 2000;
 /** A supervisor waits for its workers half as long. */
@@ -16,8 +19,15 @@ const bytesMax = 15_000_000;
 
 type ResultsArgs = Parameters<NimbusCalls["getWorkerResults"]>[0];
 
-export function createResultsCalls(context: NimbusContext) {
+export function createResultsCalls(context: NimbusContext, services: ClusterServices | undefined) {
+  const loadTopology = (id: string) => requireStored(context, id);
+  const openStored = deferStoredReader({ runtime: context.runtime, services, loadTopology });
   return {
+    async getServiceResults({ id, rows_max: rowsMax }) {
+      // The reader remembers topologies that are gone. Workers may have results even if nimbus has lost their code.
+      if ((await context.store.read(id)) === null) return "[]";
+      return JSON.stringify(await (await openStored()).readServices(id, rowsMax));
+    },
     async getWorkerResults(args) {
       const assignment = await context.state.getAssignment(args.id);
       const nodes = [...(assignment?.node_host ?? [])];

@@ -11,11 +11,16 @@ export interface RedisSelection {
   readonly databases?: readonly number[];
   /** Redis looks at about so many keys of each database. Default: ten times the limit of tables. */
   readonly scannedKeysMax?: number;
+  /** Those of these keys that exist come first in their database, however many others it has. Default: none. */
+  readonly firstKeys?: readonly string[];
+  /** The most keys that are no strings. Default: the limit of tables. */
+  readonly collectionsMax?: number;
 }
 
 type Run = (commands: readonly Statement[]) => Promise<readonly unknown[]>;
 type Page = readonly [cursor: string, texts: string[]];
 type RedisType = Exclude<StoredTable["type"], "table">;
+type Key = { readonly type: RedisType; readonly name: string };
 
 const pageSize = 1000;
 const bytesPerCharacterMax = 4;
@@ -49,6 +54,7 @@ export async function readRedisTables(
 ): Promise<StoredTables> {
   const [keyspace] = await redis.run([["INFO", "keyspace"]]);
   const read = { tables: [] as StoredTable[], count: 0, isTruncated: false };
+  let collectionsLeft = selection.collectionsMax ?? limits.tables;
   for (const [, database = "0", size] of String(keyspace).matchAll(/^db(\d+):keys=(\d+)/gm)) {
     read.count += Number(size);
     if (selection.databases?.includes(Number(database)) === false) continue;
@@ -56,9 +62,12 @@ export async function readRedisTables(
       (await redis.run([["SELECT", database], ...commands, ["SELECT", "0"]])).slice(1, -1);
     const { keys, isTruncated } = await scanKeys(run, limits.tables - read.tables.length, selection);
     read.isTruncated ||= isTruncated;
-    for (let at = 0; at < keys.length; at += pageSize)
-      for (const table of await readKeys(run, keys.slice(at, at + pageSize), limits))
-        read.tables.push({ database, ...table });
+    for (let at = 0; at < keys.length; at += pageSize) {
+      const typed = await readTypes(run, keys.slice(at, at + pageSize));
+      const kept = typed.filter(({ type }) => type === "string" || collectionsLeft-- > 0);
+      read.isTruncated ||= kept.length < typed.length;
+      for (const table of await readKeys(run, kept, limits)) read.tables.push({ database, ...table });
+    }
   }
   return read;
 }
@@ -68,8 +77,9 @@ async function scanKeys(run: Run, keysMax: number, selection: RedisSelection) {
   const pattern = `${prefix.replaceAll(/[\\*?[\]]/g, "\\$&")}*`;
   const step = Math.min(pageSize, scannedKeysMax);
   // SCAN may name a key twice, and may stop before it comes to the key that is the prefix itself.
-  const found = new Set<string>();
-  if (prefix !== "" && isWanted(prefix) && (await run([["TYPE", prefix]]))[0] !== "none") found.add(prefix);
+  const named = [prefix, ...(selection.firstKeys ?? [])].filter((key) => key !== "" && isWanted(key));
+  const first = named.length === 0 ? [] : (await readTypes(run, named)).map(({ name }) => name);
+  const found = new Set(first);
   let cursor = "0";
   let scanned = 0;
   do {
@@ -78,13 +88,17 @@ async function scanKeys(run: Run, keysMax: number, selection: RedisSelection) {
     cursor = next;
     scanned += step;
   } while (cursor !== "0" && found.size <= keysMax && scanned < scannedKeysMax);
-  return { keys: [...found].sort().slice(0, keysMax), isTruncated: cursor !== "0" || found.size > keysMax };
+  const ordered = new Set([...first, ...[...found].sort()]);
+  return { keys: [...ordered].slice(0, keysMax), isTruncated: cursor !== "0" || found.size > keysMax };
 }
 
-async function readKeys(run: Run, names: string[], limits: ReadLimits): Promise<Omit<StoredTable, "database">[]> {
+async function readTypes(run: Run, names: readonly string[]): Promise<Key[]> {
   const types = (await run(names.map((name) => ["TYPE", name]))) as RedisType[];
   // A key that is gone has the type "none".
-  const keys = types.flatMap((type, at) => (type in columnsByType ? [{ type, name: names[at] ?? "" }] : []));
+  return types.flatMap((type, at) => (type in columnsByType ? [{ type, name: names[at] ?? "" }] : []));
+}
+
+async function readKeys(run: Run, keys: readonly Key[], limits: ReadLimits): Promise<Omit<StoredTable, "database">[]> {
   const replies = await run(keys.map(({ type, name }) => toCommand(type, name, limits)));
   const tables = [];
   for (const [at, key] of keys.entries()) {
@@ -100,7 +114,7 @@ async function readKeys(run: Run, names: string[], limits: ReadLimits): Promise<
   return tables;
 }
 
-async function finishScan(run: Run, key: { type: RedisType; name: string }, first: Page, limits: ReadLimits) {
+async function finishScan(run: Run, key: Key, first: Page, limits: ReadLimits) {
   const rows = new Map<string | undefined, string[]>();
   let [cursor, texts] = first;
   for (;;) {

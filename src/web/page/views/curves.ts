@@ -6,6 +6,7 @@ import {
   type ChartShape,
   chartSize,
   formatClockTime,
+  type LegendEntry,
   toSvgElement,
 } from "../../../storm/client/ui-snapshot.ts";
 import { encodePathPart, useQuery } from "../client.ts";
@@ -28,9 +29,27 @@ export function CurvesView({ t, id }: { readonly t: Translate; readonly id: stri
 }
 
 function renderCharts(t: Translate, curves: UiCurves): View {
+  const figures = buildCharts(curves).map(({ title, shapes }) =>
+    h("figure", null, h("figcaption", null, t(title)), renderChart(t(title), shapes)),
+  );
+  const marks = curves.marks
+    .slice(-listedMax)
+    .map(({ atMs, kind, text }) => h("li", null, `${formatClockTime(atMs)} ${t(`${kind}-mark`)} ${text}`));
+  return [
+    renderLegend(buildLegend(curves, t)),
+    h("div", { class: "charts" }, figures),
+    marks.length === 0 ? null : h("ul", { class: "note" }, marks),
+  ];
+}
+
+export function renderChart(label: string, shapes: readonly ChartShape[]): View {
   const viewBox = `0 0 ${chartSize.width} ${chartSize.height}`;
+  return h("svg", { viewBox, role: "img", "aria-label": label }, shapes.map(renderShape));
+}
+
+export function renderLegend(entries: readonly LegendEntry[]): View {
   const sample = [0, 24].map((x) => [x, 5] as const);
-  const legend = buildLegend(curves, t).map(({ text, ...line }) =>
+  const items = entries.map(({ text, ...line }) =>
     h(
       "li",
       null,
@@ -38,22 +57,7 @@ function renderCharts(t: Translate, curves: UiCurves): View {
       text,
     ),
   );
-  const figures = buildCharts(curves).map(({ title, shapes }) =>
-    h(
-      "figure",
-      null,
-      h("figcaption", null, t(title)),
-      h("svg", { viewBox, role: "img", "aria-label": t(title) }, shapes.map(renderShape)),
-    ),
-  );
-  const marks = curves.marks
-    .slice(-listedMax)
-    .map(({ atMs, kind, text }) => h("li", null, `${formatClockTime(atMs)} ${t(`${kind}-mark`)} ${text}`));
-  return [
-    h("ul", { class: "legend" }, legend),
-    h("div", { class: "charts" }, figures),
-    marks.length === 0 ? null : h("ul", { class: "note" }, marks),
-  ];
+  return h("ul", { class: "legend" }, items);
 }
 
 function renderShape(shape: ChartShape): View {

@@ -1,9 +1,12 @@
-/** Shows what the tasks of a topology publish, as tables and bars, and the last lines that they have printed. */
-import type { UiResults, UiResultTable } from "../../../storm/client/index.ts";
+/** Shows what a topology publishes and stores, as tables, bars and curves, and the last lines that it has printed. */
+
+import type { UiResultCurve, UiResults, UiResultTable } from "../../../storm/client/index.ts";
+import { buildResultChart } from "../../../storm/client/ui-snapshot.ts";
 import { encodePathPart, useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
 import { h, type View } from "../view.ts";
 import { count, renderHeading } from "../widgets.ts";
+import { renderChart, renderLegend } from "./curves.ts";
 
 const everyMs = 1000;
 /** A card scrolls if it is long, and the keyboard must reach it. */
@@ -39,10 +42,11 @@ function renderNote(text: string, command: string | undefined): View {
   );
 }
 
-function renderResult(t: Translate, { name, text, total, size, isCut, head, rows }: UiResultTable): View {
+function renderResult(t: Translate, { name, text, total, size, isCut, head, rows, curve }: UiResultTable): View {
   const values = { total: total ?? "", count: count(size), shown: rows.length };
   const totalKey = isCut ? "resultTotalCut" : "resultTotal";
-  const rowsKey = size > rows.length ? "resultRows" : null;
+  const partKey = curve === undefined ? "resultRows" : "resultNewestRows";
+  const rowsKey = size > rows.length ? partKey : null;
   const key = total === null ? rowsKey : totalKey;
   const caption = h(
     "figcaption",
@@ -64,7 +68,16 @@ function renderResult(t: Translate, { name, text, total, size, isCut, head, rows
     ),
   );
   const header = titles.length === 0 ? null : h("thead", null, h("tr", null, titles));
-  return h("figure", card, caption, h("table", { "aria-label": name }, header, h("tbody", null, body)));
+  const table = h("table", { "aria-label": name }, header, h("tbody", null, body));
+  if (curve === undefined) return h("figure", card, caption, table);
+  return h("figure", { ...card, class: "timed" }, caption, renderCurve(t, name, curve), table);
+}
+
+function renderCurve(t: Translate, name: string, curve: UiResultCurve): View {
+  const { shapes, legend } = buildResultChart(curve);
+  const { column, series, seriesCount } = curve;
+  const part = seriesCount > series.length ? t("resultSeries", { shown: series.length, count: seriesCount }) : "";
+  return [h("div", { class: "note" }, `${column} ${part}`), renderChart(name, shapes), renderLegend(legend)];
 }
 
 function renderBar(share: number): View {

@@ -60,7 +60,7 @@ export const ownRoutes: readonly Route[] = [
   ),
   get(
     "storm-lab/topology/{id}/results",
-    "what its tasks publish, as tables, and the last lines that they have printed",
+    "what its tasks publish and store, as tables, and the last lines that they have printed",
     resultsShape,
     ({ fetchResults }, { params: { id = "" } }) => fetchResults(id),
   ),

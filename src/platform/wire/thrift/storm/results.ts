@@ -13,7 +13,11 @@ const request = required(3, string);
 /** `json`: the answer of the supervisor on that host. */
 const NodeResults = struct("NodeResults", { host: required(1, string), json: required(2, string) });
 
-export const nimbusResults = { getWorkerResults: method({ id, request }, list(NodeResults)) };
+export const nimbusResults = {
+  getWorkerResults: method({ id, request }, list(NodeResults)),
+  /** The answer is JSON: a list with what each service of the cluster holds, if the topology uses it. */
+  getServiceResults: method({ id, rows_max: required(2, i32) }, string),
+};
 
 /** The answer is JSON: a list with the results of each worker that the topology has on the node. */
 export const supervisorResults = { getWorkerResults: method({ id, request }, string) };

@@ -96,6 +96,7 @@ const ownMethods = [
   "DistributedRPCInvocations.fetchRequests",
   "DistributedRPCInvocations.results",
   "Nimbus.getWorkerResults",
+  "Nimbus.getServiceResults",
   "Supervisor.getWorkerResults",
   "Supervisor.listLogs",
   "Supervisor.readLog",

@@ -1,0 +1,74 @@
+/** Finds where a topology stores its results: in which states, and in which services. This code is pure. */
+import { servicePorts } from "../../../platform/base/index.ts";
+import type { StormTopology } from "../../../platform/wire/thrift/index.ts";
+import { listStates, type StateSpec } from "../../stateful/identity/index.ts";
+import { type Conf, isWindowed, listTridentStates } from "../../topology/index.ts";
+
+export interface SubmittedTopology {
+  readonly topology: StormTopology;
+  readonly conf: Conf;
+}
+
+export interface StateSource extends Pick<StateSpec, "kind" | "name"> {
+  readonly topologyName: string;
+  readonly componentId: string;
+  /** It may have a password. */
+  readonly database: string;
+}
+
+export interface StoredSources {
+  readonly states: readonly StateSource[];
+  /** Null means that the topology does not use it. `keys`: texts of the topology that may be keys. */
+  readonly redis: { readonly keys: readonly string[]; readonly isTrident: boolean } | null;
+  /** Null means that the topology does not use it. Without `databases`, it may use any. */
+  readonly mysql: { readonly databases: readonly string[] } | null;
+}
+
+const keysMax = 500;
+const loopback = String.raw`//(?:[^/]*@)?(?:localhost|127\.0\.0\.1)`;
+const redisAddress = new RegExp(`^redis:${loopback}(?::${servicePorts.redis})?(?:[/?]|$)`);
+const mysqlAddress = new RegExp(String.raw`^(?:jdbc:)?mysql:${loopback}(?::${servicePorts.mysql})?(?:/([\w-]*)|$)`);
+
+/** A topology uses a service if a value of its conf, or of a bolt's, is its address. Throws SL-STATEFUL-PROVIDER. */
+export function findSources({ topology, conf }: SubmittedTopology): StoredSources {
+  const topologyName = String(conf["topology.name"]);
+  const bolts = [...topology.bolts].map(([id, { common, bolt_object: object }]) => ({
+    id,
+    own: JSON.parse(common.json_conf || "{}") as Conf,
+    strings: "serialized_java" in object && object.serialized_java ? listJavaStrings(object.serialized_java) : [],
+  }));
+  const texts = [...bolts.map(({ own }) => own), conf]
+    .flatMap((each) => Object.entries(each ?? {}))
+    .flatMap(([key, value]) => (/\.state\.|password|secret|payload/i.test(key) ? [] : value))
+    .filter((value) => typeof value === "string");
+  const keys = new Set([topologyName, ...texts, ...bolts.flatMap(({ strings }) => strings)]);
+  const databases = texts.map((text) => mysqlAddress.exec(text)).filter((match) => match !== null);
+  const components = bolts.map(({ id, own }) => ({ id, conf: { ...conf, ...own }, inputs: [] }));
+  const isTrident = [...topology.spouts.keys()].some((id) => id.startsWith("$mastercoord"));
+  return {
+    states: listStates(topologyName, components)
+      .filter(isResult)
+      .flatMap(({ kind, name, component, database }) =>
+        database === null ? [] : { kind, name, topologyName, componentId: component.id, database },
+      ),
+    redis: texts.some((text) => redisAddress.test(text)) ? { keys: [...keys].slice(0, keysMax), isTrident } : null,
+    mysql: databases.length === 0 ? null : { databases: databases.flatMap(([, name]) => name?.toLowerCase() || []) },
+  };
+}
+
+/** Open windows are no result. A changelog cannot be read in part, and its task has all values in memory. */
+function isResult({ name, form, component: { conf } }: StateSpec): boolean {
+  const isInternal = listTridentStates(conf).some((state) => state.name === name && state.isInternal === true);
+  return form === "rows" && !isInternal && !isWindowed(conf);
+}
+
+/** Returns the short strings of a serialized object. Source: TC_STRING of Java's Object Serialization Specification. */
+function listJavaStrings(serialized: Uint8Array): string[] {
+  const bytes = Buffer.from(serialized.buffer, serialized.byteOffset, serialized.length);
+  const strings: string[] = [];
+  for (let at = bytes.indexOf("t\0"); at >= 0 && strings.length < keysMax; at = bytes.indexOf("t\0", at + 1)) {
+    const text = bytes.toString("utf8", at + 3, at + 3 + (bytes[at + 2] ?? 0));
+    if (/^[\p{L}\p{N}_:.-]+$/u.test(text)) strings.push(text);
+  }
+  return strings;
+}
