@@ -1,6 +1,6 @@
 /** Tests `storm-lab results` on a real cluster, with two workers that have further threads. */
 import assert from "node:assert/strict";
-import { globSync, readFileSync, statSync } from "node:fs";
+import { globSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import type { TopologyResults } from "../../src/storm/results/index.ts";
 import { eventually, timeouts } from "../kit/index.ts";
@@ -21,8 +21,39 @@ const buildBolt = (version: number) => `
     this.out.ack(tuple);
   }`;
 const conf = '{ "topology.workers": 2, "storm-lab.worker.threads": 2, "topology.disable.loadaware.messaging": true }';
+const stateful = `import { BaseRichSpout, BaseStatefulBolt, TopologyBuilder } from "storm-lab";
+class Words extends BaseRichSpout {
+  left = ["tea", "milk", "tea"];
+  open(conf, context, collector) { this.collector = collector; }
+  nextTuple() { if (this.left.length > 0) this.collector.emit([this.left.pop()]); }
+  declareOutputFields(declarer) { declarer.declare(["word"]); }
+}
+class Count extends BaseStatefulBolt {
+  prepare(conf, context, collector) { this.collector = collector; }
+  initState(state) { this.state = state; }
+  execute(tuple) {
+    this.state.put(tuple.getString(0), this.state.get(tuple.getString(0), 0) + 1);
+    this.collector.ack(tuple);
+  }
+  declareOutputFields() {}
+}
+export default () => {
+  const builder = new TopologyBuilder();
+  builder.setSpout("words", new Words());
+  builder.setBolt("count", new Count(), 2).fieldsGrouping("words", ["word"]);
+  return { name: "kept", conf: { "topology.state.provider": "sqlite" }, topology: builder.createTopology() };
+};
+`;
 
 describe("storm-lab results", () => {
+  it("reads the state of a bolt that publishes nothing", async () => {
+    await using lab = await createClusterHome();
+    await lab.up();
+    writeFileSync(lab.directory.join("kept.mjs"), stateful);
+    await lab.run(["submit", lab.directory.join("kept.mjs"), "--fresh"]);
+    await lab.runUntilMatch(["results", "kept"], /^count \(SQLite\): 3 in all, 2 different\n +tea +2\n +milk +1$/m);
+  });
+
   it("merges the values of all workers, shows each task's lines, names a blocked worker, and follows a new topology", async () => {
     await using lab = await createClusterHome();
     await lab.up();

@@ -54,6 +54,11 @@ export function describeServicesContract(getMachine: () => ServicesMachine): voi
     );
   });
 
+  it("are read by results", async () => {
+    const stored = /^counts \(Redis\): 3 in all, 2 different\n +茶 +2\n[\s\S]*^shop\.tea \(MySQL\):\n +cups\n +7$/m;
+    await eventually(async () => stored.exec(await run("results", "words"))?.[0], timeouts.cluster, "stored results");
+  });
+
   it("are named with their data by the plan of down", async () => {
     const plan = await run("down", "--dry-run");
     assert.match(plan, /Kafka loses 1 topic \(words\); it is used by /);

@@ -1,4 +1,4 @@
-/** Counts the records of the topic `words` in Redis. It knows both servers only as localhost. */
+/** Counts the records of the topic `words` in Redis. It knows the servers only as localhost. */
 import type { TopologyDefinition } from "storm-lab";
 import { Count, DatabaseMapStateFactory, KafkaTridentSpoutOpaque, TridentTopology } from "storm-lab/trident";
 
@@ -10,5 +10,5 @@ export default function countWords(): TopologyDefinition {
     .newStream<"value">("words", spout)
     .groupBy(["value"])
     .persistentAggregate(state, ["value"], new Count(), ["count"]);
-  return { name: "words", topology: topology.build() };
+  return { name: "words", conf: { "shop.address": "mysql://localhost/shop" }, topology: topology.build() };
 }

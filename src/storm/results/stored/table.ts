@@ -25,7 +25,7 @@ export interface StoredTable {
 }
 
 export interface StoredTables {
-  /** Sorted by database and name. */
+  /** Sorted by database and name, unless some keys were wanted first. */
   readonly tables: readonly StoredTable[];
   /** How many tables or keys the server has, read or not. */
   readonly count: number;
