@@ -90,7 +90,7 @@ function formatResultTable(table: UiResultTable, options: FormatResultsOptions):
   const t = createTranslator(texts, language);
   if (curve === undefined) return [t(key, values), ...lines];
   const title = `${t("allRows", { name })} ${escapeControls(curve.column)}`.trimEnd();
-  return [title, ...formatCurve(curve, options), `  ${t("newestRows", values)}`, ...lines];
+  return [title, ...formatCurve(curve, options), size > rows.length ? `  ${t("newestRows", values)}` : "", ...lines];
 }
 
 /** Returns the span of time, and a line for each series that ends with its last value. */

@@ -2,17 +2,21 @@
 import type { UiResultCurve } from "../client/index.ts";
 import { findValueRange } from "../client/ui-snapshot.ts";
 
-/** All lines have the same scales. A column shows the highest point in it, or else the point before it. */
+/** All lines have the same scales. A column shows the highest point in it. Columns between points join them. */
 export function drawSparklines(curve: UiResultCurve, width: number, ascii: boolean): string[] {
   const levels = ascii ? "_.-=+*#" : "▁▂▃▄▅▆▇";
   const [low, high] = findValueRange(curve);
   const draw = (value: number) => levels[Math.round(((value - low) / (high - low || 1)) * (levels.length - 1))];
   return curve.series.map(({ points }) => {
     let line = "";
-    let previous = " ";
+    let previous: number | null = null;
     for (const [column, own] of Map.groupBy(points, ({ x }) => Math.round(x * (width - 1)))) {
-      line = line.padEnd(column, previous) + draw(own.reduce((max, { value }) => Math.max(max, value), low));
-      previous = draw(own.at(-1)?.value ?? low) ?? " ";
+      const highest = own.reduce((max, { value }) => Math.max(max, value), low);
+      const steps = column - line.length + 1;
+      for (let step = 1; step < steps; step++)
+        line += previous === null ? " " : draw(previous + ((highest - previous) * step) / steps);
+      line += draw(highest);
+      previous = highest;
     }
     return line.padEnd(width);
   });

@@ -42,7 +42,7 @@ describe("a stored table", () => {
     const table = chartTable(createTable("city*,minute*,cups", "a,10:02,6", "a,9:58,0", "b,10:00,3"));
     const points = table.curve?.series.map((each) => each.points.map(({ x, value }) => `${x}:${value}`).join(" "));
     assert.deepEqual(points, ["0:0 1:6", "0.5:3"]);
-    assert.match(format({ tables: [table] }), /9:58 \.\. 10:02\n {2}a {2}▁+▇ {2}6\n {2}b +▄ +3\n/);
+    assert.match(format({ tables: [table] }), /9:58 \.\. 10:02\n {2}a {2}▁+▂+▃+▄+▅+▆+▇+ {2}6\n {2}b +▄ +3\n/);
   });
 
   it("keeps its bars if a time only tells the last change, or a sum looks like one", () => {
