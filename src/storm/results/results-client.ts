@@ -3,7 +3,6 @@
  * nimbus can see them. Apache Storm's nimbus cannot: then the workers' files are read, if they are on this machine.
  */
 
-import { mergeProgress } from "./progress.ts";
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { isApplicationError, NotAliveException, type TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
@@ -11,6 +10,7 @@ import { detectEngine, type Engine, type NimbusCalls } from "../client/index.ts"
 import { completeValues } from "./fetch-listings.ts";
 import { type ClusterServices, deferStoredReader } from "./open-stored.ts";
 import { joinOutputs } from "./printed-lines.ts";
+import { mergeProgress } from "./progress.ts";
 import type { NodeResults, ResultsRequest, StoredResult, TaskOutput, TopologyResults, WorkerResults } from "./types.ts";
 import { countOmittedEntries, mergeByName, mergeOmissions } from "./values.ts";
 import { WorkerResultsReader } from "./worker-reader.ts";
@@ -115,7 +115,13 @@ export class ResultsClient {
       requireListable(info.name, answers);
       answers = await completeValues(runtime, answers, (listing) => ask({ entriesMax, listing }));
     }
-    const results = assembleResults(info, slots, answers, this.#engineWithoutResults ?? "storm-lab", runtime.clock.nowMs());
+    const results = assembleResults(
+      info,
+      slots,
+      answers,
+      this.#engineWithoutResults ?? "storm-lab",
+      runtime.clock.nowMs(),
+    );
     return stored.length === 0 ? results : { ...results, stored };
   }
 

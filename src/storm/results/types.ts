@@ -1,9 +1,9 @@
 /** The results of a worker and of a topology, as plain data. */
 
-import type { TopologyProgress } from "./progress.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { SchedulingDetail } from "../../platform/i18n/storm-texts.ts";
 import type { Engine, UiResultTable } from "../client/index.ts";
+import type { TopologyProgress } from "./progress.ts";
 import type { PublishedValues } from "./values.ts";
 
 /**

@@ -80,7 +80,8 @@ function buildCurve(timed: readonly { row: Row; ms: number }[], { time, value, l
     .slice(0, seriesMax)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   const shown = series.flatMap(({ own }) => own).sort((a, b) => a.ms - b.ms);
-  const [first, last] = [shown[0], shown.at(-1)];
+  const first = shown[0];
+  const last = shown.at(-1);
   if (first === undefined || last === undefined || first.ms === last.ms) return null;
   return {
     column: value?.name ?? "",
