@@ -102,7 +102,7 @@ export class NeedReader {
       kind === "mapped" || kind === "direct" || isReached(target.server) ? [] : { ...target, kind },
     );
     const observed = failed.find(({ port }) => port !== null) ?? failed[0];
-    const printed = this.#found ?? parseNeed(this.#trace);
+    const printed = addAddress(this.#found ?? parseNeed(this.#trace), connections);
     // An unknown server may be one that a library only asks for updates.
     const isSideIssue = observed?.server === null && printed !== null && !("host" in printed);
     return isSideIssue ? printed : (observed ?? printed);
@@ -128,6 +128,13 @@ export function findUnmetNeed(output: string): UnmetNeed | null {
   const reader = new NeedReader();
   for (const line of splitLines(output)) reader.add(line);
   return reader.first;
+}
+
+/** An exception may lack its address. If the program has used only one unknown server, it is that one. */
+function addAddress(need: UnmetNeed | null, connections: readonly Connection[]): UnmetNeed | null {
+  const [only, ...others] = connections.filter(({ server }) => server === null);
+  const isUnnamed = need !== null && "host" in need && need.host === null && need.server === null;
+  return isUnnamed && only !== undefined && others.length === 0 ? { ...need, host: only.host, port: only.port } : need;
 }
 
 function parseNeed(trace: readonly string[]): UnmetNeed | null {

@@ -132,7 +132,8 @@ export class LocalLog {
     if (!line.startsWith(mark)) this.#read(lines);
     const [exception = null] = readJavaException(first).map(formatJavaException);
     this.firstWarning ??= problemLine.exec(first)?.[1] ?? exception;
-    if (!this.isClosing) this.firstException ??= exception;
+    // Storm interrupts a sleeping spout when the program itself ends its topology.
+    if (!this.isClosing && !first.includes("InterruptedException")) this.firstException ??= exception;
     this.isHalting ||= haltLine.test(first);
     return lines;
   }

@@ -26,6 +26,11 @@ describe("the first server or file that a program has missed", () => {
       /ZooKeeper at localhost:2181.*--with kafka/,
     ],
     ["getMessage", "Connection refused: localhost/127.0.0.1:3306", /MySQL at localhost:3306.*--with mysql/],
+    [
+      "a client whose address only the agent knows",
+      `storm-lab: connection to localhost:8081 (other) by a.B: direct\n${refused}`,
+      /to localhost:8081: nothing/,
+    ],
     ["a client that hides the address", refused, /connect to a server: nothing listens/],
     [
       "a timeout",
