@@ -6,6 +6,8 @@ import type { RunSummary } from "./run-summary.ts";
 import { findStableColumns } from "./tuple-views.ts";
 import type { Variations, View } from "./view.ts";
 
+const idColumn = /(^|_)(id|ID)$|[a-z]Id$/;
+
 /** Returns the names of the databases and states that the component writes. */
 export function listStores(reference: RunSummary, component: string): string[] {
   const { targets, fileEvents } = reference.get(component);
@@ -94,7 +96,9 @@ function findRandomColumns(value: ResultValue, other: ResultValue): Map<string, 
   return new Map(
     listTables(value).map(([table, rows]) => {
       const isStable = findStableColumns(toCells(rows), toCells(others.get(table)));
-      return [table, Object.keys(rows[0] ?? {}).filter((_, at) => !isStable[at] && isStable.includes(true))];
+      const unstable = Object.entries(rows[0] ?? {}).filter((_, at) => !isStable[at] && isStable.includes(true));
+      // Any other number may be the result itself.
+      return [table, unstable.flatMap(([name, cell]) => (typeof cell !== "number" || idColumn.test(name) ? name : []))];
     }),
   );
 }
@@ -104,8 +108,12 @@ function omitColumns(rows: ResultValue[], columns: readonly string[] = []): Resu
   return rows.map((row) => Object.entries(row ?? {}).flatMap(([name, cell]) => (columns.includes(name) ? [] : [cell])));
 }
 
-/** A table may get a row for each running total. The key of such a row is all that is no number. */
+/** A table may get a row for each running total. The key of such a row is all but its last number. */
 function keepLastOfEachKey(rows: ResultValue[]): ResultValue[] {
-  const toKey = (row: ResultValue) => formatValue(Object.values(row ?? {}).filter((cell) => typeof cell !== "number"));
+  const toKey = (row: ResultValue) => {
+    const cells = Object.values(row ?? {});
+    const totalAt = cells.findLastIndex((cell) => typeof cell === "number");
+    return formatValue(cells.filter((_, at) => at !== totalAt));
+  };
   return [...new Map(rows.map((row) => [toKey(row), row])).values()];
 }

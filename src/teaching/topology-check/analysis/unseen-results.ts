@@ -30,8 +30,10 @@ export function findUnseenResults(
 
 /** No control can show in a file or a server that has no view. */
 function findUnreadOutput(reference: RunSummary, bolt: string, views: readonly ComparedView[]): Text | null {
-  if (views.some(({ kind }) => ["published", "stored", "file", "answers"].includes(kind))) return null;
   const { files = {}, stored, mayWriteUnseen, databases } = reference.record;
+  // A file or another database does not stand for one that was not read.
+  const sufficient = ["published", "answers", ...(databases === "unread" ? [] : ["stored", "file"])];
+  if (views.some(({ kind }) => sufficient.includes(kind))) return null;
   const { written, lines, isSubprocess } = reference.get(bolt);
   const file = listFileUses(reference, bolt).find(({ name, isChanged }) => isChanged && Object.hasOwn(files, name));
   if (file !== undefined) return explainUnreadFile(bolt, file.name, files[file.name] === "");

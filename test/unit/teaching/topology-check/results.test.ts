@@ -67,6 +67,24 @@ describe("the result of a check", () => {
     assert.notDeepEqual(view?.read(store(2, startMs)), view?.read(reference));
   });
 
+  it("keeps a total that differs from run to run, and each key that is a number", () => {
+    const store = (total: number) =>
+      createRun({
+        stored: {
+          Redis: {
+            sales: [
+              { shop: 1, total },
+              { shop: 2, total: 7 },
+            ],
+          },
+        },
+      });
+    const other = store(6);
+    const views = listStoredViews(store(5), "last", "Redis", { chance: other, time: other, order: other });
+    assert.equal(views.length, 2);
+    for (const { read } of views) assert.notDeepEqual(read(store(99)), read(store(5)));
+  });
+
   it("lacks the numbers of tasks and windows, and a map that each window fills anew", () => {
     assert.equal(createTaskMask(["a=1 task 3", "b=2 task 3"])("a=1 task 4"), "a=1 task …");
     assert.equal(createTaskMask(["task 1 done", "task 2 done"])("task 1 done"), "task 1 done");
