@@ -53,6 +53,9 @@ describe("the reader of stored results", { skip: interopSkipped }, () => {
       assert.equal((await readRedisTables(reader, limits, { prefix: "a*" })).tables.length, 1);
       assert.equal((await readRedisTables(reader, { ...limits, tables: 6 })).isTruncated, true);
       assert.equal((await readRedisTables(reader, { ...limits, tables: 7 })).isTruncated, false);
+      await writer.run([["RPUSH", "large", ...Array.from({ length: 12 }, () => "x".repeat(1_000_000))]]);
+      const [list] = (await readRedisTables(reader, { ...limits, rows: 100 }, { prefix: "large" })).tables;
+      assert.ok(list !== undefined && list.rows.length >= 1 && list.rows.length <= 5);
     }));
 
   it("reads the last rows of MySQL's tables, and knows their columns", () =>

@@ -23,6 +23,8 @@ type RedisType = Exclude<StoredTable["type"], "table">;
 type Key = { readonly type: RedisType; readonly name: string };
 
 const pageSize = 1000;
+const collectionBytesMax = 4 * 1024 * 1024;
+const lengthCommands: Partial<Record<RedisType, string>> = { list: "LLEN", hash: "HLEN", set: "SCARD", zset: "ZCARD" };
 const bytesPerCharacterMax = 4;
 /** The magic word, the encoding, and three unused bytes. Source: hyperloglog.c of Redis. */
 const hyperLogLogHeaders = ["HYLL\0\0\0\0", "HYLL\u0001\0\0\0"];
@@ -98,11 +100,13 @@ async function readTypes(run: Run, names: readonly string[]): Promise<Key[]> {
   return types.flatMap((type, at) => (type in columnsByType ? [{ type, name: names[at] ?? "" }] : []));
 }
 
-async function readKeys(run: Run, keys: readonly Key[], limits: ReadLimits): Promise<Omit<StoredTable, "database">[]> {
-  const replies = await run(keys.map(({ type, name }) => toCommand(type, name, limits)));
+async function readKeys(run: Run, keys: readonly Key[], asked: ReadLimits): Promise<Omit<StoredTable, "database">[]> {
+  const getLimits = await limitBytes(run, keys, asked);
+  const replies = await run(keys.map((key) => toCommand(key.type, key.name, getLimits(key))));
   const tables = [];
   for (const [at, key] of keys.entries()) {
     const { name } = key;
+    const limits = getLimits(key);
     let reply = replies[at];
     const isSketch = key.type === "string" && hyperLogLogHeaders.some((header) => String(reply).startsWith(header));
     const type = isSketch ? "hyperloglog" : key.type;
@@ -112,6 +116,22 @@ async function readKeys(run: Run, keys: readonly Key[], limits: ReadLimits): Pro
     tables.push({ name, type, columns: columnsByType[type], ...limitRows(rows, limits) });
   }
   return tables;
+}
+
+/** Redis sends the items of a collection whole, so one with large items gets fewer rows. */
+async function limitBytes(run: Run, keys: readonly Key[], limits: ReadLimits): Promise<(key: Key) => ReadLimits> {
+  const collections = keys.filter(({ type }) => type in lengthCommands);
+  const commands = collections.flatMap(({ type, name }): Statement[] => [
+    [lengthCommands[type] ?? "", name],
+    ["MEMORY", "USAGE", name],
+  ]);
+  const sizes = commands.length === 0 ? [] : (await run(commands)).map(Number);
+  return (key) => {
+    const at = collections.indexOf(key);
+    const [length = 0, bytes = 0] = at < 0 ? [] : sizes.slice(2 * at, 2 * at + 2);
+    if (bytes <= collectionBytesMax) return limits;
+    return { ...limits, rows: Math.min(limits.rows, Math.ceil((length * collectionBytesMax) / bytes)) };
+  };
 }
 
 async function finishScan(run: Run, key: Key, first: Page, limits: ReadLimits) {

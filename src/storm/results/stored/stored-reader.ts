@@ -1,5 +1,11 @@
 /** Reads what topologies have stored, for all who look (docs/decisions/151). A caller never names an address. */
-import { getServiceAddress, type Service, serviceTitles } from "../../../platform/base/index.ts";
+import {
+  getServiceAddress,
+  hiddenText,
+  isSecretName,
+  type Service,
+  serviceTitles,
+} from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { StoredResult } from "../types.ts";
 import { type ChartInput, chartTable } from "./chart.ts";
@@ -123,7 +129,17 @@ function toReading(tables: readonly ChartInput[], hasMore: boolean): Reading {
   const filled = tables.filter(({ rows }) => rows.length > 0);
   return {
     problem: null,
-    tables: filled.slice(0, tablesMax).map(chartTable),
+    tables: filled.slice(0, tablesMax).map((table) => chartTable(hideSecrets(table))),
     isPartial: hasMore || filled.length > tablesMax || tables.some(({ isTruncated }) => isTruncated),
+  };
+}
+
+/** A course's database often has a table of users beside its results. */
+function hideSecrets(table: ChartInput): ChartInput {
+  const isSecret = table.columns.map(({ name }) => isSecretName(name));
+  return {
+    ...table,
+    columns: table.columns.map((column, at) => (isSecret[at] ? { ...column, type: "text" } : column)),
+    rows: table.rows.map((row) => row.map((cell, at) => (isSecret[at] ? hiddenText : cell))),
   };
 }
