@@ -58,7 +58,7 @@ describe("the dashboard, while the cluster changes", { skip: tuiSkipped }, () =>
     await terminal.waitFor(/faulty +● ACTIVE +1\/1[\s\S]*recorded-word-count +● ACTIVE +1\/1/);
     terminal.type("/faulty\r\r");
     await terminal.waitFor(
-      /✗ \S+ faulty \(node\d:\d+\): .*no such number[\s\S]*✗ faulty +1 +0 +[\d.]+ +[\d.]+ +[1-9]\d* /,
+      /✗ \S+ ago faulty \(node\d:\d+\): .*no such number[\s\S]*✗ faulty +1 +0 +[\d.]+ +[\d.]+ +[1-9]\d* /,
     );
     terminal.type("j\r");
     await terminal.waitFor(/faulty bolt[\s\S]*✗ \d+ s ago at node\d:\d+: .*no such number/);
