@@ -6,8 +6,9 @@ import { type Advice, adviseOtherService } from "./need-advice.ts";
 /** Java 17 words the message as `'void a.B.m()'`, or as `a.B: method 'void <init>()' not found`. */
 const missingMethod = /^(?:'\S+ ([\w$.]+)\.[\w$<>]+\(|([\w$.]+): method )/;
 const missingClass = /^(NoClassDefFoundError|ClassNotFoundException)$/;
-/** Since Java 17, a library cannot look into Java's own classes. Some of those are gone. */
-const refusedByJava = /does not ("opens|export) |^sun[./](misc|reflect)[./]|AppClassLoader cannot be cast/;
+/** Since Java 17, a library cannot look into Java's own classes. Some of those are gone, and String has changed. */
+const refusedByJava =
+  /does not ("opens|export) |^sun[./](misc|reflect)[./]|AppClassLoader cannot be cast|\[B cannot be cast to class \[C/;
 
 /** Apache Storm 2.8 has these libraries under their own names, and before the program's. */
 const librariesOfStorm: Readonly<Record<string, RegExp>> = {
