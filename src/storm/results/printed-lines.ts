@@ -21,8 +21,9 @@ const stormLogger =
   /^o\.a\.s\.(?!(?:s\.(?:[bst]\.)?(?!Shell|Checkpoint|Serialization|State)[A-Z]|t\.Test|t\.o\.b\.Debug|f\.w\.b\.LogInfoBolt))/;
 /**
  * Kafka's client logs all its settings, and each seek, at the level INFO. Its warnings may explain why no record comes.
+ * The same holds for the connections that storm-lab's agent reports.
  */
-const kafkaLogger = /^o\.a\.k\./;
+const chattyLogger = /^(o\.a\.k\.|s\.s\.ConnectionHooks$)/;
 
 type Output = TaskOutput & { readonly lines: TaskOutput["lines"][number][] };
 
@@ -88,6 +89,6 @@ export function joinOutputs(outputs: readonly TaskOutput[]): TaskOutput[] {
 
 /** In storm-lab's workers, a component logs through the worker's own logger. Errors there are the worker's reports. */
 function isOfAuthor(logger: string, level: string, isInTask: boolean): boolean {
-  if (level === "INFO" && kafkaLogger.test(logger)) return false;
+  if (level === "INFO" && chattyLogger.test(logger)) return false;
   return logger === "worker" ? isInTask && level !== "ERROR" : !stormLogger.test(logger);
 }

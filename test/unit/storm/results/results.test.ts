@@ -79,6 +79,7 @@ describe("printed lines", () => {
         "@o.e.WordCountBolt Thread-18-count-executor[8, 8] [INFO] {the=1}",
         "a second line",
         "@o.a.s.d.w.Worker main [INFO] Worker has topology config",
+        "@s.s.ConnectionHooks Thread-19-orders-executor[6, 6] [INFO] connection to a:9092 (kafka) by a.B: mapped",
         "@o.a.k.c.c.i.ClassicKafkaConsumer Thread-19-orders-executor[6, 6] [INFO] Seeking to offset 120",
         "a second line of Storm",
         "@o.a.s.s.b.PrinterBolt Thread-19-print-executor[9, 10] [INFO] of storm-starter",

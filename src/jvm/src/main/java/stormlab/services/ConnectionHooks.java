@@ -104,8 +104,9 @@ public final class ConnectionHooks {
 
     /** needs/connections.ts reads the line. */
     private static void report(String address, Server server, Caller caller, String outcome) {
+        boolean isConnected = outcome.equals("mapped") || outcome.equals("direct");
         if (server == Server.KAFKA || server == Server.ZOOKEEPER) {
-            KafkaHooks.noteConnection(outcome.equals("mapped") || outcome.equals("direct"));
+            KafkaHooks.noteConnection(isConnected);
         }
         boolean isFull = OUTCOMES.size() >= REPORTS_MAX && !OUTCOMES.containsKey(address);
         if (isFull || outcome.equals(OUTCOMES.put(address, outcome))) {
@@ -114,8 +115,10 @@ public final class ConnectionHooks {
         String line = String.format(
                 "connection to %s (%s) by %s: %s",
                 address, server == null ? "other" : server, caller.className, outcome);
-        if (IS_WORKER) {
+        if (IS_WORKER && isConnected) {
             LoggerFactory.getLogger(ConnectionHooks.class).info(line);
+        } else if (IS_WORKER) {
+            LoggerFactory.getLogger(ConnectionHooks.class).warn(line);
         } else {
             System.err.println("storm-lab: " + line);
         }
