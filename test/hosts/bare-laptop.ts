@@ -24,7 +24,8 @@ const home = "/mnt/student";
 const nobody = 65534;
 const proxyPort = 3128;
 /** The libraries among them must come along with a server that is installed without root. */
-const absentPackages = "redis-server redis-tools libjemalloc2 liblzf1 mariadb-server-core mariadb-client-core liburing2 maven";
+const absentPackages =
+  "redis-server redis-tools libjemalloc2 liblzf1 mariadb-server-core mariadb-client-core liburing2 maven";
 
 /** $1: an empty folder, $2: the repository, $3: JDK 8. The packages are removed only from overlays. */
 const bootScript = `ip link set lo up

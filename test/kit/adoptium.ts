@@ -20,7 +20,9 @@ export function createAdoptiumHandler(folder: string): RequestListener {
     const { origin, pathname, searchParams } = new URL(request.url ?? "", `http://${request.headers.host}`);
     if (pathname === "/v3/assets/latest/17/hotspot" && searchParams.get("image_type") === "jdk") {
       const found = assets
-        .filter(({ architecture, os }) => architecture === searchParams.get("architecture") && os === searchParams.get("os"))
+        .filter(
+          ({ architecture, os }) => architecture === searchParams.get("architecture") && os === searchParams.get("os"),
+        )
         .map((asset) => ({ binary: { package: { ...asset, link: `${origin}/releases/${asset.name}` } } }));
       return response.end(JSON.stringify(found));
     }
