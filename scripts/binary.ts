@@ -7,7 +7,7 @@
 import { chmodSync, copyFileSync, globSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { gzipSync } from "node:zlib";
+import { brotliCompressSync, constants } from "node:zlib";
 import { findCarriedNode } from "../bin/modern-node.mjs";
 import { dirname, join, toSlashes } from "../src/platform/base/paths.ts";
 import { joinFiles, realFileSystem, thisSystem } from "../src/runtime/index.ts";
@@ -44,14 +44,14 @@ async function buildExecutable(folder: string, arch: Architecture): Promise<stri
   const isMap = (name: string) => name.endsWith(".map");
   const carried = {
     program: joinFiles(new Map([...files].filter(([name]) => !isMap(name)))),
-    "source-maps": gzipSync(joinFiles(new Map([...files].filter(([name]) => isMap(name))))),
+    "source-maps": compress(joinFiles(new Map([...files].filter(([name]) => isMap(name))))),
     package: joinFiles(
       new Map([
         ...readPackageFiles(),
         ["LICENSES", collectLicences([...packages.map((folder) => join(root, folder)), dirname(dirname(node))])],
       ]),
     ),
-    docs: gzipSync(joinFiles(await collectDocumentFiles(realFileSystem, root))),
+    docs: compress(joinFiles(await collectDocumentFiles(realFileSystem, root))),
     "zeromq.node": readZeromqAddon(root, arch),
     // Further threads begin with this script, too.
     "start.cjs": await startScript(root),
@@ -73,6 +73,12 @@ async function buildExecutable(folder: string, arch: Architecture): Promise<stri
   const postject = join(root, "node_modules", "postject", "dist", "cli.js");
   runTool(process.execPath, [postject, file, "NODE_SEA_BLOB", "blob", "--sentinel-fuse", fuse], folder);
   return file;
+}
+
+/** A large window finds what files have in common. The qualities above 9 are many times slower. */
+function compress(bytes: Uint8Array): Buffer {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
+  return brotliCompressSync(bytes, { params });
 }
 
 /** Returns the files that the program reads by path. */

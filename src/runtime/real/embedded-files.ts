@@ -12,7 +12,7 @@ const compressedGroups: readonly EmbeddedGroup[] = ["source-maps", "docs"];
 export function readEmbeddedFiles(group: EmbeddedGroup): ReadonlyMap<string, Buffer> {
   const asset = Buffer.from(getRawAsset(group));
   if (!compressedGroups.includes(group)) return splitFiles(asset);
-  return splitFiles(process.getBuiltinModule("node:zlib").gunzipSync(asset));
+  return splitFiles(process.getBuiltinModule("node:zlib").brotliDecompressSync(asset));
 }
 
 /** Writes the names and lengths as one line of JSON, then the files. */
