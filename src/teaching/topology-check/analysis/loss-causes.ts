@@ -28,10 +28,11 @@ export function findDroppedTuple(run: RunSummary, last: string): DroppedTuple | 
   const trace = getTrace(run);
   const upstream = listUpstream(run.nodes, last);
   const unreached = trace.emits.filter((emit) => upstream.some((id) => emit.unreached.includes(id)));
-  // A bolt need not ack a tuple that has no tree.
+  // A bolt need not ack a tuple that has no tree. But a window acks each one when it no longer needs it.
+  const isFinished = ({ component, event, hasReturned, isSettled }: Execution) =>
+    hasReturned && (isSettled || (!event.isTracked && !isWindowed(run.nodes, component)));
   const unfinished = trace.executions.filter(
-    ({ component, event, diedAt, hasReturned, isSettled }) =>
-      upstream.includes(component) && diedAt !== null && !(hasReturned && (isSettled || !event.isTracked)),
+    (each) => upstream.includes(each.component) && each.diedAt !== null && !isFinished(each),
   );
   let withoutMessage: DroppedTuple | null = null;
   for (const tuple of [...unreached, ...unfinished]) {
