@@ -147,5 +147,5 @@ export function isTemporaryReply(error: unknown): boolean {
 
 /** Knows the commands with which results are read. Any other counts as a write. */
 export function isReadCommand([name]: Statement): boolean {
-  return /^(INFO|SELECT|TYPE|[HS]?SCAN|(GET|L|ZREV)RANGE|PFCOUNT|XLEN)$/.test(name);
+  return /^(INFO|SELECT|TYPE|[HS]?SCAN|(GET|L|ZREV)RANGE|PFCOUNT|[XLH]LEN|[SZ]CARD|MEMORY)$/.test(name);
 }
