@@ -90,6 +90,8 @@ public final class LocalLauncher {
         if (Launcher.hasFailed()) {
             return;
         }
+        // The last periodic status may lack what has happened just before Ctrl-C.
+        Monitor.sendStatus();
         LocalWorkers.closeAll();
         System.out.flush();
         if (!Launcher.hasFailed()) {

@@ -181,7 +181,7 @@ public final class Monitor {
         TOPOLOGIES.put(state.getTopologyId(), new Topology());
     }
 
-    private static synchronized void sendStatus() {
+    static synchronized void sendStatus() {
         Map<String, Object> status = new HashMap<>();
         // These are read first, so the counts have all that has happened before them.
         status.put("timeMs", readClockMs());
