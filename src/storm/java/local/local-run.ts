@@ -91,6 +91,8 @@ const ttlSecs = 10 ** 7;
 const closeMs = 15_000;
 /** The time from Storm's line about a halt to Java's exit, in which the cause is printed. */
 const haltMs = 5000;
+/** A Java that stands at a breakpoint sends no status. */
+const statusMs = 1000;
 const foldedTraces = { en: "a stack trace that comes again is left out", zh: "重复出现的调用栈不再显示" };
 
 export class JavaProgram {
@@ -149,7 +151,13 @@ export class JavaProgram {
       completed: this.#waitForCompletion(),
       open: async () => {},
       describePending: () => ({ en: "the Java program", zh: "Java 程序" }),
-      report: () => buildReport(getFirst()),
+      report: async (results) => {
+        // The last periodic status may lack what has happened just before Ctrl-C.
+        const { channel } = must(this.#java, "the Java of a run");
+        const sent = Promise.allSettled(results && !this.hasEnded ? [channel.call.sendStatus()] : []);
+        await withTimeout<unknown>(this.#options.runtime.timers, statusMs, sent, () => {});
+        return buildReport(getFirst());
+      },
       fail: () => {},
       stop: () => this.stop(),
     };

@@ -19,6 +19,8 @@ export interface LocalJvm {
   sendLastTicks(topologyId: string, plan: readonly LastTick[]): void;
   /** Returns when all spouts and bolts have closed. If one throws, the JVM ends. */
   closeWorkers(): void;
+  /** Returns after a new `onStatus`. */
+  sendStatus(): void;
 }
 
 /** The events of Monitor.java. Thrift's structs are in base64. */

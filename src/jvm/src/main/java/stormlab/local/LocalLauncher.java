@@ -70,6 +70,10 @@ public final class LocalLauncher {
                     case "sendLastTicks":
                         lastTicks.start(message.getArgument(0), message.getArgument(1));
                         break;
+                    case "sendStatus":
+                        Monitor.sendStatus();
+                        Channel.reply(message);
+                        break;
                     case "closeWorkers":
                         lastTicks.cancel();
                         closeWorkers(message);
@@ -90,8 +94,6 @@ public final class LocalLauncher {
         if (Launcher.hasFailed()) {
             return;
         }
-        // The last periodic status may lack what has happened just before Ctrl-C.
-        Monitor.sendStatus();
         LocalWorkers.closeAll();
         System.out.flush();
         if (!Launcher.hasFailed()) {
