@@ -5,7 +5,7 @@
 import type { UiAddress, UiClusterEvent } from "./ui-responses.ts";
 
 export { isSystemId } from "../topology/topology-id.ts";
-export { mergeWatermarks, type TaskProgress } from "../topology/watermark-status.ts";
+export { attributeLateTuples, mergeWatermarks, type TaskProgress } from "../topology/watermark-status.ts";
 export * from "./charts.ts";
 export * from "./cluster-events.ts";
 export * from "./pipeline-graph.ts";

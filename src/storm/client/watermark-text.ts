@@ -11,23 +11,27 @@ export function formatDateTime(atMs: number): string {
   return `${day.join("-")} ${formatClockTime(atMs)}`;
 }
 
-/** `late`: the tuples that the component has dropped. The text may hold control characters of the user's. */
-export function describeWatermark(name: string, status: WatermarkStatus & { readonly late: number }): Text {
-  const { atMs, heldBy, late } = status;
+/** The text may hold control characters of the user's. */
+export function describeWatermark(name: string, status: WatermarkStatus): Text {
+  const { atMs, heldBy, late = null } = status;
   const date = atMs === null ? "" : formatDateTime(atMs);
-  const count = late.toLocaleString("en-US");
   const parts = [
     {
       en: `${date ? `watermark ${date}` : "no watermark yet"}${heldBy && `, held by ${heldBy}`}`,
       zh: `${date ? `水位线 ${date}` : "还没有水位线"}${heldBy && `，在等 ${heldBy}`}`,
     },
     ...describeOpenWindows(status, date),
-    { en: `${count} late tuple${late === 1 ? "" : "s"} dropped`, zh: `已丢弃 ${count} 个迟到的 tuple` },
+    ...(late === null ? [] : [describeLateTuples(late)]),
   ];
   return {
     en: `${name}: ${parts.map(({ en }) => en).join("; ")}`,
     zh: `${name}：${parts.map(({ zh }) => zh).join("；")}`,
   };
+}
+
+function describeLateTuples(late: number): Text {
+  const count = late.toLocaleString("en-US");
+  return { en: `${count} late tuple${late === 1 ? "" : "s"} dropped`, zh: `已丢弃 ${count} 个迟到的 tuple` };
 }
 
 function describeOpenWindows({ endsMs, sessions }: WatermarkStatus, watermarkDate: string): Text[] {

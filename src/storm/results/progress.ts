@@ -1,7 +1,7 @@
 /** Adds up what the tasks of a topology tell about their progress. This code is pure. */
 import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import type { UiPipeline } from "../client/index.ts";
-import { mergeWatermarks } from "../client/ui-snapshot.ts";
+import { attributeLateTuples, mergeWatermarks } from "../client/ui-snapshot.ts";
 import type { PublishedValues } from "./values.ts";
 
 export type TopologyProgress = Partial<Pick<UiPipeline, "watermarks" | "records">>;
@@ -13,10 +13,12 @@ export function mergeProgress(
 ): TopologyProgress {
   const all = workers.flatMap(({ progress = [] }) => progress);
   const components = [...Map.groupBy(all, ({ componentId }) => componentId)];
+  const findLate = (component: string | undefined) =>
+    losses.find((loss) => loss.kind === "late-tuples" && loss.component === component)?.count;
   const watermarks = components.flatMap(([component, tasks]) => {
     // Nimbus has the count of earlier workers too, but Apache Storm's has none.
-    const stored = losses.find((loss) => loss.kind === "late-tuples" && loss.component === component)?.count;
-    const late = stored ?? tasks.reduce((sum, task) => sum + task.late, 0);
+    const counted = findLate(component) ?? tasks.reduce((sum, task) => sum + task.late, 0);
+    const late = counted || attributeLateTuples(findLate(undefined) ?? 0, components.length);
     return mergeWatermarks(tasks).map((status) => ({ component, ...status, late }));
   });
   const records = components.flatMap(([component, tasks]) =>

@@ -29,7 +29,7 @@ export interface PublishedValues {
 export interface SavedReport {
   readonly results: ValuesByTask;
   readonly omitted?: Omissions;
-  readonly tasks?: readonly (ComponentTask & { readonly counters: Readonly<Record<string, number>> })[];
+  readonly tasks?: readonly (ComponentTask & { readonly counters?: Readonly<Record<string, number>> })[];
 }
 
 /** The values of one worker take about this many characters of JSON at most. */
@@ -75,7 +75,7 @@ export function mergeSaved(reports: readonly SavedReport[]): PublishedValues {
       componentId,
       watermarks,
       recordsByStream,
-      late: counters["late-tuples"] ?? 0,
+      late: counters?.["late-tuples"] ?? 0,
     }));
   const values = mergeByName(reports.map(({ results }) => results));
   return { values, omitted: mergeOmissions(reports), ...(progress.length > 0 && { progress }) };

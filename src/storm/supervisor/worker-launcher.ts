@@ -34,6 +34,7 @@ import {
   type NodeJava,
   readJavaComponents,
 } from "../java/worker/index.ts";
+import { isWindowed } from "../topology/index.ts";
 import type { CodeStore } from "./code-store.ts";
 import { readMemoryError } from "./memory-error.ts";
 import { type StandbyProcess, StandbyWorkers } from "./standby-workers.ts";
@@ -181,12 +182,15 @@ export class WorkerLauncher {
     if (components === null) return undefined;
     const login = findLogin(conf, topologyId);
     const transactionalRoot = String({ ...conf.values, ...topologyConf }["transactional.zookeeper.root"]);
-    if (login !== null) await state.admit({ topologyId, login, transactionalRoot, components });
+    if (login !== null) await state.admit({ topologyId, login, transactionalRoot, components: new Set(components.keys()) });
     if (java === undefined) return undefined;
     const programs = await java.fetchPrograms((key, path) => code.download(key, path));
-    const agent = agentOptionsKey in topologyConf ? await java.prepareAgent(programs, listClusterHosts(conf)) : [];
+    const agents = [
+      ...(agentOptionsKey in topologyConf ? await java.prepareServicesAgent(programs, listClusterHosts(conf)) : []),
+      ...([topologyConf, ...components.values()].some(isWindowed) ? [await java.prepareProgressAgent(programs)] : []),
+    ];
     const dependencies = await listFolderIfExists(this.#runtime.fs, `${codeDirectory}/${dependenciesFolder}`);
-    return { ...programs, options: [...programs.options, ...agent], dependencyCount: dependencies.length };
+    return { ...programs, options: [...programs.options, ...agents], dependencyCount: dependencies.length };
   }
 
   /** Fills the working folder of a Java worker, and returns its PATH. Source: Container.setup of Storm 2.8. */

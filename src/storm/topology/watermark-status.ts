@@ -9,6 +9,8 @@ export interface WatermarkStatus {
   readonly endsMs?: readonly number[] | undefined;
   /** Only for session windows: the open ones of all keys. */
   readonly sessions?: number | undefined;
+  /** The tuples that its component has dropped. Null means that this is unknown. Default: its counter has them. */
+  readonly late?: number | null;
 }
 
 /** What a task tells about its progress, besides Storm's counters. */
@@ -51,6 +53,11 @@ export function mergeWatermarks(tasks: readonly TaskProgress[]): WatermarkStatus
       merged[index] = before === undefined ? status : mergeTwo(before, status);
     }
   return merged;
+}
+
+/** Java counts the late tuples of all windowed bolts together. Returns those of one, or null if that is unknown. */
+export function attributeLateTuples(total: number, bolts: number): number | null {
+  return total === 0 || bolts === 1 ? total : null;
 }
 
 function mergeTwo(a: WatermarkStatus, b: WatermarkStatus): WatermarkStatus {

@@ -14,6 +14,8 @@ import { shareStorm } from "../shared-storm.ts";
 import { buildJar, compileJava } from "../word-count-jar.ts";
 
 const refused = 11;
+const watermarkLine =
+  /close: watermark 19\d\d-\S+ \S+, held by times; 1 open window, next closes at \S+0; 2 late tuples dropped/;
 
 describe("a student's Java program", { skip: interopSkipped }, () => {
   let lab: ClusterHome;
@@ -39,10 +41,11 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     assert.match(output, /storm-lab(\.mjs)? submit app\.jar Student own-cluster$/m);
   });
 
-  it("ends a local run with the number of tuples that its window has dropped as late", async () => {
+  it("ends a local run with the watermark and the late tuples of its window", async () => {
     await using local = lab.start(["local", "LateTimes.java"]);
     await local.assertExit(0, timeouts.largeCluster);
     assert.match(local.stderr, /a window has dropped 2 late tuples/);
+    assert.match(local.stdout + local.stderr, watermarkLine);
   });
 
   it("opens its resources as files in a local run", async () => {
@@ -123,9 +126,10 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
       await lab.run(["kill", "old-conf", "-w", "0"]);
     });
 
-    it("has the number of tuples that its window has dropped as late in get-errors", async () => {
+    it("has the late tuples of its window in get-errors, and its watermark in results", async () => {
       await lab.run(["submit", "LateTimes.java"]);
       await lab.runUntilMatch(["get-errors", "late-times"], /"kind":"late-tuples","count":2\b/);
+      await lab.runUntilMatch(["results", "late-times"], watermarkLine);
       const log = await lab.run(["logs", "late-times", "--grep", "late tuple|CGroup"]);
       assert.match(log, /Received a late tuple/);
       assert.doesNotMatch(log, /CGroup/);

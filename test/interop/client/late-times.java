@@ -7,11 +7,11 @@ import org.apache.storm.topology.base.*;
 import org.apache.storm.tuple.*;
 import org.apache.storm.windowing.TupleWindow;
 
-/** Emits later and later times until they have closed the first window, and then two times of that window. */
+/** Emits later and later odd times until they have closed the first window, and then two times of that window. */
 class LateTimes extends BaseRichSpout {
     private static volatile boolean isClosed;
     private SpoutOutputCollector collector;
-    private long time = 500;
+    private long time = 501;
     private boolean isDone;
 
     public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector collector) {
@@ -22,7 +22,7 @@ class LateTimes extends BaseRichSpout {
         if (isDone) return;
         isDone = isClosed;
         if (isDone) for (long early = 1; early <= 2; early++) collector.emit(new Values(early));
-        else collector.emit(new Values(time++));
+        else collector.emit(new Values(time += 2));
     }
 
     public void declareOutputFields(OutputFieldsDeclarer declarer) {

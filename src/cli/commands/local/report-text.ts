@@ -104,7 +104,7 @@ export function renderResults(
 export function renderWatermarks(components: Components, t: CommandTranslator): string[] {
   return Object.entries(components).flatMap(([id, { watermarks = [], counters }]) => {
     const late = counters["late-tuples"] ?? 0;
-    return watermarks.map((status) => escapeControls(describeWatermark(id, { ...status, late })[t.language]));
+    return watermarks.map((status) => escapeControls(describeWatermark(id, { late, ...status })[t.language]));
   });
 }
 

@@ -173,8 +173,8 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
     if (report === null) screen.printNote(screen.t("stoppedBeforeOpen", { seconds: seconds.toFixed(1) }));
     else {
       const last = renderSummary(localArgs, seconds, interrupted.aborted, screen.t);
-      // A run that ends by itself has closed all windows.
-      const watermarks = interrupted.aborted ? renderWatermarks(report.components, screen.t) : [];
+      // A run that ends by itself has closed all windows, except in Java.
+      const watermarks = interrupted.aborted || localArgs.isJava ? renderWatermarks(report.components, screen.t) : [];
       endRun(context, { live: screen.live, flow: run.flow }, report, seconds, [...watermarks, ...last]);
       for (const [component, { counters }] of Object.entries(report.components))
         for (const kind of lossKinds) warnOfLoss(context, { kind, component, count: counters[kind] ?? 0 });

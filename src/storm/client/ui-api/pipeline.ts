@@ -16,7 +16,7 @@ export const pipelineShape = z.strictObject({
       lag: z.number().nullable().optional(),
     }),
   ),
-  /** Each is a `WatermarkStatus`, with the number of late tuples that its component has dropped. */
+  /** Each is a `WatermarkStatus`. */
   watermarks: z.array(
     z.strictObject({
       component: z.string(),
@@ -24,7 +24,7 @@ export const pipelineShape = z.strictObject({
       heldBy: z.string(),
       endsMs: z.array(z.number()).optional(),
       sessions: z.number().optional(),
-      late: z.number(),
+      late: z.number().nullable(),
     }),
   ),
   /** For each stream of partial results: the records that went into them since the workers have started. */

@@ -21,6 +21,7 @@ import {
 import { launcherClass, writeExtension, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
 import { listAgentOptions } from "../needs/agent-options.ts";
 import { listOpenOptions } from "../open-packages.ts";
+import { writeAgentJar } from "../support/agent-jar.ts";
 import type { Toolchain } from "../support/support-classes.ts";
 import { createWorkerArchive } from "./worker-archive.ts";
 
@@ -79,8 +80,10 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
   return {
     readVersion: async () => (await find())?.version ?? null,
     fetchPrograms: resolvePrograms,
-    prepareAgent: ({ java }: { readonly java: string }, hosts: readonly string[]) =>
+    prepareServicesAgent: ({ java }: { readonly java: string }, hosts: readonly string[]) =>
       listAgentOptions({ runtime, labHome: base, java, stormHome: storm.home }, hosts),
+    prepareProgressAgent: ({ java }: { readonly java: string }) =>
+      writeAgentJar({ runtime, labHome: base, java, stormHome: storm.home }, "progress-agent"),
     preparePath: (folder: string, path?: string) => addStormLabToPath(runtime, folder, path),
     untar,
   };

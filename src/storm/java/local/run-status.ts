@@ -6,6 +6,7 @@ import {
 } from "../../../platform/wire/thrift/index.ts";
 import type { TopologyReport } from "../../local/index.ts";
 import { aggregateTopologyStats } from "../../nimbus/index.ts";
+import { attributeLateTuples, mergeWatermarks, type TaskProgress } from "../../topology/index.ts";
 import type { LastTick } from "./last-ticks.ts";
 import type { LocalProgram } from "./local-command.ts";
 
@@ -65,6 +66,8 @@ export interface TopologyStatus<Stats = ExecutorStats> {
     readonly stats: Stats;
     /** A spout's calls of `nextTuple` since its last emit. */
     readonly emptyCalls?: number;
+    /** The `TaskProgress` of its tasks in event time, as a list in JSON: the channel would cut so deep a value. */
+    readonly progress?: string;
   }[];
 }
 
@@ -87,14 +90,24 @@ export function decodeStatus(status: RunStatus<string>): RunStatus {
   return { ...status, topologies };
 }
 
-/** Returns the numbers that Storm's UI would show. */
-export function buildReport({ executors }: TopologyStatus): TopologyReport {
+/** Returns the numbers that Storm's UI would show, and the watermarks. `lateTuples`: those of all bolts. */
+export function buildReport({ executors }: TopologyStatus, lateTuples: number): TopologyReport {
   const { spouts, bolts } = aggregateTopologyStats(executors, allTime, false);
+  const watermarks = collectWatermarks(executors, lateTuples);
   const components = [
     ...[...spouts].map(([id, stats]) => [id, computeMetrics("spout", stats)] as const),
-    ...[...bolts].map(([id, stats]) => [id, computeMetrics("bolt", stats)] as const),
+    ...[...bolts].map(([id, stats]) => [id, { ...computeMetrics("bolt", stats), ...watermarks.get(id) }] as const),
   ];
   return { results: {}, components: Object.fromEntries(components) };
+}
+
+function collectWatermarks(executors: TopologyStatus["executors"], lateTuples: number) {
+  const all = executors.flatMap(({ progress = "[]" }) => JSON.parse(progress) as (TaskProgress & { componentId: string })[]);
+  const bolts = Map.groupBy(all, ({ componentId }) => componentId);
+  const late = attributeLateTuples(lateTuples, bolts.size);
+  return new Map(
+    [...bolts].map(([id, tasks]) => [id, { watermarks: mergeWatermarks(tasks).map((status) => ({ ...status, late })) }]),
+  );
 }
 
 function computeMetrics(

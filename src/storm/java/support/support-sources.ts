@@ -5,16 +5,17 @@ import { type FileSystem, getPackageFolder } from "../../../runtime/index.ts";
 const supportSourceFolder = "src/jvm/src/main/java";
 
 const launcher = ["stormlab/reflect", "stormlab/channel", "stormlab/launcher"];
+const local = ["stormlab/local", "stormlab/watermarks"];
 const localCluster = "org/apache/storm/LocalCluster.java";
 const transactionalState = "org/apache/storm/trident/topology/state/TransactionalState.java";
 
 /** The packages and single files of each jar, below `supportSourceFolder`. */
 export const supportJars = {
-  launcher: ["stormlab/local", ...launcher],
+  launcher: [...local, ...launcher],
   bridge: ["stormlab/bridge"],
   rewriter: ["stormlab/rewriter", "stormlab/bytecode"],
   extension: ["stormlab/listening"],
-  "local-mode": ["stormlab/localcluster", "stormlab/local", "stormlab/standins", localCluster, ...launcher],
+  "local-mode": ["stormlab/localcluster", ...local, "stormlab/standins", localCluster, ...launcher],
   submitter: [
     "stormlab/submit",
     "stormlab/standins/NimbusStandIn.java",
@@ -23,6 +24,7 @@ export const supportJars = {
     ...launcher,
   ],
   "services-agent": ["stormlab/services", "stormlab/bytecode"],
+  "progress-agent": ["stormlab/progress", "stormlab/watermarks", "stormlab/bytecode", "stormlab/reflect", "stormlab/channel/Json.java"],
   "check-agent": [
     "stormlab/check",
     "stormlab/bytecode",

@@ -3,6 +3,7 @@
  * Source: BasicContainer.mkLaunchCommand of Storm 2.8.
  */
 
+import { readJson } from "../../../platform/base/index.ts";
 import { delimiter, relative } from "../../../platform/base/paths.ts";
 import {
   gzipThrift,
@@ -38,7 +39,9 @@ export interface NodeJava {
   /** Gets Apache Storm if it is missing. `download` writes a blob of the cluster into a file. */
   fetchPrograms(download: (key: string, path: string) => Promise<void>): Promise<JavaPrograms>;
   /** Returns the options that start the agent for a cluster's services. `hosts`: those that Storm itself needs. */
-  prepareAgent(programs: JavaPrograms, hosts: readonly string[]): Promise<string[]>;
+  prepareServicesAgent(programs: JavaPrograms, hosts: readonly string[]): Promise<string[]>;
+  /** Returns the option that starts the agent by which a worker tells its watermarks. */
+  prepareProgressAgent(programs: JavaPrograms): Promise<string>;
   /**
    * Returns a PATH on which a ShellBolt finds `storm-lab`, in the new `folder`.
    * Without `path`, the node's own PATH follows.
@@ -83,10 +86,12 @@ export interface JavaWorker extends JavaPrograms {
   readonly localDir: string;
 }
 
-/** Returns the ids of its spouts and bolts. Returns null if it is no Java topology. */
-export async function readJavaComponents({ fs }: Runtime, codeDirectory: string): Promise<Set<string> | null> {
+/** Returns the own conf of its spouts and bolts, by their ids. Returns null if it is no Java topology. */
+export async function readJavaComponents({ fs }: Runtime, codeDirectory: string): Promise<Map<string, Conf> | null> {
   const topology = gzipThrift(StormTopology).decode(await fs.readFile(`${codeDirectory}/stormcode.ser`));
-  return isJavaTopology(topology) ? new Set([...topology.spouts.keys(), ...topology.bolts.keys()]) : null;
+  if (!isJavaTopology(topology)) return null;
+  const components = [...topology.spouts, ...topology.bolts];
+  return new Map(components.map(([id, { common }]) => [id, (readJson(common.json_conf || "{}") ?? {}) as Conf]));
 }
 
 /** Returns the hosts that this node's storm.yaml names. */

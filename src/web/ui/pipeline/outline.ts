@@ -11,6 +11,7 @@ import type { UiPipeline } from "../../../storm/client/index.ts";
 import { isCoordinationId, isSystemId } from "../../../storm/client/ui-snapshot.ts";
 import {
   type Conf,
+  isWindowed,
   listStreamPositionPaths,
   listTridentStates,
   resolveStatePath,
@@ -63,8 +64,7 @@ export function outlineTopology(
           ...each,
           bootstrapServers: mapBrokers(each.bootstrapServers, topologyConf),
         })),
-        hasProgress:
-          trident !== undefined || (java === null && Object.keys(conf).some((key) => key.includes(".window."))),
+        hasProgress: trident !== undefined || isWindowed(conf) || isWindowed(topologyConf),
       };
     });
 }

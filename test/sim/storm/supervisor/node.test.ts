@@ -24,7 +24,8 @@ const tmp = "/storm-local/supervisor/tmp";
 const runForever = () => new Promise<number>(() => {});
 const java: NonNullable<SupervisorOptions["java"]> = {
   readVersion: async () => 21,
-  prepareAgent: async () => [],
+  prepareServicesAgent: async () => [],
+  prepareProgressAgent: async () => "-javaagent:progress.jar",
   fetchPrograms: async () => ({
     java: "java",
     storm: "/storm",

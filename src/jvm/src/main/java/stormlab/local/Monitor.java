@@ -20,8 +20,10 @@ import org.apache.storm.thrift.TBase;
 import org.apache.storm.utils.MutableLong;
 import org.apache.storm.utils.Utils;
 import stormlab.channel.Channel;
+import stormlab.channel.Json;
 import stormlab.launcher.Launcher;
 import stormlab.reflect.Reflection;
+import stormlab.watermarks.Watermarks;
 
 /** Sends the counts of all workers of this process to the {@code LocalListener} of run-status.ts. */
 public final class Monitor {
@@ -223,6 +225,7 @@ public final class Monitor {
         status.put("executor", executor.getExecutorId());
         status.put("uptimeSecs", executor.getWorkerData().getUptime().upTime());
         status.put("stats", encode(executor.getStats().renderStats()));
+        status.put("progress", Json.format(Watermarks.read(executor)));
         // Storm counts each such call twice: after the call, and before its pause.
         if (executor instanceof SpoutExecutor) {
             status.put(
