@@ -182,7 +182,8 @@ export class WorkerLauncher {
     if (components === null) return undefined;
     const login = findLogin(conf, topologyId);
     const transactionalRoot = String({ ...conf.values, ...topologyConf }["transactional.zookeeper.root"]);
-    if (login !== null) await state.admit({ topologyId, login, transactionalRoot, components: new Set(components.keys()) });
+    if (login !== null)
+      await state.admit({ topologyId, login, transactionalRoot, components: new Set(components.keys()) });
     if (java === undefined) return undefined;
     const programs = await java.fetchPrograms((key, path) => code.download(key, path));
     const agents = [

@@ -151,4 +151,10 @@ export type { Shape, Tuple } from "./tuple.ts";
 export type { TupleStep } from "./tuple-step.ts";
 export { parallelismMax, validateTopologyName } from "./validate.ts";
 export { fieldUnknownError } from "./validation-errors.ts";
-export { listWindowEnds, attributeLateTuples, mergeWatermarks, type TaskProgress, type WatermarkStatus } from "./watermark-status.ts";
+export {
+  attributeLateTuples,
+  listWindowEnds,
+  mergeWatermarks,
+  type TaskProgress,
+  type WatermarkStatus,
+} from "./watermark-status.ts";

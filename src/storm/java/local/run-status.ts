@@ -102,11 +102,16 @@ export function buildReport({ executors }: TopologyStatus, lateTuples: number): 
 }
 
 function collectWatermarks(executors: TopologyStatus["executors"], lateTuples: number) {
-  const all = executors.flatMap(({ progress = "[]" }) => JSON.parse(progress) as (TaskProgress & { componentId: string })[]);
+  const all = executors.flatMap(
+    ({ progress = "[]" }) => JSON.parse(progress) as (TaskProgress & { componentId: string })[],
+  );
   const bolts = Map.groupBy(all, ({ componentId }) => componentId);
   const late = attributeLateTuples(lateTuples, bolts.size);
   return new Map(
-    [...bolts].map(([id, tasks]) => [id, { watermarks: mergeWatermarks(tasks).map((status) => ({ ...status, late })) }]),
+    [...bolts].map(([id, tasks]) => [
+      id,
+      { watermarks: mergeWatermarks(tasks).map((status) => ({ ...status, late })) },
+    ]),
   );
 }
 

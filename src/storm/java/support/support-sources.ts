@@ -24,7 +24,13 @@ export const supportJars = {
     ...launcher,
   ],
   "services-agent": ["stormlab/services", "stormlab/bytecode"],
-  "progress-agent": ["stormlab/progress", "stormlab/watermarks", "stormlab/bytecode", "stormlab/reflect", "stormlab/channel/Json.java"],
+  "progress-agent": [
+    "stormlab/progress",
+    "stormlab/watermarks",
+    "stormlab/bytecode",
+    "stormlab/reflect",
+    "stormlab/channel/Json.java",
+  ],
   "check-agent": [
     "stormlab/check",
     "stormlab/bytecode",

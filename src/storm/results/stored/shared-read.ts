@@ -28,10 +28,7 @@ export function shareRead(
     const startMs = clock.monotonicMs();
     last = await read().then(
       (reading) => ({ source, ...reading }),
-      (error: unknown) => {
-        const text = getErrorMessage(error);
-        return { ...last, problem: error instanceof StormLabError ? error.messages.what : { en: text, zh: text } };
-      },
+      (error: unknown) => ({ ...last, problem: describeProblem(error) }),
     );
     const endMs = clock.monotonicMs();
     dueMs = endMs + Math.min(pauseMs.max, Math.max(pauseMs.min, (endMs - startMs) / timeShareMax));
@@ -43,4 +40,9 @@ export function shareRead(
     running ??= withTimeout(timers, answerMsMax, refresh(), () => ({ ...last, problem: last.problem ?? late }));
     return running;
   };
+}
+
+export function describeProblem(error: unknown): Reading["problem"] {
+  const text = getErrorMessage(error);
+  return error instanceof StormLabError ? error.messages.what : { en: text, zh: text };
 }

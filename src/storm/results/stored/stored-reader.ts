@@ -12,7 +12,7 @@ import { type ChartInput, chartTable } from "./chart.ts";
 import { groupRedisKeys } from "./entries.ts";
 import { type MysqlQuery, readMysqlTables } from "./mysql-tables.ts";
 import { readRedisTables } from "./redis-tables.ts";
-import { type Reading, shareRead } from "./shared-read.ts";
+import { describeProblem, type Reading, shareRead } from "./shared-read.ts";
 import { findSources, type StoredSources, type SubmittedTopology } from "./sources.ts";
 import { readStateTable, stateKeyPattern } from "./state-table.ts";
 import { limitRows } from "./table.ts";
@@ -47,7 +47,7 @@ const foreign: Reading = {
   problem: { en: "this cluster has no such service here", zh: "这个集群在这里没有该服务" },
 };
 
-/** Its methods reject with the errors of `loadTopology`. A database that fails is a `problem` of their answer. */
+/** Its methods never reject, so that other results stay visible. What fails is a `problem` of their answer. */
 export class StoredReader {
   readonly #options: StoredReaderOptions;
   readonly #topologies = new Map<string, Reads>();
@@ -58,14 +58,22 @@ export class StoredReader {
 
   /** Reads the states of these components, whose tasks must be on this host. `rowsMax`: of each table. */
   async readStates(id: string, componentIds: readonly string[], rowsMax: number): Promise<StoredResult[]> {
-    const { states } = await this.#open(id);
-    const reads = states.flatMap(({ componentId, read }) => (componentIds.includes(componentId) ? read : []));
-    return readAll(reads, rowsMax);
+    return this.#read(id, rowsMax, ({ states }) =>
+      states.flatMap(({ componentId, read }) => (componentIds.includes(componentId) ? read : [])),
+    );
   }
 
   /** Reads those of the cluster's Redis and MySQL that the topology uses. `rowsMax`: of each table. */
   async readServices(id: string, rowsMax: number): Promise<StoredResult[]> {
-    return readAll((await this.#open(id)).services, rowsMax);
+    return this.#read(id, rowsMax, ({ services }) => services);
+  }
+
+  async #read(id: string, rowsMax: number, select: (reads: Reads) => readonly Read[]): Promise<StoredResult[]> {
+    try {
+      return await readAll(select(await this.#open(id)), rowsMax);
+    } catch (error) {
+      return [{ source: id, tables: [], isPartial: false, problem: describeProblem(error) }];
+    }
   }
 
   async #open(id: string): Promise<Reads> {

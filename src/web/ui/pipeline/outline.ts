@@ -39,6 +39,7 @@ export function outlineTopology(
     const bytes = "serialized_java" in object ? object.serialized_java : undefined;
     return { id, bytes, conf: readJson(spec.common.json_conf || "{}") as Conf };
   });
+  const usesMysql = JSON.stringify(topologyConf).includes("mysql://");
   const createReader = (stream: string): OffsetReader => {
     const listStreams = (conf: Conf) => (conf[savepointKeys.streams] ?? []) as readonly string[];
     const conf = { ...topologyConf, ...components.find((each) => listStreams(each.conf).includes(stream))?.conf };
@@ -58,7 +59,7 @@ export function outlineTopology(
       return {
         id,
         label: trident?.label ?? (java?.label || id),
-        services: [...new Set(services)],
+        services: [...new Set(services)].map((name) => (name === "JDBC" && usesMysql ? "MySQL" : name)),
         isCombining: java?.isCombining ?? false,
         sources: sources.map((each) => ({
           ...each,

@@ -1,11 +1,13 @@
 /** Tests how stored rows become charts, and how viewers share a reading. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { createRealRuntime, getSelfCommand } from "../../../../src/runtime/index.ts";
 import { formatResults } from "../../../../src/storm/results/index.ts";
 import { chartTable } from "../../../../src/storm/results/stored/chart.ts";
 import { groupRedisKeys } from "../../../../src/storm/results/stored/entries.ts";
 import type { StoredTable } from "../../../../src/storm/results/stored/index.ts";
 import { type Reading, shareRead } from "../../../../src/storm/results/stored/shared-read.ts";
+import { StoredReader } from "../../../../src/storm/results/stored/stored-reader.ts";
 import { splitAtTime } from "../../../../src/storm/results/stored/times.ts";
 import type { StoredResult } from "../../../../src/storm/results/types.ts";
 
@@ -113,5 +115,33 @@ describe("a shared reading", () => {
     calls[1]?.reject(new Error("away"));
     await new Promise(setImmediate);
     assert.deepEqual([(await read()).problem?.en, (await read()).tables, calls.length], ["away", tables, 2]);
+  });
+});
+
+describe("the reader of stored results", () => {
+  const runtime = createRealRuntime({ name: "test", self: { command: getSelfCommand() } });
+  const submitted = {
+    topology: { spouts: new Map(), bolts: new Map(), state_spouts: new Map() },
+    conf: { "topology.name": "a", url: "jdbc:mysql://localhost:3306/shop" },
+  };
+
+  it("hides passwords, and reads no other database than the topology's", async () => {
+    const columns = ["other,notes,text", "shop,users,name", "shop,users,password"].map((line) => line.split(","));
+    const statements: string[] = [];
+    const queryMysql = async (sql: string) => (statements.push(sql) === 1 ? columns : [["0", "mei", "tulip"]]);
+    const services = { has: async () => true, queryMysql };
+    const reader = new StoredReader({ runtime, services, loadTopology: async () => submitted });
+    const answer = JSON.stringify(await reader.readServices("a-1-1", 10));
+    assert.match(answer, /mei/);
+    assert.doesNotMatch(answer, /tulip/);
+    assert.doesNotMatch(statements.join(), /notes/);
+  });
+
+  it("answers with the reason if the topology cannot be loaded, and tries again", async () => {
+    let loads = 0;
+    const loadTopology = async () => (++loads === 1 ? Promise.reject(new Error("no code")) : submitted);
+    const reader = new StoredReader({ runtime, loadTopology });
+    assert.equal((await reader.readStates("a-1-1", ["count"], 10))[0]?.problem?.en, "no code");
+    assert.deepEqual(await reader.readStates("a-1-1", ["count"], 10), []);
   });
 });

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Finds the windows that have a tuple and wait for the watermark. A window ends at a multiple of its slide, and includes
- * its end. Source: WatermarkTimeTriggerPolicy and TimeEvictionPolicy of Storm 2.8.
+ * Finds the windows that have a tuple and wait for the watermark. A window ends at a multiple of its slide, and
+ * includes its end. Source: WatermarkTimeTriggerPolicy and TimeEvictionPolicy of Storm 2.8.
  */
 final class WindowEnds {
     /** As {@code windowEndsMax} of watermark-status.ts. */
