@@ -427,9 +427,10 @@ export interface SpawnOptions {
   readonly detached?: boolean;
   /**
    * `small`: the process mostly waits, and should take little memory rather than run fast.
+   * `large`: it computes for some seconds, and may take more memory for that.
    * Only storm-lab itself heeds it. Default `normal`.
    */
-  readonly heap?: "small" | "normal";
+  readonly heap?: "small" | "normal" | "large";
   /** The limit of V8's heap in each thread. Only storm-lab itself heeds it. Default: V8's own. */
   readonly heapMbMax?: number;
   /** The process first waits for a debugger at this port of loopback. Only storm-lab itself heeds it. Default: none. */

@@ -152,14 +152,22 @@ const smallHeapFlags = ["--max-semi-space-size=1", "--v8-pool-size=1"];
  */
 const normalHeapFlags = ["--max-semi-space-size=8"];
 
+/**
+ * Flags for a process whose objects outlive a young generation of the normal size. Measured on the simulator of
+ * `check`: about a tenth less processor time, for 40 MB more.
+ */
+const largeHeapFlags = ["--min-semi-space-size=32", "--max-semi-space-size=32"];
+
+const heapFlags = { small: smallHeapFlags, normal: normalHeapFlags, large: largeHeapFlags };
+
 function buildSelfCommand(
   { selfCommand: [executable, ...prefix] }: ProcessesOptions,
-  { heap, heapMbMax, inspectorPort }: SpawnOptions,
+  { heap = "normal", heapMbMax, inspectorPort }: SpawnOptions,
 ): string[] {
   if (executable === undefined) return [];
   const limit = heapMbMax === undefined ? [] : [`--max-old-space-size=${heapMbMax}`];
   const inspector = inspectorPort === undefined ? [] : [`--inspect-wait=127.0.0.1:${inspectorPort}`];
-  const flags = [...(heap === "small" ? smallHeapFlags : normalHeapFlags), ...limit, ...inspector];
+  const flags = [...heapFlags[heap], ...limit, ...inspector];
   // The executable reads its own arguments first; the flags for the Node inside it have to come in one argument.
   return isSingleFile() ? [executable, `--node-options=${flags.join(" ")}`] : [executable, ...flags, ...prefix];
 }

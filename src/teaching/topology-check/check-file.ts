@@ -71,6 +71,7 @@ async function simulate(
   };
   const { child, channel } = await spawnChild<Simulator, SimulatorListener>(runtime, scope, {
     args: [checkWorkerCommand],
+    heap: "large",
     output: "pipe",
     handlers,
     toExitError: (status) => workerEndedError(status, errorLine),
