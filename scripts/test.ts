@@ -15,6 +15,7 @@
  *   npm test -- --kinds sim --seed 7           one seed of the simulations
  *   npm test -- --kinds scenarios --rewrite    golden texts get what came; look at the difference before you commit it
  *   npm test -- --extra-minutes 60 …           minutes that a test may take longer than usual
+ *   npm test -- --cores 3 …                    as many files at once as this many cores would take
  *   npm test -- --notes …                      with what tests say of themselves
  *   npm test -- --results FILE …               adds each file's counts and duration to FILE, and leaves out the files
  *                                              that it names
@@ -47,6 +48,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     kinds: { type: "string" },
+    cores: { type: "string" },
     seed: { type: "string" },
     minutes: { type: "string" },
     "extra-minutes": { type: "string" },
@@ -90,6 +92,8 @@ write(
 
 const withinMs = Number(values.within ?? 0) * 60_000;
 if (!(withinMs >= 0)) throw new Error(`--within is "${values.within}", but must be a number of minutes`);
+const cores = Number(values.cores ?? availableParallelism());
+if (!(cores >= 1)) throw new Error(`--cores is "${values.cores}", but must be at least 1`);
 const set = (["all", "full", "gate", "long"] as const).find((name) => values[name]) ?? "quick";
 const allFiles = globSync("test/**/*.test.ts", { cwd: root }).map(toSlashes);
 const plan = planTests(allFiles, { set, kinds: values.kinds, filters: positionals });
@@ -118,7 +122,7 @@ const optional = orderRotation(jobs.filter(isOptional), durations, listChanges);
 const unfinished = new Set(jobs);
 await runInParallel(appendRotation(required, optional), runAndReport, {
   // The jobs seldom add up to a whole number of cores. A tenth more keeps the cores busy.
-  cores: 1.1 * availableParallelism(),
+  cores: 1.1 * cores,
   optional,
   // The time counts from the start of this process.
   withinMs: withinMs - performance.now(),
