@@ -98,6 +98,12 @@ describe("storm-lab check", () => {
     assert.equal(await readFile(folder.directory.join("sent.log"), "utf8"), "earlier\n");
   });
 
+  it("writes no real file from a window that a timer closes", async () => {
+    await using folder = await createCheckFolder();
+    await folder.run(0, "--seeds", "0", join(corpusFolder, "written-windows.ts"));
+    assert.equal(existsSync(folder.directory.join("windows.log")), false);
+  });
+
   it("calls a stream of Trident in a program that has its own LocalDRPC", async () => {
     await using folder = await createCheckFolder();
     const { stdout } = await folder.run(

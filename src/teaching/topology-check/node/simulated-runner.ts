@@ -23,6 +23,7 @@ import { RunFiles } from "../files/run-files.ts";
 import { RunKafka } from "../kafka/run-kafka.ts";
 import type { RecordedPartition, TopicRecorder, TopicSource } from "../kafka/topic-recorder.ts";
 import { isDisturbed, type Runner, type RunRecord, type Scenario, type TopologyGraph } from "../runner.ts";
+import { bindTimers } from "./bound-timers.ts";
 import { loadDescribed } from "./load-described.ts";
 import { createFileListener, ProbedWorker, type WorkerCommand, type WorkerListener } from "./probed-worker.ts";
 import { replaceMembers } from "./replace-members.ts";
@@ -222,7 +223,7 @@ export class SimulatedRunner implements Runner {
       folder: overlay.folder,
       store,
       enter,
-      runtime: { ...simulated, fs: this.#real.fs, processes },
+      runtime: { ...simulated, fs: this.#real.fs, processes, timers: bindTimers(simulated.timers) },
     };
   }
 

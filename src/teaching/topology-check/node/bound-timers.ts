@@ -1,0 +1,17 @@
+/** Lets simulated timers keep their asynchronous context, as Node's own do. */
+import { AsyncResource } from "node:async_hooks";
+import type { Timers } from "../../../runtime/index.ts";
+
+/** A timer may close a window. What its bolt prints, writes or opens then must still belong to its task. */
+export function bindTimers(timers: Timers): Timers {
+  return {
+    after: (delayMs, callback) => timers.after(delayMs, bind(callback)),
+    every: (periodMs, callback) => timers.every(periodMs, bind(callback)),
+    soon: (callback) => timers.soon(bind(callback)),
+  };
+}
+
+function bind(callback: () => void): () => void {
+  const resource = new AsyncResource("storm-lab-timer");
+  return () => resource.runInAsyncScope(callback);
+}
