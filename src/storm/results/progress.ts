@@ -6,9 +6,10 @@ import type { PublishedValues } from "./values.ts";
 
 export type TopologyProgress = Partial<Pick<UiPipeline, "watermarks" | "records">>;
 
-/** Leaves out the lists that are empty. */
+/** Leaves out the lists that are empty. `isComplete`: all workers of the topology run, and are among `workers`. */
 export function mergeProgress(
   workers: readonly PublishedValues[],
+  isComplete: boolean,
   losses: TopologyInfo["losses"] = [],
 ): TopologyProgress {
   const all = workers.flatMap(({ progress = [] }) => progress);
@@ -18,7 +19,7 @@ export function mergeProgress(
   const watermarks = components.flatMap(([component, tasks]) => {
     // Nimbus has the count of earlier workers too, but Apache Storm's has none.
     const counted = findLate(component) ?? tasks.reduce((sum, task) => sum + task.late, 0);
-    const late = counted || attributeLateTuples(findLate(undefined) ?? 0, components.length);
+    const late = counted || attributeLateTuples(findLate(undefined) ?? 0, isComplete && components.length === 1);
     return mergeWatermarks(tasks).map((status) => ({ component, ...status, late }));
   });
   const records = components.flatMap(([component, tasks]) =>

@@ -192,6 +192,7 @@ function assembleResults(
     return { host, port, executors, answer: own.find((worker) => worker.port === port) };
   });
   const found = workers.flatMap(({ answer }) => answer ?? []);
+  const isComplete = workers.every(({ answer }) => answer?.state === "running");
   const values = found.map((one) => Object.fromEntries(Object.entries(one.values).map(([name, own]) => [name, [own]])));
   const printed = workers.flatMap(({ answer, executors }) =>
     (answer?.printed ?? []).flatMap((output) => nameOutput(output, executors)),
@@ -207,7 +208,7 @@ function assembleResults(
     values: mergeByName(values),
     omitted: mergeOmissions(found),
     printed: joinOutputs(printed),
-    ...mergeProgress(found, info.losses),
+    ...mergeProgress(found, isComplete, info.losses),
     workers: workers.map(({ host, port, answer }) => {
       // A supervisor that answers without this worker has not read its assignment yet.
       return { host, port, state: answer?.state ?? (reached.has(host) ? "starting" : "unreachable") };

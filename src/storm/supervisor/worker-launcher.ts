@@ -188,7 +188,7 @@ export class WorkerLauncher {
     const programs = await java.fetchPrograms((key, path) => code.download(key, path));
     const agents = [
       ...(agentOptionsKey in topologyConf ? await java.prepareServicesAgent(programs, listClusterHosts(conf)) : []),
-      ...([topologyConf, ...components.values()].some(isWindowed) ? [await java.prepareProgressAgent(programs)] : []),
+      ...([topologyConf, ...components.values()].some(isWindowed) ? await java.prepareProgressAgent(programs) : []),
     ];
     const dependencies = await listFolderIfExists(this.#runtime.fs, `${codeDirectory}/${dependenciesFolder}`);
     return { ...programs, options: [...programs.options, ...agents], dependencyCount: dependencies.length };
@@ -204,6 +204,8 @@ export class WorkerLauncher {
       [shutdownKey]: stretchTimeout(this.#runtime.timers, worker.conf.getNumber(shutdownKey)) + javaShutdownSecs,
     };
     await fs.writeFile(`${home}/storm.yaml`, Buffer.from(writeJson(conf)));
+    // The watermarks of an earlier worker on this port would look current.
+    await fs.remove(`${artifacts}/results.json`);
     // Java writes its gc.log into this folder.
     if (!systemFeatures.hasLinks) await fs.makeDirectory(`${home}/artifacts`);
     else {

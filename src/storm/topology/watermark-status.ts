@@ -7,6 +7,8 @@ export interface WatermarkStatus {
   readonly heldBy: string;
   /** The ends of the open windows, ascending, and at most `windowEndsMax`. Absent means that they are unknown. */
   readonly endsMs?: readonly number[] | undefined;
+  /** True means that its task has got a tuple. Default: if it has open windows. */
+  readonly hasTuples?: boolean | undefined;
   /** Only for session windows: the open ones of all keys. */
   readonly sessions?: number | undefined;
   /** The tuples that its component has dropped. Null means that this is unknown. Default: its counter has them. */
@@ -56,18 +58,20 @@ export function mergeWatermarks(tasks: readonly TaskProgress[]): WatermarkStatus
 }
 
 /** Java counts the late tuples of all windowed bolts together. Returns those of one, or null if that is unknown. */
-export function attributeLateTuples(total: number, bolts: number): number | null {
-  return total === 0 || bolts === 1 ? total : null;
+export function attributeLateTuples(total: number, isOnlyBolt: boolean): number | null {
+  return total === 0 || isOnlyBolt ? total : null;
 }
 
 function mergeTwo(a: WatermarkStatus, b: WatermarkStatus): WatermarkStatus {
   // A task that has got no tuple holds nothing back.
-  const rank = ({ atMs, endsMs }: WatermarkStatus) => atMs ?? (endsMs?.length ? -Number.MAX_VALUE : Number.MAX_VALUE);
-  const { atMs, heldBy } = rank(a) <= rank(b) ? a : b;
+  const rank = ({ atMs, endsMs, hasTuples = Boolean(endsMs?.length) }: WatermarkStatus) =>
+    atMs ?? (hasTuples ? -Number.MAX_VALUE : Number.MAX_VALUE);
+  const { atMs, heldBy, hasTuples } = rank(a) <= rank(b) ? a : b;
   const endsMs = a.endsMs && b.endsMs && [...new Set([...a.endsMs, ...b.endsMs])].sort((x, y) => x - y);
   return {
     atMs,
     heldBy,
+    ...(hasTuples !== undefined && { hasTuples }),
     ...(endsMs && { endsMs: endsMs.slice(0, windowEndsMax) }),
     ...(a.sessions !== undefined && b.sessions !== undefined && { sessions: a.sessions + b.sessions }),
   };

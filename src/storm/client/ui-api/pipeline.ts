@@ -23,6 +23,7 @@ export const pipelineShape = z.strictObject({
       atMs: z.number().nullable(),
       heldBy: z.string(),
       endsMs: z.array(z.number()).optional(),
+      hasTuples: z.boolean().optional(),
       sessions: z.number().optional(),
       late: z.number().nullable(),
     }),

@@ -1,5 +1,6 @@
 /** Finds Java on a node of storm-lab's own engine, and gets Apache Storm for its Java topologies. */
 
+import { getErrorMessage } from "../../../platform/base/index.ts";
 import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
 import {
@@ -83,7 +84,7 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
     prepareServicesAgent: ({ java }: { readonly java: string }, hosts: readonly string[]) =>
       listAgentOptions({ runtime, labHome: base, java, stormHome: storm.home }, hosts),
     prepareProgressAgent: ({ java }: { readonly java: string }) =>
-      writeAgentJar({ runtime, labHome: base, java, stormHome: storm.home }, "progress-agent"),
+      listProgressOptions({ runtime, labHome: base, java, stormHome: storm.home }),
     preparePath: (folder: string, path?: string) => addStormLabToPath(runtime, folder, path),
     untar,
   };
@@ -95,4 +96,13 @@ async function writeSupport(toolchain: Toolchain) {
     ? {}
     : { launcher: { folder: await writeLauncher(toolchain), className: launcherClass } };
   return { extension: await writeExtension(toolchain), ...launcher };
+}
+
+async function listProgressOptions(toolchain: Toolchain): Promise<string[]> {
+  try {
+    return [await writeAgentJar(toolchain, "progress-agent")];
+  } catch (error) {
+    toolchain.runtime.log.warn(`A Java worker will not tell its watermarks: ${getErrorMessage(error)}`);
+    return [];
+  }
 }

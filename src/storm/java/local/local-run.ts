@@ -156,7 +156,7 @@ export class JavaProgram {
         const { channel } = must(this.#java, "the Java of a run");
         const sent = Promise.allSettled(results && !this.hasEnded ? [channel.call.sendStatus()] : []);
         await withTimeout<unknown>(this.#options.runtime.timers, statusMs, sent, () => {});
-        return buildReport(getFirst(), this.lateTuples);
+        return buildReport(getFirst(), this.lateTuples, this.#status?.topologies.length === 1);
       },
       fail: () => {},
       stop: () => this.stop(),

@@ -90,10 +90,14 @@ export function decodeStatus(status: RunStatus<string>): RunStatus {
   return { ...status, topologies };
 }
 
-/** Returns the numbers that Storm's UI would show, and the watermarks. `lateTuples`: those of all bolts. */
-export function buildReport({ executors }: TopologyStatus, lateTuples: number): TopologyReport {
+/** Returns the numbers that Storm's UI would show, and the watermarks. `lateTuples`: those of the whole run. */
+export function buildReport(
+  { executors }: TopologyStatus,
+  lateTuples: number,
+  isOnlyTopology: boolean,
+): TopologyReport {
   const { spouts, bolts } = aggregateTopologyStats(executors, allTime, false);
-  const watermarks = collectWatermarks(executors, lateTuples);
+  const watermarks = collectWatermarks(executors, lateTuples, isOnlyTopology);
   const components = [
     ...[...spouts].map(([id, stats]) => [id, computeMetrics("spout", stats)] as const),
     ...[...bolts].map(([id, stats]) => [id, { ...computeMetrics("bolt", stats), ...watermarks.get(id) }] as const),
@@ -101,12 +105,12 @@ export function buildReport({ executors }: TopologyStatus, lateTuples: number): 
   return { results: {}, components: Object.fromEntries(components) };
 }
 
-function collectWatermarks(executors: TopologyStatus["executors"], lateTuples: number) {
+function collectWatermarks(executors: TopologyStatus["executors"], lateTuples: number, isOnlyTopology: boolean) {
   const all = executors.flatMap(
     ({ progress = "[]" }) => JSON.parse(progress) as (TaskProgress & { componentId: string })[],
   );
   const bolts = Map.groupBy(all, ({ componentId }) => componentId);
-  const late = attributeLateTuples(lateTuples, bolts.size);
+  const late = attributeLateTuples(lateTuples, isOnlyTopology && bolts.size === 1);
   return new Map(
     [...bolts].map(([id, tasks]) => [
       id,

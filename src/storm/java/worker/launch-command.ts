@@ -40,8 +40,8 @@ export interface NodeJava {
   fetchPrograms(download: (key: string, path: string) => Promise<void>): Promise<JavaPrograms>;
   /** Returns the options that start the agent for a cluster's services. `hosts`: those that Storm itself needs. */
   prepareServicesAgent(programs: JavaPrograms, hosts: readonly string[]): Promise<string[]>;
-  /** Returns the option that starts the agent by which a worker tells its watermarks. */
-  prepareProgressAgent(programs: JavaPrograms): Promise<string>;
+  /** Returns the options that start the agent for watermarks. If it cannot be made, it logs why, and returns none. */
+  prepareProgressAgent(programs: JavaPrograms): Promise<string[]>;
   /**
    * Returns a PATH on which a ShellBolt finds `storm-lab`, in the new `folder`.
    * Without `path`, the node's own PATH follows.

@@ -25,7 +25,7 @@ const runForever = () => new Promise<number>(() => {});
 const java: NonNullable<SupervisorOptions["java"]> = {
   readVersion: async () => 21,
   prepareServicesAgent: async () => [],
-  prepareProgressAgent: async () => "-javaagent:progress.jar",
+  prepareProgressAgent: async () => [],
   fetchPrograms: async () => ({
     java: "java",
     storm: "/storm",

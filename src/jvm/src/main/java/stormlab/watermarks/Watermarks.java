@@ -54,6 +54,7 @@ public final class Watermarks {
                 .map(GlobalStreamId::get_componentId)
                 .orElse("");
         Map<String, Object> status = Json.object("atMs", atMs == 0 ? null : atMs, "heldBy", heldBy);
+        status.put("hasTuples", !latest.isEmpty());
         List<Long> ends = listOpenEnds(bolt, atMs);
         if (ends != null) {
             status.put("endsMs", ends);
