@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- stored-results [--rounds N] [--keys N] [--seconds N]` measures what the results on an open page
- * cost a topology that writes to a Redis with a million keys. Periods with and without the page's requests take turns.
+ * `npm run bench -- stored-results [--rounds N] [--keys N] [--seconds N]` measures what an open page
+ * costs a topology that writes to a Redis with a million keys. Periods with and without the page's requests take turns.
  * It fails if they cost more than 5 % of the rate. It needs redis-server, and port 6379 must be free.
  */
 import { setTimeout as sleep } from "node:timers/promises";
@@ -39,8 +39,16 @@ await redis.run([
 for (let first = 0; first < Number(values.keys); first += keysAtOnce)
   await redis.run([["MSET", ...Array.from({ length: keysAtOnce }, (_, at) => [`user:${first + at}`, at]).flat()]]);
 const submitted = await lab.run("submit", fileURLToPath(new URL("topology.ts", import.meta.url)));
-const path = `/api/v1/storm-lab/topology/${/as (totals-[\d-]+)/.exec(submitted)?.[1]}/results`;
-const url = new URL(path, (await lab.run("open", "--print")).trim());
+const path = `topology/${/as (totals-[\d-]+)/.exec(submitted)?.[1]}`;
+const api = `${(await lab.run("open", "--print")).trim()}api/v1/`;
+/** What the page asks for besides the results, and after how many seconds it asks again. */
+const otherRequests = [
+  [path, 1],
+  [`storm-lab/${path}/streams?sys=true`, 1],
+  [`storm-lab/${path}/pipeline`, 2],
+  [`${path}/visualization?sys=true`, 5],
+  [`storm-lab/${path}/curves`, 5],
+] as const;
 for (let look = 0; look < looksMax && !(await hasChart()); look++) await sleep(everyMs);
 await measureRate(true);
 const shares: number[] = [];
@@ -54,8 +62,14 @@ for (let round = 0; round < Number(values.rounds); round++) {
 print(`With the page, the topology has ${median(shares).toFixed(3)} of its rate (median). It must have ${shareMin}.`);
 if (!(median(shares) >= shareMin)) process.exitCode = 1;
 
+async function get(request: string): Promise<unknown> {
+  const response = await fetch(api + request);
+  if (!response.ok) throw new Error(`${request} has the status ${response.status}`);
+  return response.json();
+}
+
 async function hasChart(): Promise<boolean> {
-  const { tables } = (await (await fetch(url)).json()) as UiResults;
+  const { tables } = (await get(`storm-lab/${path}/results`)) as UiResults;
   return tables.some(({ name }) => name === "totals (Redis)");
 }
 
@@ -67,7 +81,8 @@ async function measureRate(isOpen: boolean): Promise<number> {
   const before = await countWrites();
   const startMs = performance.now();
   for (let second = 0; second < Number(values.seconds); second++) {
-    const [isShown] = await Promise.all([isOpen ? hasChart() : null, sleep(everyMs)]);
+    const others = otherRequests.filter(([, secs]) => isOpen && second % secs === 0).map(([request]) => get(request));
+    const [isShown] = await Promise.all([isOpen ? hasChart() : null, sleep(everyMs), ...others]);
     if (isShown === false) throw new Error("the page shows no chart");
   }
   return (((await countWrites()) - before) * 1000) / (performance.now() - startMs);
