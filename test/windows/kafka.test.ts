@@ -6,12 +6,13 @@ import assert from "node:assert/strict";
 import { cp, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { stripVTControlCharacters } from "node:util";
 import { fetchKafka } from "../../scripts/interop/apache-kafka-jars.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { buildJavaSources } from "../../src/storm/java/sources/index.ts";
 import { resolveKafka } from "../../src/tools/index.ts";
 import { linkStorm } from "../interop/shared-storm.ts";
-import { repositoryRoot } from "../kit/index.ts";
+import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { interrupt, startWindows, type Windows, windowsSkipped } from "./windows.ts";
 
 const project = join(repositoryRoot, "test/interop/services/projects/storm-1");
@@ -37,9 +38,14 @@ describe("Kafka on Windows", { skip: windowsSkipped }, () => {
 
   it("carries a record through a project that names its author's machines, and ends at Ctrl-C", async () => {
     await using run = windows.openTerminal("local", "课程设计", "--with", "kafka");
-    for (const step of [/Starting Kafka/, /leads to this machine/, /The topology is ready/]) await run.waitFor(step);
+    // Wine's console scrolls at each new table, so a line stays on the screen only for a moment.
+    const waitFor = (line: RegExp) =>
+      eventually(() => line.test(run.raw) || undefined, timeouts.largeCluster, `${line}`).catch((error: Error) =>
+        assert.fail(`${error.message} in\n${[...new Set(stripVTControlCharacters(run.raw).split("\n"))].join("\n")}`),
+      );
+    for (const step of [/Starting Kafka/, /leads to this machine/, /The topology is ready/]) await waitFor(step);
     await windows.stormLab("kafka", "send", "opaque", "lines.txt");
-    await run.waitFor(/got two/);
+    await waitFor(/got two/);
     await interrupt(run);
     assert.deepEqual(await windows.listLeftovers(), []);
   });
