@@ -1,5 +1,6 @@
 package stormlab.services;
 
+import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /** The code that opens a connection, or looks a host up. */
@@ -15,6 +16,9 @@ final class Caller {
     /** The innermost class that is not Java's own. */
     final String className;
 
+    /** True means that Java connects to itself. On Windows, it may do so for the pipe of each selector. */
+    final boolean isPipe;
+
     Caller(StackTraceElement[] stack) {
         String found = "java";
         for (int i = stack.length - 1; i >= 0; i--) {
@@ -23,6 +27,7 @@ final class Caller {
             }
         }
         className = found;
+        isPipe = Arrays.stream(stack).anyMatch(frame -> frame.getClassName().startsWith("sun.nio.ch.PipeImpl"));
     }
 
     /** True for connections to workers and to storm-lab, and for those of a worker to its cluster's daemons. */
