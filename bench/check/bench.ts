@@ -76,6 +76,8 @@ async function measure(row: Row): Promise<void> {
 /** A first run compiles, and leaves a list from which Java makes an archive of classes in the background. */
 async function warmUp(build: Build, folder: string, args: readonly string[]): Promise<void> {
   await run(build, folder, args);
+  // A check in TypeScript leaves nothing there.
+  await mkdir(directory.join(build), { recursive: true });
   const isDone = async () => {
     const paths = await readdir(directory.join(build), { recursive: true });
     // Earlier commits have a file `.list` while Java works.
