@@ -40,7 +40,7 @@ describe("Kafka on Windows", { skip: windowsSkipped }, () => {
     await using run = windows.openTerminal("local", "课程设计", "--with", "kafka");
     // Wine's console scrolls at each new table, so a line stays on the screen only for a moment.
     const waitFor = (line: RegExp) =>
-      eventually(() => line.test(run.raw) || undefined, timeouts.largeCluster, `${line}`).catch((error: Error) =>
+      eventually(() => line.test(run.raw) || undefined, timeouts.cluster, `${line}`).catch((error: Error) =>
         assert.fail(`${error.message} in\n${[...new Set(stripVTControlCharacters(run.raw).split("\n"))].join("\n")}`),
       );
     for (const step of [/Starting Kafka/, /leads to this machine/, /The topology is ready/]) await waitFor(step);
