@@ -42,12 +42,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Type;
-import stormlab.bytecode.ClassFiles;
+import stormlab.bytecode.Methods;
 
 /**
  * Lets Java's own classes for files ask RedirectedFiles first. So the calls of libraries reach the overlay, too. See
@@ -119,31 +116,21 @@ public final class FileAgent implements ClassFileTransformer {
         if (own == null || !Type.getInternalName(type).equals(owner)) {
             return null;
         }
-        byte[] changed = ClassFiles.transform(given, bytes -> applyRules(bytes, owner, own));
+        byte[] changed = applyRules(given, owner, own);
         rules.remove(type);
         return changed;
     }
 
     private static byte[] applyRules(byte[] bytes, String owner, List<Rule> own) {
-        ClassReader reader = new ClassReader(bytes);
-        ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-        ClassVisitor visitor = new ClassVisitor(ASM9, writer) {
-            @Override
-            public MethodVisitor visitMethod(
-                    int access, String name, String descriptor, String signature, String[] exceptions) {
-                MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
-                String variables =
-                        (access & ACC_STATIC) == 0 ? "(L" + owner + ";" + descriptor.substring(1) : descriptor;
-                for (Rule rule : own) {
-                    if (rule.method.matcher(name + descriptor).matches()) {
-                        return new Redirector(next, variables, rule.uses);
-                    }
+        return Methods.adapt(bytes, (access, name, descriptor, next) -> {
+            String variables = (access & ACC_STATIC) == 0 ? "(L" + owner + ";" + descriptor.substring(1) : descriptor;
+            for (Rule rule : own) {
+                if (rule.method.matcher(name + descriptor).matches()) {
+                    return new Redirector(next, variables, rule.uses);
                 }
-                return next;
             }
-        };
-        reader.accept(visitor, 0);
-        return writer.toByteArray();
+            return next;
+        });
     }
 
     private static final class Rule {

@@ -3,7 +3,6 @@ package stormlab.services;
 import static org.objectweb.asm.Opcodes.ACONST_NULL;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ARETURN;
-import static org.objectweb.asm.Opcodes.ASM9;
 import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.F_SAME1;
@@ -25,13 +24,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Type;
-import stormlab.bytecode.ClassFiles;
+import stormlab.bytecode.Methods;
 
 /**
  * Puts a few instructions at the start of some methods of Java and of the services' clients. Decision 128 says why.
@@ -161,15 +157,8 @@ public final class ServicesAgent implements ClassFileTransformer {
         adapt("redis/clients/jedis/BinaryJedis", "auth\\(" + STRING + "\\)", ServicesAgent::returnOk);
     }
 
-    /** Puts instructions at the start of a method. A branch among them must bring its own frame. */
     private void prepend(String owner, String method, Consumer<MethodVisitor> instructions) {
-        adapt(owner, method, code -> new MethodVisitor(ASM9, code) {
-            @Override
-            public void visitCode() {
-                super.visitCode();
-                instructions.accept(code);
-            }
-        });
+        adapt(owner, method, code -> Methods.prepend(code, instructions));
     }
 
     private void adapt(String owner, String method, UnaryOperator<MethodVisitor> adapter) {
@@ -180,26 +169,18 @@ public final class ServicesAgent implements ClassFileTransformer {
     public byte[] transform(
             ClassLoader loader, String name, Class<?> loaded, ProtectionDomain domain, byte[] original) {
         Map<Pattern, UnaryOperator<MethodVisitor>> methods = adapters.get(name);
-        return methods == null ? null : ClassFiles.transform(original, bytes -> adaptMethods(bytes, methods));
+        return methods == null ? null : adaptMethods(original, methods);
     }
 
     private static byte[] adaptMethods(byte[] bytes, Map<Pattern, UnaryOperator<MethodVisitor>> methods) {
-        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        ClassVisitor visitor = new ClassVisitor(ASM9, writer) {
-            @Override
-            public MethodVisitor visitMethod(
-                    int access, String method, String descriptor, String signature, String[] exceptions) {
-                MethodVisitor code = super.visitMethod(access, method, descriptor, signature, exceptions);
-                for (Map.Entry<Pattern, UnaryOperator<MethodVisitor>> each : methods.entrySet()) {
-                    if (each.getKey().matcher(method + descriptor).lookingAt()) {
-                        return each.getValue().apply(code);
-                    }
+        return Methods.adapt(bytes, (access, name, descriptor, code) -> {
+            for (Map.Entry<Pattern, UnaryOperator<MethodVisitor>> each : methods.entrySet()) {
+                if (each.getKey().matcher(name + descriptor).lookingAt()) {
+                    return each.getValue().apply(code);
                 }
-                return code;
             }
-        };
-        new ClassReader(bytes).accept(visitor, 0);
-        return writer.toByteArray();
+            return code;
+        });
     }
 
     /** Writes a body that returns "OK". Without a visitor, ASM drops the old one. */
