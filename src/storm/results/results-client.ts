@@ -10,7 +10,7 @@ import { detectEngine, type Engine, type NimbusCalls } from "../client/index.ts"
 import { completeValues } from "./fetch-listings.ts";
 import { type ClusterServices, deferStoredReader } from "./open-stored.ts";
 import { joinOutputs } from "./printed-lines.ts";
-import { mergeProgress } from "./progress.ts";
+import { mergeProgress, type TopologyProgress } from "./progress.ts";
 import type { NodeResults, ResultsRequest, StoredResult, TaskOutput, TopologyResults, WorkerResults } from "./types.ts";
 import { countOmittedEntries, mergeByName, mergeOmissions } from "./values.ts";
 import { WorkerResultsReader } from "./worker-reader.ts";
@@ -77,6 +77,11 @@ export class ResultsClient {
     return this.#collect(await this.#options.calls.getTopologyInfoWithOpts(request, { timeoutMs }));
   }
 
+  /** Fetches only the watermarks and the counts of records, so no database is read. Rejects as `fetch` does. */
+  async fetchProgress(info: TopologyInfo): Promise<TopologyProgress> {
+    return this.#assemble(info, await this.#askWorkers(info, { entriesMax: defaultEntriesMax }));
+  }
+
   /**
    * Yields the results at once, and then whenever they have changed, until `signal` is aborted.
    * Returns null if no topology has this name now. It goes on with a new topology of the same name.
@@ -99,10 +104,8 @@ export class ResultsClient {
   }
 
   async #collect(info: TopologyInfo): Promise<TopologyResults> {
-    const slots = [...Map.groupBy(info.executors, ({ host, port }) => `${host}:${port}`).values()];
     const { runtime, entriesMax: wanted = defaultEntriesMax } = this.#options;
-    const ask = async (request: ResultsRequest) =>
-      (await this.#askNimbus(info.id, request)) ?? (await this.#readFiles(info.id, slots, request));
+    const ask = (request: ResultsRequest) => this.#askWorkers(info, request);
     const entriesMax = wanted === "all" ? defaultEntriesMax : wanted;
     const storedRowsMax = wanted === "all" ? listedEntriesMax : wanted;
     let [answers, ofServices] = await Promise.all([
@@ -115,14 +118,17 @@ export class ResultsClient {
       requireListable(info.name, answers);
       answers = await completeValues(runtime, answers, (listing) => ask({ entriesMax, listing }));
     }
-    const results = assembleResults(
-      info,
-      slots,
-      answers,
-      this.#engineWithoutResults ?? "storm-lab",
-      runtime.clock.nowMs(),
-    );
+    const results = this.#assemble(info, answers);
     return stored.length === 0 ? results : { ...results, stored };
+  }
+
+  #assemble(info: TopologyInfo, answers: readonly NodeResults[]): TopologyResults {
+    const nowMs = this.#options.runtime.clock.nowMs();
+    return assembleResults(info, answers, this.#engineWithoutResults ?? "storm-lab", nowMs);
+  }
+
+  async #askWorkers(info: TopologyInfo, request: ResultsRequest): Promise<NodeResults[]> {
+    return (await this.#askNimbus(info.id, request)) ?? (await this.#readFiles(info, request));
   }
 
   async #readServices(id: string, rowsMax: number): Promise<StoredResult[]> {
@@ -151,17 +157,22 @@ export class ResultsClient {
     }
   }
 
-  async #readFiles(topologyId: string, slots: readonly Executors[], request: ResultsRequest): Promise<NodeResults[]> {
+  async #readFiles(info: TopologyInfo, request: ResultsRequest): Promise<NodeResults[]> {
     const answers: NodeResults[] = [];
-    for (const slot of slots) {
+    for (const slot of groupBySlot(info)) {
       const { host = "", port = 0 } = slot[0] ?? {};
       const logDir = (await this.#options.findLogDir?.(host)) ?? null;
       const executors = slot.map(({ executor_info }) => executor_info);
-      if (logDir !== null)
-        answers.push({ host, workers: [await this.#reader.read({ logDir, topologyId, port, executors }, request)] });
+      if (logDir === null) continue;
+      const worker = await this.#reader.read({ logDir, topologyId: info.id, port, executors }, request);
+      answers.push({ host, workers: [worker] });
     }
     return answers;
   }
+}
+
+function groupBySlot({ executors }: TopologyInfo): Executors[] {
+  return [...Map.groupBy(executors, ({ host, port }) => `${host}:${port}`).values()];
 }
 
 function listFirstTasks(executors: Executors): [componentId: string, task: number][] {
@@ -180,13 +191,12 @@ function requireListable(name: string, nodes: readonly NodeResults[]): void {
 
 function assembleResults(
   info: TopologyInfo,
-  slots: readonly Executors[],
   nodes: readonly NodeResults[],
   engine: Engine,
   nowMs: number,
 ): TopologyResults {
   const reached = new Set(nodes.map(({ host }) => host));
-  const workers = slots.map((executors) => {
+  const workers = groupBySlot(info).map((executors) => {
     const { host = "", port = 0 } = executors[0] ?? {};
     const own = nodes.flatMap((node) => (node.host === host ? node.workers : []));
     return { host, port, executors, answer: own.find((worker) => worker.port === port) };

@@ -40,11 +40,12 @@ export class PipelineReader {
   /** Rejects with NotAliveException. */
   async fetchPipeline(id: string): Promise<UiPipeline> {
     const { nimbus, results } = this.#options;
-    const { losses = [] } = await nimbus.getTopologyInfoWithOpts({ id, options: { num_err_choice: "ONE" } });
+    const info = await nimbus.getTopologyInfoWithOpts({ id, options: { num_err_choice: "ONE" } });
+    const { losses = [] } = info;
     const known = this.#known.get(id) ?? (await this.#load(id));
     const [lags, progress] = await Promise.all([
       known.fetchLags(),
-      known.outlines.some(({ hasProgress }) => hasProgress) ? results.fetchById(id) : null,
+      known.outlines.some(({ hasProgress }) => hasProgress) ? results.fetchProgress(info) : null,
     ]);
     const getLabel = (component?: string) => known.outlines.find((each) => each.id === component)?.label ?? component;
     const failures = [...lags].flatMap(([component, lag]) =>

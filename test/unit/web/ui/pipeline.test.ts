@@ -131,3 +131,22 @@ it("shows the late tuples of Java, whose component is unknown", async () => {
   const { problems } = await new PipelineReader({ runtime, nimbus, results, store: createStore() }).fetchPipeline("t");
   assert.match(problems[0]?.en ?? "", /^a window has dropped 3 late tuples/);
 });
+
+it("asks the workers for their progress, and reads no database for it", async () => {
+  const { runtime } = new VirtualCluster();
+  const progress = [{ componentId: "parse", watermarks: [], late: 0, recordsByStream: { s1: 7 } }];
+  const worker = { port: 6700, state: "running", values: {}, omitted: {}, printed: [], progress };
+  const nimbus = {
+    getTopologyInfoWithOpts: async () => ({ id: "t", executors: [{ host: "node2", port: 6700 }], errors: new Map() }),
+    getTopology: async () => ({ spouts: new Map(), bolts: inJava.bolts }),
+    getTopologyConf: async () => '{"topology.bolts.window.length.duration.ms": 1000}',
+    getWorkerResults: async ({ request }: { request: string }) => {
+      assert.equal(JSON.parse(request).states, undefined);
+      return [{ host: "node2", json: JSON.stringify([worker]) }];
+    },
+    getServiceResults: async () => assert.fail("it has read the services"),
+  } as unknown as NimbusCalls;
+  const results = new ResultsClient({ runtime, calls: nimbus });
+  const { records } = await new PipelineReader({ runtime, nimbus, results, store: createStore() }).fetchPipeline("t");
+  assert.deepEqual(records, [{ component: "parse", stream: "s1", count: 7 }]);
+});
