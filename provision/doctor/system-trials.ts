@@ -1,6 +1,13 @@
 /** Tries what differs between systems, for the report of a machine on which storm-lab has never been tested. */
 import { getErrorMessage } from "../../src/platform/base/index.ts";
-import { createTemporaryFolder, getPackageFolder, pause, type Runtime, withTimeout } from "../../src/runtime/index.ts";
+import {
+  createTemporaryFolder,
+  getPackageFolder,
+  pause,
+  type Runtime,
+  tryListen,
+  withTimeout,
+} from "../../src/runtime/index.ts";
 import { findLocalJava, runTool } from "../../src/tools/index.ts";
 import { launchDaemon, probePort } from "../index.ts";
 
@@ -48,12 +55,11 @@ async function replaceOpenFile({ fs, timers }: Runtime, folder: string): Promise
 }
 
 async function tryDaemon(runtime: Runtime, folder: string, attempt: Attempt): Promise<void> {
-  const { fs, net, processes, timers } = runtime;
-  const listener = await net.listen({ host: "127.0.0.1", port: 0 }, (socket) => socket.destroy());
-  await listener.close();
+  const { fs, processes, timers } = runtime;
+  const port = await tryListen(runtime, { host: "127.0.0.1", port: 0 });
   const lines = [
     `dataDir=${folder}/data`,
-    `clientPort=${listener.port}`,
+    `clientPort=${port}`,
     "clientPortAddress=127.0.0.1",
     "admin.enableServer=false",
   ];

@@ -1,7 +1,7 @@
 /** Starts daemons of storm-lab on this machine. */
 
 import { dirname } from "../../src/platform/base/paths.ts";
-import { type Child, type NetError, type Runtime, waitFor } from "../../src/runtime/index.ts";
+import { type Child, type NetError, type Runtime, tryListen, waitFor } from "../../src/runtime/index.ts";
 import { type ManagedProcess, readPidFile } from "./managed-process.ts";
 
 export interface DaemonStart {
@@ -58,10 +58,9 @@ const pidFilePollMs = 10;
 const pidFileWaitMs = 60_000;
 
 /** Returns why nobody can listen there now. Null means that the port is free. */
-export async function probePort({ net }: Runtime, host: string, port: number): Promise<NetError | null> {
+export async function probePort(runtime: Runtime, host: string, port: number): Promise<NetError | null> {
   try {
-    const listener = await net.listen({ host, port }, (socket) => socket.destroy());
-    await listener.close();
+    await tryListen(runtime, { host, port });
     return null;
   } catch (error) {
     return error as NetError;

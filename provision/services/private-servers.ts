@@ -1,7 +1,7 @@
 /** Starts a Redis or a MySQL on a free port, for a caller that must not touch the data of any other. */
 
 import { serviceHost } from "../../src/platform/base/index.ts";
-import type { Runtime, Scope } from "../../src/runtime/index.ts";
+import { type Runtime, type Scope, tryListen } from "../../src/runtime/index.ts";
 import { isGreeting } from "./probe.ts";
 import { runServer } from "./run-server.ts";
 import { listServerArgs, requireServer } from "./server-commands.ts";
@@ -28,9 +28,7 @@ export async function startPrivateServer(
   const { server, folder } = options;
   const program = await requireServer(runtime, server);
   await runtime.fs.makeDirectory(`${folder}/data`);
-  const listener = await runtime.net.listen({ host: serviceHost, port: 0 }, (socket) => socket.destroy());
-  const { port } = listener;
-  await listener.close();
+  const port = await tryListen(runtime, { host: serviceHost, port: 0 });
   // Both servers take the last value of an option.
   const overrides = {
     redis: ["--port", `${port}`, "--appendonly", "no", "--save", ""],

@@ -1,5 +1,5 @@
 /** A process listens on addresses and connects to them; this reads them. */
-import { NetError } from "./runtime.ts";
+import { type ListenOptions, NetError, type Runtime } from "./runtime.ts";
 
 export const loopbackAddress = "127.0.0.1";
 
@@ -22,6 +22,16 @@ export function listenHost(name: string): string | null {
 /** True when the address stands for all addresses of this machine. */
 export function isWildcard(address: string | undefined): boolean {
   return address === undefined || address === "" || address === "*" || address === "0.0.0.0" || address === "::";
+}
+
+/**
+ * Listens for a moment, and returns the port. Port 0 finds a free one. Another program may take it afterwards.
+ * Rejects as `Net.listen` does.
+ */
+export async function tryListen({ net }: Pick<Runtime, "net">, options: ListenOptions): Promise<number> {
+  const listener = await net.listen(options, (socket) => socket.destroy());
+  await listener.close();
+  return listener.port;
 }
 
 /** A link's address, as ZeroMQ writes it: `tcp://host:port` or `ipc://path`. */

@@ -22,6 +22,7 @@ export {
   listenHost,
   loopbackAddress,
   normalizeAddress,
+  tryListen,
   urlEncode,
 } from "./addresses.ts";
 export { type Calls, Channel, createNotifier, type Notifier } from "./channel/channel.ts";

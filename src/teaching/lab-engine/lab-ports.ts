@@ -2,7 +2,7 @@
  * A lab's texts and files name ports. When one of them is taken on this machine, all of them move by the same number
  * wherever they are written, so students can follow the text literally.
  */
-import type { Runtime } from "../../runtime/index.ts";
+import { type Runtime, tryListen } from "../../runtime/index.ts";
 import type { Lab } from "./lab.ts";
 
 /** These steps are easy to read: 2181 becomes 12181. */
@@ -37,11 +37,9 @@ export function movePorts(text: string, { ports = [] }: Lab, move: number): stri
   );
 }
 
-async function areFree({ net }: Runtime, ports: readonly number[], move: number): Promise<boolean> {
+async function areFree(runtime: Runtime, ports: readonly number[], move: number): Promise<boolean> {
   for (const port of ports) {
-    const listener = await net.listen({ port: port + move }, (socket) => socket.destroy()).catch(() => null);
-    if (listener === null) return false;
-    await listener.close();
+    if ((await tryListen(runtime, { port: port + move }).catch(() => null)) === null) return false;
   }
   return true;
 }

@@ -14,7 +14,7 @@ import {
   suggest,
   suggestCommand,
 } from "../../platform/base/index.ts";
-import { type Runtime, Scope, systemFeatures } from "../../runtime/index.ts";
+import { type Runtime, Scope, systemFeatures, tryListen } from "../../runtime/index.ts";
 import { openAdminServer } from "./admin/admin-server.ts";
 import { collectPrometheusFamilies } from "./admin/prometheus-families.ts";
 import { versionText } from "./admin/version.ts";
@@ -231,7 +231,7 @@ async function openMetrics(
 async function tryElectionPort(runtime: Runtime, config: ZooConfig, own: ServerSpec): Promise<void> {
   const host = config.quorumListenOnAllIps ? {} : { host: own.host };
   try {
-    await (await runtime.net.listen({ port: own.electionPort, ...host }, (socket) => socket.destroy())).close();
+    await tryListen(runtime, { port: own.electionPort, ...host });
   } catch (error) {
     throw electionPortError(error, own.host, own.electionPort, own.id);
   }
