@@ -2,14 +2,17 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
+import { createServer } from "node:net";
 import { describe, it } from "node:test";
+import { getDebuggerPort } from "../../src/storm/conf/index.ts";
 import { eventually, timeouts, withDeadline } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { components, wrapInModule } from "./topologies-page.ts";
 
 /** This is longer than a supervisor waits at classroom pace, and than the topology's own limits. */
 const holdMs = timeouts.reaction;
-const portLine = /debugger at 127\.0\.0\.1:(\d+)$/m;
+const portLine = /debugger at 127\.0\.0\.1:(\d+)$/gm;
+const listeningLine = /^Debugger listening on ws:\/\/127\.0\.0\.1:(\d+)/;
 const topology = wrapInModule(`
   const conf = { "topology.message.timeout.secs": 2, "storm-lab.executor.hang.secs": 2 };
   class Source extends Rows { ack() { console.log("is acked"); } }
@@ -21,8 +24,10 @@ describe("a topology in TypeScript with --debugger", { concurrency: true }, () =
   it("waits in a local run, and completes after a breakpoint", async () => {
     await using lab = await createHome();
     await using local = lab.start(["local", "topology.ts", "--debugger", "--workers", "2"]);
-    await hold([(await local.waitForLine(portLine, timeouts.process))[1] ?? ""]);
+    const [, port = ""] = await local.waitForLine(listeningLine, timeouts.process);
+    await hold([port]);
     await local.assertExit(0, timeouts.command);
+    assert.equal(listPorts(local.stdout).at(-1), port);
     assert.match(local.stdout, /is acked/);
     assert.doesNotMatch(local.stderr, /has been in/);
   });
@@ -30,21 +35,40 @@ describe("a topology in TypeScript with --debugger", { concurrency: true }, () =
   it("ends at Ctrl-C while nobody attaches", async () => {
     await using lab = await createHome();
     await using local = lab.start(["local", "topology.ts", "--debugger"]);
-    await local.waitForLine(/^Debugger listening/, timeouts.process);
+    await local.waitForLine(listeningLine, timeouts.process);
     local.signal("SIGINT");
     await local.exit(timeouts.reaction);
+  });
+
+  it("names the port of a worker if it is taken, and waits there once it is free", async () => {
+    await using lab = await createHome();
+    await writeFile(lab.directory.join("small.yaml"), "name: classroom\nsupervisors: { count: 1, slots: 1 }\n");
+    await lab.up("--file", "small.yaml", "--zookeeper", "1");
+    const [, slot] = /^supervisor.slots.ports:\D*(\d+)/m.exec(await lab.log("node2/conf/storm.yaml")) ?? [];
+    const port = getDebuggerPort(Number(slot));
+    {
+      await using holder = createServer().listen(port, "127.0.0.1");
+      await once(holder, "listening");
+      await lab.run(["submit", "topology.ts", "--debugger"]);
+      await lab.runUntilMatch(["status"], new RegExp(`cannot wait for a debugger at 127.0.0.1:${port}`));
+    }
+    await hold([String(port)]);
   });
 
   it("keeps its two workers and its tuple on a cluster", async () => {
     await using lab = await createHome();
     await lab.up();
     const printed = await lab.run(["submit", "topology.ts", "--debugger", "-c", "topology.workers=2"]);
-    const ports = [...printed.matchAll(new RegExp(portLine, "gm"))].map(([, port = ""]) => port);
+    const ports = listPorts(printed);
     assert.equal(ports.length, 2);
     await hold(ports);
     await lab.runUntilMatch(["logs", "example"], /is acked/);
   });
 });
+
+function listPorts(printed: string): string[] {
+  return [...printed.matchAll(portLine)].map(([, port = ""]) => port);
+}
 
 async function createHome(): Promise<ClusterHome> {
   const lab = await createClusterHome();

@@ -79,6 +79,7 @@ export type ErrorCode =
   | "SL-DATABASE-CLOSED"
   | "SL-DATABASE-REFUSED"
   | "SL-DEADLINE"
+  | "SL-DEBUGGER-PORT"
   | "SL-DISK-FULL"
   | "SL-DOCS-PAGE"
   | "SL-DOCTOR-ADMIN-PORT"

@@ -77,9 +77,14 @@ export function watchThread(threadId: number, pulse: Int32Array): () => void {
   return () => clearInterval(timer);
 }
 
-/** Lets a debugger attach at this port of loopback. It blocks this thread until one has. */
-export function waitForInspector(port: number): void {
-  loadInspector().open(port, "127.0.0.1", true);
+/**
+ * Lets a debugger attach at this port of loopback. It blocks this thread until one has.
+ * Returns false at once if the port is taken: Node then prints a line, but throws nothing.
+ */
+export function waitForInspector(port: number): boolean {
+  const inspector = loadInspector();
+  inspector.open(port, "127.0.0.1", true);
+  return inspector.url() !== undefined;
 }
 
 function loadInspector(): typeof import("node:inspector") {

@@ -1,4 +1,5 @@
 /** The conf of a topology whose workers may stand at a breakpoint. Decision 148 says why. This code is pure. */
+import { defineError } from "../../platform/base/index.ts";
 import type { Conf } from "../topology/index.ts";
 
 /** True in the conf of a topology whose workers each wait for a debugger. `submit --debugger` sets it. */
@@ -39,3 +40,21 @@ export function findJdwpOption(options: unknown): string | undefined {
 export function formatJdwpOption(port: number): string {
   return `-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:${port}`;
 }
+
+/** The debugger's port of a worker or of a local run is taken. */
+export const debuggerPortError = defineError({
+  code: "SL-DEBUGGER-PORT",
+  meaning: {
+    en: "A process cannot wait for a debugger: another program has the port.",
+    zh: "进程无法等待调试器：端口被别的程序占用了。",
+  },
+  hint: {
+    en: "end the program that has this port, or leave out --debugger",
+    zh: "结束占用这个端口的程序，或者去掉 --debugger",
+  },
+  retriable: true,
+  describe: (port: number) => ({
+    what: { en: `cannot wait for a debugger at 127.0.0.1:${port}`, zh: `无法在 127.0.0.1:${port} 等待调试器` },
+    why: { en: "another program or the system has this port", zh: "这个端口被别的程序或系统占用了" },
+  }),
+});

@@ -16,6 +16,7 @@ export {
   breakpointSecsMax,
   debuggerConf,
   debuggerKey,
+  debuggerPortError,
   findJdwpOption,
   formatJdwpOption,
   getDebuggerPort,

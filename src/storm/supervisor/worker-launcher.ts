@@ -7,14 +7,18 @@ import {
   Channel,
   type Child,
   listFolderIfExists,
+  loopbackAddress,
+  NetError,
   type Runtime,
   type SpawnOptions,
   stretchTimeout,
   systemFeatures,
+  tryListen,
 } from "../../runtime/index.ts";
 import { type ClusterState, createUuid, getArtifactsPath, type LocalState } from "../cluster-state/index.ts";
 import {
   debuggerKey,
+  debuggerPortError,
   devSessionKey,
   getDebuggerPort,
   listMappedBlobs,
@@ -112,6 +116,8 @@ export class WorkerLauncher {
     const { supervisorId, logDir } = this.#options;
     const topologyId = assignment.topology_id;
     const topologyConf = await readTopologyConf(this.#runtime, codeDirectory);
+    const inspectorPort = topologyConf[debuggerKey] === true ? getDebuggerPort(port) : null;
+    if (inspectorPort !== null) await requireDebuggerPort(this.#runtime, inspectorPort);
     const java = await this.#prepareJava(topologyId, codeDirectory, topologyConf);
     const artifacts = getArtifactsPath(logDir, topologyId, port);
     const limitMb = java === undefined ? readMemoryLimitMb(topologyConf, this.#options.conf.values) : null;
@@ -141,7 +147,7 @@ export class WorkerLauncher {
       (await this.#runtime.processes.spawn({
         ...(java === undefined ? buildNodeCommand(worker) : buildJavaCommand({ ...worker, ...java })),
         ...toHeapOption(limitMb),
-        ...(topologyConf[debuggerKey] === true ? { inspectorPort: getDebuggerPort(port) } : {}),
+        ...(inspectorPort === null ? {} : { inspectorPort }),
         env,
         detached: true,
         output: { stdout: `${artifacts}/worker.log.out`, stderr: `${artifacts}/worker.log.err` },
@@ -256,6 +262,14 @@ export class WorkerLauncher {
   #onExit(workerId: string, port: number, code: number | null, signal: string | null): void {
     this.#runtime.log.info(`Worker process ${workerId} on port ${port} exited with ${signal ?? `code: ${code}`}`);
   }
+}
+
+/** If the port is taken, Node only prints a line, and runs the topology without waiting. */
+async function requireDebuggerPort(runtime: Runtime, port: number): Promise<void> {
+  await tryListen(runtime, { host: loopbackAddress, port }).catch((error: unknown) => {
+    // Windows answers EACCES for the ports that it has reserved.
+    throw error instanceof NetError && ["EADDRINUSE", "EACCES"].includes(error.code) ? debuggerPortError(port) : error;
+  });
 }
 
 /** A worker with blobs works in its own folder, where it finds them. Any other works where the supervisor does. */

@@ -1,0 +1,14 @@
+/** Waits for a debugger as `local` does. The first port that it finds free stays taken, as if by another run. */
+import { waitForNodeDebugger } from "../../../src/cli/commands/local/local-debugger.ts";
+import type { Screen } from "../../../src/cli/commands/local/screen.ts";
+import { createRealRuntime, type Runtime } from "../../../src/runtime/index.ts";
+
+const runtime = createRealRuntime({ name: "local", self: { command: [] } });
+let calls = 0;
+const listen: Runtime["net"]["listen"] = async (options, onConnection) => {
+  const listener = await runtime.net.listen({ ...options, port: 0 }, onConnection);
+  return ++calls === 1 ? { ...listener, close: async () => {} } : listener;
+};
+const printNote = (line: string) => process.stdout.write(`${line}\n`);
+const screen = { t: { language: "en" }, printNote } as unknown as Screen;
+await waitForNodeDebugger({ ...runtime, net: { ...runtime.net, listen } }, screen, 1);
