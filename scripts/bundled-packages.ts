@@ -2,6 +2,7 @@
 import { createRequire } from "node:module";
 import type { Plugin } from "esbuild";
 import packageFile from "../package.json" with { type: "json" };
+import { findDefaultChannel } from "../src/tools/conda/default-channel.ts";
 
 /**
  * The files of dist/ that others load, by their names without `.js`: `cli` and `thread` are the program,
@@ -48,6 +49,16 @@ export const withoutMavenSnapshots: Plugin = {
   },
 };
 
+/** rattler has 3 MB of WebAssembly, and storm-lab needs one address from it. So the build asks for that. */
+export const withoutRattler: Plugin = {
+  name: "without rattler",
+  setup: ({ onLoad }) => {
+    onLoad({ filter: /conda.default-channel\.ts$/ }, async () => ({
+      contents: `export const findDefaultChannel = async () => ${JSON.stringify(await findDefaultChannel())};`,
+    }));
+  },
+};
+
 /**
  * @platformatic/kafka runs on every supported Node, but tells npm that it needs a newer one.
  *   Users would get a warning or a refusal when they install storm-lab.
@@ -65,6 +76,7 @@ export const carriedPackages: readonly string[] = [
   "mvn-artifact-url",
   "sugar-high",
   "tar",
+  "unbzip2-stream",
 ];
 
 /** These are bundled into the web page and the playground. */

@@ -12,10 +12,12 @@ import { sleep } from "./lock.mjs";
 
 /** The devDependencies that the build runs, reads or bundles. */
 export const buildPackages = [
+  "@conda-org/rattler",
   "@dagrejs/dagre",
   "@platformatic/kafka",
   "@types/node",
   "@types/ssh2",
+  "@types/unbzip2-stream",
   "buffer",
   "cross-spawn",
   "es-module-lexer",
@@ -30,6 +32,7 @@ export const buildPackages = [
   "sugar-high",
   "tar",
   "typescript-7",
+  "unbzip2-stream",
 ];
 
 /**

@@ -5,7 +5,7 @@
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { requireProgram } from "../../src/tools/index.ts";
-import { type Action, describeAction, type HostPart, onHost, type PlanStep } from "../plan/actions.ts";
+import { type Action, describeAction, type HostPart, onHost, type PlanStep, trackPercent } from "../plan/actions.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { callNode, getProgramPath } from "./call-node.ts";
 import { openPartHost } from "./cluster-parts.ts";
@@ -108,13 +108,7 @@ export class StepReporter {
   /** Returns a function that takes the progress of the step. */
   begin(text: Text): (done: number, all: number) => void {
     this.report({ state: "begin", text });
-    let lastReported = 0;
-    return (done, all) => {
-      const percent = Math.floor((done / all) * 100);
-      if (percent <= lastReported) return;
-      lastReported = percent;
-      this.report({ state: "going", text, percent });
-    };
+    return trackPercent((percent) => this.report({ state: "going", text, percent }));
   }
 
   reportDone(text: Text): void {

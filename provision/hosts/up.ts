@@ -225,7 +225,11 @@ export async function applyUpOnHosts(
   const { spec } = layout;
   const steps = new StepReporter(listSteps(plan).length, onStep);
   const own = plan.actions.filter(({ kind }) => kind !== "hosts" && kind !== "verify");
-  await applyPlan(context.runtime, { ...plan, actions: own }, { onStep: (step) => steps.report(step) });
+  await applyPlan(
+    context.runtime,
+    { ...plan, actions: own },
+    { onStep: (step) => steps.report(step), signal: interrupted },
+  );
   await saveFormerSpecs(context, spec.name, [...(await readFormerSpecs(context, spec.name)), spec]);
   const fullPlan = withMachines === undefined ? plan : await planWithMachines(plan, withMachines, steps);
   await using software = new SoftwarePacks(context);

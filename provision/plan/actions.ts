@@ -2,6 +2,7 @@
 
 import { pluralize } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import type { PackageSet } from "../../src/tools/conda/index.ts";
 import { type ApacheSoftware, type DesiredFile, formatSoftwareTitle, getText } from "../../src/tools/index.ts";
 import type { Daemon, Node } from "../cluster/layout.ts";
 import { type ClusterPart, getHostName } from "../cluster/node-part.ts";
@@ -18,6 +19,8 @@ export type Action =
   | { readonly kind: "remove"; readonly path: string; readonly what: Text }
   /** The program stays for other clusters. */
   | { readonly kind: "software"; readonly software: ApacheSoftware }
+  /** This machine downloads the missing packages of the set, which have `bytes` together. */
+  | { readonly kind: "download"; readonly set: PackageSet; readonly bytes: number; readonly labHome: string }
   /** `isForGood`: nothing starts the process again. `workers`: those of a supervisor that go on while it restarts. */
   | {
       readonly kind: "stop";
@@ -131,6 +134,8 @@ export function describeAction(action: Action): Text {
       return { en: `remove ${action.what.en}`, zh: `删除 ${action.what.zh}` };
     case "software":
       return getText(action.software);
+    case "download":
+      return describeDownload(action);
     case "stop": {
       const { process: one, why } = action;
       return {
@@ -181,6 +186,26 @@ export function describeAction(action: Action): Text {
 export function onHost(part: ClusterPart, { en, zh }: Text): Text {
   const host = getHostName(part);
   return { en: `${host}: ${en}`, zh: `${host}：${zh}` };
+}
+
+function describeDownload({ set, bytes }: Extract<Action, { readonly kind: "download" }>): Text {
+  const size = `${Math.ceil(bytes / 1e6)} MB`;
+  const tools = set.name === "image" ? { en: "a shell, its tools and ", zh: "shell、常用工具和 " } : { en: "", zh: "" };
+  return {
+    en: `download ${tools.en}${set.title} from conda-forge (${size})`,
+    zh: `从 conda-forge 下载 ${tools.zh}${set.title}（${size}）`,
+  };
+}
+
+/** Returns a function that takes the progress of a step. It calls `report` whenever the percentage has grown. */
+export function trackPercent(report: (percent: number) => void): (done: number, all?: number) => void {
+  let lastReported = 0;
+  return (done, all = Infinity) => {
+    const percent = Math.floor((done / all) * 100);
+    if (percent <= lastReported) return;
+    lastReported = percent;
+    report(percent);
+  };
 }
 
 function formatDaemonName({ id, ports }: Daemon): string {

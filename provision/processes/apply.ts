@@ -5,15 +5,18 @@
 import { must } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, replaceFile } from "../../src/runtime/index.ts";
+import { downloadPackages } from "../../src/tools/conda/index.ts";
 import { getSoftware, makeExecutable, makeFolderPrivate, makePrivate } from "../../src/tools/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
 import { endProcess } from "../machine/end-process.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
-import { type Action, describeAction, type Plan, type PlanStep } from "../plan/actions.ts";
+import { type Action, describeAction, type Plan, type PlanStep, trackPercent } from "../plan/actions.ts";
 import { waitForWorkers } from "./workers.ts";
 
 export interface ApplyOptions {
   readonly onStep?: (step: PlanStep) => void;
+  /** Ends a download. */
+  readonly signal?: AbortSignal | undefined;
   /** Starts one daemon, and resolves when its process is there. Needed for plans that start something. */
   readonly start?: (daemon: Daemon) => Promise<ManagedProcess>;
   /** Resolves when the cluster works. Rejects when it does not in time, or when a daemon has ended. */
@@ -37,7 +40,10 @@ export async function applyPlan(runtime: Runtime, plan: Plan, options: ApplyOpti
       const text = describeAction(action);
       const files = action.kind === "folder" || action.kind === "file";
       options.onStep?.({ step, total, state: "begin", text, files });
-      await executeAction(runtime, action, options, (undone, undo) =>
+      const onProgress = trackPercent((percent) =>
+        options.onStep?.({ step, total, state: "going", text, files, percent }),
+      );
+      await executeAction(runtime, action, { ...options, onProgress }, (undone, undo) =>
         undos.push({ step, total, text: undone, files, undo }),
       );
       options.onStep?.({ step, total, state: "done", text, files });
@@ -58,7 +64,7 @@ type RegisterUndo = (text: Text, undo: () => Promise<void>) => void;
 async function executeAction(
   runtime: Runtime,
   action: Action,
-  options: ApplyOptions,
+  options: ApplyOptions & { readonly onProgress: ReturnType<typeof trackPercent> },
   undoable: RegisterUndo,
 ): Promise<void> {
   const { fs } = runtime;
@@ -86,7 +92,9 @@ async function executeAction(
     case "remove":
       return fs.remove(action.path);
     case "software":
-      return getSoftware(runtime, action.software);
+      return getSoftware(runtime, action.software, options.onProgress);
+    case "download":
+      return downloadPackages(runtime, action.labHome, [action.set], options);
     case "stop":
       return endProcess(runtime, action.process);
     case "start":

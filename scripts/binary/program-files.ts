@@ -2,7 +2,13 @@
 import { basename } from "node:path";
 import { type BuildOptions, build, type Plugin } from "esbuild";
 import * as zeromq from "storm-lab/zeromq";
-import { programEntryPoints, wasmInside, withoutMavenSnapshots, withRequire } from "../bundled-packages.ts";
+import {
+  programEntryPoints,
+  wasmInside,
+  withoutMavenSnapshots,
+  withoutRattler,
+  withRequire,
+} from "../bundled-packages.ts";
 import { listPackageFolders } from "./licences.ts";
 
 const common: BuildOptions = {
@@ -39,7 +45,7 @@ export async function buildProgramFiles(root: string): Promise<ProgramFiles> {
     conditions: ["storm-lab-source"],
     // Older packages use `__dirname` to find files beside them; the executable has none.
     define: { __dirname: JSON.stringify("/") },
-    plugins: [embeddedZeromqPlugin(root), sshWithoutNativeParts, wasmInside, withoutMavenSnapshots],
+    plugins: [embeddedZeromqPlugin(root), sshWithoutNativeParts, wasmInside, withoutMavenSnapshots, withoutRattler],
   });
   return {
     files: new Map(outputFiles.map(({ path, contents }) => [`dist/${basename(path)}`, withRequire(contents)])),

@@ -7,7 +7,13 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type BuildOptions, build, type Metafile } from "esbuild";
-import { packagesOutside, programEntryPoints, wasmInside, withoutMavenSnapshots } from "../bundled-packages.ts";
+import {
+  packagesOutside,
+  programEntryPoints,
+  wasmInside,
+  withoutMavenSnapshots,
+  withoutRattler,
+} from "../bundled-packages.ts";
 import { type ChunkScript, toChunkScript } from "./chunk-script.ts";
 import { lazyBuiltins } from "./lazy-builtins.ts";
 
@@ -39,7 +45,7 @@ export async function buildProgram(root: string): Promise<Program> {
       // Our own labs import the package by its name.
       conditions: ["storm-lab-source"],
       external: packagesOutside,
-      plugins: [wasmInside, withoutMavenSnapshots, lazyBuiltins],
+      plugins: [wasmInside, withoutMavenSnapshots, withoutRattler, lazyBuiltins],
       // The code cache knows a chunk by its name, so the hash in it must cover the conversion, too.
       banner: {
         js: `// ${createHash("sha256")

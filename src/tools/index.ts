@@ -78,11 +78,13 @@ export {
   type XmlElement,
 } from "./apache/xml.ts";
 export { type DesiredFile, makeExecutable, makeFolderPrivate, makePrivate } from "./desired-file.ts";
+export type { DownloadProgress } from "./download/download-files.ts";
+export { downloadError } from "./download/errors.ts";
 export { readProcessorType, requireProgram } from "./executable.ts";
 export { downloadJdk, type JdkRequest } from "./jdk/download-jdk.ts";
 export { jdkUnpackError } from "./jdk/errors.ts";
 export { getUserJdksFolder, installJdk, unpackJdkScript } from "./jdk/install-jdk.ts";
 export { chooseJdkArchive, getJdksFolder, listJdkArchives } from "./jdk/jdk-archive.ts";
-export { computeChecksum, readFrom } from "./local-file.ts";
+export { computeChecksum, readFrom, writeChunks } from "./local-file.ts";
 export { runTool, type ToolRun } from "./tool.ts";
 export { isSafePath, unpackTar, writeTarFiles } from "./unpack-tar.ts";

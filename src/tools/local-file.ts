@@ -1,4 +1,4 @@
-/** Reads a file for hosts in pieces, however large it is. */
+/** Reads and writes a file in pieces, however large it is. */
 import { createHash } from "node:crypto";
 import { must } from "../platform/base/index.ts";
 import { FsError, type Runtime } from "../runtime/index.ts";
@@ -27,4 +27,21 @@ export async function computeChecksum(runtime: Runtime, path: string, algorithm 
   const { size } = must(await runtime.fs.stat(path), path);
   for await (const bytes of readFrom(runtime, path, 0, size)) hash.update(bytes);
   return hash.digest("hex");
+}
+
+/** Creates a file from pieces. `mode`: its permission bits. `isDurable`: it is on the disk when this resolves. */
+export async function writeChunks(
+  { fs }: Runtime,
+  path: string,
+  chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  { mode = 0o644, isDurable = false } = {},
+): Promise<void> {
+  await fs.writeFile(path, new Uint8Array(), mode);
+  const handle = await fs.open(path, "append");
+  try {
+    for await (const chunk of chunks) await handle.write(chunk, 0);
+    if (isDurable) await handle.sync();
+  } finally {
+    await handle.close();
+  }
 }

@@ -26,7 +26,7 @@ export const modules: readonly Module[] = [
     path: "src/platform/base",
     job: "what every module needs: errors, assertions, collections, exact JSON, paths, quoting for shells, tar, zip",
     mayImport: ["i18n"],
-    entryPoints: ["index.ts", "paths.ts", "tar.ts", "zip.ts", "zip-archive.ts"],
+    entryPoints: ["index.ts", "paths.ts", "tar.ts", "yaml.ts", "zip.ts", "zip-archive.ts"],
   },
   {
     path: "src/runtime",
@@ -63,9 +63,9 @@ export const modules: readonly Module[] = [
   {
     path: "src/tools",
     job: "other people's programs on this machine: runs a tool, finds Java, fetches from Maven, installs Apache's software " +
-      "(`apache/`)",
+      "(`apache/`) and pinned packages (`conda/`)",
     mayImport: ["base", "runtime", "i18n"],
-    entryPoints: ["index.ts", "apache/log-files.ts"],
+    entryPoints: ["index.ts", "apache/log-files.ts", "conda/index.ts", "conda/default-channel.ts"],
   },
   {
     path: "src/zookeeper",

@@ -2,8 +2,10 @@
  * Writes and reads tar archives (ustar). The same entries always give the same bytes.
  * The package `tar` encodes and decodes the headers. This code is pure.
  */
+import { posix } from "node:path";
 import { Header } from "tar/header";
 import { Pax } from "tar/pax";
+import type { ReadEntry } from "tar/read-entry";
 
 export interface TarEntry {
   /** A path that does not begin with a slash. */
@@ -31,8 +33,8 @@ export interface TarFile {
 /** What ends an archive. */
 export const tarEnd: Uint8Array = new Uint8Array(2 * blockBytes);
 
-export async function* writeTar(entries: readonly TarEntry[]): AsyncGenerator<Uint8Array> {
-  for (const entry of entries) {
+export async function* writeTar(entries: Iterable<TarEntry> | AsyncIterable<TarEntry>): AsyncGenerator<Uint8Array> {
+  for await (const entry of entries) {
     yield encodeHeader(entry);
     if (entry.content.kind !== "file") continue;
     yield* entry.content.bytes();
@@ -76,6 +78,53 @@ export function readTar(archive: Uint8Array, skipsOthers = false): TarFile[] | n
     at = end + paddingBytes(size);
   }
   return null;
+}
+
+/** Takes a path in the archive, and returns the entry's new path. Null means that the entry is skipped. */
+type SelectPath = (path: string) => string | null;
+
+/**
+ * Reads a large archive, and holds only one file at a time in the memory.
+ * Yields files and links; a hard link becomes a symbolic one. The caller must check the paths.
+ * Throws an Error for a damaged archive, and the reason of `signal`.
+ */
+export async function* readTarStream(
+  archive: AsyncIterable<Uint8Array>,
+  select: SelectPath,
+  signal?: AbortSignal,
+): AsyncGenerator<TarEntry> {
+  const { Parser } = await import("tar/parse");
+  const complete: TarEntry[] = [];
+  const onReadEntry = (entry: ReadEntry) => {
+    const path = ["File", "Link", "SymbolicLink"].includes(entry.type) ? select(entry.path) : null;
+    if (path === null) return void entry.resume();
+    const chunks: Uint8Array[] = [];
+    const mode = ((entry.mode ?? 0) & 0o100) === 0 ? 0o644 : 0o755;
+    entry.on("end", () => complete.push({ path, mode, content: toContent(entry, path, chunks, select) }));
+    entry.on("data", (chunk) => chunks.push(chunk));
+  };
+  // The parser calls back, and throws, within `write` and `end`.
+  const parser = new Parser({ strict: true, onReadEntry });
+  for await (const { buffer, byteOffset, byteLength } of archive) {
+    signal?.throwIfAborted();
+    parser.write(Buffer.from(buffer, byteOffset, byteLength));
+    yield* complete.splice(0);
+  }
+  parser.end();
+  yield* complete;
+}
+
+function toContent(
+  { type, size, linkpath = "" }: ReadEntry,
+  path: string,
+  chunks: readonly Uint8Array[],
+  select: SelectPath,
+): TarEntry["content"] {
+  if (type === "File") return { kind: "file", size, bytes: () => chunks };
+  if (type === "SymbolicLink") return { kind: "link", to: linkpath };
+  const target = select(linkpath);
+  if (target === null) throw new Error(`${path} is a hard link to ${linkpath}, which is skipped`);
+  return { kind: "link", to: posix.relative(posix.dirname(`/${path}`), `/${target}`) };
 }
 
 /**

@@ -141,7 +141,7 @@ export function beginsAsZip(bytes: Uint8Array): boolean {
 
 /** Returns a file without unpacking it. Throws an Error if the archive does not hold all of it. */
 export function getPackedFile(archive: Uint8Array, entry: ZipEntry): PackedFile {
-  const data = skipHeader(toBuffer(archive), entry.offset).subarray(0, entry.packedSize);
+  const data = skipZipHeader(toBuffer(archive), entry.offset).subarray(0, entry.packedSize);
   if (data.length < entry.packedSize) throw new Error(`it ends in the middle of ${entry.name}`);
   return { method: entry.method, modified: entry.modified, checksum: entry.checksum, size: entry.size, data };
 }
@@ -171,11 +171,12 @@ export function readZipEntry(archive: Uint8Array, entry: ZipEntry, bytesMax: num
  * Throws an Error if it is broken.
  */
 export function readZipEntryStart(bytes: Buffer, { method }: ZipEntry, packedBytes: number): Buffer {
-  const data = skipHeader(bytes, 0).subarray(0, packedBytes);
+  const data = skipZipHeader(bytes, 0).subarray(0, packedBytes);
   return method === methods.stored ? data : inflateRawSync(data, { finishFlush: constants.Z_SYNC_FLUSH });
 }
 
-function skipHeader(bytes: Buffer, at: number): Buffer {
+/** Returns the bytes after the header that begins at `at`. Throws an Error if none begins there. */
+export function skipZipHeader(bytes: Buffer, at: number): Buffer {
   if (!isRecord(bytes, at, "local")) throw new Error(`no file begins at byte ${at}`);
   return bytes.subarray(at + records.local.bytes + bytes.readUInt16LE(at + 26) + bytes.readUInt16LE(at + 28));
 }

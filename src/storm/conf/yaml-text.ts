@@ -17,7 +17,7 @@ import {
   type Scalar,
   type Tags,
   visit,
-} from "yaml";
+} from "../../platform/base/yaml.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
 const mergeTag = "tag:yaml.org,2002:merge";

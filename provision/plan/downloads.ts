@@ -1,0 +1,16 @@
+/** Plans the downloads of pinned packages, so that the user sees them with their sizes before anything happens. */
+import { listMissingPackages, type PackageSet } from "../../src/tools/conda/index.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
+import type { Action } from "./actions.ts";
+
+/** Returns an action for each set of which this machine lacks something. A shared package counts once. */
+export async function planDownloads(
+  { runtime, home }: Pick<ProvisionContext, "runtime" | "home">,
+  sets: readonly PackageSet[],
+): Promise<Extract<Action, { readonly kind: "download" }>[]> {
+  const unplanned = new Set((await listMissingPackages(runtime, home, sets)).map(({ file }) => file));
+  return sets.flatMap((set) => {
+    const bytes = set.packages.filter(({ file }) => unplanned.delete(file)).reduce((sum, one) => sum + one.bytes, 0);
+    return bytes === 0 ? [] : [{ kind: "download", set, bytes, labHome: home }];
+  });
+}

@@ -1,0 +1,17 @@
+/** The adapter of the package `yaml`: the parts that storm-lab uses. */
+export {
+  Document,
+  isMap,
+  isNode,
+  isPair,
+  isScalar,
+  isSeq,
+  LineCounter,
+  type Node,
+  type ParsedNode,
+  parse,
+  parseDocument,
+  type Scalar,
+  type Tags,
+  visit,
+} from "yaml";

@@ -1,0 +1,52 @@
+/** Downloads pinned packages. They stay below STORM_LAB_HOME for other nodes, clusters and bundles. */
+import { suggest } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { type DownloadProgress, downloadFiles } from "../download/download-files.ts";
+import { computeChecksum } from "../local-file.ts";
+import type { CondaPackage, PackageSet } from "./package-set.ts";
+
+const hint = suggest(
+  {
+    en: "check the network, or name a mirror of conda-forge in STORM_LAB_CONDA_MIRROR. Without internet, import a bundle: {0}",
+    zh: "检查网络，或者用 STORM_LAB_CONDA_MIRROR 指定 conda-forge 的镜像站。没有网络时请导入离线包：{0}",
+  },
+  "storm-lab docs install",
+);
+
+/** The folder has the layout of the channel, so it can serve as a mirror. */
+export function getDownloadsFolder(labHome: string): string {
+  return `${labHome}/downloads`;
+}
+
+export function getPackagePath(labHome: string, { file }: CondaPackage): string {
+  return `${getDownloadsFolder(labHome)}/${file}`;
+}
+
+/** Returns the packages of these sets that this machine lacks, each once. A damaged file counts as missing. */
+export async function listMissingPackages(
+  runtime: Runtime,
+  labHome: string,
+  sets: readonly PackageSet[],
+): Promise<CondaPackage[]> {
+  const missing: CondaPackage[] = [];
+  for (const one of new Map(sets.flatMap(({ packages }) => packages.map((one) => [one.file, one]))).values()) {
+    const path = getPackagePath(labHome, one);
+    const isThere = (await runtime.fs.stat(path)) !== null && (await computeChecksum(runtime, path)) === one.sha256;
+    if (!isThere) missing.push(one);
+  }
+  return missing;
+}
+
+/** Downloads the missing packages. Throws SL-DOWNLOAD, SL-CONDARC, and the reason of `signal`. */
+export async function downloadPackages(
+  runtime: Runtime,
+  labHome: string,
+  sets: readonly PackageSet[],
+  progress: DownloadProgress = {},
+): Promise<void> {
+  const missing = await listMissingPackages(runtime, labHome, sets);
+  if (missing.length === 0) return;
+  const { url, proxy } = await (await import("./channel-settings.ts")).readChannelSettings(runtime);
+  const files = missing.map((one) => ({ ...one, url: `${url}/${one.file}`, path: getPackagePath(labHome, one) }));
+  await downloadFiles(runtime, files, { ...progress, proxy, hint });
+}

@@ -1,0 +1,7 @@
+/** Programs from pinned conda-forge packages, for this machine, nodes, images and bundles (docs/decisions/160). */
+export { downloadPackages, getDownloadsFolder, getPackagePath, listMissingPackages } from "./download-packages.ts";
+export { packageInstallError } from "./errors.ts";
+export { installPackageSet, packPackageSet } from "./install-package-set.ts";
+export { type CondaPackage, findJdkSet, findPackageSet, type PackageSet } from "./package-set.ts";
+export { readPackageSet } from "./read-package-set.ts";
+export type { PackageSetName } from "./select-files.ts";

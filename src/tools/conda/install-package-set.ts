@@ -1,0 +1,73 @@
+/** Installs a set of packages on this machine, or packs it for a node. Either result appears whole or not at all. */
+import { createHash } from "node:crypto";
+import { pipeline } from "node:stream/promises";
+import { constants, createGzip } from "node:zlib";
+import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import { dirname } from "../../platform/base/paths.ts";
+import { writeTar } from "../../platform/base/tar.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { DownloadProgress } from "../download/download-files.ts";
+import { createAtomically } from "../download/partial-path.ts";
+import { writeChunks } from "../local-file.ts";
+import { runTool } from "../tool.ts";
+import { getDownloadsFolder } from "./download-packages.ts";
+import { packageInstallError } from "./errors.ts";
+import type { PackageSet } from "./package-set.ts";
+import { readPackageSet } from "./read-package-set.ts";
+import { selectionVersion } from "./select-files.ts";
+
+/**
+ * Creates `folder` with the set's files, if its program runs on this machine. Nothing is replaced.
+ * Throws SL-PACKAGE-INSTALL, and the errors of `downloadPackages`.
+ */
+export function installPackageSet(
+  runtime: Runtime,
+  labHome: string,
+  set: PackageSet,
+  folder: string,
+  progress: DownloadProgress = {},
+): Promise<void> {
+  const { fs } = runtime;
+  return createAtomically(runtime, folder, async (partial) => {
+    for await (const { path, mode, content } of readPackageSet(runtime, labHome, set, progress)) {
+      const target = `${partial}/${path}`;
+      await fs.makeDirectory(dirname(target));
+      if (content.kind === "link") await fs.link(content.to, target);
+      if (content.kind === "file") await writeChunks(runtime, target, content.bytes(), { mode });
+    }
+    const [program, ...args] = set.trial;
+    if (program === undefined) return;
+    const run = await runTool(runtime, `${partial}/${program}`, args, undefined, {}, progress.signal);
+    if (run?.code !== 0) throw new Error(run?.output || `${program} cannot be started`);
+  }).catch((error: unknown) => rethrow(error, set, folder, progress));
+}
+
+/**
+ * Returns the path of a `.tar.gz` with the set's files, which any Linux can unpack. It stays for later nodes.
+ * Throws like `installPackageSet`.
+ */
+export async function packPackageSet(
+  runtime: Runtime,
+  labHome: string,
+  set: PackageSet,
+  progress: DownloadProgress = {},
+): Promise<string> {
+  const digest = createHash("sha256")
+    .update(JSON.stringify([selectionVersion, set]))
+    .digest("hex");
+  const file = `${getDownloadsFolder(labHome)}/packed/${set.folderName}-${digest.slice(0, 12)}.tar.gz`;
+  if ((await runtime.fs.stat(file)) !== null) return file;
+  await createAtomically(runtime, file, (partial) =>
+    pipeline(
+      writeTar(readPackageSet(runtime, labHome, set, progress)),
+      createGzip({ level: constants.Z_BEST_SPEED, chunkSize: 1 << 20 }),
+      (chunks) => writeChunks(runtime, partial, chunks, { isDurable: true }),
+    ),
+  ).catch((error: unknown) => rethrow(error, set, file, progress));
+  return file;
+}
+
+function rethrow(error: unknown, { title }: PackageSet, place: string, { signal }: DownloadProgress): never {
+  signal?.throwIfAborted();
+  throw isStormLabError(error) ? error : packageInstallError(title, place, getErrorMessage(error));
+}

@@ -1,0 +1,48 @@
+/**
+ * Opens a conda package without any other program. Source: "Conda package specification". A `.conda` file is an
+ * uncompressed zip whose member `pkg-*` is a tar in Zstandard. An older package is a `.tar.bz2`.
+ */
+
+import { pipeline } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { createZstdDecompress } from "node:zlib";
+import createBzip2Decompress from "unbzip2-stream";
+import { must } from "../../platform/base/index.ts";
+import {
+  locateZipDirectory,
+  parseZipDirectory,
+  skipZipHeader,
+  zipHeaderBytesMax,
+  zipTailBytes,
+} from "../../platform/base/zip-archive.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { readFrom } from "../local-file.ts";
+
+const chunkBytes = 1 << 20;
+
+/** Yields the tar archive with the package's files, in pieces. Throws an Error for a damaged package. */
+export async function* decompressPackage(runtime: Runtime, path: string): AsyncGenerator<Uint8Array> {
+  const { size } = must(await runtime.fs.stat(path), path);
+  const read = (from: number, to: number) => readFrom(runtime, path, Math.max(0, from), Math.min(size, to));
+  if (path.endsWith(".tar.bz2")) return yield* decompressBzip2(read(0, size));
+  const tail = await buffer(read(size - zipTailBytes, size));
+  const { from, to, shift } = must(locateZipDirectory(tail, size)?.[0], `the directory of ${path}`);
+  const member = parseZipDirectory(await buffer(read(from, to)), shift)?.find(({ name }) => name.startsWith("pkg-"));
+  const { offset, packedSize } = must(member, `the files of ${path}`);
+  const head = await buffer(read(offset, offset + zipHeaderBytesMax));
+  const start = offset + head.length - skipZipHeader(head, 0).length;
+  // An error of either stream also ends the iteration, so the callback has nothing to do.
+  yield* pipeline(read(start, start + packedSize), createZstdDecompress({ chunkSize: chunkBytes }), () => {});
+}
+
+/** The library's stream is of an old kind, which cannot be iterated. It emits and throws within `write`. */
+async function* decompressBzip2(input: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const output: Uint8Array[] = [];
+  const stream = createBzip2Decompress().on("data", (bytes: Uint8Array) => output.push(bytes));
+  for await (const bytes of input) {
+    stream.write(bytes);
+    yield* output.splice(0);
+  }
+  stream.end();
+  yield* output;
+}

@@ -1,0 +1,41 @@
+/** Looks up the pinned packages, which scripts/pin-packages.ts writes. This code is pure. */
+import pinned from "./pinned-packages.json" with { type: "json" };
+import type { PackageSetName } from "./select-files.ts";
+
+export interface CondaPackage {
+  /** The path in the channel, such as `linux-64/sed-4.10-h19d0853_0.conda`. */
+  readonly file: string;
+  readonly bytes: number;
+  /** In hexadecimal. */
+  readonly sha256: string;
+}
+
+/** The packages that make one program work on one system. */
+export interface PackageSet {
+  readonly name: PackageSetName;
+  /** Node's name, such as `linux-x64`. */
+  readonly system: string;
+  /** The main program with its version, such as `OpenJDK 17.0.18`. */
+  readonly title: string;
+  /** The name of the folder in which it is installed, such as `openjdk-17.0.18`. */
+  readonly folderName: string;
+  /** A command that succeeds if the installed program runs. Its path is relative to that folder. */
+  readonly trial: readonly string[];
+  readonly packages: readonly CondaPackage[];
+}
+
+/** `system` is Node's name, such as `win32-x64`. Returns undefined if nothing is pinned for it. */
+export function findPackageSet(name: PackageSetName, system: string): PackageSet | undefined {
+  return (pinned as PackageSet[]).find((set) => set.name === name && set.system === system);
+}
+
+const jdkSets = [
+  { name: "jdk", version: 17 },
+  { name: "jdk25", version: 25 },
+] as const;
+
+/** Returns the oldest pinned JDK that has at least the major version `needed`. */
+export function findJdkSet(needed: number, system: string): PackageSet | undefined {
+  const fitting = jdkSets.find(({ version }) => version >= needed);
+  return fitting && findPackageSet(fitting.name, system);
+}

@@ -1,0 +1,41 @@
+/** Reads the files of a set from its packages. Nothing is unpacked on the way, so modes and links survive on Windows. */
+import { posix } from "node:path";
+import { readTarStream, type TarEntry } from "../../platform/base/tar.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { DownloadProgress } from "../download/download-files.ts";
+import { isSafePath } from "../unpack-tar.ts";
+import { downloadPackages, getPackagePath } from "./download-packages.ts";
+import type { PackageSet } from "./package-set.ts";
+import { fileSelectors } from "./select-files.ts";
+
+/**
+ * Downloads the missing packages, and yields the set's files and links, each path once. Writing them below a folder
+ * changes nothing outside it. Throws the errors of `downloadPackages`, and an Error for an unsafe package.
+ */
+export async function* readPackageSet(
+  runtime: Runtime,
+  labHome: string,
+  set: PackageSet,
+  progress: DownloadProgress = {},
+): AsyncGenerator<TarEntry> {
+  await downloadPackages(runtime, labHome, [set], progress);
+  const { decompressPackage } = await import("./package-archive.ts");
+  const kinds = new Map<string, TarEntry["content"]["kind"]>();
+  const isBelowLink = (path: string): boolean =>
+    path.includes("/") && (kinds.get(posix.dirname(path)) === "link" || isBelowLink(posix.dirname(path)));
+  for (const one of set.packages) {
+    const archive = decompressPackage(runtime, getPackagePath(labHome, one));
+    for await (const entry of readTarStream(archive, fileSelectors[set.name], progress.signal)) {
+      if (!isSafePath(entry.path) || isBelowLink(entry.path) || pointsOutside(entry))
+        throw new Error(`${entry.path} of ${one.file} would be outside its folder`);
+      if (kinds.has(entry.path)) continue;
+      kinds.set(entry.path, entry.content.kind);
+      yield entry;
+    }
+  }
+}
+
+function pointsOutside({ path, content }: TarEntry): boolean {
+  if (content.kind !== "link") return false;
+  return posix.isAbsolute(content.to) || !isSafePath(posix.join(posix.dirname(path), content.to));
+}

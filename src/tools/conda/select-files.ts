@@ -1,0 +1,41 @@
+/** Says which files of its packages each set keeps, and where they go. This code is pure. */
+
+/** `libraries`: the C and C++ libraries that Node needs. `image`: the root file system of a container. */
+export type PackageSetName = "libraries" | "image" | "jdk" | "jdk25" | "redis" | "mysql";
+
+/** Takes a path in a package, and returns the path in the set. Null means that the file is left out. */
+type SelectFile = (path: string) => string | null;
+
+/** Raise this number after a change of the selection, so that the sets are packed again. */
+export const selectionVersion = 1;
+
+const sharedLibrary = /^lib\/lib(?:stdc\+\+|gcc_s|z|ssl|crypto|crypt|tinfo)\.so\.[\d.]+$/;
+const glibcFile = /^\w+-conda-linux-gnu\/sysroot\/(lib64\/[^/]+\.so[.\d]*)$/;
+
+export const fileSelectors: Readonly<Record<PackageSetName, SelectFile>> = {
+  libraries: (path) => glibcFile.exec(path)?.[1] ?? keepIf(sharedLibrary, path),
+  image: selectImageFile,
+  jdk: selectJdkFile,
+  jdk25: selectJdkFile,
+  redis: (path) => keepIf(/^bin\/redis-(?:server|cli|check-aof)$/, path) ?? keepIf(sharedLibrary, path),
+  mysql: (path) =>
+    keepIf(/^(?:bin\/mysql(?:d|dump)?|mysql\/COPYING|share\/mysql\/(?:english|charsets)\/.+)$/, path) ??
+    keepIf(sharedLibrary, path),
+};
+
+/** The set is an ordinary Java home, as IDEs expect. The libraries that Java needs go beside its own. */
+function selectJdkFile(path: string): string | null {
+  const inHome = /^(?:Library\/)?lib\/jvm\/(.+)$/.exec(path)?.[1];
+  if (inHome !== undefined) return /^(?:jmods|man|demo)\/|\/src\.zip$|nocoops|\.pdb$/.test(inHome) ? null : inHome;
+  return /^(?:vcruntime|msvcp)140(?:_1)?\.dll$/.test(path) ? `bin/${path}` : keepIf(sharedLibrary, path);
+}
+
+/** The C library goes to /lib64, and all else below /usr. */
+function selectImageFile(path: string): string | null {
+  if (/^\w+-conda[^/]*\//.test(path)) return glibcFile.exec(path)?.[1] ?? null;
+  return /^(?:info|include|man|share\/(?:man|doc|info|locale))\/|\.a$/.test(path) ? null : `usr/${path}`;
+}
+
+function keepIf(pattern: RegExp, path: string): string | null {
+  return pattern.test(path) ? path : null;
+}
