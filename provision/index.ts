@@ -37,7 +37,7 @@ export { parseClusterFile, readClusterFile, readClusterFileText } from "./cluste
 export { describeServiceAddress, getClusterServices } from "./cluster/service-daemons.ts";
 export { getTraits } from "./cluster/target-traits.ts";
 export { formatClusterFile } from "./cluster/template.ts";
-export { chooseDefaultHome } from "./hosts/default-home.ts";
+export { chooseDefaultHome, getHomeForUser } from "./hosts/default-home.ts";
 export { canCreateFolder, findMissingNames, type MissingNames, writeNames } from "./hosts/host-names.ts";
 export { HostPool, toSshEntry } from "./hosts/host-pool.ts";
 export { type HostFacts, type HostInspection, inspectHosts, parseHostFacts } from "./hosts/preflight/host-facts.ts";
@@ -152,7 +152,7 @@ export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
 }
 export { opensPorts } from "./access/opening.ts";
 export type { AllowChange } from "./cluster/allow-list.ts";
-export { getNodeHostName, toNodeName } from "./cluster/node-part.ts";
+export { getHostName, getNodeHostName, toNodeName } from "./cluster/node-part.ts";
 export { hostLeftError } from "./hosts/errors.ts";
 export { javaFrame } from "./machine/exit-reason.ts";
 export { listLaxHosts } from "./operations/change-allow-list.ts";

@@ -27,7 +27,11 @@ export function listClusterParts(layout: ClusterLayout): ClusterPart[] {
  * After a host is replaced, `node2` may be the name of another machine.
  * A host without a name of its own goes by that of its node, unless other hosts have names of that form.
  */
-export function getHostName({ name, spec: { hosts }, number }: Pick<ClusterPart, "name" | "spec" | "number">): string {
+export function getHostName({
+  name,
+  spec: { hosts },
+  number,
+}: Pick<ClusterPart, "name" | "number"> & { readonly spec: Pick<ClusterSpec, "hosts"> }): string {
   const host = hosts[number - 1]?.host;
   if (host === undefined || hosts.filter((other) => other.host === host).length > 1) return name;
   const isAddress = parseSubnet(host) !== null;

@@ -30,11 +30,16 @@ const megabyte = 1_000_000;
 export function checkHosts(inspections: readonly HostInspection[], processor: string | null): HostFindings {
   const lost = inspections.flatMap(({ host, found }) => (isStormLabError(found) ? [{ host, error: found }] : []));
   const isLost = (name: string) => inspections.some(({ node, found }) => node === name && isStormLabError(found));
+  const toHostName = (name: string) => inspections.find(({ node }) => node === name)?.host ?? name;
   const found = inspections.flatMap((inspection) => {
     if (isStormLabError(inspection.found)) return [];
+    const { host, address } = inspection;
+    if (inspections.some((other) => other !== inspection && other.address === address))
+      return [{ host, finding: error("SL-DOCTOR-HOST-SHARED", { address }, "cluster.yaml") }];
     // If a machine is off, it is clear that others cannot reach it, so this is left out.
-    const facts = { ...inspection.found, awayNodes: inspection.found.awayNodes.filter(({ node }) => !isLost(node)) };
-    return checkHost(inspection, facts, processor).map((finding) => ({ host: inspection.host, finding }));
+    const away = inspection.found.awayNodes.filter(({ node }) => !isLost(node));
+    const facts = { ...inspection.found, awayNodes: away.map((one) => ({ ...one, node: toHostName(one.node) })) };
+    return checkHost(inspection, facts, processor).map((finding) => ({ host, finding }));
   });
   return { findings: mergeFindings(found), lost };
 }

@@ -18,5 +18,13 @@ export async function chooseDefaultHome(
   const targets = await Promise.all(hosts.map((host) => resolveTarget(fs, localUser, toSshEntry(host))));
   const [user, ...others] = new Set(targets.map((target) => target.user).filter((name) => name !== "root"));
   if (user === undefined) return defaultSpec.home;
-  return others.length === 0 && /^[\w.-]+$/.test(user) ? `/home/${user}/storm-lab` : null;
+  return others.length === 0 && /^[\w.-]+$/.test(user) ? getHomeForUser(`/home/${user}`) : null;
+}
+
+/**
+ * Returns storm-lab's folder below a user's home folder on a host. Somebody who types on that host has the executable
+ * or a clone as `~/storm-lab`, and the client's files in `~/.storm-lab`.
+ */
+export function getHomeForUser(userHome: string): string {
+  return `${userHome}/storm-lab-node`;
 }

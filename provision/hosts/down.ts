@@ -5,7 +5,7 @@
 
 import { isStormLabError, type StormLabError, suggest, verbatim } from "../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
+import { type ClusterPart, getHostName, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { describeAction, type HostPart, listSteps, type Plan } from "../plan/actions.ts";
 import { planDown } from "../plan/make-plan.ts";
@@ -118,7 +118,7 @@ rmdir "$1/clusters" 2>/dev/null
 :`;
 
 function partsLeftError({ spec, folder }: ClusterLayout, left: ReadonlyMap<ClusterPart, StormLabError>): StormLabError {
-  const names = [...left.keys()].map(({ name }) => name).join(", ");
+  const names = [...left.keys()].map(getHostName).join(", ");
   const [problem] = left.values();
   const again = `storm-lab down --cluster ${spec.name}`;
   return hostLeftError({

@@ -25,6 +25,7 @@ const mark = "# storm-lab";
  */
 const probeScript = `
 echo "address $(echo "$SSH_CONNECTION" | cut -d ' ' -f 3)"
+for address in $(hostname -I 2>/dev/null); do echo "address $address"; done
 for name; do
   case $(getent ahosts "$name" | head -n 1) in '' | 127.* | ::1*) echo "lacks $name" ;; esac
 done
@@ -47,16 +48,27 @@ export async function findMissingNames(all: readonly NamedHost[]): Promise<Missi
         stdout.split("\n").flatMap((line) => (line.startsWith(`${key} `) ? [line.slice(key.length + 1)] : []));
       return {
         host,
-        address: getValues("address")[0] ?? "",
+        addresses: getValues("address"),
         lacks: getValues("lacks"),
         mayWrite: getValues("writes").length > 0,
       };
     }),
   );
-  const formatHostsLine = (name: string) => `${responses[names.indexOf(name)]?.address} ${name} ${mark}`;
+  const chosen = chooseAddresses(responses.map(({ addresses }) => addresses));
+  const formatHostsLine = (name: string) => `${chosen[names.indexOf(name)]} ${name} ${mark}`;
   return responses.flatMap(({ host, lacks, mayWrite }) =>
     lacks.length === 0 ? [] : [{ host, lines: lacks.map(formatHostsLine), mayWrite }],
   );
+}
+
+/**
+ * Returns the first address of each host that no other one has. A login through a forwarded port can arrive at the same
+ * address on all of them, such as VirtualBox's 10.0.2.15.
+ */
+function chooseAddresses(hosts: readonly (readonly string[])[]): string[] {
+  const isUnique = (address: string) =>
+    !/^127\.|^::1$/.test(address) && hosts.filter((addresses) => addresses.includes(address)).length === 1;
+  return hosts.map((addresses) => addresses.find(isUnique) ?? addresses[0] ?? "");
 }
 
 /** Returns false when the host does not allow it. */

@@ -7,6 +7,7 @@ import { isStormLabError, must, type StormLabError } from "../../src/platform/ba
 import { type ConnectOptions, NetError, type Socket } from "../../src/runtime/index.ts";
 import type { ClusterSpec, SshHostSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
+import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { Host, Hosts, MissingMachine, ProgramFile } from "../site/host.ts";
 import type { EngineAccess } from "./containers/engine.ts";
@@ -33,7 +34,7 @@ interface Route {
   /** The host's name in its own cluster. */
   readonly name: string;
   /** True means that there is no way there without SSH. */
-  readonly isBehindJump: boolean;
+  readonly needsSsh: boolean;
 }
 
 export class HostPool implements Hosts, AsyncDisposable {
@@ -58,10 +59,13 @@ export class HostPool implements Hosts, AsyncDisposable {
   async resolveAddress(spec: ClusterSpec, number: number): Promise<string> {
     const { resolveTarget } = await import("./ssh/target.ts");
     const { runtime, localUser } = this.#access;
-    const entry = getNodeSshEntry(spec, number);
-    const { host: address, through } = await resolveTarget(runtime.fs, localUser, entry);
-    const name = entry.address;
-    for (const one of [address, name]) this.#routes.set(one, { spec, number, name, isBehindJump: through !== null });
+    const targets = await Promise.all(spec.hosts.map((each) => resolveTarget(runtime.fs, localUser, toSshEntry(each))));
+    const { name, host, through } = must(targets[number - 1], `the host of node${number}`);
+    // Behind forwarded ports of one address, only the names tell the hosts apart.
+    const isShared = targets.some((other) => other.host === host && other.name !== name);
+    const address = isShared ? name : host;
+    const route = { spec, number, name, needsSsh: isShared || through !== null };
+    for (const one of [address, name]) this.#routes.set(one, route);
     return address;
   }
 
@@ -87,14 +91,14 @@ export class HostPool implements Hosts, AsyncDisposable {
       await this.#openEntryHost(spec);
     } catch (error) {
       // If all hosts are off, the command's first connection says so.
-      if (route.isBehindJump || !isStormLabError(error) || error.retriable !== true) this.#fallBack(route, error);
+      if (route.needsSsh || !isStormLabError(error) || error.retriable !== true) this.#fallBack(route, error);
     }
     return !this.#direct.has(spec.name);
   }
 
   /** Decides to call the cluster directly if SSH has failed, and otherwise throws `error`. */
-  #fallBack({ spec, isBehindJump }: Route, error: unknown): null {
-    if (isBehindJump || !isStormLabError(error) || error.code === "SL-HOST-INTERRUPTED") throw error;
+  #fallBack({ spec, needsSsh }: Route, error: unknown): null {
+    if (needsSsh || !isStormLabError(error) || error.code === "SL-HOST-INTERRUPTED") throw error;
     // Hosts that are off may come back, and SSH is then tried again.
     if (error.retriable === true) throw new NetError("EHOSTUNREACH", error.message);
     if (!this.#direct.has(spec.name)) this.#access.onDirect?.(error);
@@ -180,10 +184,11 @@ function getHostKey({ name, target, hosts, home }: ClusterSpec, number: number):
 }
 
 async function openHost(spec: ClusterSpec, number: number, access: HostAccess): Promise<Host> {
-  const name = `node${number}`;
+  const node = `node${number}`;
   const { home } = spec;
   if (getTraits(spec).createsMachines)
-    return (await loadContainers()).reachContainer({ ...access, cluster: spec.name, home }, name);
+    return (await loadContainers()).reachContainer({ ...access, cluster: spec.name, home }, node);
+  const name = getHostName({ name: node, spec, number });
   return (await import("./ssh/ssh-host.ts")).openSshHost({ ...access, ...getNodeSshEntry(spec, number), name, home });
 }
 

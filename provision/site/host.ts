@@ -9,7 +9,7 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 
 export interface Host extends AsyncDisposable {
-  /** The node's name in the cluster, such as `node1`. */
+  /** What messages call it: the user's name for it, or else that of its node, such as `node1`. */
   readonly name: string;
   /** The name or address by which the other hosts reach it; it must mean the same on all of them. */
   readonly address: string;
@@ -102,7 +102,10 @@ export interface MissingMachine {
 export interface Hosts {
   /** Returns the host of a node, numbered from 1. Rejects when it cannot be reached; it does not make one. */
   getHost(spec: ClusterSpec, number: number): Promise<Host>;
-  /** Returns the address by which this machine reaches a node over SSH. The other nodes may use another name. */
+  /**
+   * Returns the address by which this machine reaches a node over SSH, or its name if other hosts share that address.
+   * The other nodes may use another name.
+   */
   resolveAddress(spec: ClusterSpec, number: number): Promise<string>;
   /**
    * Connects to a daemon through SSH, from one of the cluster's hosts, so that its owner needs no place on the allow

@@ -8,8 +8,8 @@ const user = "lab";
 test("init chooses a home folder that the SSH users of the hosts can create", async () => {
   await using lab = await createClusterHome();
   for (const [hosts, home] of [
-    [`${user}@node1,${user}@node2`, `/home/${user}/storm-lab`],
-    [`root@node1,${user}@node2`, `/home/${user}/storm-lab`],
+    [`${user}@node1,${user}@node2`, `/home/${user}/storm-lab-node`],
+    [`root@node1,${user}@node2`, `/home/${user}/storm-lab-node`],
     ["root@node1,root@node2", "/export/server/storm-lab"],
   ] as const)
     assert.match(await lab.run(["init", "--print", "--hosts", hosts]), new RegExp(`^home: ${home}$`, "m"), hosts);

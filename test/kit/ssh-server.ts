@@ -21,6 +21,8 @@ export const nameBehind = "inner.invalid";
 export interface SshServerOptions {
   /** `silently`: it never answers the request, as if the other machine were off. */
   readonly forwards?: "all" | "nothing" | "silently";
+  /** Called before it accepts the user, and again before its first answer after that. */
+  readonly onLoginStep?: () => void;
 }
 
 interface Key {
@@ -38,13 +40,20 @@ interface Library {
 }
 const { Server, utils } = ssh2 as unknown as Library;
 
-export async function startSshServer({ forwards = "all" }: SshServerOptions = {}): Promise<SshServer> {
+export async function startSshServer({ forwards = "all", onLoginStep }: SshServerOptions = {}): Promise<SshServer> {
   // One in 256 of ssh2's ed25519 keys is malformed: it lacks a zero at the start of the public key.
   const key = utils.generateKeyPairSync("ecdsa", { bits: 256 });
   const forwarded: string[] = [];
   const server = new Server({ hostKeys: [key.private] }, (client) => {
     client.on("error", () => {});
-    client.on("authentication", (login: { accept(): void }) => login.accept());
+    client.on("authentication", (login: { accept(): void }) => {
+      onLoginStep?.();
+      login.accept();
+    });
+    client.once("request", (_accept: unknown, reject: () => void) => {
+      onLoginStep?.();
+      reject();
+    });
     client.on("session", (accept: Accept<EventEmitter>) => accept().on("exec", runProgram));
     if (forwards === "nothing") return;
     client.on("tcpip", (accept: Accept<Duplex>, reject: () => void, to: { destIP: string; destPort: number }) => {

@@ -68,6 +68,17 @@ export const hostTexts = {
       zh: "在那里的 /etc/hosts 里，把名字前面改成真实的 IP 地址",
     },
   },
+  "SL-DOCTOR-HOST-SHARED": {
+    what: { en: "several hosts are called {address}", zh: "有多台主机都写成了 {address}" },
+    why: {
+      en: "the hosts call each other by their names in cluster.yaml, and a forwarded port works only for SSH",
+      zh: "主机之间用 cluster.yaml 里的名字互相访问，而转发的端口只能用于 SSH",
+    },
+    hint: {
+      en: "name the hosts as they know each other, and give each name its HostName and Port in ~/.ssh/config",
+      zh: "改用主机之间互相认识的名字，并在 ~/.ssh/config 里为每个名字写上 HostName 和 Port",
+    },
+  },
   "SL-DOCTOR-OLD-ADDRESS": {
     what: {
       en: "{process} listens at {address}, an old address of its machine",

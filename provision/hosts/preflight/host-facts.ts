@@ -101,7 +101,7 @@ async function probeHost(
   // The services can have no other ports, so require-services.ts has advice of its own for them.
   const ports = daemons.flatMap(({ role, ports }) => (role === "proxy" || isService(role) ? [] : ports));
   const peers = layout.daemons.flatMap(({ node, role, ports: [first] }) =>
-    node === host.name || first === undefined || !talkative.includes(role)
+    daemons.some((own) => own.node === node) || first === undefined || !talkative.includes(role)
       ? []
       : [`${node}/${first.host}/${first.port}`],
   );

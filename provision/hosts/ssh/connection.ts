@@ -1,4 +1,4 @@
-/** A connection to a host. It is made within seconds, and a dead one is noticed within seconds. */
+/** A connection to a host. A login may be slow, but a dead machine or link is noticed within seconds. */
 import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
 import { pause, type Runtime, type Timer } from "../../../src/runtime/index.ts";
 import {
@@ -27,7 +27,7 @@ export interface Connection extends AsyncDisposable {
 
 export interface ConnectContext {
   readonly runtime: Runtime;
-  /** The node's name, such as `node1`. */
+  /** The host's name in messages. */
   readonly name: string;
   /** Asks for passwords, and for passphrases of keys. */
   readonly askSecret: AskSecret;
@@ -35,12 +35,19 @@ export interface ConnectContext {
   readonly acceptHostKey: AcceptHostKey;
   /** Aborts the attempt to connect. */
   readonly signal?: AbortSignal;
-  /** A machine that has not accepted the connection by then counts as off. Default: the time for any other answer. */
+  /** A machine that has not accepted the connection by then counts as off. Default: 10 s. */
   readonly offAfterMs?: number;
 }
 
-/** The limit for answers of the network and the host. A person's answers do not count. */
-const responseTimeoutMs = 10_000;
+/** The limit for the machine to accept the connection. */
+const acceptTimeoutMs = 10_000;
+/** The limit for the SSH server to begin. A forwarded port accepts connections even if its machine is off. */
+const handshakeTimeoutMs = 20_000;
+/**
+ * The limit for the login, without a person's answers. With `UseDNS yes`, sshd first waits for each silent name server.
+ * This is sshd's own limit, `LoginGraceTime`.
+ */
+const loginTimeoutMs = 120_000;
 /** A dead link is noticed after three of these. */
 const keepaliveMs = 1000;
 const unansweredMax = 3;
@@ -66,14 +73,19 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
   const login = prepareLogin(library, runtime.fs, target, (secret) => idleTimeout.hold(context.askSecret(secret)));
   const client = new library.Client();
   const ready = Promise.withResolvers<void>();
-  const onSilence = (): void => fail(Object.assign(new Error("no answer"), { code: "ETIMEDOUT" }));
-  const idleTimeout = createIdleTimeout(runtime, onSilence);
-  const untaken = runtime.timers.after(context.offAfterMs ?? responseTimeoutMs, onSilence);
+  const failWith = (code: string) => (): void => fail(Object.assign(new Error("no answer"), { code }));
+  const idleTimeout = createIdleTimeout(runtime, failWith("LOGIN_TIMEOUT"));
+  const untaken = runtime.timers.after(context.offAfterMs ?? acceptTimeoutMs, failWith("ETIMEDOUT"));
   const over = new AbortController();
   const fail = (error: Error): void =>
     ready.reject(isStormLabError(error) ? error : describe(error, target, login.createRefusedError));
   client.on("connect", () => untaken.cancel());
-  client.on("ready", () => ready.resolve());
+  client.on("handshake", idleTimeout.beginLogin);
+  // sshd opens the user's session before it answers again, and that can be slow too.
+  client.on("ready", () => {
+    client.setNoDelay(true);
+    ping(client, ready.resolve);
+  });
   // An agent that does not answer is skipped, and other keys are tried.
   client.on("error", (error: Error & { level?: unknown }) => {
     if (error.level !== "agent") fail(error);
@@ -94,8 +106,6 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
       ...(sock ? { sock } : { host: target.host, port: target.port }),
       username: target.user,
       readyTimeout: 0,
-      keepaliveInterval: keepaliveMs,
-      keepaliveCountMax: unansweredMax,
       algorithms: { serverHostKey: keys.algorithms },
       hostVerifier: createHostVerifier(keys, fail),
       authHandler: (accepted, _partly, next) => {
@@ -112,8 +122,32 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
     untaken.cancel();
     signal?.removeEventListener("abort", onInterrupted);
   }
-  client.setNoDelay(true);
+  keepAlive(runtime, client, over.signal);
   return openConnection(context, client, over.signal, jump);
+}
+
+/** Sends a request without effect, which the server must answer: it cancels a forwarding that does not exist. */
+function ping(client: Client, onAnswer: () => void): void {
+  try {
+    client.unforwardIn("127.0.0.1", 1, () => onAnswer());
+  } catch {
+    // The library throws if the socket has ended.
+    client.destroy();
+  }
+}
+
+/** Ends the connection when the host stops answering. The library's own keepalive would begin during a slow login. */
+function keepAlive({ timers }: Runtime, client: Client, over: AbortSignal): void {
+  if (over.aborted) return;
+  let unanswered = 0;
+  const onAnswer = (): void => {
+    unanswered = 0;
+  };
+  const timer = timers.every(keepaliveMs, () => {
+    if (++unanswered > unansweredMax) client.destroy();
+    else ping(client, onAnswer);
+  });
+  over.addEventListener("abort", () => timer.cancel(), { once: true });
 }
 
 function openConnection(
@@ -195,15 +229,20 @@ function describe(error: Error & { level?: unknown }, target: Target, refused: (
 /** Runs out when the host is silent for too long. It stops while a person is being asked. */
 function createIdleTimeout({ timers }: Runtime, onOver: () => void) {
   let isOver = false;
-  const begin = (): Timer => timers.after(responseTimeoutMs, onOver);
-  let timer = begin();
+  const begin = (): Timer => timers.after(loginTimeoutMs, onOver);
+  let timer = timers.after(handshakeTimeoutMs, onOver);
+  const restart = (): void => {
+    timer.cancel();
+    if (!isOver) timer = begin();
+  };
   return {
+    beginLogin: restart,
     hold: async <T>(answer: Promise<T>): Promise<T> => {
       timer.cancel();
       try {
         return await answer;
       } finally {
-        if (!isOver) timer = begin();
+        restart();
       }
     },
     end: (): void => {

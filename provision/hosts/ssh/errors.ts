@@ -13,9 +13,10 @@ import { hostConnectionError } from "../errors.ts";
 import { computeFingerprint, formatKnownHostName, type HostKey, type KnownHost } from "./known-hosts.ts";
 import type { Target } from "./target.ts";
 
-/** Returns `user@host`, with the port when it is unusual. */
-export function formatTarget({ user, host, port }: Target): string {
-  return port === 22 ? `${user}@${host}` : `${user}@${host}:${port}`;
+/** Returns `user@host`, with the port when it is unusual. For an alias: `user@alias (address:port)`. */
+export function formatTarget({ user, name, host, port }: Target): string {
+  const address = port === 22 ? host : `${host}:${port}`;
+  return name === host ? `${user}@${address}` : `${user}@${name} (${address})`;
 }
 
 /** What Node and ssh2 say about a failed connection. */
@@ -32,6 +33,10 @@ const causes: Readonly<Record<string, Text>> = {
   ETIMEDOUT: {
     en: "the machine does not answer: it is off, or a firewall blocks the connection",
     zh: "机器没有应答：它已关机，或被防火墙挡住",
+  },
+  LOGIN_TIMEOUT: {
+    en: "the port accepts the connection, but the login takes too long: the machine is paused or overloaded, or sshd waits for DNS",
+    zh: "端口接受了连接，但登录超时：机器已暂停或负载过高，或者 sshd 在等待域名服务器（UseDNS）",
   },
   EHOSTUNREACH: { en: "the machine is off, or not in this network", zh: "机器已关机，或不在这个网络里" },
   ECONNRESET: {
@@ -56,7 +61,7 @@ export const hostUnreachableError = defineError({
       en: `the connection failed: ${cause.message}`,
       zh: `没能建立连接：${cause.message}`,
     };
-    const tryIt = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.host}`)} true`;
+    const tryIt = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.name}`)} true`;
     return {
       what: { en: `${formatTarget(target)} cannot be reached by SSH`, zh: `无法通过 SSH 连接 ${formatTarget(target)}` },
       why,
@@ -117,7 +122,7 @@ export const loginRefusedError = defineError({
   exitCode: exitCodes.access,
   describe: (target: Target, tried: readonly Text[], accepted: readonly string[]) => {
     const methods = accepted.join(", ");
-    const copy = `ssh-copy-id -p ${target.port} ${quoteTypedArg(`${target.user}@${target.host}`)}`;
+    const copy = `ssh-copy-id -p ${target.port} ${quoteTypedArg(`${target.user}@${target.name}`)}`;
     return {
       what: { en: `${formatTarget(target)} refuses the login`, zh: `${formatTarget(target)} 拒绝登录` },
       why:
@@ -158,8 +163,8 @@ export function hostKeyChangedError(target: Target, shown: HostKey, known: Known
   const file = known.location.slice(0, known.location.lastIndexOf(":"));
   return wrongHostKeyError({
     what: {
-      en: `${target.host} shows the host key ${now} (${shown.type}), but it is known by ${before} (${known.key.type}, ${known.location})`,
-      zh: `${target.host} 出示的主机密钥是 ${now}（${shown.type}），但已知的是 ${before}（${known.key.type}，${known.location}）`,
+      en: `${target.name} shows the host key ${now} (${shown.type}), but it is known by ${before} (${known.key.type}, ${known.location})`,
+      zh: `${target.name} 出示的主机密钥是 ${now}（${shown.type}），但已知的是 ${before}（${known.key.type}，${known.location}）`,
     },
     why: {
       en: "the machine was reinstalled, or another machine pretends to be it",
@@ -175,8 +180,8 @@ export function hostKeyChangedError(target: Target, shown: HostKey, known: Known
 export function hostKeyRevokedError(target: Target, shown: HostKey, known: KnownHost): StormLabError {
   return wrongHostKeyError({
     what: {
-      en: `${target.host} shows the host key ${computeFingerprint(shown)}, but ${known.location} says that it is revoked`,
-      zh: `${target.host} 出示的主机密钥 ${computeFingerprint(shown)} 已在 ${known.location} 里被吊销`,
+      en: `${target.name} shows the host key ${computeFingerprint(shown)}, but ${known.location} says that it is revoked`,
+      zh: `${target.name} 出示的主机密钥 ${computeFingerprint(shown)} 已在 ${known.location} 里被吊销`,
     },
     why: {
       en: "others know the key, so anybody can pretend to be this machine",
@@ -198,11 +203,11 @@ export const hostKeyUnknownError = defineError({
   },
   exitCode: exitCodes.access,
   describe: (target: Target, shown: HostKey, hasAuthority: boolean) => {
-    const login = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.host}`)}`;
+    const login = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.name}`)}`;
     return {
       what: {
-        en: `nobody has confirmed that ${target.host} is the machine with the host key ${computeFingerprint(shown)} (${shown.type})`,
-        zh: `还没有人确认 ${target.host} 就是主机密钥为 ${computeFingerprint(shown)}（${shown.type}）的那台机器`,
+        en: `nobody has confirmed that ${target.name} is the machine with the host key ${computeFingerprint(shown)} (${shown.type})`,
+        zh: `还没有人确认 ${target.name} 就是主机密钥为 ${computeFingerprint(shown)}（${shown.type}）的那台机器`,
       },
       why: hasAuthority
         ? {

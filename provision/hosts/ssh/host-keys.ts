@@ -63,7 +63,7 @@ export async function openHostKeyCheck(runtime: Runtime, target: Target, accept:
       if (verdict.kind === "known") return null;
       if (verdict.kind === "changed") return hostKeyChangedError(target, key, verdict.known);
       if (verdict.kind === "revoked") return hostKeyRevokedError(target, key, verdict.known);
-      const isAccepted = await accept({ host: target.keyName, type: key.type, fingerprint: computeFingerprint(key) });
+      const isAccepted = await accept({ host: target.name, type: key.type, fingerprint: computeFingerprint(key) });
       if (!isAccepted) return hostKeyUnknownError(target, key, verdict.hasAuthority);
       await keep(runtime, target, key);
       return null;

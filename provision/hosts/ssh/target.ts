@@ -27,6 +27,8 @@ export interface LocalUser {
 }
 
 export interface Target {
+  /** What the user calls the host. It differs from `host` if ~/.ssh/config has a `HostName` for it. */
+  readonly name: string;
   readonly host: string;
   readonly port: number;
   readonly user: string;
@@ -68,6 +70,7 @@ export async function resolveTarget(fs: FileSystem, me: LocalUser, entry: SshEnt
   const named = [...(entry.identityFiles ?? []), ...config.identityFiles];
   const identityFiles = named.length > 0 ? named : usualIdentities.map((name) => join("~", ".ssh", name));
   return {
+    name: entry.address,
     host,
     port,
     user,

@@ -6,6 +6,7 @@
 import {
   canCreateFolder,
   findMissingNames,
+  getHostName,
   type Host,
   type MissingNames,
   openSshHost,
@@ -59,11 +60,13 @@ export class HostLogins implements AsyncDisposable {
 
   async reach(answers: Answers): Promise<ConnectResult> {
     await this[Symbol.asyncDispose]();
-    const entries = (parseHosts(answers.hosts, this.#options.known) ?? []).map(toSshEntry);
+    const hosts = parseHosts(answers.hosts, this.#options.known) ?? [];
+    const entries = hosts.map(toSshEntry);
     const options = entries.map((entry, index): SshHostOptions => {
       const { context, localUser } = this.#options;
+      const name = getHostName({ name: `node${index + 1}`, spec: { hosts }, number: index + 1 });
       // The home folder already exists, so nothing is created on the host.
-      return { ...entry, runtime: context.runtime, localUser, name: `node${index + 1}`, home: "." };
+      return { ...entry, runtime: context.runtime, localUser, name, home: "." };
     });
     this.#subPrompt.showStatus(this.#t("hostsTrying", { hosts: answers.hosts }));
     const opened = await this.#logIn(options);
@@ -188,7 +191,7 @@ export class HostLogins implements AsyncDisposable {
     const isNeeded = addresses.some((address) => !isAddress(address));
     const named = this.#hosts.map((host, index) => {
       const address = addresses[index] ?? "";
-      return { host, name: isAddress(address) ? host.name : address };
+      return { host, name: isAddress(address) ? `node${index + 1}` : address };
     });
     for (;;) {
       const missing = await findMissingNames(named);

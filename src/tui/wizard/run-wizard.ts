@@ -2,7 +2,7 @@
  * Runs the wizard until all questions are answered, or until it is interrupted.
  * After an interruption, the answers are saved for the next time.
  */
-import { findFreePortBlock, type ProvisionContext } from "../../../provision/index.ts";
+import { findFreePortBlock, getHomeForUser, type ProvisionContext } from "../../../provision/index.ts";
 import { type Language, wrapText } from "../../platform/i18n/index.ts";
 import type { Answers } from "./answers.ts";
 import { checkAnswer, checkEngine, checkProgram, listWarnings, type MachineLimits } from "./checks.ts";
@@ -201,7 +201,7 @@ class Wizard implements AsyncDisposable {
 
   async #findHomes(): Promise<void> {
     const { answers } = this.#flow;
-    const own = new Set(this.#logins.hosts.map(({ home }) => `${home}/storm-lab`));
+    const own = new Set(this.#logins.hosts.map(({ home }) => getHomeForUser(home)));
     const homes = await this.#logins.filterCreatableHomes([answers.home, ...(own.size === 1 ? own : [])]);
     this.#surroundings = { ...this.#surroundings, homes };
     const [first = answers.home] = homes;

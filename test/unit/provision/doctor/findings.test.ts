@@ -103,6 +103,10 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles>,
   "SL-DOCTOR-HOST-MEMORY": () => onHost({ memory: "300000" }),
   "SL-DOCTOR-HOST-UNKNOWN": () => onHost({ unknown: "node1/nimbus/6627" }),
   "SL-DOCTOR-HOST-LOOPBACK": () => onHost({ address: "127.0.1.1" }),
+  "SL-DOCTOR-HOST-SHARED": () => {
+    const hosts = ["node2", "node3"].map((node) => ({ ...good.createHostFacts(node), address: "127.0.0.1" }));
+    return [...checkHosts(hosts, "x86_64").findings];
+  },
   "SL-DOCTOR-HOST-FOREIGN": () => onHost({ foreign: "10.0.0.2" }),
   "SL-DOCTOR-HOST-AWAY": () => onHost({ away: "node1/10.0.0.1/6627 No route to host" }),
   "SL-DOCTOR-HOST-CLOCK": () => onHost({ time: "1767225000.000000000" }),
