@@ -40,7 +40,14 @@ export { formatClusterFile } from "./cluster/template.ts";
 export { chooseDefaultHome, getHomeForUser } from "./hosts/default-home.ts";
 export { canCreateFolder, findMissingNames, type MissingNames, writeNames } from "./hosts/host-names.ts";
 export { HostPool, toSshEntry } from "./hosts/host-pool.ts";
-export { type HostFacts, type HostInspection, inspectHosts, parseHostFacts } from "./hosts/preflight/host-facts.ts";
+export {
+  type HostFacts,
+  type HostInspection,
+  type HostSystem,
+  inspectHostSystem,
+  inspectHosts,
+  parseHostFacts,
+} from "./hosts/preflight/host-facts.ts";
 export { serveNode } from "./hosts/serve-node.ts";
 export type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
 export { launchDaemon, probePort } from "./machine/launch-daemon.ts";

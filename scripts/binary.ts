@@ -11,14 +11,19 @@ import { brotliCompressSync, constants } from "node:zlib";
 import { findCarriedNode } from "../bin/modern-node.mjs";
 import { dirname, join, toSlashes } from "../src/platform/base/paths.ts";
 import { joinFiles, realFileSystem, thisSystem } from "../src/runtime/index.ts";
+import { executableFormat } from "../src/tools/index.ts";
 import { collectDocumentFiles } from "../src/web/docs/index.ts";
+import { readLibraries } from "./binary/libraries.ts";
 import { collectLicences } from "./binary/licences.ts";
 import { type Architecture, architectures, readZeromqAddon, resolveNode } from "./binary/native-files.ts";
 import { buildProgramFiles, startScript } from "./binary/program-files.ts";
 import { runTool, withFolder } from "./binary/tools.ts";
+import { wrapExecutable } from "./binary/wrap.ts";
 
 /** Node searches itself for this text to see whether it is such an executable. */
 const fuse = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
+/** As `uname -m` prints them. */
+const processors = { x64: "x86_64", arm64: "aarch64" };
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const { values } = parseArgs({
@@ -27,10 +32,15 @@ const { values } = parseArgs({
 const arch = architectures.find((each) => each === values.arch);
 if (arch === undefined) throw new Error(`--arch ${values.arch}: there are ${architectures.join(", ")}`);
 await withFolder(async (folder) => {
-  const file = await buildExecutable(folder, arch);
+  const libraries = await readLibraries(arch);
+  const program = readFileSync(await buildProgram(folder, arch, libraries.licences));
+  const bytes = await wrapExecutable(
+    processors[arch],
+    new Map([[executableFormat.program, program], ...libraries.files]),
+  );
   const target = values.output ?? join(root, "dist", arch === process.arch ? "storm-lab" : `storm-lab-${arch}`);
   // A program that runs from the old file keeps it.
-  copyFileSync(file, `${target}.${process.pid}`);
+  writeFileSync(`${target}.${process.pid}`, bytes, { mode: 0o755 });
   renameSync(`${target}.${process.pid}`, target);
   const megabytes = Math.ceil(statSync(target).size / 1_000_000);
   const untried = thisSystem === `linux-${arch}` ? "" : `; it was not run: this machine is ${thisSystem}`;
@@ -38,18 +48,16 @@ await withFolder(async (folder) => {
 });
 
 /** Names are relative to the folder, since Node writes them into its output. */
-async function buildExecutable(folder: string, arch: Architecture): Promise<string> {
+async function buildProgram(folder: string, arch: Architecture, libraryLicences: string): Promise<string> {
   const node = await resolveNode(root, folder, arch);
   const { files, packages } = await buildProgramFiles(root);
+  const licences = collectLicences([...packages.map((folder) => join(root, folder)), dirname(dirname(node))]);
   const isMap = (name: string) => name.endsWith(".map");
   const carried = {
     program: joinFiles(new Map([...files].filter(([name]) => !isMap(name)))),
     "source-maps": compress(joinFiles(new Map([...files].filter(([name]) => isMap(name))))),
     package: joinFiles(
-      new Map([
-        ...readPackageFiles(),
-        ["LICENSES", collectLicences([...packages.map((folder) => join(root, folder)), dirname(dirname(node))])],
-      ]),
+      new Map([...readPackageFiles(), ["LICENSES", Buffer.concat([licences, Buffer.from(libraryLicences)])]]),
     ),
     docs: compress(joinFiles(await collectDocumentFiles(realFileSystem, root))),
     "zeromq.node": readZeromqAddon(root, arch),

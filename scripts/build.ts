@@ -83,6 +83,8 @@ for (const name of readdirSync(dist)) {
   const path = join(dist, name);
   // Another build may rename or remove its files meanwhile.
   const modifiedMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
+  // The single executable cleans its own folder, from which daemons may run.
+  if (name.endsWith(".d")) continue;
   if (!written.has(name) && name !== ".inputs" && name !== "code-cache" && Date.now() - modifiedMs > keepOldChunksMs)
     rmSync(path, { force: true });
 }

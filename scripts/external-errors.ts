@@ -38,6 +38,40 @@ export const externalErrors = [
     hint: { en: "Repair the named source, then npm run build.", zh: "改正出错的源文件，再运行 npm run build。" },
   },
   {
+    code: "SL-EXECUTABLE-DAMAGED",
+    meaning: {
+      en: "The single executable was cut off or changed, usually by an interrupted copy.",
+      zh: "单文件版的 storm-lab 被截断或改动了，通常是因为复制中断。",
+    },
+    hint: { en: "Download or copy the file again, in binary mode.", zh: "以二进制方式重新下载或复制这个文件。" },
+  },
+  {
+    code: "SL-EXECUTABLE-SYSTEM",
+    meaning: {
+      en:
+        "The single executable needs Linux 3.2 or newer, on the processor that it was built for. " +
+        "If its libraries could not be downloaded during the build, it also needs glibc 2.28 and libstdc++.",
+      zh: "单文件版的 storm-lab 需要 Linux 3.2 或更新版本，处理器也要相符。如果构建时没能下载它的库，还需要 glibc 2.28 和 libstdc++。",
+    },
+    hint: {
+      en: "Use CentOS 7 or a newer system, and a file that was built with its libraries.",
+      zh: "使用 CentOS 7 或更新的系统，以及构建时带上了库的文件。",
+    },
+  },
+  {
+    code: "SL-EXECUTABLE-UNPACK",
+    meaning: {
+      en:
+        "At its first start, the single executable unpacks itself beside the file, or into ~/.cache/storm-lab. " +
+        "Both places are full, read-only or mounted with noexec, or gzip is missing.",
+      zh: "单文件版的 storm-lab 第一次启动时会解压到文件旁边或 ~/.cache/storm-lab。这两处都已满、只读或以 noexec 挂载，或者没有 gzip。",
+    },
+    hint: {
+      en: "Free some space, or set XDG_CACHE_HOME to a folder of your own.",
+      zh: "腾出一些空间，或用 XDG_CACHE_HOME 指定一个你自己的文件夹。",
+    },
+  },
+  {
     code: "SL-FILE-PIPE",
     meaning: {
       en: "The path is a pipe or a device, which cannot be read twice.",

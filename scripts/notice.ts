@@ -27,6 +27,9 @@ ${listPackages([...Object.keys(dependencies), ...optional])}
 These packages are inside of dist/, with the packages that they need. dist/LICENSES has their licences.
 
 ${listPackages([...carriedPackages, ...pagePackages])}
+
+The single executable also carries glibc (LGPL-2.1-or-later), and libstdc++ and libgcc (GPL-3.0 with the GCC Runtime
+Library Exception), as separate, unchanged files. Whoever distributes that executable must also offer their sources.
 `;
 }
 

@@ -79,10 +79,10 @@ async function buildAll(clone: string): Promise<void> {
 }
 
 /** `build` writes the file, checks it in an empty folder, and returns what the check has shown. */
-async function addFile(name: string, build: (file: string, folder: string) => string): Promise<void> {
+async function addFile(name: string, build: (file: string, folder: string) => string | Promise<string>): Promise<void> {
   const file = join(unfinished, name);
   await withFolder(async (folder) => {
-    const result = build(file, folder);
+    const result = await build(file, folder);
     process.stdout.write(`✓ ${name}  ${Math.ceil(statSync(file).size / 1_000_000)} MB: ${result}\n`);
   });
   built.push(name);

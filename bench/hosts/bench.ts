@@ -13,7 +13,7 @@ import { hostsHome, startKnownHosts } from "../../test/hosts/control-machine.ts"
 import { hostUser, type SshHostMachine } from "../../test/hosts/ssh-hosts.ts";
 import { readSnapshot } from "../cluster/lab.ts";
 import { checkout, describeMachine, median, print } from "../kit.ts";
-import { buildCommit } from "../regression/baseline.ts";
+import { buildCommit, buildExecutable } from "../regression/baseline.ts";
 import { countSentences } from "../word-count/cases.ts";
 
 const { values } = parseArgs({
@@ -54,11 +54,6 @@ try {
 for (const [name, all] of rates) print(`${name.padEnd(36)}${median(all).toFixed(0).padStart(8)} sentences/s`);
 printRatio("two-hosts", "two-hosts-before");
 printRatio("one-host", "no-proxy");
-
-function buildExecutable(root: string): string {
-  execFileSync(process.execPath, [join(root, "scripts", "binary.ts")], { cwd: root });
-  return join(root, "dist", "storm-lab");
-}
 
 function run({ name, program }: Case, command: string, ...args: string[]): string {
   const env = {

@@ -18,6 +18,12 @@ export function buildCommit(commit: string): URL {
   return pathToFileURL(`${folder}/`);
 }
 
+/** Builds the single executable of a built checkout, and returns its path. */
+export function buildExecutable(folder: string): string {
+  execFileSync(process.execPath, [join(folder, "scripts", "binary.ts")], { cwd: folder });
+  return join(folder, "dist", "storm-lab");
+}
+
 /** Like `buildCommit`, but returns a path, and neither installs nor builds. */
 export function exportCommit(commit: string): string {
   const folder = mkdtempSync(join(tmpdir(), "storm-lab-baseline-"));

@@ -210,7 +210,7 @@ async function listBundleFiles(
 
 /**
  * A checkout keeps the chunks of earlier builds for a day; `dist/.chunks` names those of the last build.
- * The code cache fits only this machine.
+ * The code cache and the unpacked executable fit only this machine.
  */
 async function removeLocalFiles(fs: FileSystem, found: Map<string, string>, root: string): Promise<void> {
   const list = "dist/.chunks";
@@ -218,7 +218,7 @@ async function removeLocalFiles(fs: FileSystem, found: Map<string, string>, root
   const current = new Set((await readTextIfExists(fs, join(root, list)))?.split("\n"));
   for (const path of found.keys())
     if (
-      /^(dist\/code-cache|src\/jvm\/target)\//.test(path) ||
+      /^(dist\/code-cache|dist\/storm-lab[^/]*\.d|src\/jvm\/target)\//.test(path) ||
       (path.startsWith("dist/chunk-") && !current.has(basename(path)))
     )
       found.delete(path);

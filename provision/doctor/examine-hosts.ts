@@ -2,17 +2,20 @@
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { computeGateState } from "../../src/runtime/index.ts";
-import { readProcessorType } from "../../src/tools/index.ts";
+import { type ProgramTarget, readProgramTarget } from "../../src/tools/index.ts";
 import {
   type ClusterLayout,
   getTraits,
+  type Host,
   type HostInspection,
+  inspectHostSystem,
   inspectHosts,
   type NetworkFault,
   type ProvisionContext,
   readNetworkFaults,
 } from "../index.ts";
-import { checkHosts, type HostFindings } from "./host-checks.ts";
+import { type Finding, mergeFindings } from "./finding.ts";
+import { checkHostSystem, checkHosts, type HostFindings } from "./host-checks.ts";
 
 export interface ExaminedHosts extends HostFindings {
   readonly inspections: readonly HostInspection[];
@@ -21,11 +24,32 @@ export interface ExaminedHosts extends HostFindings {
 /** Finds nothing when the cluster has no such machines. */
 export async function examineHosts(context: ProvisionContext, layout: ClusterLayout): Promise<ExaminedHosts> {
   if (!getTraits(layout.spec).usesHostList) return { inspections: [], findings: [], lost: [] };
-  const { runtime, executable } = context;
-  const isThere = executable !== null && (await runtime.fs.stat(executable)) !== null;
   const faults = await readNetworkFaults(context, layout);
   const inspections = (await inspectHosts(context, layout)).map((inspection) => withoutFaults(inspection, faults));
-  return { inspections, ...checkHosts(inspections, isThere ? await readProcessorType(runtime, executable) : null) };
+  return { inspections, ...checkHosts(inspections, await findProgramTarget(context)) };
+}
+
+/**
+ * Finds the hosts on which the program cannot run, before there is a plan. `name` is what the user calls a host.
+ * Rejects with the error of a host that does not answer.
+ */
+export async function findUnusableHosts(
+  context: ProvisionContext,
+  hosts: readonly { readonly name: string; readonly host: Host }[],
+): Promise<Finding[]> {
+  const program = await findProgramTarget(context);
+  const found = await Promise.all(
+    hosts.map(async ({ name, host }) => {
+      const finding = checkHostSystem(await inspectHostSystem(context.runtime, host), program);
+      return finding === null ? [] : [{ host: name, finding }];
+    }),
+  );
+  return mergeFindings(found.flat());
+}
+
+async function findProgramTarget({ runtime, executable }: ProvisionContext): Promise<ProgramTarget | null> {
+  const isThere = executable !== null && (await runtime.fs.stat(executable)) !== null;
+  return isThere ? readProgramTarget(runtime, executable) : null;
 }
 
 /** If storm-lab's own network fault separates two hosts, it is reported as that fault, and not as a broken network. */

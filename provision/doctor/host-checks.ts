@@ -4,9 +4,10 @@
  */
 
 import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
-import type { HostFacts, HostInspection } from "../index.ts";
+import type { ProgramTarget } from "../../src/tools/index.ts";
+import type { HostFacts, HostInspection, HostSystem } from "../index.ts";
 import { error, type Finding, mergeFindings, warning } from "./finding.ts";
-import { checkDisk, checkJava, checkLibc, checkOpenFiles, reportTakenPort } from "./machine-checks.ts";
+import { checkDisk, checkJava, checkOpenFiles, isOldLibc, reportTakenPort } from "./machine-checks.ts";
 import { skewMaxMs } from "./storm/service-checks.ts";
 
 export interface LostHost {
@@ -22,12 +23,11 @@ export interface HostFindings {
 }
 
 const megabyte = 1_000_000;
+/** glibc 2.28 refuses to start on an older Linux. */
+const kernelMin = "3.2";
 
-/**
- * `processor` is the one that the program was built for, as `uname -m` prints it.
- * Null means that there is no program for the hosts yet.
- */
-export function checkHosts(inspections: readonly HostInspection[], processor: string | null): HostFindings {
+/** `program` is null if there is no program for the hosts yet. */
+export function checkHosts(inspections: readonly HostInspection[], program: ProgramTarget | null): HostFindings {
   const lost = inspections.flatMap(({ host, found }) => (isStormLabError(found) ? [{ host, error: found }] : []));
   const isLost = (name: string) => inspections.some(({ node, found }) => node === name && isStormLabError(found));
   const toHostName = (name: string) => inspections.find(({ node }) => node === name)?.host ?? name;
@@ -39,21 +39,32 @@ export function checkHosts(inspections: readonly HostInspection[], processor: st
     // If a machine is off, it is clear that others cannot reach it, so this is left out.
     const away = inspection.found.awayNodes.filter(({ node }) => !isLost(node));
     const facts = { ...inspection.found, awayNodes: away.map((one) => ({ ...one, node: toHostName(one.node) })) };
-    return checkHost(inspection, facts, processor).map((finding) => ({ host, finding }));
+    return checkHost(inspection, facts, program).map((finding) => ({ host, finding }));
   });
   return { findings: mergeFindings(found), lost };
 }
 
-function checkHost(inspection: HostInspection, facts: HostFacts, processor: string | null): Finding[] {
+/** Returns why the program cannot run on such a machine. Returns null if it can. */
+export function checkHostSystem(facts: HostSystem, program: ProgramTarget | null): Finding | null {
+  const { kernel, release, processor, glibc, hasCppLibrary } = facts;
+  const wanted = program === null ? ["x86_64", "aarch64"] : [program.processor];
+  if (kernel !== "Linux" || !wanted.includes(processor))
+    return error("SL-DOCTOR-HOST-SYSTEM", { kernel, processor, wanted: wanted.join(", ") }, "uname -s -m");
+  if (release !== null && release.localeCompare(kernelMin, "en", { numeric: true }) < 0)
+    return error("SL-DOCTOR-HOST-KERNEL", { release, needed: kernelMin }, "uname -r");
+  if (program === null || program.hasLibraries) return null;
+  if (isOldLibc(glibc)) return error("SL-DOCTOR-HOST-LIBRARY", { library: "glibc 2.28" }, "getconf GNU_LIBC_VERSION");
+  return hasCppLibrary ? null : error("SL-DOCTOR-HOST-LIBRARY", { library: "libstdc++" }, "/usr/lib");
+}
+
+function checkHost(inspection: HostInspection, facts: HostFacts, program: ProgramTarget | null): Finding[] {
   const { home } = inspection;
-  const { kernel, hasCppLibrary, glibc, homeProblem, freeBytes, openFilesMax, takenPorts } = facts;
-  const isOther = kernel !== "Linux" || (processor !== null && facts.processor !== processor);
-  const wanted = processor ?? "x86_64, aarch64";
+  const { homeProblem, freeBytes, openFilesMax, takenPorts } = facts;
+  const unusable = checkHostSystem(facts, program);
   // On another system, all further problems only follow from this one.
-  if (isOther) return [error("SL-DOCTOR-HOST-SYSTEM", { kernel, processor: facts.processor, wanted }, "uname -s -m")];
+  if (unusable?.code === "SL-DOCTOR-HOST-SYSTEM") return [unusable];
   return [
-    ...checkLibc(glibc, "getconf GNU_LIBC_VERSION"),
-    ...(hasCppLibrary || glibc === null ? [] : [error("SL-DOCTOR-HOST-LIBRARY", {}, "/usr/lib")]),
+    ...(unusable === null ? [] : [unusable]),
     ...(homeProblem === null ? [] : [error("SL-DOCTOR-HOST-HOME", { home, problem: homeProblem }, home)]),
     ...(freeBytes === null ? [] : checkDisk({ path: home, freeBytes })),
     ...checkMemory(inspection, facts),

@@ -12,7 +12,7 @@ export { applyFix } from "./apply-fix.ts";
 export { Attempts } from "./attempts.ts";
 export { checkCluster } from "./cluster-checks.ts";
 export { type ExamineResult, examineAll, examineFiles } from "./examine.ts";
-export type { ExaminedHosts } from "./examine-hosts.ts";
+export { type ExaminedHosts, findUnusableHosts } from "./examine-hosts.ts";
 export { checkFiles } from "./files/check-files.ts";
 export type { FileVerdict } from "./files/judge-files.ts";
 export { error, type Finding, type LocalizedFinding, localizeError, localizeFinding, type SafeFix } from "./finding.ts";

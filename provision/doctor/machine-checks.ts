@@ -69,7 +69,8 @@ function checkPrograms({ nodeVersion, platform, glibc, ...java }: MachineFacts):
   const found: Finding[] = [];
   if (Number(/^v(\d+)/.exec(nodeVersion)?.[1] ?? 0) < nodeMajorMin)
     found.push(error("SL-DOCTOR-NODE", { version: nodeVersion }, "process.version"));
-  if (platform === "linux") found.push(...checkLibc(glibc, "process.report"));
+  if (platform === "linux" && isOldLibc(glibc))
+    found.push(error("SL-DOCTOR-LIBC", { version: glibc ?? { en: "no glibc", zh: "非 glibc" } }, "process.report"));
   return [...found, ...checkJava(java)];
 }
 
@@ -81,10 +82,10 @@ export function checkJava({ java, javaNeeded: needed = javaMin }: JavaFacts): Fi
   return [error("SL-DOCTOR-JAVA-OLD", { version: java.version, needed, storm }, java.home)];
 }
 
-export function checkLibc(glibc: string | null, where: string): Finding[] {
+/** True if Node cannot run on this glibc. Null stands for another C library. */
+export function isOldLibc(glibc: string | null): boolean {
   const [major = 0, minor = 0] = (glibc ?? "").split(".").map(Number);
-  const isOld = major < glibcMin[0] || (major === glibcMin[0] && minor < glibcMin[1]);
-  return isOld ? [error("SL-DOCTOR-LIBC", { version: glibc ?? { en: "no glibc", zh: "非 glibc" } }, where)] : [];
+  return major < glibcMin[0] || (major === glibcMin[0] && minor < glibcMin[1]);
 }
 
 function checkResources({ availableBytes, openFilesMax, disk, temp }: MachineFacts): Finding[] {

@@ -57,7 +57,9 @@ async function requireFitHosts(
   if (!(checksHosts ? isNew : needsJava)) return;
   if (!checksHosts) return requireLocalJava(context, layout, file);
   const { examineHosts, localizeFinding } = await loadChecks();
-  const { findings: all, lost } = await examineHosts(context, layout);
+  // A clone may have built the executable only for this plan.
+  const executable = (await context.buildExecutable?.()) ?? context.executable;
+  const { findings: all, lost } = await examineHosts({ ...context, executable }, layout);
   if (lost[0] !== undefined) throw lost[0].error;
   // All hosts have the same processor, so the JDK for one of them serves each that lacks Java.
   const bringsJava = steps.some(({ action }) => action.kind === "jdk");

@@ -1,6 +1,7 @@
 /** Calls `storm-lab node` on a host. */
 
 import { fromErrorData, readJson, type StormLabError, suggest, writeJson } from "../../src/platform/base/index.ts";
+import { executableFormat } from "../../src/tools/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";
 import type { TopicRecord } from "../services/index.ts";
@@ -24,7 +25,7 @@ export async function callNode<R extends NodeRequest>(
   { onStep, onRecord, signal }: CallOptions = {},
 ): Promise<NodeResponses[R["do"]]> {
   let last: NodeLine | null = null;
-  const { code, stderr } = await host.run(withProgram(host, request.layout, 'exec "$program" node'), {
+  const { code, stderr } = await host.run(withProgram(host, request.layout, 'exec "$@" node'), {
     input: writeJson(request),
     env: buildHostEnv(host),
     signal,
@@ -52,15 +53,24 @@ export function getProgramPath({ home }: Pick<Host, "home">): string {
 
 /** True for any version of the program. */
 export async function hasProgram(host: Host, layout: Pick<ClusterLayout, "folder">): Promise<boolean> {
-  return (await host.run(withProgram(host, layout, '[ -x "$program" ]'))).code === 0;
+  return (await host.run(withProgram(host, layout, '[ -x "$1" ]'))).code === 0;
 }
 
-/** When somebody has deleted the program, daemons that run it still have it. Source: proc(5), `/proc/pid/exe`. */
+/**
+ * The script gets the command that starts the program as its arguments. When somebody has deleted the file, running
+ * daemons still have the unpacked program, so that `down` can end them. Source: proc(5), `/proc/pid/exe`.
+ */
 function withProgram(host: Host, { folder }: Pick<ClusterLayout, "folder">, script: string): string[] {
-  const find = `program=$1
-[ -x "$1" ] || for file in "$2"/run/*.pid; do
+  const { program, loader, loaderOptions } = executableFormat;
+  const find = `folder=$2
+set -- "$1"
+[ -x "$1" ] || for file in "$folder"/run/*.pid; do
   exe=/proc/$(cat "$file" 2>/dev/null)/exe
-  if [ "$(readlink "$exe")" = "$1 (deleted)" ]; then program=$exe; break; fi
+  path=$(readlink "$exe")
+  case $path in
+    "$1".d/*/${loader}*) set -- "$path" ${loaderOptions} "\${path%/lib/*}/${program}"; break ;;
+    "$1".d/* | "$1 (deleted)") set -- "$exe"; break ;;
+  esac
 done`;
   return ["sh", "-c", `${find}\n${script}`, "sh", getProgramPath(host), folder];
 }

@@ -19,10 +19,13 @@ export function collectLicences(folders: readonly string[]): Uint8Array {
   return Buffer.from(folders.flatMap(readLicences).join(""));
 }
 
+export function formatLicence(title: string, text: string): string {
+  return `${"=".repeat(72)}\n${title}\n\n${text}\n`;
+}
+
 function readLicences(folder: string): string[] {
   const manifest = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Manifest;
-  const format = (file: string, text: string) =>
-    `${"=".repeat(72)}\n${manifest.name} ${manifest.version}: ${file}\n\n${text}\n`;
+  const format = (file: string, text: string) => formatLicence(`${manifest.name} ${manifest.version}: ${file}`, text);
   const own = readdirSync(folder).filter((name) => /^(licen[cs]e|copying|notice)/i.test(name));
   const texts = [...own, ...findFontLicences(folder)]
     .sort()

@@ -11,8 +11,9 @@ import { isMainThread } from "node:worker_threads";
 import { wantsStacks } from "../../bin/wants-stacks.mjs";
 import packageFile from "../../package.json" with { type: "json" };
 import { must } from "../../src/platform/base/index.ts";
-import { asNodeVariable, readEmbeddedFiles } from "../../src/runtime/index.ts";
+import { adoptLauncher, asNodeVariable, readEmbeddedFiles } from "../../src/runtime/index.ts";
 
+adoptLauncher();
 const inside = `${pathToFileURL(process.execPath).href}/`;
 const program = readEmbeddedFiles("program");
 const sourceMaps = wantsStacks() ? readEmbeddedFiles("source-maps") : null;

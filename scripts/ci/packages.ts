@@ -7,6 +7,7 @@ const programs: Readonly<Record<string, readonly string[]>> = {
   curl: ["curl"],
   dockerd: ["docker.io", "iptables"],
   fish: ["fish"],
+  gcc: ["gcc", "libc6-dev"],
   git: ["git"],
   gpg: ["gnupg"],
   ip: ["iproute2"],

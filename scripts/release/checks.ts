@@ -2,8 +2,9 @@
  * Checks each file of a release outside the clone. A check throws if it fails, and otherwise returns what it has shown.
  */
 import assert from "node:assert/strict";
-import { globSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { copyFileSync, globSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { executableFormat, unpackExecutable } from "../../src/tools/index.ts";
 import { runTool } from "../binary/tools.ts";
 import { findSystem } from "./manifest.ts";
 
@@ -18,9 +19,17 @@ export function checkTarball(file: string, folder: string, version: string): str
   return checkCommand(join(folder, "node_modules", ".bin", "storm-lab"), folder, version);
 }
 
-export function checkExecutable(file: string, folder: string, version: string, arch: string): string {
-  assert.equal(findSystem(readFileSync(file)), `linux-${arch}`);
-  return arch === process.arch ? checkCommand(file, folder, version) : `it is for ${arch}, and was not run`;
+export async function checkExecutable(file: string, folder: string, version: string, arch: string): Promise<string> {
+  const files = (await unpackExecutable(readFileSync(file)))?.files ?? [];
+  assert.ok(
+    files.some(({ path }) => path === executableFormat.loader),
+    "the libraries for older systems are missing",
+  );
+  for (const { path, bytes } of files) assert.equal(findSystem(Buffer.from(bytes)), `linux-${arch}`, path);
+  // It unpacks itself beside the file, which must not happen in the release's folder.
+  const copy = join(folder, basename(file));
+  copyFileSync(file, copy);
+  return arch === process.arch ? checkCommand(copy, folder, version) : `it is for ${arch}, and was not run`;
 }
 
 /**

@@ -1,6 +1,14 @@
-/** Finds the single executable of storm-lab, and reads which processor it is for. */
+/** Finds the single executable of storm-lab, and reads which machines it is for. */
 import { hostExecutableError, type StormLabError, suggest } from "../platform/base/index.ts";
 import type { Runtime } from "../runtime/index.ts";
+import { executableFormat, parseExecutableHeader } from "./executable-format.ts";
+
+export interface ProgramTarget {
+  /** As `uname -m` prints it. */
+  readonly processor: string;
+  /** False means that the machine must have glibc 2.28 and libstdc++. */
+  readonly hasLibraries: boolean;
+}
 
 /** Returns the path. Throws SL-HOST-EXECUTABLE. */
 export async function requireProgram({
@@ -19,26 +27,22 @@ export async function requireProgram({
   return executable;
 }
 
-/**
- * Returns the processor that the program is for, as `uname -m` names it. Returns null if it is no Linux program.
- * Source: elf(5), `e_machine`.
- */
-export async function readProcessorType({ fs }: Runtime, executable: string): Promise<string | null> {
-  const header = Buffer.alloc(20);
+/** Returns null if the file is not the single executable. */
+export async function readProgramTarget({ fs }: Runtime, executable: string): Promise<ProgramTarget | null> {
+  const script = Buffer.alloc(executableFormat.scriptBytes);
   const file = await fs.open(executable, "read");
   try {
-    await file.read(header, 0);
+    await file.read(script, 0);
   } finally {
     await file.close();
   }
-  const isElf = header.toString("latin1", 0, 4) === "\x7fELF";
-  return isElf ? (processors.get(header.readUInt16LE(18)) ?? null) : null;
+  const header = parseExecutableHeader(script);
+  if (header === null) return null;
+  return {
+    processor: header.processor,
+    hasLibraries: header.files.some(({ path }) => path === executableFormat.loader),
+  };
 }
-
-const processors = new Map([
-  [62, "x86_64"],
-  [183, "aarch64"],
-]);
 
 function notSingleFileError(path: string | null): StormLabError {
   return hostExecutableError({

@@ -80,7 +80,14 @@ export {
 export { type DesiredFile, makeExecutable, makeFolderPrivate, makePrivate } from "./desired-file.ts";
 export type { DownloadProgress } from "./download/download-files.ts";
 export { downloadError } from "./download/errors.ts";
-export { readProcessorType, requireProgram } from "./executable.ts";
+export { createAtomically } from "./download/partial-path.ts";
+export { type ProgramTarget, readProgramTarget, requireProgram } from "./executable.ts";
+export {
+  type ExecutableHeader,
+  executableFormat,
+  parseExecutableHeader,
+  unpackExecutable,
+} from "./executable-format.ts";
 export { downloadJdk, type JdkRequest } from "./jdk/download-jdk.ts";
 export { jdkUnpackError } from "./jdk/errors.ts";
 export { getUserJdksFolder, installJdk, unpackJdkScript } from "./jdk/install-jdk.ts";

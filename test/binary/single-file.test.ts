@@ -13,7 +13,11 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
+import { findCarriedNode } from "../../bin/modern-node.mjs";
 import { startScript } from "../../scripts/binary/program-files.ts";
+import { must } from "../../src/platform/base/index.ts";
+import { unpackExecutable } from "../../src/tools/index.ts";
+import { sharedLabHome } from "../kit/conda.ts";
 import {
   createTemporaryDirectory,
   type RunningProcess,
@@ -90,25 +94,31 @@ describe("the executable", { skip: binarySkipped }, () => {
     assert.match(run.stderr, /SL-BUNDLE-NEEDLESS/);
   });
 
-  it("builds reproducibly from the same sources, and is at most 150 MB", async () => {
+  it("builds reproducibly from the same sources, and adds at most 25 MB to Node", async () => {
     await using sandbox = await createTemporaryDirectory();
     const again = sandbox.join("again");
     const argv = [join(repositoryRoot, "scripts", "binary.ts"), "--output", again];
-    await using build = startProcess(process.execPath, argv);
+    await using build = startProcess(process.execPath, argv, { env: { STORM_LAB_HOME: sharedLabHome } });
     await build.assertExit(0, timeouts.cluster);
     assert.equal(computeDigest(again), computeDigest(executable));
-    assert.ok(statSync(again).size <= 150 * megabyte, `${statSync(again).size} bytes`);
+    const { length } = must((await readContents(again)).get("storm-lab"), "the program");
+    const ownBytes = length - statSync(must(findCarriedNode(repositoryRoot), "Node")).size;
+    assert.ok(ownBytes <= 25 * megabyte, `${ownBytes} bytes`);
+    assert.ok(statSync(again).size <= length / 2, "with its libraries, the file is at most half of the program");
   });
 
   it("can be built for the other architecture, with the same start script and bundled text", async () => {
     const [other, machine] = process.arch === "x64" ? ["arm64", elfMachines.arm64] : ["x64", elfMachines.x64];
     await using sandbox = await createTemporaryDirectory();
     const argv = [join(repositoryRoot, "scripts", "binary.ts"), "--arch", other, "--output", sandbox.join("other")];
-    await using build = startProcess(process.execPath, argv);
+    await using build = startProcess(process.execPath, argv, { env: { STORM_LAB_HOME: sharedLabHome } });
     await build.assertExit(0, timeouts.cluster);
     assert.match(build.stdout, /it was not run/);
-    const bytes = readFileSync(sandbox.join("other"));
-    assert.equal(bytes.readUInt16LE(18), machine);
+    const files = await readContents(sandbox.join("other"));
+    for (const [path, file] of files) assert.equal(file.readUInt16LE(18), machine, path);
+    assert.ok(files.has("lib/libc.so.6"));
+    const bytes = must(files.get("storm-lab"), "the program");
+    for (const title of ["glibc/COPYING.LIB", "gcc-libs/COPYING3"]) assert.ok(bytes.includes(`=\n${title}\n`), title);
     assert.ok(bytes.includes(Buffer.from(await startScript(repositoryRoot))), "the script that it runs first");
     assert.ok(bytes.includes(readFileSync(join(repositoryRoot, "labs", "02-word-count", "text", "text.txt.br"))));
   });
@@ -129,6 +139,11 @@ function start(sandbox: TemporaryDirectory, args: readonly string[]): RunningPro
   const nothing = Object.fromEntries(Object.keys(process.env).map((name) => [name, undefined]));
   const env = { ...nothing, PATH: "/nonexistent", HOME: sandbox.join("home"), TMPDIR: sandbox.join("tmp") };
   return startProcess(sandbox.join("storm-lab"), args, { cwd: sandbox.path, env });
+}
+
+async function readContents(file: string): Promise<Map<string, Buffer>> {
+  const { files } = must(await unpackExecutable(readFileSync(file)), "a whole executable");
+  return new Map(files.map(({ path, bytes }) => [path, Buffer.from(bytes)]));
 }
 
 function computeDigest(file: string): string {

@@ -1,7 +1,9 @@
 /** Tests what `storm-lab submit` sends to Apache Storm's nimbus. The nimbus here only accepts it, as Storm would. */
 import assert from "node:assert/strict";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
+import { machine } from "node:os";
 import { after, before, beforeEach, describe, it } from "node:test";
+import { wrapExecutable } from "../../scripts/binary/wrap.ts";
 import { ownNimbusKey, serveThrift, type ThriftServer } from "../../src/network/rpc/index.ts";
 import { Nimbus, type ShellComponent, type StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import { ApacheBlobs } from "../kit/apache-blobs.ts";
@@ -95,6 +97,13 @@ describe("a submit to Apache Storm", () => {
     blobs.reservedKeys.clear();
   });
 
+  /** Its program prints its arguments. */
+  async function writeExecutable(processor = machine()): Promise<string> {
+    const files = new Map([["storm-lab", Buffer.from('#!/bin/sh\necho "$@"\n')]]);
+    await writeFile(directory.join("executable"), await wrapExecutable(processor, files));
+    return directory.join("executable");
+  }
+
   async function submit(executable: string, exitCode = 0, ...args: readonly string[]): Promise<RunningProcess> {
     const addressArgs = ["--conf", `nimbus.seeds=["${host}"]`, "--conf", `nimbus.thrift.port=${port}`, "--no-wait"];
     const child = startStormLab(["submit", directory.join("topology.ts"), ...args, ...addressArgs], {
@@ -126,7 +135,7 @@ describe("a submit to Apache Storm", () => {
   it("uploads the storm-lab executable once as a blob, which the workers then start", {
     skip: posixOnly("a program of Linux as storm-lab's executable"),
   }, async () => {
-    const first = await submit("/bin/echo");
+    const first = await submit(await writeExecutable());
     assert.match(first.stdout, /^storm-lab itself is now in the cluster's blob store, as storm-lab-[\w.-]+\.tgz: /);
     assert.match(
       first.stderr,
@@ -135,7 +144,7 @@ describe("a submit to Apache Storm", () => {
     await using spout = await startSpout();
     await spout.assertExit(0, timeouts.process);
     assert.equal(spout.stdout, "component storm-lab/topology.ts#numbers\n");
-    const second = await submit("/bin/echo");
+    const second = await submit(await writeExecutable());
     assert.doesNotMatch(second.stdout, /blob store/);
     assert.equal(blobs.contents.size, 1);
     assert.deepEqual(getBlobMap(taken[0]), getBlobMap(taken[1]));
@@ -146,11 +155,7 @@ describe("a submit to Apache Storm", () => {
   it("falls back to storm-lab on the PATH of a node with another architecture, or reports it missing", {
     skip: posixOnly("a program of Linux as storm-lab's executable"),
   }, async () => {
-    const program = await readFile("/bin/echo");
-    // The field e_machine of the ELF header, elf(5). It gets the number of the other supported processor.
-    program.writeUInt16LE(program.readUInt16LE(18) === 62 ? 183 : 62, 18);
-    await writeFile(directory.join("foreign"), program);
-    await submit(directory.join("foreign"));
+    await submit(await writeExecutable(machine() === "x86_64" ? "aarch64" : "x86_64"));
     await using without = await startSpout({ PATH: "/usr/bin:/bin" });
     await without.assertExit(127, timeouts.process);
     assert.match(
@@ -180,10 +185,10 @@ describe("a submit to Apache Storm", () => {
   }, async () => {
     const consumer = [{ class: "org.apache.storm.metric.LoggingMetricsConsumer" }];
     const key = "topology.metrics.consumer.register";
-    await submit("/bin/echo", 0, "--conf", `${key}=${JSON.stringify(consumer)}`);
+    await submit(await writeExecutable(), 0, "--conf", `${key}=${JSON.stringify(consumer)}`);
     assert.deepEqual(JSON.parse(taken[0]?.jsonConf ?? "{}")[key], consumer);
     nimbusConf = { [ownNimbusKey]: "0.1.0" };
-    const { stderr } = await submit("/bin/echo", 10, "--conf", `${key}=${JSON.stringify(consumer)}`);
+    const { stderr } = await submit(await writeExecutable(), 10, "--conf", `${key}=${JSON.stringify(consumer)}`);
     assert.match(stderr, /SL-CONF-REFUSED -c topology\.metrics\.consumer\.register/);
     assert.equal(taken.length, 1);
   });
@@ -194,14 +199,14 @@ describe("a submit to Apache Storm", () => {
     const options = ["--conf", "topology.worker.childopts=-Xmx64m"];
     const warningPattern =
       /^warning -c topology\.worker\.childopts is ignored: only workers of Java topologies are Java processes$/m;
-    assert.doesNotMatch((await submit("/bin/echo", 0, ...options)).stderr, /childopts/);
+    assert.doesNotMatch((await submit(await writeExecutable(), 0, ...options)).stderr, /childopts/);
     assert.equal(JSON.parse(taken[0]?.jsonConf ?? "{}")["topology.worker.childopts"], "-Xmx64m");
     nimbusConf = { [ownNimbusKey]: "0.1.0" };
-    assert.match((await submit("/bin/echo", 0, ...options)).stderr, warningPattern);
+    assert.match((await submit(await writeExecutable(), 0, ...options)).stderr, warningPattern);
   });
 
   it("is refused before any upload when Apache Storm cannot run the topology", async () => {
-    const { stderr } = await submit("/bin/echo", 10, "name");
+    const { stderr } = await submit(await writeExecutable(), 10, "name");
     assert.match(
       stderr,
       /SL-ENGINE-LACKS.*bolt "sum".*"numbers": customGrouping, or partial-key grouping by other fields/,

@@ -2,12 +2,19 @@
 # Becomes the first process of a machine that tests log in to: it sees this machine's programs, read-only, and has folders and users
 # of its own.
 # $1: its name; $2: the folder that holds its disk; $3: a folder that it has in common with the others and with this machine;
-# $4: lines that make another program its first one.
+# $4: lines that make another program its first one; $5: empty, or a folder of old-system/build.sh.
 set -eu
 hostname "$1"
 mount --make-rprivate /
 mount -t proc proc /proc
 mount -t tmpfs -o size=2m,mode=1777 tmpfs /mnt
+if [ -n "$5" ]; then
+  # Relative paths keep commas and colons out of the options.
+  cd "$5"
+  for folder in etc usr; do mount -t overlay -o "lowerdir=$folder:/$folder" overlay "/$folder"; done
+  for folder in etc/profile.d usr/local usr/sbin usr/bin; do mount --bind -o ro "$folder" "/$folder"; done
+  hash -r
+fi
 # Its own folders come to lie over the one in which they are: from here on they are named from within.
 cd "$2"
 mkdir -p "disk$3"

@@ -10,6 +10,7 @@ import { networkInterfaces } from "node:os";
 import { join } from "node:path";
 import { createTemporaryDirectory, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
 import { getCgroupPath, removeCgroup } from "./cgroups.ts";
+import { prepareOldSystem } from "./old-system/old-system.ts";
 
 export interface SshHosts extends AsyncDisposable {
   readonly hosts: readonly SshHostMachine[];
@@ -77,12 +78,19 @@ export interface HostsOptions {
   readonly setUp?: string;
   /** True: the hosts have SFTP, which `scp` needs. storm-lab does not, so the default is false. */
   readonly sftp?: boolean;
+  /**
+   * `centos7` imitates a course's virtual machine: glibc 2.17 without libstdc++, the system calls of Linux 3.10, and a
+   * JDK 8 that only the profile names. It has no other Java, no Python, Node, server or package manager, and cannot
+   * run systemd. The default has all programs of this machine. Neither has a route out of the hosts' network.
+   */
+  readonly system?: "this-machine" | "centos7";
 }
 
 export async function startSshHosts(
   count = 3,
-  { knowEachOther = true, init = "sshd", setUp = "", sftp = false }: HostsOptions = {},
+  { knowEachOther = true, init = "sshd", setUp = "", sftp = false, system }: HostsOptions = {},
 ): Promise<SshHosts> {
+  const layer = system === "centos7" ? await prepareOldSystem() : "";
   const folder = await createTemporaryDirectory();
   const running: RunningProcess[] = [];
   const end = async (): Promise<void> => {
@@ -105,7 +113,7 @@ export async function startSshHosts(
     await wall.waitForLine(/^ready$/, timeouts.process);
     connectThisMachine(net, wall.pid);
     const boot = async (number: number): Promise<RunningProcess> => {
-      const machine = startMachine(number, folder.join(`node${number}`), shared, init, setUp);
+      const machine = startMachine(number, folder.join(`node${number}`), shared, init, setUp, layer);
       running.push(machine);
       await machine.waitForLine(/Server listening on 0\.0\.0\.0/, timeouts.process);
       connectHost(getAddress(number), number, machine.pid, wall.pid);
@@ -168,11 +176,12 @@ function startMachine(
   shared: string,
   init: "sshd" | "systemd",
   setUp: string,
+  layer: string,
 ): RunningProcess {
   const kinds = ["--mount", "--uts", "--ipc", "--pid", "--fork", "--kill-child"];
   const getScriptPath = (name: string) => join(repositoryRoot, "test", "hosts", name);
   const boot = ["sh", getScriptPath("boot-host.sh"), `node${number}`, disk, shared];
-  if (init === "sshd") return startInNamespaces(kinds, [...boot, setUp]);
+  if (init === "sshd") return startInNamespaces(kinds, [...boot, setUp, layer]);
   const argv = [
     "unshare",
     "--net",
@@ -180,6 +189,7 @@ function startMachine(
     "--cgroup",
     ...boot,
     `${setUp}\n${readFileSync(getScriptPath("boot-systemd.sh"), "utf8")}`,
+    layer,
   ];
   return startProcess("setpriv", ["--pdeathsig", "KILL", "sh", "-c", inCgroup, "sh", getCgroup(number), ...argv]);
 }

@@ -65,7 +65,7 @@ export const modules: readonly Module[] = [
     job: "other people's programs on this machine: runs a tool, finds Java, fetches from Maven, installs Apache's software " +
       "(`apache/`) and pinned packages (`conda/`)",
     mayImport: ["base", "runtime", "i18n"],
-    entryPoints: ["index.ts", "apache/log-files.ts", "conda/index.ts", "conda/default-channel.ts"],
+    entryPoints: ["index.ts", "apache/log-files.ts", "conda/index.ts", "conda/package-archive.ts", "conda/default-channel.ts"],
   },
   {
     path: "src/zookeeper",
@@ -389,7 +389,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/tui",
     job: "what needs a terminal: the wizard that plans a cluster, the dashboard that shows one, the board of a class",
-    mayImport: ["base", "runtime", "conf", "i18n", "client", "results", "tools", "provision", "lab-engine", "classroom"],
+    mayImport: ["base", "runtime", "conf", "i18n", "client", "results", "tools", "provision", "doctor", "lab-engine", "classroom"],
     entryPoints: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
   },
   {

@@ -13,15 +13,29 @@ export const hostTexts = {
       zh: "npm run build:binary -- --arch arm64 可生成 ARM 版本，用 STORM_LAB_EXECUTABLE 指明",
     },
   },
-  "SL-DOCTOR-HOST-LIBRARY": {
-    what: { en: "libstdc++.so.6 is not there", zh: "没有 libstdc++.so.6" },
+  "SL-DOCTOR-HOST-KERNEL": {
+    what: {
+      en: "it runs Linux {release}, but storm-lab needs {needed} or newer",
+      zh: "它的内核是 Linux {release}，而 storm-lab 需要 {needed} 或更新版本",
+    },
     why: {
-      en: "very small systems come without the C++ library, which Node needs",
-      zh: "精简的系统不带 C++ 库，而 Node 需要它",
+      en: "Node cannot run on a kernel as old as that of CentOS 6",
+      zh: "Node 无法在 CentOS 6 这么旧的内核上运行",
+    },
+    hint: { en: "use a machine with CentOS 7 or a newer system", zh: "请换用 CentOS 7 或更新系统的机器" },
+  },
+  "SL-DOCTOR-HOST-LIBRARY": {
+    what: {
+      en: "it lacks {library}, and this build of storm-lab does not bring it",
+      zh: "它没有 {library}，而这个 storm-lab 构建时也没有带上",
+    },
+    why: {
+      en: "the libraries for older systems could not be downloaded when the executable was built",
+      zh: "构建可执行文件时，没能下载旧系统所需的库",
     },
     hint: {
-      en: "apt install libstdc++6, or dnf install libstdc++",
-      zh: "apt install libstdc++6，或 dnf install libstdc++",
+      en: "npm run build:binary   in storm-lab's sources tries the download again",
+      zh: "在 storm-lab 的源码目录中运行 npm run build:binary，会重新尝试下载",
     },
   },
   "SL-DOCTOR-HOST-HOME": {

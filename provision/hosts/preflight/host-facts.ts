@@ -12,7 +12,7 @@ import { getNodeHostName } from "../../cluster/node-part.ts";
 import type { Host } from "../../site/host.ts";
 import type { PortHolder, ProvisionContext } from "../../site/provision-context.ts";
 import { hostLostError } from "../ssh/errors.ts";
-import { probeScript } from "./probe-script.ts";
+import { probeScript, systemScript } from "./probe-script.ts";
 
 export interface HostInspection {
   /** The node's name, such as `node1`. */
@@ -27,10 +27,12 @@ export interface HostInspection {
   readonly found: HostFacts | StormLabError;
 }
 
-/** Null means that the host does not report it, unless a comment says otherwise. */
-export interface HostFacts extends JavaFacts {
+/** What decides whether the program can run on a machine. */
+export interface HostSystem {
   /** The kernel's name, such as `Linux`. */
   readonly kernel: string;
+  /** The kernel's version, such as `3.10.0-1160.el7.x86_64`. Null means unknown. */
+  readonly release: string | null;
   /** The processor, such as `x86_64` or `aarch64`. */
   readonly processor: string;
   /** The system, such as `Debian GNU/Linux 12 (bookworm)`; empty: unknown. */
@@ -38,6 +40,10 @@ export interface HostFacts extends JavaFacts {
   /** The version, such as `2.36`. Null means that the host has another C library. */
   readonly glibc: string | null;
   readonly hasCppLibrary: boolean;
+}
+
+/** Null means that the host does not report it, unless a comment says otherwise. */
+export interface HostFacts extends HostSystem, JavaFacts {
   readonly availableBytes: number | null;
   readonly freeBytes: number | null;
   readonly openFilesMax: number | null;
@@ -85,6 +91,12 @@ export function inspectHosts(
   );
 }
 
+/** Needs no plan of a cluster. Rejects with the host's error. */
+export async function inspectHostSystem(runtime: Runtime, host: Host): Promise<HostSystem> {
+  const stdout = await runProbe(runtime, host, ["sh", "-c", systemScript]);
+  return parseHostFacts(stdout, { ports: [], folder: "", nowMs: 0 });
+}
+
 function estimateNeeds({ spec }: ClusterLayout, daemons: readonly Daemon[]): Footprint {
   const count = (targetRole: Daemon["role"]) => daemons.filter(({ role }) => role === targetRole).length;
   const counts = Object.fromEntries(countedRoles.map((role) => [role, count(role)]));
@@ -92,7 +104,7 @@ function estimateNeeds({ spec }: ClusterLayout, daemons: readonly Daemon[]): Foo
 }
 
 async function probeHost(
-  { clock, timers }: Runtime,
+  runtime: Runtime,
   host: Host,
   layout: ClusterLayout,
   daemons: readonly Daemon[],
@@ -106,20 +118,25 @@ async function probeHost(
       : [`${node}/${first.host}/${first.port}`],
   );
   const software = layout.software.filter(({ home }) => daemons.some(({ args }) => args.includes(home)));
-  const late = new AbortController();
-  const timer = timers.after(probeTimeoutMs, () => late.abort());
+  const { clock } = runtime;
   const sentAtMs = clock.nowMs();
   let receivedAtMs: number | null = null;
+  // Starting Java takes time, so it is asked only where it is needed.
+  const script = software.length > 0 ? `${probeScript}${buildJavaProbeScript(software, host.home)}` : probeScript;
+  const argv = ["sh", "-c", script, "sh", host.home, address, ports.map(({ port }) => port).join(" "), ...peers];
+  const onLine = (): void => {
+    receivedAtMs ??= clock.nowMs();
+  };
+  const stdout = await runProbe(runtime, host, argv, onLine);
+  // The host's clock was read somewhere between question and answer.
+  return parseHostFacts(stdout, { ports, folder: layout.folder, nowMs: (sentAtMs + (receivedAtMs ?? sentAtMs)) / 2 });
+}
+
+async function runProbe({ timers }: Runtime, host: Host, argv: string[], onLine = (): void => {}): Promise<string> {
+  const late = new AbortController();
+  const timer = timers.after(probeTimeoutMs, () => late.abort());
   try {
-    // Starting Java takes time, so it is asked only where it is needed.
-    const script = software.length > 0 ? `${probeScript}${buildJavaProbeScript(software, host.home)}` : probeScript;
-    const argv = ["sh", "-c", script, "sh", host.home, address, ports.map(({ port }) => port).join(" "), ...peers];
-    const onLine = (): void => {
-      receivedAtMs ??= clock.nowMs();
-    };
-    const { stdout } = await host.run(argv, { signal: late.signal, onLine });
-    // The host's clock was read somewhere between question and answer.
-    return parseHostFacts(stdout, { ports, folder: layout.folder, nowMs: (sentAtMs + (receivedAtMs ?? sentAtMs)) / 2 });
+    return (await host.run(argv, { signal: late.signal, onLine })).stdout;
   } catch (error) {
     throw late.signal.aborted ? hostLostError(host.name, error) : error;
   } finally {
@@ -151,6 +168,7 @@ export function parseHostFacts(text: string, { ports, folder, nowMs }: ProbeCont
   const isOurs = (holder: PortHolder | undefined) => holder?.command.includes(`${folder}/`) === true;
   return {
     kernel: getFirst("kernel") ?? "",
+    release: getFirst("release"),
     processor: getFirst("processor") ?? "",
     system: getFirst("system") ?? "",
     glibc: /^glibc ([\d.]+)/.exec(getFirst("libc") ?? "")?.[1] ?? null,

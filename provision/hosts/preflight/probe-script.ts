@@ -3,6 +3,16 @@
  * It prints one fact in each line, with its name first. Where a program is missing, its facts are missing.
  */
 
+/** The part that shows whether the program can run there at all. It changes nothing. */
+export const systemScript = `echo "kernel $(uname -s)"
+echo "release $(uname -r)"
+echo "processor $(uname -m)"
+echo "system $(. /etc/os-release 2>/dev/null; echo "$PRETTY_NAME")"
+echo "libc $(getconf GNU_LIBC_VERSION 2>/dev/null)"
+for file in /lib*/libstdc++.so.6 /lib/*/libstdc++.so.6 /usr/lib*/libstdc++.so.6 /usr/lib/*/libstdc++.so.6; do
+  if [ -e "$file" ]; then echo "libstdc++ $file"; break; fi
+done`;
+
 /**
  * $1: STORM_LAB_HOME on the host. $2: the host's own address. $3:
  * the ports that daemons will need, separated by spaces. The rest: `node2/HOST/PORT`, where other nodes will listen.
@@ -13,13 +23,7 @@ echo "time $(date +%s.%N)"
 export LC_ALL=C
 home=$1 own=$2 ports=" $3 "
 shift 3
-echo "kernel $(uname -s)"
-echo "processor $(uname -m)"
-echo "system $(. /etc/os-release 2>/dev/null; echo "$PRETTY_NAME")"
-echo "libc $(getconf GNU_LIBC_VERSION 2>/dev/null)"
-for file in /lib*/libstdc++.so.6 /lib/*/libstdc++.so.6 /usr/lib*/libstdc++.so.6 /usr/lib/*/libstdc++.so.6; do
-  if [ -e "$file" ]; then echo "libstdc++ $file"; break; fi
-done
+${systemScript}
 echo "memory $(sed -n 's/^MemAvailable: *\\([0-9]*\\) kB$/\\1/p' /proc/meminfo)"
 echo "files $(ulimit -H -n)"
 echo "disk $(df -Pk "$home" | tail -n 1 | tr -s ' ' | cut -d ' ' -f 4)"

@@ -8,7 +8,7 @@ import {
   suggest,
 } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
-import { NetError } from "../../../src/runtime/index.ts";
+import { getNetErrorCode, NetError } from "../../../src/runtime/index.ts";
 import { hostConnectionError } from "../errors.ts";
 import { computeFingerprint, formatKnownHostName, type HostKey, type KnownHost } from "./known-hosts.ts";
 import type { Target } from "./target.ts";
@@ -57,7 +57,7 @@ export const hostUnreachableError = defineError({
   retriable: true,
   describe: (target: Target, cause: Error & { code?: unknown }) => {
     const isShutOut = /lost before handshake/i.test(cause.message);
-    const why = causes[isShutOut ? "ECONNRESET" : String(cause.code)] ?? {
+    const why = causes[isShutOut ? "ECONNRESET" : getNetErrorCode(cause)] ?? {
       en: `the connection failed: ${cause.message}`,
       zh: `没能建立连接：${cause.message}`,
     };

@@ -190,9 +190,18 @@ class RealSocket implements Socket {
 /** These codes mean the same as one that the Runtime names. */
 const sameCode: Readonly<Record<string, string>> = { EAI_AGAIN: "ENOTFOUND", ENETUNREACH: "EHOSTUNREACH" };
 
+/**
+ * Returns the system's code. If the last module of nsswitch.conf cannot be loaded, glibc 2.28 reports an unknown name
+ * as EBUSY; this returns ENOTFOUND for it.
+ */
+export function getNetErrorCode({ code, syscall }: Error & { code?: unknown; syscall?: unknown }): string {
+  if (code === "EBUSY" && syscall === "getaddrinfo") return "ENOTFOUND";
+  return typeof code === "string" ? code : "EIO";
+}
+
 /** When several addresses were tried, the first failure is the one to report. */
 function toNetError(error: Error): NetError {
   const first = error instanceof AggregateError && error.errors[0] instanceof Error ? error.errors[0] : error;
-  const code = "code" in first && typeof first.code === "string" ? first.code : "EIO";
+  const code = getNetErrorCode(first);
   return reportShortage(new NetError(sameCode[code] ?? code, first.message));
 }

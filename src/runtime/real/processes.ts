@@ -8,6 +8,7 @@ import { BoundedQueue, isWindows } from "../../platform/base/index.ts";
 import type { Child, ExitStatus, ParentChannel, Pipe, Processes, Signal, SpawnOptions } from "../runtime.ts";
 import { selfProgram, spawnError } from "../spawn-error.ts";
 import { lifelineVariable, oneArena, type RuntimeEnvironment } from "./environment.ts";
+import { protectVariables } from "./launcher.ts";
 import { type NamedPipes, openNamedPipes, openPipeReader, openPipeWriter } from "./named-pipes.ts";
 import { readLines } from "./output-lines.ts";
 import { RealPipe } from "./pipe.ts";
@@ -100,7 +101,7 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
   else if (lifeline === "pipe") stdio.push("pipe");
   const child = spawnProcess(executable, [...prefix, ...spawnOptions.args], {
     ...(spawnOptions.cwd === undefined ? {} : { cwd: spawnOptions.cwd }),
-    env,
+    env: isSelf && isSingleFile() ? protectVariables(env) : env,
     // Ctrl-C reaches every process of the terminal's group.
     // A child that talks is kept out of it, so that this process can end it in good order.
     detached: spawnOptions.detached === true || (spawnOptions.output === "talk" && spawnOptions.inSession !== true),

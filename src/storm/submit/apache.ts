@@ -7,7 +7,7 @@ import { quoteShellArg } from "../../platform/base/index.ts";
 import { encodeTarEntry, tarEnd } from "../../platform/base/tar.ts";
 import type { StormTopology } from "../../platform/wire/thrift/index.ts";
 import { getSelfCommand } from "../../runtime/index.ts";
-import { readProcessorType, requireProgram } from "../../tools/index.ts";
+import { readProgramTarget, requireProgram } from "../../tools/index.ts";
 import { keepBlob } from "../client/index.ts";
 import { type Conf, type TopologyDescription, toSubprocessDescription } from "../topology/index.ts";
 import {
@@ -92,10 +92,10 @@ async function uploadProgram(
   executable: string | null,
 ): Promise<string | null> {
   const path = executable === null ? null : await requireProgram({ runtime, executable });
-  const processor = path === null ? null : await readProcessorType(runtime, path);
-  if (path === null || processor === null) return null;
+  const target = path === null ? null : await readProgramTarget(runtime, path);
+  if (path === null || target === null) return null;
   const program = await runtime.fs.readFile(path);
-  const starter = Buffer.from(buildStartScript(`Linux ${processor}`));
+  const starter = Buffer.from(buildStartScript(`Linux ${target.processor}`));
   const digest = createHash("sha256").update(starter).update(program).digest("hex").slice(0, digestLength);
   // Because of the key's ending, Storm unpacks the blob with tar, which keeps the files executable.
   const key = `storm-lab-${packageFile.version}-${digest}${keySuffix}`;

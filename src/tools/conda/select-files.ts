@@ -13,7 +13,8 @@ const sharedLibrary = /^lib\/lib(?:stdc\+\+|gcc_s|z|ssl|crypto|crypt|tinfo)\.so\
 const glibcFile = /^\w+-conda-linux-gnu\/sysroot\/(lib64\/[^/]+\.so[.\d]*)$/;
 
 export const fileSelectors: Readonly<Record<PackageSetName, SelectFile>> = {
-  libraries: (path) => glibcFile.exec(path)?.[1] ?? keepIf(sharedLibrary, path),
+  libraries: (path) =>
+    (glibcFile.exec(path) ?? /share\/(licenses\/.+)$/.exec(path))?.[1] ?? keepIf(sharedLibrary, path),
   image: selectImageFile,
   jdk: selectJdkFile,
   jdk25: selectJdkFile,

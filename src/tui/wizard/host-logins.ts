@@ -72,6 +72,8 @@ export class HostLogins implements AsyncDisposable {
     const opened = await this.#logIn(options);
     if (!Array.isArray(opened)) return opened as ConnectResult;
     this.#hosts = opened;
+    const unusable = await this.#checkSystems(entries.map(({ address }) => address));
+    if (unusable !== null) return this.#closeAndReturn(opened, unusable);
     return this.#shareHostNames(entries.map(({ address }) => address));
   }
 
@@ -125,6 +127,18 @@ export class HostLogins implements AsyncDisposable {
       if (isStormLabError(failed)) return this.#closeAndReturn(opened, this.#toFailure(failed));
     }
     return opened as Host[];
+  }
+
+  /** Returns null if storm-lab can run on all hosts. */
+  async #checkSystems(names: readonly string[]): Promise<ConnectResult | null> {
+    const { context, language } = this.#options;
+    const { findUnusableHosts, localizeFinding } = await import("../../../provision/doctor/index.ts");
+    const hosts = this.#hosts.map((host, index) => ({ host, name: names[index] ?? host.name }));
+    const findings = await findUnusableHosts(context, hosts).catch(toStormLabError);
+    if (isStormLabError(findings)) return this.#toFailure(findings);
+    if (findings[0] === undefined) return null;
+    const { what, why, fix } = localizeFinding(findings[0], language);
+    return { fault: this.#t("hostFault", { what, why, hint: fix }) };
   }
 
   /** Closes the connections, since the person must change the answer. */

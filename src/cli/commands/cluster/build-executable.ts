@@ -22,9 +22,14 @@ export async function buildExecutable(context: CommandContext, { fs, processes }
   if (built !== null && built.modifiedMs >= (sources?.modifiedMs ?? 0)) return path;
   context.stderr.write(`${localize(context.globals.language, announcement)}\n`);
   const args = ["scripts/run.mjs", "scripts/binary.ts"];
-  const child = await processes.spawn({ program: process.execPath, args, cwd: root, output: "pipe" });
+  const env = { STORM_LAB_LANG: context.globals.language };
+  const child = await processes.spawn({ program: process.execPath, args, cwd: root, env, output: "pipe" });
   const lines: string[] = [];
-  child.onOutput((_stream, line) => lines.push(line.trim()));
+  child.onOutput((_stream, line) => {
+    // The build marks what it says about the download of its libraries.
+    if (line.startsWith("· ")) context.stderr.write(`${line}\n`);
+    else lines.push(line.trim());
+  });
   if ((await child.exited).code === 0) return path;
   const output = lines
     .filter((line) => line !== "")

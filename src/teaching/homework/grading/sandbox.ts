@@ -5,19 +5,20 @@
  */
 
 import { defineError, exitCodes, getErrorMessage, quoteShellArg } from "../../../platform/base/index.ts";
-import { dirname, join } from "../../../platform/base/paths.ts";
+import { basename, dirname, join } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import {
   createTemporaryFolder,
   getPackageFolder,
   getSelfCommand,
+  getUnpackedFolder,
   isSingleFile,
   listFolderIfExists,
   platform,
   type Runtime,
   systemFeatures,
 } from "../../../runtime/index.ts";
-import { findLocalJava } from "../../../tools/index.ts";
+import { executableFormat, findLocalJava } from "../../../tools/index.ts";
 import { runLimited } from "../limited-run.ts";
 import type { Launcher } from "../run-check.ts";
 
@@ -148,6 +149,10 @@ async function listMounts(
   const wanted = paths.filter((path) => path.startsWith("/")).map((path) => ({ from: path, to: path }));
   // The rest of storm-lab's home has the secrets of clusters, and the jar of the solution.
   if (takesJava) wanted.push({ from: join(labHome, "apache"), to: `${sandboxHome}/.storm-lab/apache` });
+  // Otherwise the executable would unpack itself for each run, into the submission's memory.
+  const unpacked = getUnpackedFolder();
+  if (unpacked !== null)
+    wanted.push({ from: unpacked, to: join(sandboxHome, ".cache", executableFormat.cacheFolder, basename(unpacked)) });
   const isBelow = (path: string, folder: string) => `${path}/`.startsWith(`${folder}/`);
   const visible: Mounts["visible"][number][] = [];
   for (const { from, to } of wanted) {

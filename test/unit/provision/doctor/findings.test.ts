@@ -52,8 +52,10 @@ const onStateFile = (isLost: boolean) =>
   });
 const onFirst = (...changes: Parameters<typeof createServerFacts> extends [number, ...infer Rest] ? Rest : never) =>
   checkServers([createServerFacts(1, ...changes), createServerFacts(2), createServerFacts(3)]);
-const onHost = (changes: Readonly<Record<string, string | null>>) => [
-  ...checkHosts([good.createHostFacts("node2", changes), good.createHostFacts("node3")], "x86_64").findings,
+const program = { processor: "x86_64", hasLibraries: true };
+const onHost = (changes: Readonly<Record<string, string | null>>, hasLibraries = true) => [
+  ...checkHosts([good.createHostFacts("node2", changes), good.createHostFacts("node3")], { ...program, hasLibraries })
+    .findings,
 ];
 const withState = (state: ServerResponse["state"]) => ({ answer: { state, counters: null } });
 const withCounters = (counters: Readonly<Record<string, number>>) => ({
@@ -98,14 +100,15 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles>,
     onMachine({ leftProcesses: [{ pid: 9, command: "storm-lab nimbus", cluster: "old" }] }),
 
   "SL-DOCTOR-HOST-SYSTEM": () => onHost({ processor: "aarch64", libc: null }),
-  "SL-DOCTOR-HOST-LIBRARY": () => onHost({ "libstdc++": null }),
+  "SL-DOCTOR-HOST-LIBRARY": () => onHost({ "libstdc++": null }, false),
+  "SL-DOCTOR-HOST-KERNEL": () => onHost({ release: "2.6.32-754.el6.x86_64" }),
   "SL-DOCTOR-HOST-HOME": () => onHost({ home: "sh: 17: /export/.storm-lab-try-1: Permission denied" }),
   "SL-DOCTOR-HOST-MEMORY": () => onHost({ memory: "300000" }),
   "SL-DOCTOR-HOST-UNKNOWN": () => onHost({ unknown: "node1/nimbus/6627" }),
   "SL-DOCTOR-HOST-LOOPBACK": () => onHost({ address: "127.0.1.1" }),
   "SL-DOCTOR-HOST-SHARED": () => {
     const hosts = ["node2", "node3"].map((node) => ({ ...good.createHostFacts(node), address: "127.0.0.1" }));
-    return [...checkHosts(hosts, "x86_64").findings];
+    return [...checkHosts(hosts, program).findings];
   },
   "SL-DOCTOR-HOST-FOREIGN": () => onHost({ foreign: "10.0.0.2" }),
   "SL-DOCTOR-HOST-AWAY": () => onHost({ away: "node1/10.0.0.1/6627 No route to host" }),
@@ -279,11 +282,21 @@ describe("the doctor", () => {
     assert.deepEqual(listSeverities({ ...good.services, leader: null }), ["error"]);
   });
 
-  it("names a host by its own name, which may be that of another node", () => {
-    const replaced = { ...good.createHostFacts("node2", { libc: "glibc 2.17" }), host: "node3" };
+  it("accepts CentOS 7 as a host, unless the executable was built without its libraries", () => {
+    const centos = { release: "3.10.0-1160.el7.x86_64", libc: "glibc 2.17", "libstdc++": null };
+    assert.deepEqual(onHost(centos), []);
+    assert.deepEqual(onHost({}, false), []);
     assert.deepEqual(
-      checkHosts([replaced], "x86_64").findings.map((finding) => localizeFinding(finding, "en").what),
-      ["node3: the C library is 2.17"],
+      onHost(centos, false).map((finding) => localizeFinding(finding, "en").what),
+      ["node2: it lacks glibc 2.28, and this build of storm-lab does not bring it"],
+    );
+  });
+
+  it("names a host by its own name, which may be that of another node", () => {
+    const replaced = { ...good.createHostFacts("node2", { release: "2.6.32" }), host: "node3" };
+    assert.deepEqual(
+      checkHosts([replaced], program).findings.map((finding) => localizeFinding(finding, "en").what),
+      ["node3: it runs Linux 2.6.32, but storm-lab needs 3.2 or newer"],
     );
   });
 
@@ -304,12 +317,15 @@ describe("the doctor", () => {
       ...good.createHostFacts("node1"),
       found: new StormLabError({ code: "SL-HOST-LOST", what: verbatim(""), why: verbatim(""), hint: verbatim("") }),
     };
-    const changes = { away: "node1/10.0.0.1/6627 no answer", taken: "6700 12", libc: "glibc 2.17" };
-    const looks = [off, good.createHostFacts("node2", changes), good.createHostFacts("node3", { libc: "glibc 2.17" })];
-    const { findings, lost } = checkHosts(looks, "x86_64");
+    const changes = { away: "node1/10.0.0.1/6627 no answer", taken: "6700 12", release: "2.6.32" };
+    const looks = [off, good.createHostFacts("node2", changes), good.createHostFacts("node3", { release: "2.6.32" })];
+    const { findings, lost } = checkHosts(looks, program);
     assert.deepEqual(
       findings.map((finding) => localizeFinding(finding, "en").what),
-      ["node2, node3: the C library is 2.17", "node2: port 6700 on node2 for a worker of node2 is taken by ?"],
+      [
+        "node2, node3: it runs Linux 2.6.32, but storm-lab needs 3.2 or newer",
+        "node2: port 6700 on node2 for a worker of node2 is taken by ?",
+      ],
     );
     assert.deepEqual(
       lost.map(({ host }) => host),

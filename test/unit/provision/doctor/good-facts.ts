@@ -119,6 +119,7 @@ export const cluster: ClusterFacts = {
 const hostText = {
   time: `${Date.UTC(2026, 0, 1) / 1000}.250000000`,
   kernel: "Linux",
+  release: "6.1.0-18-amd64",
   processor: "x86_64",
   system: "Debian GNU/Linux 12 (bookworm)",
   libc: "glibc 2.36",

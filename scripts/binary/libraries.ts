@@ -1,0 +1,89 @@
+/** Reads the C and C++ libraries with which the executable runs on older systems, from their pinned packages. */
+import { readFileSync } from "node:fs";
+import { posix } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { isStormLabError, must } from "../../src/platform/base/index.ts";
+import type { TarEntry } from "../../src/platform/base/tar.ts";
+import { detectLanguage, localize, type Text } from "../../src/platform/i18n/index.ts";
+import { createRealRuntime, getLabHome } from "../../src/runtime/index.ts";
+import { findPackageSet, type PackageSet, readPackageSet } from "../../src/tools/conda/index.ts";
+import { executableFormat } from "../../src/tools/index.ts";
+import { formatLicence } from "./licences.ts";
+import type { Architecture } from "./native-files.ts";
+
+export interface Libraries {
+  /** By their paths in the executable. */
+  readonly files: ReadonlyMap<string, Uint8Array>;
+  readonly licences: string;
+}
+
+const loaders = { x64: "lib64/ld-linux-x86-64.so.2", arm64: "lib64/ld-linux-aarch64.so.1" };
+/** glibc loads the `nss` modules by name. librt and libutil are for the native addons of topologies. */
+const libraries = [
+  ...["c.so.6", "m.so.6", "dl.so.2", "rt.so.1", "util.so.1", "pthread.so.0", "resolv.so.2"].map(
+    (end) => `lib64/lib${end}`,
+  ),
+  ...["files", "compat", "dns"].map((name) => `lib64/libnss_${name}.so.2`),
+  ...["lib/libstdc++.so.6", "lib/libgcc_s.so.1"],
+];
+
+/** Downloads them once, into STORM_LAB_HOME. If that fails, it warns and returns no files. */
+export async function readLibraries(arch: Architecture): Promise<Libraries> {
+  const set = must(findPackageSet("libraries", `linux-${arch}`), `the libraries for ${arch}`);
+  const runtime = createRealRuntime({ name: "build", self: { command: [process.execPath] } });
+  const contents = new Map<string, TarEntry["content"]>();
+  try {
+    const entries = readPackageSet(runtime, getLabHome(), set, { onProgress: createProgress() });
+    for await (const { path, content } of entries) contents.set(path, content);
+  } catch (error) {
+    if (!isStormLabError(error)) throw error;
+    const { what, why, hint } = error.messages;
+    report({
+      en: "this file will run only on systems with glibc 2.28 or newer, so not on CentOS 7",
+      zh: "这个文件只能在 glibc 2.28 或更新的系统上运行，不能用于 CentOS 7",
+    });
+    for (const text of [what, why, hint]) report(text);
+    return { files: new Map(), licences: "" };
+  }
+  const read = async (path: string): Promise<Buffer> => {
+    const content = contents.get(path);
+    if (content?.kind === "link") return read(posix.join(posix.dirname(path), content.to));
+    if (content?.kind !== "file") throw new Error(`the packages of ${set.title} have no ${path}`);
+    return buffer(ReadableStream.from(content.bytes()));
+  };
+  const files = new Map<string, Uint8Array>([[executableFormat.loader, await read(loaders[arch])]]);
+  for (const path of libraries) files.set(`lib/${posix.basename(path)}`, await read(path));
+  return { files, licences: await readLicences(set, read) };
+}
+
+/** GCC's packages have only the exception to their licence, so its text is kept here. */
+async function readLicences({ packages }: PackageSet, read: (path: string) => Promise<Buffer>): Promise<string> {
+  const origin = "They are unchanged files of these conda-forge packages, whose info/recipe names their sources:";
+  const texts = [
+    formatLicence("glibc, libstdc++ and libgcc", [origin, ...packages.map(({ file }) => file)].join("\n")),
+  ];
+  for (const path of ["glibc/COPYING.LIB", "glibc/LICENSES", "gcc-libs/RUNTIME.LIBRARY.EXCEPTION"])
+    texts.push(formatLicence(path, `${await read(`licenses/${path}`)}`));
+  texts.push(formatLicence("gcc-libs/COPYING3", readFileSync(new URL("gpl-3.txt", import.meta.url), "utf8")));
+  return texts.join("");
+}
+
+/** The output is often a pipe, so this writes a line for each quarter. */
+function createProgress(): (receivedBytes: number, totalBytes: number) => void {
+  let shown = -1;
+  return (receivedBytes, totalBytes) => {
+    const percent = 25 * Math.floor((4 * receivedBytes) / totalBytes);
+    if (percent <= shown) return;
+    shown = percent;
+    const size = `${Math.ceil(totalBytes / 1_000_000)} MB`;
+    report({
+      en: `download the libraries for older systems (${size})  ${percent} %`,
+      zh: `下载旧系统所需的库（${size}）  ${percent} %`,
+    });
+  };
+}
+
+/** `up` shows the lines that begin with this mark. */
+function report(text: Text): void {
+  process.stderr.write(`· ${localize(detectLanguage(undefined, process.env), text)}\n`);
+}

@@ -1,0 +1,58 @@
+/**
+ * The format of the single executable: a shell script of a fixed length, followed by one gzip stream for each file.
+ * The script's second line is a comment with the table of contents. scripts/binary/wrap.ts writes it (decision 161).
+ */
+import { promisify } from "node:util";
+import { gunzip } from "node:zlib";
+import type { TarFile } from "../platform/base/tar.ts";
+
+export interface ExecutableHeader {
+  /** As `uname -m` prints it. */
+  readonly processor: string;
+  /** Identifies the content. `FILE` runs from the folder `FILE.d/DIGEST`, and unpacks nothing if that exists. */
+  readonly digest: string;
+  /** `offset` and `length` are in bytes, and locate the compressed file. */
+  readonly files: readonly { readonly path: string; readonly offset: number; readonly length: number }[];
+}
+
+export const executableFormat = {
+  scriptBytes: 8192,
+  /** The header follows as one line of JSON. */
+  prefix: "#!/bin/sh\n# storm-lab ",
+  /** Node with our code inside. All other files are in `lib/`. */
+  program: "storm-lab",
+  /** glibc's dynamic loader. `ps` and `top` show a process by this name. */
+  loader: "lib/storm-lab",
+  /** These are arguments and not variables, so that no child process inherits them. */
+  loaderOptions: "--inhibit-cache --library-path '$ORIGIN/lib'",
+  /** Below the user's cache. It replaces `FILE.d` where that cannot be used. */
+  cacheFolder: "storm-lab/program",
+} as const;
+
+/** `start` holds at least the script. Returns null for another kind of file, or a damaged header. */
+export function parseExecutableHeader(start: Uint8Array): ExecutableHeader | null {
+  const { prefix, scriptBytes } = executableFormat;
+  const script = new TextDecoder().decode(start.subarray(0, scriptBytes));
+  if (!script.startsWith(prefix)) return null;
+  try {
+    return JSON.parse(script.slice(prefix.length, script.indexOf("\n", prefix.length))) as ExecutableHeader;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Returns the files inside the executable, with their paths below `FILE.d/DIGEST`. A build without the libraries has
+ * only the program. Returns null for another kind of file, and for one that is truncated or damaged.
+ */
+export async function unpackExecutable(executable: Uint8Array): Promise<{ digest: string; files: TarFile[] } | null> {
+  const header = parseExecutableHeader(executable);
+  if (header === null || header.files.some(({ offset, length }) => offset + length > executable.length)) return null;
+  const files: TarFile[] = [];
+  for (const { path, offset, length } of header.files) {
+    const bytes = await promisify(gunzip)(executable.subarray(offset, offset + length)).catch(() => null);
+    if (bytes === null) return null;
+    files.push({ path, isExecutable: true, bytes });
+  }
+  return { digest: header.digest, files };
+}
