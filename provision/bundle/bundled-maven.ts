@@ -3,14 +3,20 @@
  * `mvn package` then works without a network.
  */
 import { dirname, join } from "../../src/platform/base/paths.ts";
-import type { TarFile } from "../../src/platform/base/tar.ts";
 import { copyFolder, createTemporaryFolder, listFiles } from "../../src/runtime/index.ts";
-import { describeMavenFailure, getLibrarySet, librarySets, runTool } from "../../src/tools/index.ts";
+import {
+  describeMavenFailure,
+  getLibrarySet,
+  javaMin,
+  librarySets,
+  readMavenSettings,
+  runTool,
+} from "../../src/tools/index.ts";
 import type { ProvisionContext } from "../index.ts";
 import { notBuiltError } from "./errors.ts";
 import type { Installation } from "./installation.ts";
 
-export const mavenInBundle = "maven/";
+export const mavenInBundle = "maven";
 
 /** Maven 3.8 adds this library to the plugin that runs tests. A newer Maven would not fetch it for the class. */
 const forOlderMaven = `<dependencies><dependency>
@@ -25,14 +31,30 @@ const ofLabs = Object.values(librarySets)
 <version>${version}</version><scope>provided</scope></dependency>`,
   );
 
+/** Returns true if this machine has a Maven that runs on a JDK for Storm. */
+export async function canRunMaven({ runtime }: ProvisionContext): Promise<boolean> {
+  const run = await runTool(runtime, "mvn", ["-B", "-v"]);
+  return Number(/Java version: (\d+)/.exec(run?.output ?? "")?.[1]) >= javaMin;
+}
+
 /**
- * Builds the project with a repository of its own, which stays for the next export.
- * Returns the source file for each path in the bundle. Throws SL-APACHE-MAVEN.
+ * Returns the source file for each path in the bundle. The labs' libraries need no Maven.
+ * `hasMaven`: the files for `mvn package` come along too. Throws SL-APACHE-MAVEN.
  */
 export async function listMavenFiles(
-  { runtime, home }: ProvisionContext,
+  context: ProvisionContext,
   packageFolder: string,
+  hasMaven: boolean,
 ): Promise<[string, string][]> {
+  const files = hasMaven ? await buildProject(context, packageFolder) : new Map<string, string>();
+  // storm-lab takes its pinned jars from that repository, too. Beside Storm, Maven has chosen other versions of some.
+  for (const set of Object.values(librarySets))
+    for (const [path, file] of await getLibrarySet(context.runtime, context.home, set, () => {})) files.set(path, file);
+  return [...files].map(([path, file]) => [`${mavenInBundle}/${path}`, file]);
+}
+
+/** Builds the project with a repository of its own, which stays for the next export. Returns its files by path. */
+async function buildProject({ runtime, home }: ProvisionContext, packageFolder: string): Promise<Map<string, string>> {
   const { fs } = runtime;
   const repository = `${home}/apache/maven-repository`;
   await using work = await createTemporaryFolder(runtime, "storm-lab-");
@@ -54,34 +76,30 @@ export async function listMavenFiles(
   if (run?.code !== 0) throw notBuiltError(describeMavenFailure(run));
   // The other files say where each one came from. A Maven with another mirror would then download it again.
   const paths = (await listFiles(fs, repository)).filter((path) => /\.(jar|pom)$/.test(path));
-  const files = new Map(paths.sort().map((path) => [path, join(repository, path)]));
-  // storm-lab takes its pinned jars from that repository, too. Beside Storm, Maven has chosen other versions of some.
-  for (const set of Object.values(librarySets))
-    for (const [path, file] of await getLibrarySet(runtime, home, set, () => {})) files.set(path, file);
-  return [...files].map(([path, file]) => [`${mavenInBundle}${path}`, file]);
+  return new Map(paths.sort().map((path) => [path, join(repository, path)]));
 }
 
 /**
  * Adds the files that this user's Maven lacks to its repository, and returns that folder.
- * Null means that the bundle has no such files.
+ * Null means that the bundle has no such files. `staged`: a folder with the bundle's files.
  */
 export async function installMavenFiles(
   { runtime }: ProvisionContext,
-  { fs, userHome, packageFolder }: Installation,
-  files: readonly TarFile[],
+  { fs, packageFolder }: Installation,
+  staged: string,
 ): Promise<string | null> {
-  const carried = files.filter(({ path }) => path.startsWith(mavenInBundle));
+  const carried = await listFiles(fs, join(staged, mavenInBundle));
   if (carried.length === 0) return null;
-  let repository = join(userHome, ".m2/repository");
-  // Settings may name another folder. Maven tells it, and then finds no project in ours.
+  let repository = (await readMavenSettings(runtime)).localRepository;
+  // Maven's options may name another folder. Maven tells it, and then finds no project in ours.
   await runTool(runtime, "mvn", ["-B", "-o", "-X", "-f", packageFolder], (line) => {
     repository = /Using local repository at (.+)$/.exec(line)?.[1] ?? repository;
   });
-  for (const { path, bytes } of carried) {
-    const target = join(repository, path.slice(mavenInBundle.length));
+  for (const path of carried) {
+    const target = join(repository, path);
     if ((await fs.stat(target)) !== null) continue;
     await fs.makeDirectory(dirname(target));
-    await fs.writeFile(`${target}.${runtime.processes.pid}`, bytes);
+    await fs.writeFile(`${target}.${runtime.processes.pid}`, await fs.readFile(join(staged, mavenInBundle, path)));
     await fs.rename(`${target}.${runtime.processes.pid}`, target);
   }
   return repository;

@@ -4,7 +4,7 @@
  */
 
 import { basename } from "../../src/platform/base/paths.ts";
-import type { TarFile } from "../../src/platform/base/tar.ts";
+import { listFiles } from "../../src/runtime/index.ts";
 import {
   type ApacheSoftware,
   apacheStormVersion,
@@ -17,6 +17,7 @@ import {
   unpackSoftware,
 } from "../../src/tools/index.ts";
 import {
+  type ClusterSpec,
   createSite,
   getClusterFilePath,
   getWorkerStormVersion,
@@ -25,21 +26,18 @@ import {
   readClusterFile,
   resolveClusterLayout,
 } from "../index.ts";
-import { jdksInBundle } from "./bundled-jdk.ts";
-import { mavenInBundle } from "./bundled-maven.ts";
 
-const inBundle = /^apache\/(\w[^/]*)\.tar$/;
+export const softwareInBundle = "apache";
 
 /**
- * Packs the programs that the cluster of this file runs. A missing program is downloaded first.
+ * Packs the programs that this cluster runs. A missing program is downloaded first.
  * `packs` gets each archive by its path in the bundle, and the caller deletes the archives.
  */
 export async function packFor(
   provisionContext: ProvisionContext,
-  clusterFile: string,
+  spec: ClusterSpec,
   packs: Map<string, string>,
 ): Promise<void> {
-  const spec = await readClusterFile(provisionContext.runtime, clusterFile);
   for (const software of createSite(provisionContext, await resolveClusterLayout(provisionContext, spec)).software) {
     // If a program is given as a folder, its owner puts it onto the other machine too.
     if (getSoftwareKind(software.source) !== "folder") await pack(provisionContext, software, packs);
@@ -75,40 +73,26 @@ async function pack(
 ): Promise<void> {
   await getSoftware(runtime, software);
   const file = `${software.home}.${runtime.processes.pid}.tar`;
-  packs.set(`apache/${basename(software.home)}.tar`, file);
+  packs.set(`${softwareInBundle}/${basename(software.home)}.tar`, file);
   await packSoftware(runtime, software.home, file);
 }
 
-/** Returns the files of storm-lab itself, with a list of checksums that names only these. */
-export function excludeSoftware(files: readonly TarFile[]): TarFile[] {
-  const isSoftware = (path: string) =>
-    inBundle.test(path) || path.startsWith(mavenInBundle) || path.startsWith(jdksInBundle);
-  return files.flatMap((file) => {
-    if (isSoftware(file.path)) return [];
-    if (file.path !== "SHA256SUMS") return [file];
-    const lines = Buffer.from(file.bytes).toString("utf8").split("\n");
-    return [{ ...file, bytes: Buffer.from(lines.filter((line) => !isSoftware(line.slice(66))).join("\n")) }];
-  });
-}
-
-/** Unpacks the programs for the clusters of this machine, and leaves existing ones alone. Returns their folders. */
-export async function installSoftware(
-  provisionContext: ProvisionContext,
-  files: readonly TarFile[],
-): Promise<string[]> {
+/**
+ * Unpacks the programs for the clusters of this machine, and leaves existing ones alone. Returns their folders.
+ * `staged`: a folder below STORM_LAB_HOME with the bundle's files.
+ */
+export async function installSoftware({ runtime, home: base }: ProvisionContext, staged: string): Promise<string[]> {
+  const { fs } = runtime;
   const homes: string[] = [];
-  for (const file of files) if (inBundle.test(file.path)) homes.push(await installSoftwarePack(provisionContext, file));
+  for (const file of await listFiles(fs, `${staged}/${softwareInBundle}`)) {
+    const name = /^(\w[^/]*)\.tar$/.exec(file)?.[1];
+    if (name === undefined) continue;
+    const home = `${base}/apache/${name}`;
+    homes.push(home);
+    if ((await fs.stat(`${home}/lib`)) !== null) continue;
+    await fs.makeDirectory(`${base}/apache`);
+    await fs.rename(`${staged}/${softwareInBundle}/${file}`, `${home}.tar`);
+    await unpackSoftware(runtime, home);
+  }
   return homes;
-}
-
-async function installSoftwarePack(
-  { runtime, home: base }: ProvisionContext,
-  { path, bytes }: TarFile,
-): Promise<string> {
-  const home = `${base}/apache/${inBundle.exec(path)?.[1]}`;
-  if ((await runtime.fs.stat(`${home}/lib`)) !== null) return home;
-  await runtime.fs.makeDirectory(`${base}/apache`);
-  await runtime.fs.writeFile(`${home}.tar`, new Uint8Array(bytes));
-  await unpackSoftware(runtime, home);
-  return home;
 }

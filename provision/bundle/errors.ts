@@ -9,7 +9,7 @@ import {
 } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 
-export const invalidBundleError = defineError({
+const invalidBundleError = defineError({
   code: "SL-BUNDLE-DAMAGED",
   meaning: {
     en: "A bundle was cut off or changed on its way, holds something that export does not write, or cannot be read.",
@@ -70,25 +70,31 @@ export function notBuiltError(why: Text): StormLabError {
   return apacheMavenError({
     what: { en: "Maven could not get the files for Java projects", zh: "Maven 无法获取 Java 项目需要的文件" },
     why,
-    hint: { en: "export on a machine with JDK 17, Maven and a network", zh: "在有 JDK 17、Maven 和网络的机器上导出" },
+    hint: {
+      en: "check the network, and the mirror in ~/.m2/settings.xml",
+      zh: "检查网络，以及 ~/.m2/settings.xml 里的镜像",
+    },
   });
 }
 
 export const bundleNotNeededError = defineError({
   code: "SL-BUNDLE-NEEDLESS",
   meaning: {
-    en: "The single executable needs no bundle: it is one file that needs nothing else.",
-    zh: "单文件版的 storm-lab 不依赖其他文件，不需要再打包。",
+    en: "A bundle of the single executable without --java, --jdk or --file would hold only that file.",
+    zh: "不加 --java、--jdk 或 --file 时，单文件版的离线包里只会有它自己。",
   },
   hint: { en: "Copy the file.", zh: "直接复制这个文件。" },
   exitCode: exitCodes.usage,
   describe: (executable: string) => ({
     what: { en: "this storm-lab is one file already", zh: "这个 storm-lab 本身就是单个文件" },
     why: {
-      en: "you can copy this file; only an installed package needs a bundle",
-      zh: "直接复制这个文件即可；只有用 npm 安装的 storm-lab 才需要打包",
+      en: "without --java, --jdk or --file, the bundle would hold nothing else",
+      zh: "不加 --java、--jdk 或 --file，离线包里就没有别的内容",
     },
-    hint: { en: `copy ${executable} to the other machines`, zh: `把 ${executable} 复制到其他机器上` },
+    hint: {
+      en: `copy ${executable} to the other machines, or add --java`,
+      zh: `把 ${executable} 复制到其他机器上，或者加上 --java`,
+    },
   }),
 });
 
@@ -100,3 +106,44 @@ export function nodeUnavailableError(system: string, output: string | null): Sto
     hint: { en: "export on a machine with npm and a network", zh: "在有 npm 和网络的机器上导出" },
   });
 }
+
+export function bundleUnreadableError(file: string, error: NodeJS.ErrnoException): StormLabError {
+  return invalidBundleError({
+    what: { en: `${file} cannot be read (${error.code})`, zh: `无法读取 ${file}（${error.code}）` },
+    why: {
+      en: "it is not there, is a folder, or belongs to somebody else",
+      zh: "它不存在、是个文件夹，或者属于别的用户",
+    },
+    hint: { en: "give the path of the archive that bundle export wrote", zh: "给出 bundle export 生成的压缩包的路径" },
+    exitCode: exitCodes.usage,
+  });
+}
+
+export function otherSystemError(own: string, wanted: string): StormLabError {
+  return bundleLacksError({
+    what: { en: `this storm-lab cannot make a bundle for ${wanted}`, zh: `这个 storm-lab 无法制作 ${wanted} 的离线包` },
+    why: { en: `it is one file that runs only on ${own}`, zh: `它是只能在 ${own} 上运行的单个文件` },
+    hint: {
+      en: "leave out --for, or export from a clone or from an archive of storm-lab",
+      zh: "去掉 --for，或者用 storm-lab 的源码或压缩包版本来导出",
+    },
+  });
+}
+
+export const bundleWriteError = defineError({
+  code: "SL-BUNDLE-WRITE",
+  meaning: {
+    en: "The files of a bundle cannot be written: the disk is full, or the folder belongs to somebody else.",
+    zh: "无法写入离线包里的文件：磁盘已满，或者文件夹属于别的用户。",
+  },
+  hint: {
+    en: "free 2 GB on that disk, or choose other folders with --dir and STORM_LAB_HOME",
+    zh: "在那个磁盘上腾出 2 GB，或者用 --dir 和 STORM_LAB_HOME 换成别的文件夹",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (cause: Error) => ({
+    what: { en: "the bundle cannot be unpacked", zh: "无法解压离线包" },
+    why: verbatim(cause.message),
+    cause,
+  }),
+});

@@ -8,8 +8,6 @@ export interface Installation {
   readonly system: string;
   /** The executable, if storm-lab runs as a single file. Null means that it is an npm package. */
   readonly singleFile: string | null;
-  /** The user's home folder, where Maven keeps its repository by default. */
-  readonly userHome: string;
   /**
    * Writes the archive, the unpacked program and Maven's files.
    * Other users may need them, unlike the files of a cluster.

@@ -39,7 +39,7 @@ export {
   describeMavenFailure,
   listArtifacts,
 } from "./apache/maven.ts";
-export { type BrokenSettings, findBrokenMavenSettings } from "./apache/maven-settings.ts";
+export { type BrokenSettings, findBrokenMavenSettings, readMavenSettings } from "./apache/maven-settings.ts";
 export { packSoftware, unpackError, unpackScript, unpackSoftware } from "./apache/pack.ts";
 export { getLibrarySet, getPinnedLibraries, type PinnedLibrary, pinnedLibraries } from "./apache/pinned-jars.ts";
 export {
@@ -80,7 +80,7 @@ export {
 export { type DesiredFile, makeExecutable, makeFolderPrivate, makePrivate } from "./desired-file.ts";
 export type { DownloadProgress } from "./download/download-files.ts";
 export { downloadError } from "./download/errors.ts";
-export { createAtomically } from "./download/partial-path.ts";
+export { createAtomically, getPartialPath, listAbandonedPaths } from "./download/partial-path.ts";
 export { type ProgramTarget, readProgramTarget, requireProgram } from "./executable.ts";
 export {
   type ExecutableHeader,
@@ -94,4 +94,5 @@ export { getUserJdksFolder, installJdk, unpackJdkScript } from "./jdk/install-jd
 export { chooseJdkArchive, getJdksFolder, listJdkArchives } from "./jdk/jdk-archive.ts";
 export { computeChecksum, readFrom, writeChunks } from "./local-file.ts";
 export { runTool, type ToolRun } from "./tool.ts";
-export { isSafePath, unpackTar, writeTarFiles } from "./unpack-tar.ts";
+export { isSafePath, unpackTar } from "./unpack-tar.ts";
+export { openZipFile } from "./zip-file.ts";

@@ -22,7 +22,7 @@ export const bundleCommand = defineCommand({
       summary: { en: "write the archive", zh: "生成离线包" },
       examples: [
         ["bundle export storm-lab.tar.gz", { en: "onto a stick, for the class", zh: "写到 U 盘，带给全班" }],
-        ["bundle export storm-lab.tar.gz --java --jdk", { en: "for a class that writes Java", zh: "给用 Java 的班级" }],
+        ["bundle export storm-lab.tar.gz --java", { en: "for a class that writes Java", zh: "给用 Java 的班级" }],
         [
           "bundle export storm-lab.zip --for win32-x64",
           { en: "for laptops with Windows", zh: "给 Windows 笔记本电脑" },
@@ -51,22 +51,22 @@ export const bundleCommand = defineCommand({
         {
           flags: "--java",
           summary: {
-            en: "take the jars of Storm and Kafka and Maven's plugins along",
-            zh: "带上 Storm 和 Kafka 的 jar，以及 Maven 的插件",
+            en: "include all that the labs need: Storm, Kafka and Maven's plugins; on x64 also a JDK, Redis and MySQL",
+            zh: "带上实验需要的一切：Storm、Kafka 和 Maven 的插件；x64 上还有 JDK、Redis 和 MySQL",
           },
         },
         {
           flags: "--jdk",
           summary: {
-            en: "take Eclipse Temurin 17 along, for the machines there and for their Linux hosts",
-            zh: "带上 Eclipse Temurin 17，供目标机器和它们的 Linux 主机使用",
+            en: "include JDK 17 for the machines there and their Linux hosts, also for macOS and ARM64",
+            zh: "带上 JDK 17，供目标机器和它们的 Linux 主机使用，也适用于 macOS 和 ARM64",
           },
         },
         {
           flags: "--file <file>",
           summary: {
-            en: "the cluster.yaml to use there; the bundle includes Apache's programs that it names",
-            zh: "要在目标机器上使用的 cluster.yaml：它用到的 Apache 程序会一起带上",
+            en: "the cluster.yaml to use there; the bundle includes the programs that it names",
+            zh: "要在目标机器上使用的 cluster.yaml：它用到的程序会一起带上",
           },
           completes: "file",
         },
@@ -90,10 +90,9 @@ export const bundleCommand = defineCommand({
         {
           flags: "--dir <folder>",
           summary: {
-            en: "the folder to unpack into; it must be new or empty",
-            zh: "解压到哪里；该文件夹必须不存在或为空",
+            en: "a new or empty folder for the program. Default: storm-lab; the single executable needs none",
+            zh: "把程序解压到哪个文件夹，它必须不存在或为空。默认是 storm-lab；单文件版不需要它",
           },
-          default: "storm-lab",
         },
       ],
       run: async (context, input): Promise<void> => (await import("./bundle-run.ts")).runImport(context, input),

@@ -420,35 +420,5 @@ const texts = {
     zh: "没有叫 {name} 的 topology 在运行。正在等待；按 Ctrl-C 结束。",
   },
 
-  // bundle
-  bundleWritten: {
-    en: "wrote {file}: {count|file}, {megabytes} MB, for {platform} {arch}",
-    zh: "已写入 {file}：{count} 个文件，{megabytes} MB，适用于 {platform} {arch}",
-  },
-  bundleNext: {
-    en: "storm-lab bundle import FILE   or, where there is none yet, tar xzf FILE",
-    zh: "storm-lab bundle import FILE   还没有 storm-lab 的机器上用 tar xzf FILE",
-  },
-  bundleNextWindows: {
-    en: "on each machine, extract {file}; then, in its folder:   .\\storm-lab path add",
-    zh: "在每台机器上解压 {file}，然后在解压出的文件夹里运行：   .\\storm-lab path add",
-  },
-  bundleNextWindowsJava: {
-    en: "on each machine, extract {file} into the folder that holds it; then, there:   .\\storm-lab bundle import {file} --dir lab",
-    zh: "在每台机器上，把 {file} 解压到它所在的文件夹，然后在那里运行：   .\\storm-lab bundle import {file} --dir lab",
-  },
-  bundleNextJava: {
-    en: "on each machine, in an empty folder with this file:   tar xzf {file} && ./storm-lab bundle import {file} --dir lab",
-    zh: "在每台机器上，把这个文件放进一个空文件夹，然后：   tar xzf {file} && ./storm-lab bundle import {file} --dir lab",
-  },
-  bundleGetsJava: {
-    en: "get Apache Storm, Kafka and Maven's plugins (350 MB); the first time takes some minutes",
-    zh: "获取 Apache Storm、Kafka 和 Maven 的插件（350 MB）；第一次需要几分钟",
-  },
-  jdkInstalled: { en: "the JDK: {folder}", zh: "JDK：{folder}" },
-  mavenInstalled: { en: "files for Maven: {folder}", zh: "Maven 需要的文件：{folder}" },
-  softwareInstalled: { en: "Apache's programs: {home}", zh: "Apache 的程序：{home}" },
-  unpacked: { en: "unpacked {count|file} into {folder}", zh: "已把 {count} 个文件解压到 {folder}" },
-
   stopping: { en: "stopping; Ctrl-C again ends at once", zh: "正在停止；再按一次 Ctrl-C 立即结束" },
 } as const satisfies Catalogue;

@@ -6,7 +6,7 @@ import { deflateSync } from "fflate";
 import { encodeZip, type PackedFile, packFile } from "./zip-archive.ts";
 
 /** Compressing these again would only cost time. */
-const packed = /\.(br|gz|zip|zst|png|jpe?g|webp|mp[34]|node|wasm)$/;
+const packed = /\.(br|bz2|conda|gz|zip|zst|png|jpe?g|webp|mp[34]|node|wasm)$/;
 /** Larger files, such as dictionaries, get the quickest compression. */
 const largeBytes = 1024 * 1024;
 

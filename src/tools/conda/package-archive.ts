@@ -8,26 +8,17 @@ import { buffer } from "node:stream/consumers";
 import { createZstdDecompress } from "node:zlib";
 import createBzip2Decompress from "unbzip2-stream";
 import { must } from "../../platform/base/index.ts";
-import {
-  locateZipDirectory,
-  parseZipDirectory,
-  skipZipHeader,
-  zipHeaderBytesMax,
-  zipTailBytes,
-} from "../../platform/base/zip-archive.ts";
+import { skipZipHeader, zipHeaderBytesMax } from "../../platform/base/zip-archive.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { readFrom } from "../local-file.ts";
+import { openZipFile } from "../zip-file.ts";
 
 const chunkBytes = 1 << 20;
 
 /** Yields the tar archive with the package's files, in pieces. Throws an Error for a damaged package. */
 export async function* decompressPackage(runtime: Runtime, path: string): AsyncGenerator<Uint8Array> {
-  const { size } = must(await runtime.fs.stat(path), path);
-  const read = (from: number, to: number) => readFrom(runtime, path, Math.max(0, from), Math.min(size, to));
-  if (path.endsWith(".tar.bz2")) return yield* decompressBzip2(read(0, size));
-  const tail = await buffer(read(size - zipTailBytes, size));
-  const { from, to, shift } = must(locateZipDirectory(tail, size)?.[0], `the directory of ${path}`);
-  const member = parseZipDirectory(await buffer(read(from, to)), shift)?.find(({ name }) => name.startsWith("pkg-"));
+  const { read, listEntries } = await openZipFile(runtime, path);
+  if (path.endsWith(".tar.bz2")) return yield* decompressBzip2(read(0, Number.POSITIVE_INFINITY));
+  const member = (await listEntries()).find(({ name }) => name.startsWith("pkg-"));
   const { offset, packedSize } = must(member, `the files of ${path}`);
   const head = await buffer(read(offset, offset + zipHeaderBytesMax));
   const start = offset + head.length - skipZipHeader(head, 0).length;

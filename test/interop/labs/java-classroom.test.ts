@@ -7,6 +7,7 @@ import { cp, mkdir, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { createClusterHome } from "../../e2e/cluster-processes.ts";
 import { assertEveryStageHolds } from "../../e2e/verified-lab.ts";
+import { shareDownloads } from "../../kit/conda.ts";
 import { startProcess, startStormLab, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
@@ -21,6 +22,7 @@ describe("a classroom that uses Java", { skip: interopSkipped }, () => {
     await using classHome = await createClusterHome();
     const cwd = classHome.directory.path;
     const teacher = { cwd, env: { STORM_LAB_HOME: `${cwd}/teacher` } };
+    shareDownloads(teacher.env.STORM_LAB_HOME);
     await waitForOutput(startStormLab(["bundle", "export", "lab.tar.gz", "--java"], teacher), timeouts.test);
 
     await mkdir(`${cwd}/.m2`);

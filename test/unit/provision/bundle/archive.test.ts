@@ -2,12 +2,15 @@
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
+import { writeFile } from "node:fs/promises";
+import { buffer } from "node:stream/consumers";
 import { describe, it } from "node:test";
 import { gzipSync } from "node:zlib";
-import { readVerifiedFiles } from "../../../../provision/bundle/import.ts";
-import { isStormLabError } from "../../../../src/platform/base/index.ts";
-import { encodeTarEntry, readTar, tarEnd } from "../../../../src/platform/base/tar.ts";
+import { readBundle } from "../../../../provision/bundle/read-bundle.ts";
+import { encodeTarEntry, readTar, tarEnd, writeTar } from "../../../../src/platform/base/tar.ts";
 import { zip } from "../../../../src/platform/base/zip.ts";
+import { type Runtime, realFileSystem } from "../../../../src/runtime/index.ts";
+import { createTemporaryDirectory } from "../../../kit/index.ts";
 
 const long = `node_modules/${"a".repeat(80)}/${"b".repeat(90)}`;
 const contents: readonly (readonly [string, string])[] = [
@@ -17,55 +20,55 @@ const contents: readonly (readonly [string, string])[] = [
 ];
 
 describe("a bundle", () => {
-  it("unpacks to the files that were packed, including long names and executables", () => {
-    const files = readVerifiedFiles("b.tar.gz", createBundle(contents));
+  it("unpacks to the files that were packed, including long names and executables", async () => {
+    const files = await readFiles(createBundle(contents));
     assert.deepEqual(
-      files.slice(0, -1).map(({ path, bytes }) => [path, Buffer.from(bytes).toString()]),
+      files.slice(0, -1).map(({ path, chunks }) => [path, Buffer.concat(chunks).toString()]),
       contents,
     );
     assert.deepEqual(
-      files.map(({ isExecutable }) => isExecutable),
+      files.map(({ mode }) => mode === 0o755),
       [true, false, false, false],
     );
   });
 
-  it("is refused when it is truncated at any point", () => {
+  it("is refused when it is truncated at any point", async () => {
     const intact = createBundle(contents);
     for (const length of [0, 10, intact.length >> 1, intact.length - 1])
-      assertRejected(intact.subarray(0, length), /not a complete gzip file/);
+      await assertRejected(intact.subarray(0, length), /not a complete gzip file/);
     const tar = createTar(contents, contents);
-    for (const length of [512, 1500, tar.length - 1024]) assert.equal(readTar(tar.subarray(0, length)), null);
+    for (const length of [512, 1500, tar.length - 1536])
+      await assertRejected(gzipSync(tar.subarray(0, length)), /not a complete|no SHA256SUMS/);
   });
 
-  it("is refused when a file in it was changed, added, left out or doubled", () => {
+  it("is refused when a file in it was changed, added, left out or doubled", async () => {
     const other = contents.map(([path, text]) => [path, path === "empty" ? "!" : text] as const);
-    assertRejected(gzipSync(createTar(other, contents)), /empty is not what was exported/);
-    assertRejected(gzipSync(createTar([...contents, ["new", ""]], contents)), /new is not what was exported/);
-    assertRejected(gzipSync(createTar(contents.slice(1), contents)), /bin\/storm-lab\.mjs is missing/);
-    assertRejected(gzipSync(createTar([...contents, ["empty", ""]], contents)), /twice/);
-    assertRejected(
+    await assertRejected(gzipSync(createTar(other, contents)), /empty is not what was exported/);
+    await assertRejected(gzipSync(createTar([...contents, ["new", ""]], contents)), /new is not what was exported/);
+    await assertRejected(gzipSync(createTar(contents.slice(1), contents)), /bin\/storm-lab\.mjs is missing/);
+    await assertRejected(gzipSync(createTar([...contents, ["empty", ""]], contents)), /twice/);
+    await assertRejected(
       gzipSync(Buffer.concat([encodeTarEntry({ path: "a", isExecutable: false, bytes: Buffer.from("") }), tarEnd])),
       /no SHA256SUMS/,
     );
   });
 
-  it("is refused when a path leaves the folder", () => {
+  it("is refused when a path leaves the folder", async () => {
     for (const path of ["../evil", "/evil", "a/../../evil", "a//b", "./a", "a\\..\\b"])
-      assertRejected(createBundle([[path, "x"]]), /outside the folder/);
+      await assertRejected(createBundle([[path, "x"]]), /outside the folder/);
   });
 
-  it("gets the same checks when it is a zip", () => {
+  it("gets the same checks when it is a zip", async () => {
     const toZip = (tar: Buffer) => zip(new Map(readTar(tar)?.map(({ path, bytes }) => [path, bytes])));
-    assert.equal(readVerifiedFiles("b.zip", toZip(createTar(contents, contents))).length, contents.length + 1);
-    assertRejected(toZip(createTar([...contents, ["new", ""]], contents)), /new is not what was exported/);
-    assertRejected(toZip(createTar(contents.slice(1), contents)), /bin\/storm-lab\.mjs is missing/);
-    assertRejected(toZip(createTar([["../up", ""]], [["../up", ""]])), /outside the folder/);
+    assert.equal((await readFiles(toZip(createTar(contents, contents)))).length, contents.length + 1);
+    await assertRejected(toZip(createTar([...contents, ["new", ""]], contents)), /new is not what was exported/);
+    await assertRejected(toZip(createTar(contents.slice(1), contents)), /bin\/storm-lab\.mjs is missing/);
+    await assertRejected(toZip(createTar([["../up", ""]], [["../up", ""]])), /outside the folder/);
   });
 
-  it("is refused when it holds a link", () => {
-    const entry = Buffer.from(encodeTarEntry({ path: "link", isExecutable: false, bytes: Buffer.from("") }));
-    entry.write("2", 156);
-    assert.equal(readTar(Buffer.concat([entry, tarEnd])), null);
+  it("is refused when it holds a link", async () => {
+    const tar = await buffer(writeTar([{ path: "link", mode: 0o644, content: { kind: "link", to: "empty" } }]));
+    await assertRejected(gzipSync(tar), /not a plain file/);
   });
 });
 
@@ -84,9 +87,14 @@ function createTar(
   return Buffer.concat([...entries, tarEnd]);
 }
 
-function assertRejected(archive: Uint8Array, why: RegExp): void {
-  assert.throws(
-    () => readVerifiedFiles("b.tar.gz", archive),
-    (error) => isStormLabError(error, "SL-BUNDLE-DAMAGED") && why.test(error.message),
-  );
+async function readFiles(archive: Uint8Array) {
+  await using folder = await createTemporaryDirectory();
+  await writeFile(folder.join("bundle"), archive);
+  const files = [];
+  for await (const file of readBundle({ fs: realFileSystem } as Runtime, folder.join("bundle"))) files.push(file);
+  return files;
+}
+
+function assertRejected(archive: Uint8Array, why: RegExp): Promise<void> {
+  return assert.rejects(readFiles(archive), { code: "SL-BUNDLE-DAMAGED", message: why });
 }

@@ -3,13 +3,14 @@
  */
 
 import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
 import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { exportBundle, type Installation, importBundle } from "../../../../provision/bundle/index.ts";
 import type { ProvisionContext } from "../../../../provision/index.ts";
 import { isWindows } from "../../../../src/platform/base/index.ts";
 import { dirname } from "../../../../src/platform/base/paths.ts";
-import { listFiles, realFileSystem, SeededRandom } from "../../../../src/runtime/index.ts";
+import { createRealRuntime, listFiles, realFileSystem, SeededRandom } from "../../../../src/runtime/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 
 const installed: Readonly<Record<string, string>> = {
@@ -47,7 +48,6 @@ async function setUp(missing: string | null = null) {
     packageFolder: directory.join("package"),
     system: "linux-x64",
     singleFile: null,
-    userHome: directory.join("user"),
     fs,
   };
   const options = { file: directory.join("lab.tar.gz"), signal: new AbortController().signal };
@@ -64,7 +64,14 @@ describe("bundle export and import", () => {
     const folder = directory.join("unpacked");
     await mkdir(folder);
     const imported = await importBundle(context, installation, { file: options.file, folder });
-    assert.deepEqual(imported, { folder, files: exported.files + 2, software: [], maven: null, jdk: null });
+    assert.deepEqual(imported, {
+      folder,
+      files: exported.files + 2,
+      software: [],
+      packages: 0,
+      maven: null,
+      jdk: null,
+    });
     const expected = [...Object.keys(installed), "SHA256SUMS", "storm-lab"];
     assert.deepEqual((await listFiles(realFileSystem, folder)).sort(), expected.sort());
     for (const [path, text] of Object.entries(installed)) {
@@ -96,6 +103,32 @@ describe("bundle export and import", () => {
     await assert.rejects(again, { code: "SL-BUNDLE-DAMAGED" });
   });
 
+  it("carry the single executable as storm-lab, which imports without a folder for the program", async () => {
+    await using test = await setUp();
+    const { directory, context, options } = test;
+    const installation = { ...test.installation, singleFile: directory.join("package/bin/storm-lab.mjs") };
+    const clusterFile = directory.join("cluster.yaml");
+    await writeFile(clusterFile, "name: small\n");
+    const forWindows = { ...options, java: true, system: "win32-x64" };
+    await assert.rejects(exportBundle(context, installation, forWindows), { code: "SL-BUNDLE-INCOMPLETE" });
+    const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+    await exportBundle({ ...context, runtime }, installation, { ...options, clusterFile });
+    assert.equal((await importBundle(context, installation, { ...options, folder: null })).files, 0);
+    await importBundle(context, installation, { ...options, folder: directory.join("new") });
+    assert.equal(await readFile(directory.join("new/storm-lab"), "utf8"), "launcher");
+  });
+
+  it("leave no file when the end of the archive is missing", async () => {
+    await using test = await setUp();
+    const { directory, context, installation, options } = test;
+    await writeFile(directory.join("package/README.md"), randomBytes(3 << 20));
+    await exportBundle(context, installation, options);
+    await writeFile(options.file, (await readFile(options.file)).subarray(0, -30));
+    const importing = importBundle(context, installation, { ...options, folder: directory.join("new") });
+    await assert.rejects(importing, { code: "SL-BUNDLE-DAMAGED" });
+    assert.deepEqual((await readdir(directory.path)).sort(), ["lab.tar.gz", "package"]);
+  });
+
   it("overwrite neither an archive nor a folder with files", async () => {
     await using test = await setUp();
     const { context, installation, options } = test;
@@ -111,7 +144,6 @@ describe("a failed bundle export", () => {
     ["the program is not built", "dist/cli.js", {}, "SL-BUNDLE-INCOMPLETE"],
     ["a package is missing", "node_modules/a/node_modules/b/package.json", {}, "SL-BUNDLE-INCOMPLETE"],
     ["npm is missing for another system's Node", null, { system: "darwin-arm64" }, "SL-BUNDLE-INCOMPLETE"],
-    ["Maven is missing", null, { java: true }, "SL-APACHE-MAVEN"],
     ["it is interrupted", null, { signal: AbortSignal.abort() }, "ABORT_ERR"],
   ] as const;
   for (const [cause, missing, more, code] of failures)

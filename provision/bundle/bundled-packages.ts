@@ -1,0 +1,89 @@
+/**
+ * Carries the pinned packages for the machine that imports the bundle, and for its nodes.
+ * A system without a pinned JDK gets Eclipse Temurin's archive.
+ */
+import { basename, relative } from "../../src/platform/base/paths.ts";
+import {
+  downloadPackages,
+  findPackageSet,
+  getDownloadsFolder,
+  getPackagePath,
+  installPackageSet,
+  listMissingPackages,
+  type PackageSetName,
+} from "../../src/tools/conda/index.ts";
+import {
+  chooseJdkArchive,
+  downloadJdk,
+  getJdksFolder,
+  getUserJdksFolder,
+  hasNeededJava,
+  installJdk,
+  type JdkRequest,
+  javaMin,
+  listJdkArchives,
+  readLocalJavaFacts,
+} from "../../src/tools/index.ts";
+import { type ClusterSpec, getTraits, type ProvisionContext } from "../index.ts";
+
+/** A package has the same path in a bundle as below STORM_LAB_HOME. These are its possible first folders. */
+export const packagesInBundle = [getDownloadsFolder, getJdksFolder].map((getFolder) => basename(getFolder("")));
+
+export interface PackageRequest {
+  /** Node's name for the importing machine. Its nodes are taken to have Linux on the same processor. */
+  readonly system: string;
+  /** True means all that the labs need, on any target. */
+  readonly java: boolean;
+  /** True means a JDK, also for a system without a pinned one. */
+  readonly jdk: boolean;
+  /** A cluster that must work there. */
+  readonly spec: ClusterSpec | null;
+}
+
+/** Returns the source file for each path in the bundle. The files stay for the next export. Throws SL-DOWNLOAD. */
+export async function fetchPackageFiles(
+  { runtime, home }: ProvisionContext,
+  request: PackageRequest,
+  progress: Pick<JdkRequest, "signal" | "onProgress">,
+): Promise<[string, string][]> {
+  const systems = [...new Set([request.system, request.system.replace(/^\w+/, "linux")])];
+  const sets = listSetNames(request).flatMap((name) => systems.flatMap((system) => findPackageSet(name, system) ?? []));
+  await downloadPackages(runtime, home, sets, progress);
+  const files = sets.flatMap(({ packages }) => packages.map((one) => getPackagePath(home, one)));
+  for (const system of systems.filter((one) => request.jdk && findPackageSet("jdk", one) === undefined))
+    files.push(
+      (await downloadJdk(runtime, { ...progress, system, version: javaMin, folder: getJdksFolder(home) })).path,
+    );
+  return files.map((file) => [relative(home, file), file]);
+}
+
+function listSetNames({ java, jdk, spec }: PackageRequest): PackageSetName[] {
+  const isWanted = {
+    jdk,
+    redis: spec?.services?.includes("redis"),
+    mysql: spec?.services?.includes("mysql"),
+    image: spec !== null && getTraits(spec).createsMachines,
+  };
+  return (["jdk", "redis", "mysql", "image"] as const).filter((name) => java || isWanted[name]);
+}
+
+/**
+ * Installs the imported JDK for `system`, unless this machine has a Java that fits. It downloads nothing.
+ * Returns the folder of the new JDK, or null. Throws SL-PACKAGE-INSTALL.
+ */
+export async function installBundledJdk(
+  { runtime, home }: ProvisionContext,
+  system: string,
+  signal: AbortSignal | undefined,
+): Promise<string | null> {
+  if (hasNeededJava(await readLocalJavaFacts(runtime, []))) return null;
+  const set = findPackageSet("jdk", system);
+  if (set === undefined) {
+    const archive = chooseJdkArchive(await listJdkArchives(runtime.fs, home), system, javaMin);
+    return archive === undefined ? null : installJdk(runtime, archive);
+  }
+  if ((await listMissingPackages(runtime, home, [set])).length > 0) return null;
+  const folder = `${getUserJdksFolder(runtime)}/${set.folderName}`;
+  await installPackageSet(runtime, home, set, folder, { signal });
+  return folder;
+}
