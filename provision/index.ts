@@ -40,6 +40,7 @@ export { formatClusterFile } from "./cluster/template.ts";
 export { chooseDefaultHome, getHomeForUser } from "./hosts/default-home.ts";
 export { canCreateFolder, findMissingNames, type MissingNames, writeNames } from "./hosts/host-names.ts";
 export { HostPool, toSshEntry } from "./hosts/host-pool.ts";
+export { fetchJavaNodes, planJavaOnNodes } from "./hosts/java-on-nodes.ts";
 export {
   type HostFacts,
   type HostInspection,
@@ -166,5 +167,4 @@ export { listLaxHosts } from "./operations/change-allow-list.ts";
 export { findCodeCopies, forgetTopology, restoreCode } from "./operations/restore-code.ts";
 export { openKafkaServices } from "./operations/services.ts";
 export { findLostCode, lostCodeError } from "./processes/lost-code.ts";
-export { requireServersBesideJava } from "./processes/service-checks.ts";
 export type { WorkerReport } from "./site/site.ts";

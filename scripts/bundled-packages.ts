@@ -2,7 +2,7 @@
 import { createRequire } from "node:module";
 import type { Plugin } from "esbuild";
 import packageFile from "../package.json" with { type: "json" };
-import { findDefaultChannel } from "../src/tools/conda/default-channel.ts";
+import { findDefaultChannel } from "../src/runtime/real/conda-channel.ts";
 
 /**
  * The files of dist/ that others load, by their names without `.js`: `cli` and `thread` are the program,
@@ -53,7 +53,7 @@ export const withoutMavenSnapshots: Plugin = {
 export const withoutRattler: Plugin = {
   name: "without rattler",
   setup: ({ onLoad }) => {
-    onLoad({ filter: /conda.default-channel\.ts$/ }, async () => ({
+    onLoad({ filter: /real.conda-channel\.ts$/ }, async () => ({
       contents: `export const findDefaultChannel = async () => ${JSON.stringify(await findDefaultChannel())};`,
     }));
   },
@@ -63,10 +63,12 @@ export const withoutRattler: Plugin = {
  * @platformatic/kafka runs on every supported Node, but tells npm that it needs a newer one.
  *   Users would get a warning or a refusal when they install storm-lab.
  *   So it is no dependency, and is bundled into dist/ with everything it needs.
+ * Of @conda-org/rattler, only an address is bundled.
  * The others are bundled because every command loads a small part of them, or because only `storm-lab docs` needs
  * a few of their files.
  */
 export const carriedPackages: readonly string[] = [
+  "@conda-org/rattler",
   "@platformatic/kafka",
   "cross-spawn",
   "get-east-asian-width",

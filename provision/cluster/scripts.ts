@@ -13,6 +13,8 @@ import type { ClusterLayout, Daemon } from "./layout.ts";
 
 /** It needs `pidFileFunctions` and the lines of `buildProgramLines`. */
 export const startFunction = `export STORM_LAB_FAULTS=$PWD/run/faults.json
+# The daemons find the JDK and the servers that storm-lab has installed in this folder.
+case $PWD in */clusters/*) export STORM_LAB_HOME=\${PWD%/clusters/*} ;; esac
 # start NODE NAME PIDFILE FOLDER OUTPUT WORDS…: in the background, unless it runs.
 start() {
   export STORM_LAB_NODE=$1

@@ -18,7 +18,6 @@ import {
   type Preflight,
   type PreparedUp,
   type ProvisionContext,
-  requireServersBesideJava,
 } from "../index.ts";
 import type { Finding } from "./finding.ts";
 
@@ -55,14 +54,17 @@ async function requireFitHosts(
   );
   const checksHosts = getTraits(layout.spec).usesHostList;
   if (!(checksHosts ? isNew : needsJava)) return;
-  if (!checksHosts) return requireLocalJava(context, layout, file);
+  if (createSite(context, layout).javaSource !== "host") return requireLocalJava(context, layout, file);
+  if (!checksHosts) return;
   const { examineHosts, localizeFinding } = await loadChecks();
   // A clone may have built the executable only for this plan.
   const executable = (await context.buildExecutable?.()) ?? context.executable;
   const { findings: all, lost } = await examineHosts({ ...context, executable }, layout);
   if (lost[0] !== undefined) throw lost[0].error;
   // All hosts have the same processor, so the JDK for one of them serves each that lacks Java.
-  const bringsJava = steps.some(({ action }) => action.kind === "jdk");
+  const bringsJava = steps.some(
+    ({ action }) => action.kind === "jdk" || (action.kind === "packages" && action.set.name.startsWith("jdk")),
+  );
   const findings = all.filter(({ code }) => !(bringsJava && code.startsWith("SL-DOCTOR-JAVA")));
   const errors = findings.filter(({ severity }) => severity === "error");
   const [first] = errors;
@@ -71,14 +73,12 @@ async function requireFitHosts(
     onWarning(finding.code, { en: localizeFinding(finding, "en").what, zh: localizeFinding(finding, "zh").what });
 }
 
-/** If servers are missing too, one error names all. Otherwise the error says which JDK a command may offer. */
+/** The error says which JDK a command may offer. */
 async function requireLocalJava({ runtime }: ProvisionContext, layout: ClusterLayout, file: string): Promise<void> {
   const facts = await readLocalJavaFacts(runtime, layout.software);
   const [finding] = (await loadChecks()).checkJava(facts);
   if (finding === undefined) return;
   const { javaNeeded = javaMin } = facts;
-  if (getTraits(layout.spec).sharesMachine && javaNeeded === javaMin)
-    await requireServersBesideJava(runtime, layout.daemons);
   throw await preflightError(finding, 0, file, { neededJdk: `${javaNeeded}` });
 }
 

@@ -10,7 +10,6 @@ import type { ProvisionContext } from "../site/provision-context.ts";
 import { callNode, getProgramPath } from "./call-node.ts";
 import { openPartHost } from "./cluster-parts.ts";
 import { changeService } from "./host-service.ts";
-import { uploadJdk } from "./jdk-on-hosts.ts";
 import type { SoftwarePacks } from "./software-on-hosts.ts";
 
 export interface ApplyOnHostsOptions {
@@ -50,15 +49,18 @@ async function uploadPrograms(
   { steps, software, signal }: ApplyOnHostsOptions,
 ): Promise<void> {
   for (const action of part.actions) {
-    if (action.kind !== "install" && action.kind !== "put" && action.kind !== "jdk") continue;
+    if (!isUpload(action)) continue;
     const text = onHost(part, describeAction(action));
     const host = await openPartHost(context, part);
     const options = { onProgress: steps.begin(text), signal };
-    if (action.kind === "put") await software?.install(host, action.software, options);
-    else if (action.kind === "jdk") await uploadJdk(host, action, options);
-    else await host.upload(program, getProgramPath(host), { mode: 0o755, ...options });
+    if (action.kind === "install") await host.upload(program, getProgramPath(host), { mode: 0o755, ...options });
+    else await software?.install(host, action, options);
     steps.reportDone(text);
   }
+}
+
+function isUpload(action: Action) {
+  return action.kind === "install" || action.kind === "put" || action.kind === "packages" || action.kind === "jdk";
 }
 
 /** The host does by itself, in one go, what needs nothing from here. */
@@ -68,7 +70,7 @@ async function applyPart(
   part: HostPart,
   { steps, signal }: ApplyOnHostsOptions,
 ): Promise<void> {
-  const own = part.actions.filter(({ kind }) => !["install", "put", "jdk", "service", "left"].includes(kind));
+  const own = part.actions.filter((action) => !isUpload(action) && action.kind !== "service" && action.kind !== "left");
   for (const action of part.actions) {
     const text = onHost(part, describeAction(action));
     if (action.kind === "left") steps.reportSkipped(text);

@@ -84,7 +84,7 @@ export function buildProgramArgs(host: Pick<Host, "home">): string[] {
   ];
 }
 
-function noResponseError(host: Host, code: number | null, stderr: string): StormLabError {
+export function noResponseError(host: Host, code: number | null, stderr: string): StormLabError {
   const output = stderr.trim().split("\n").slice(0, linesShown).join(" · ");
   return hostProgramError({
     what: {

@@ -17,6 +17,7 @@ import { findAbandonedParts, openPartHost } from "./cluster-parts.ts";
 import { hostLeftError } from "./errors.ts";
 import { planService } from "./host-service.ts";
 import { deserializeObserved } from "./node-messages.ts";
+import { removePackagesScript } from "./packages-on-hosts.ts";
 
 export async function planDownOnHosts(
   context: ProvisionContext,
@@ -113,7 +114,8 @@ const removeScript = `rm -rf "$2"
 rmdir "$1/clusters" 2>/dev/null
 [ -d "$1/clusters" ] || {
   rm -rf "$1/bin/storm-lab" "$1/bin/storm-lab.d" "$1/apache" "$1/cache" "$1"/jdks/temurin-*
-  rmdir "$1/bin" "$1/jdks" "$1"
+  ${removePackagesScript}
+  rmdir "$1/bin" "$1/packages" "$1/jdks" "$1"
 } 2>/dev/null
 :`;
 

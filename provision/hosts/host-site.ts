@@ -8,6 +8,7 @@ import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
+import { copiesLocalPrograms } from "../cluster/image-system.ts";
 import { type ClusterLayout, type Daemon, getFaultFilePath, type Node, toInternalLayout } from "../cluster/layout.ts";
 import { type ClusterPart, getHostName, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -54,7 +55,7 @@ export class HostSite implements Site {
     this.#layout = layout;
     this.software = listSoftwareToUpload(context, layout);
     const { createsMachines } = getTraits(layout.spec);
-    this.javaSource = createsMachines ? "image" : "host";
+    this.javaSource = copiesLocalPrograms(layout.spec) ? "image" : "host";
     this.hasFirewalls = !createsMachines;
   }
 

@@ -1,10 +1,11 @@
-/** Gives a person a shell on a host, in which storm-lab can be called. */
+/** Gives a person a shell on a host, with storm-lab and the clients of its servers on the PATH. */
 import type { Duplex } from "node:stream";
 import type { TerminalSize, UserTerminal } from "../site/host.ts";
 
 /** Returns the command for the user's own shell in storm-lab's folder. With a `line`, the shell runs it and ends. */
 export function buildShellCommand(home: string, line?: string): string[] {
-  const begin = 'cd "$1"; export STORM_LAB_HOME="$1" PATH="$1/bin:$PATH"; ';
+  const addClients = 'for bin in "$1"/packages/*/bin; do [ ! -d "$bin" ] || PATH=$bin:$PATH; done';
+  const begin = `cd "$1"; ${addClients}; export STORM_LAB_HOME="$1" PATH="$1/bin:$PATH"; `;
   return line === undefined
     ? ["sh", "-c", `${begin}exec "\${SHELL:-/bin/sh}" -i`, "sh", home]
     : ["sh", "-c", `${begin}eval "$2"`, "sh", home, line];

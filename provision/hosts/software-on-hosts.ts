@@ -2,6 +2,8 @@
  * Installs Apache's programs on the hosts of a cluster. This machine gets and packs each program once, and sends it to
  * every host that lacks it. It is stored in storm-lab's home folder there, and removed with the last cluster.
  */
+
+import { type PackageSet, packPackageSet } from "../../src/tools/conda/index.ts";
 import {
   type ApacheSoftware,
   getSoftware,
@@ -17,6 +19,7 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Action, HostPart } from "../plan/actions.ts";
 import type { Host, UploadOptions } from "../site/host.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
+import { installArchive } from "./packages-on-hosts.ts";
 
 /**
  * Returns the home folders of programs that the host has.
@@ -65,17 +68,35 @@ function toLocalSoftware({ home }: ProvisionContext, { program, source }: Apache
   return resolveSoftware(home, program, source);
 }
 
-/** Packs each program into a file when the first host needs it, and removes the files at the end. */
+/** Packs each program into a file when the first host needs it, and removes those of Apache's at the end. */
 export class SoftwarePacks implements AsyncDisposable {
   readonly #context: ProvisionContext;
   readonly #files = new Map<string, Promise<string>>();
+  #lastSet = Promise.resolve("");
 
   constructor(context: ProvisionContext) {
     this.#context = context;
   }
 
   /** Gives the host the program, whole or not at all. Throws SL-HOST-FILE and errors of getting the program. */
-  async install(host: Host, software: ApacheSoftware, options: UploadOptions): Promise<void> {
+  async install(
+    host: Host,
+    action: Extract<Action, { readonly kind: "put" | "packages" | "jdk" }>,
+    options: UploadOptions,
+  ): Promise<void> {
+    if (action.kind === "put") return this.#installApache(host, action.software, options);
+    const archive = action.kind === "jdk" ? action.archive : await this.#packSet(action.set, options);
+    return installArchive(host, archive, action, options);
+  }
+
+  /** One set is packed at a time. Its file stays among the downloads, so the next host finds it there. */
+  #packSet(set: PackageSet, { signal }: UploadOptions): Promise<string> {
+    const { runtime, home } = this.#context;
+    this.#lastSet = this.#lastSet.then(() => packPackageSet(runtime, home, set, { signal }));
+    return this.#lastSet;
+  }
+
+  async #installApache(host: Host, software: ApacheSoftware, options: UploadOptions): Promise<void> {
     const { home } = software;
     const file = this.#files.get(home) ?? this.#pack(software);
     this.#files.set(home, file);

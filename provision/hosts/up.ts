@@ -13,6 +13,7 @@ import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { type Action, type HostPart, listSteps, type Plan } from "../plan/actions.ts";
+import { listPackageSets, planDownloads } from "../plan/downloads.ts";
 import { deferNewServers } from "../plan/ensemble-growth.ts";
 import { changeText, describeUpgrade, type Observed, planUp, verifyText } from "../plan/make-plan.ts";
 import { applyPlan } from "../processes/apply.ts";
@@ -25,8 +26,8 @@ import { buildProgramArgs, callNode, getProgramPath, hasProgram } from "./call-n
 import { findAbandonedParts, openPartHost, readFormerSpecs, saveFormerSpecs } from "./cluster-parts.ts";
 import { planPartDown, removePrograms } from "./down.ts";
 import { planService } from "./host-service.ts";
-import { planJdk } from "./jdk-on-hosts.ts";
 import { deserializeObserved } from "./node-messages.ts";
+import { withPackages } from "./plan-packages.ts";
 import { hasSameProgram, readProgram } from "./program.ts";
 import { listInstalledSoftware, planSoftwareHere, SoftwarePacks } from "./software-on-hosts.ts";
 
@@ -74,12 +75,13 @@ export async function planUpOnHosts(
   );
   if (layout.spec.services?.length)
     await (await import("./preflight/require-services.ts")).requireServices(context, layout, planned);
-  const { allowLists, parts } = separateAllowLists(planned);
+  const { allowLists, parts } = separateAllowLists(await withPackages(context, planned));
   const program = await getProgram();
   const verify: Action = { kind: "verify", what: verifyText(layout) };
   const upgrades = parts.filter(({ isUpgrade }) => isUpgrade);
   const upgrade = (part: HostPart): Action => ({ kind: "hosts", do: "up", parts: [part] });
   const actions: Action[] = [
+    ...(await planDownloads(context, listPackageSets(parts))),
     ...(await planSoftwareHere(context, parts)),
     ...files.actions,
     { kind: "hosts", do: "down", parts: await Promise.all(leaving) },
@@ -168,19 +170,18 @@ async function planNode(
     (await hasProgram(host, layout))
       ? deserializeObserved(await callNode(host, { do: "observe", layout, files, folders }))
       : emptyObserved;
-  const [isThere, observed, software, service, jdk] = await Promise.all([
+  const [isThere, observed, software, service] = await Promise.all([
     hasSameProgram(host, getProgram()),
     observeHost(),
     listInstalledSoftware(host, layout.software),
     planService(host, layout, "there"),
-    planJdk(context, host, layout),
   ]);
   const own = toHostPlan(planUp(layout, files, folders, { ...observed, software }, isThere ? "same" : "other"));
   const install: Action[] = isThere ? [] : [{ kind: "install", path: getProgramPath(host) }];
   return {
     ...part,
-    summary: own.actions.length === 0 && service.length + jdk.length > 0 ? changeText(layout.spec.name) : own.summary,
-    actions: [...install, ...jdk, ...own.actions, ...service],
+    summary: own.actions.length === 0 && service.length > 0 ? changeText(layout.spec.name) : own.summary,
+    actions: [...install, ...own.actions, ...service],
     isUpgrade: !isThere && observed.running.size > 0,
     hasStoppedDaemons: layout.daemons.some(({ id }) => !observed.running.has(id)),
     isNew: [...observed.files.values()].every((text) => text === null),
@@ -225,13 +226,13 @@ export async function applyUpOnHosts(
   const { spec } = layout;
   const steps = new StepReporter(listSteps(plan).length, onStep);
   const own = plan.actions.filter(({ kind }) => kind !== "hosts" && kind !== "verify");
-  await applyPlan(
-    context.runtime,
-    { ...plan, actions: own },
-    { onStep: (step) => steps.report(step), signal: interrupted },
-  );
+  const applyHere = (actions: readonly Action[]) =>
+    applyPlan(context.runtime, { ...plan, actions }, { onStep: (step) => steps.report(step), signal: interrupted });
+  await applyHere(own);
   await saveFormerSpecs(context, spec.name, [...(await readFormerSpecs(context, spec.name)), spec]);
   const fullPlan = withMachines === undefined ? plan : await planWithMachines(plan, withMachines, steps);
+  // What a stopped container or a user's image lacks is known only now.
+  if (fullPlan !== plan) await applyHere(fullPlan.actions.filter(({ kind }) => kind === "download"));
   await using software = new SoftwarePacks(context);
   let left: readonly ClusterPart[] = [];
   for (const action of fullPlan.actions) {

@@ -7,11 +7,11 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 import { stretchTimeout, waitFor } from "../../src/runtime/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
 import { abandonRestore, takeSavepoint } from "../../src/storm/submit/index.ts";
-import { getSoftware, getText, isSoftwareInstalled } from "../../src/tools/index.ts";
+import { describeSoftwareStep, getSoftware, isSoftwareInstalled } from "../../src/tools/index.ts";
 import { mayUpgradeHosts } from "./host-upgrade.ts";
 import { explainNoRest, leftoversError, migrationInterruptedError, stillRunningError } from "./migrate-errors.ts";
 import type { Migration } from "./migration.ts";
-import { listRequiredSoftware, type UserClusterFile } from "./plan.ts";
+import { listRequiredSoftware, planRequiredJdk, type UserClusterFile } from "./plan.ts";
 import { checkTupleFlow, storeAgain, submitAgain } from "./resubmit.ts";
 import { isPeoplesBlob, keepBlobs, keepTopology, type RunningTopology } from "./running.ts";
 import { toSavepointContext, usesSavepoint } from "./states.ts";
@@ -32,9 +32,11 @@ export async function executeMigration(
     await operations.converge(formerFile, { yes: true, skipIfUnchanged: true, acceptStateLoss });
   await withSteps(migration, async (step) => {
     // Missing programs are downloaded first, while nothing is lost yet.
+    const { onStep, signal } = migration.progress.up;
+    await (await planRequiredJdk(migration))?.apply({ onStep, interrupted: signal });
     for (const software of listRequiredSoftware(migration, running ?? []))
       if (!(await isSoftwareInstalled(context.runtime, software)))
-        await step(getText(software), () => getSoftware(context.runtime, software));
+        await step(describeSoftwareStep(software), () => getSoftware(context.runtime, software));
     await migration.kept.open();
     if (from === to) return;
     if (running !== null) await saveAndKillTopologies(migration, running, step);

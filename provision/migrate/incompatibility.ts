@@ -7,7 +7,7 @@ import { listJarClasses, requireBytecode } from "../../src/storm/java/index.ts";
 import { validateTopology } from "../../src/storm/nimbus/index.ts";
 import { checkForApacheStorm, topologyFromThrift, topologyToThrift } from "../../src/storm/user-code/index.ts";
 import { javaMin, readLocalJavaFacts } from "../../src/tools/index.ts";
-import { createSite, inspectHosts } from "../index.ts";
+import { createSite, fetchJavaNodes } from "../index.ts";
 import { migrateLacksError } from "./migrate-errors.ts";
 import type { Migration } from "./migration.ts";
 import { type RunningTopology, readBlobContent } from "./running.ts";
@@ -56,7 +56,7 @@ async function requireJavaOnNodes(migration: Migration, { id, base }: RunningTop
   const { fs } = context.runtime;
   const facts =
     createSite(context, layout).javaSource === "host"
-      ? (await inspectHosts(context, layout)).flatMap(({ found }) => (isStormLabError(found) ? [] : [found]))
+      ? (await fetchJavaNodes(context, layout)).map(({ inventory }) => inventory.java)
       : [await readLocalJavaFacts(context.runtime, [])];
   const versions = facts.flatMap(({ java, usualJava = java }) =>
     typeof usualJava === "string" ? [] : [usualJava.version],

@@ -6,8 +6,21 @@ import { isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
 import { parseDatabaseAddress } from "../../src/runtime/index.ts";
 import { canSave } from "../../src/storm/submit/index.ts";
 import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
-import { type ApacheSoftware, getText, isSoftwareInstalled, resolveSoftware } from "../../src/tools/index.ts";
-import { createSite, getClusterFilePath, getWorkerStormVersion, type Loss } from "../index.ts";
+import {
+  type ApacheSoftware,
+  describeSoftwareStep,
+  isSoftwareInstalled,
+  resolveSoftware,
+} from "../../src/tools/index.ts";
+import {
+  createSite,
+  getClusterFilePath,
+  getTraits,
+  getWorkerStormVersion,
+  type Loss,
+  listSteps,
+  planJavaOnNodes,
+} from "../index.ts";
 import { fetchAllLosses } from "./host-upgrade.ts";
 import { findIncompatibility } from "./incompatibility.ts";
 import { cannotRunError } from "./migrate-errors.ts";
@@ -90,8 +103,10 @@ export async function describeMigration(
   const all = [...new Set([...(await kept.listTopologies()), ...names])].join(", ");
   const zookeeper = desiredLayout.spec.zookeeper.engine;
   const file = `${getClusterFilePath(context, name)}${own === null ? "" : `, ${own.path}`}`;
+  const jdk = await planRequiredJdk(migration);
   const lines: Text[] = [
-    ...software.flat().map(getText),
+    ...(jdk === null ? [] : listSteps(jdk).map(({ text }) => text)),
+    ...software.flat().map(describeSoftwareStep),
     ...(names.length === 0 ? [] : [getMigrateText("keep", { names: names.join(", ") })]),
     ...running.flatMap((one) => describeState(migration, one)),
     ...(names.length === 0 ? [] : [getMigrateText("stop", { names: names.join(", ") })]),
@@ -127,4 +142,10 @@ function describeState(migration: Migration, one: RunningTopology): Text[] {
     getMigrateText("savepoint", { names }),
     ...moved.map(({ key: file, host }) => getMigrateText("moveState", { names, file, host, database })),
   ];
+}
+
+/** Plans a JDK for the nodes that will run Apache's daemons. Null means that none will, or that they are here. */
+export async function planRequiredJdk({ context, desiredLayout }: Migration) {
+  const isNeeded = desiredLayout.software.some(({ program }) => program !== "apache-kafka");
+  return isNeeded && !getTraits(desiredLayout.spec).sharesMachine ? planJavaOnNodes(context, desiredLayout) : null;
 }

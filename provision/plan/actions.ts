@@ -3,7 +3,12 @@
 import { pluralize } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { PackageSet } from "../../src/tools/conda/index.ts";
-import { type ApacheSoftware, type DesiredFile, formatSoftwareTitle, getText } from "../../src/tools/index.ts";
+import {
+  type ApacheSoftware,
+  type DesiredFile,
+  describeSoftwareStep,
+  formatSoftwareTitle,
+} from "../../src/tools/index.ts";
 import type { Daemon, Node } from "../cluster/layout.ts";
 import { type ClusterPart, getHostName } from "../cluster/node-part.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
@@ -44,7 +49,9 @@ export type Action =
   | { readonly kind: "install"; readonly path: string }
   /** The host gets the software from this machine, since it may not reach any registry. */
   | { readonly kind: "put"; readonly software: ApacheSoftware }
-  /** The host gets the JDK in `archive`, a file of this machine, and unpacks it at `path`. */
+  /** The machine gets the program of the set at `path`. `labHome`: where this machine keeps the packages. */
+  | { readonly kind: "packages"; readonly set: PackageSet; readonly path: string; readonly labHome: string }
+  /** A host without a pinned JDK gets the one in `archive`, a file of this machine, and unpacks it at `path`. */
   | { readonly kind: "jdk"; readonly archive: string; readonly path: string }
   /** `text`: the systemd unit that restarts that host's part; empty: the unit is removed. */
   | { readonly kind: "service"; readonly unit: string; readonly text: string }
@@ -133,7 +140,7 @@ export function describeAction(action: Action): Text {
     case "remove":
       return { en: `remove ${action.what.en}`, zh: `删除 ${action.what.zh}` };
     case "software":
-      return getText(action.software);
+      return describeSoftwareStep(action.software);
     case "download":
       return describeDownload(action);
     case "stop": {
@@ -160,14 +167,13 @@ export function describeAction(action: Action): Text {
     case "hosts":
       return { en: "each host does its part", zh: "各主机完成自己的部分" };
     case "install":
-      return { en: `put storm-lab at ${action.path}`, zh: `把 storm-lab 放到 ${action.path}` };
+      return describePut("storm-lab", action.path);
+    case "packages":
+      return describePut(action.set.title, action.path);
     case "jdk":
       return { en: `put a JDK at ${action.path}`, zh: `把 JDK 放到 ${action.path}` };
-    case "put": {
-      const title = formatSoftwareTitle(action.software);
-      const { home } = action.software;
-      return { en: `put ${title} at ${home}`, zh: `把 ${title} 放到 ${home}` };
-    }
+    case "put":
+      return describePut(formatSoftwareTitle(action.software), action.software.home);
     case "service":
       return action.text === ""
         ? { en: `stop and remove ${action.unit}`, zh: `停止并删除 ${action.unit}` }
@@ -186,6 +192,10 @@ export function describeAction(action: Action): Text {
 export function onHost(part: ClusterPart, { en, zh }: Text): Text {
   const host = getHostName(part);
   return { en: `${host}: ${en}`, zh: `${host}：${zh}` };
+}
+
+function describePut(title: string, path: string): Text {
+  return { en: `put ${title} at ${path}`, zh: `把 ${title} 放到 ${path}` };
 }
 
 function describeDownload({ set, bytes }: Extract<Action, { readonly kind: "download" }>): Text {

@@ -14,3 +14,8 @@ export async function planDownloads(
     return bytes === 0 ? [] : [{ kind: "download", set, bytes, labHome: home }];
   });
 }
+
+/** Returns the sets that these plans, or parts of a plan, install. */
+export function listPackageSets(parts: readonly { readonly actions: readonly Action[] }[]): PackageSet[] {
+  return parts.flatMap(({ actions }) => actions.flatMap((action) => (action.kind === "packages" ? [action.set] : [])));
+}

@@ -5,7 +5,7 @@
 import { must } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, replaceFile } from "../../src/runtime/index.ts";
-import { downloadPackages } from "../../src/tools/conda/index.ts";
+import { downloadPackages, installPackageSet } from "../../src/tools/conda/index.ts";
 import { getSoftware, makeExecutable, makeFolderPrivate, makePrivate } from "../../src/tools/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
 import { endProcess } from "../machine/end-process.ts";
@@ -95,6 +95,8 @@ async function executeAction(
       return getSoftware(runtime, action.software, options.onProgress);
     case "download":
       return downloadPackages(runtime, action.labHome, [action.set], options);
+    case "packages":
+      return installPackageSet(runtime, action.labHome, action.set, action.path, options);
     case "stop":
       return endProcess(runtime, action.process);
     case "start":

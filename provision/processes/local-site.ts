@@ -36,7 +36,7 @@ import { listProcesses } from "./list-processes.ts";
 import { createLocalFiles } from "./local-files.ts";
 import { observe, observeProcesses } from "./observe.ts";
 import { recordComputer, refuseOtherComputer, releaseComputer } from "./other-computer.ts";
-import { requireStartableServices, waitForProxy, waitForServices } from "./service-checks.ts";
+import { requireStartableServices, waitForProxy, waitForServices, withMissingServers } from "./service-checks.ts";
 import { requireFreePorts, requireNewPorts, requireSurvival } from "./start-errors.ts";
 import { verifyCluster } from "./verify.ts";
 
@@ -67,7 +67,7 @@ export class LocalSite implements Site {
     const folders = listClusterFolders(layout);
     const observed = await observe(runtime, layout, files, folders);
     const plan = planUp(layout, files, folders, observed);
-    if (!upgrade) return { layout, plan: deferNewServers(plan, layout) };
+    if (!upgrade) return { layout, plan: await withMissingServers(this.#context, deferNewServers(plan, layout)) };
     const { summary, actions } = planUpgrade(layout, observed);
     return { layout, plan: { summary, actions: [...keepFileActions(plan).actions, ...actions] } };
   }
@@ -118,7 +118,7 @@ export class LocalSite implements Site {
     const starts = plan.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
     // A daemon that is to be restarted may use its own ports.
     const fresh = starts.filter(({ id }) => !stops.has(id));
-    await requireStartableServices(runtime, fresh);
+    await requireStartableServices(runtime, fresh, plan.actions);
     await requireFreePorts(this.#context, fresh, (await observeProcesses(runtime, layout.folder)).workers);
     const started: LaunchedDaemon[] = [];
     const checkpoint = createCheckpoint(interrupted);
@@ -126,6 +126,7 @@ export class LocalSite implements Site {
     await applyPlan(runtime, plan, {
       onStep,
       checkpoint,
+      signal: interrupted,
       retain,
       // The repair of lost code needs the daemons.
       retainAfter: (error) => isStormLabError(error, "SL-DOCTOR-CODE-LOST"),

@@ -4,6 +4,9 @@ import { type Runtime, waitFor } from "../../src/runtime/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
 import { listServiceDaemons } from "../cluster/service-daemons.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
+import type { Action, Plan } from "../plan/actions.ts";
+import { listPackageSets, planDownloads } from "../plan/downloads.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import { daemonExitedError } from "./start-errors.ts";
 
 const loadServices = () => import("../services/index.ts");
@@ -11,16 +14,29 @@ const startTimeoutMs = 60_000;
 const connectTimeoutMs = 2000;
 const pollMs = 100;
 
-/** Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING and SL-APACHE-JAVA for a service among these daemons. */
-export async function requireStartableServices(runtime: Runtime, daemons: readonly Daemon[]): Promise<void> {
+/**
+ * Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING and SL-APACHE-JAVA for a service among these daemons.
+ * A server that `actions` install counts as present.
+ */
+export async function requireStartableServices(
+  runtime: Runtime,
+  daemons: readonly Daemon[],
+  actions: readonly Action[] = [],
+): Promise<void> {
   const services = listServiceDaemons(daemons).map(({ role }) => role);
-  if (services.length > 0) await (await loadServices()).requireStartable(runtime, services);
+  const planned = listPackageSets([{ actions }]).map(({ name }) => name);
+  if (services.length > 0) await (await loadServices()).requireStartable(runtime, services, planned);
 }
 
-/** For a machine whose Java does not fit. Throws SL-SERVICE-MISSING, which names Java too, if a server is missing. */
-export async function requireServersBesideJava(runtime: Runtime, daemons: readonly Daemon[]): Promise<void> {
-  const services = listServiceDaemons(daemons).map(({ role }) => role);
-  await (await loadServices()).requireServerPrograms(runtime, services, true);
+/** Returns a plan that first installs the servers which this machine lacks for the daemons that `plan` starts. */
+export async function withMissingServers(context: ProvisionContext, plan: Plan): Promise<Plan> {
+  const started = plan.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
+  const services = listServiceDaemons(started).map(({ role }) => role);
+  if (services.length === 0) return plan;
+  const missing = await (await loadServices()).listMissingServers(context.runtime, context.home, services);
+  const actions = missing.map((server): Action => ({ kind: "packages", ...server, labHome: context.home }));
+  const downloads = await planDownloads(context, listPackageSets([{ actions }]));
+  return { ...plan, actions: [...downloads, ...actions, ...plan.actions] };
 }
 
 /** Returns the services among these daemons that do not serve. */

@@ -2,9 +2,9 @@
 import { getServiceAddress, type Service, serviceTitles } from "../../src/platform/base/index.ts";
 import { listFolderIfExists, type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
 import { openZooKeeper } from "../../src/zookeeper/index.ts";
-import { serviceRunsError, serviceStartError } from "./errors.ts";
+import { serviceRunsError } from "./errors.ts";
 import { removeAbandonedZnodes, removeDeadBroker } from "./kafka-znodes.ts";
-import { chooseLastWords } from "./last-words.ts";
+import { createMysqlData, findDataServer } from "./mysql-data.ts";
 import { isListening, isServing } from "./probe.ts";
 import { listServerArgs, requireServer, requireServers, type ServerCommand } from "./server-commands.ts";
 
@@ -18,15 +18,21 @@ export interface ServiceDaemonOptions {
   readonly signal: AbortSignal;
 }
 
-const bootstrapTimeoutMs = 60_000;
 /** All daemons start at once, so ZooKeeper may still elect its leader. */
 const zooKeeperTimeoutMs = 120_000;
 
-/** Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING and SL-APACHE-JAVA. */
-export async function requireStartable(runtime: Runtime, services: readonly Service[]): Promise<void> {
+/** `planned`: the servers that are about to be installed. Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING, SL-APACHE-JAVA. */
+export async function requireStartable(
+  runtime: Runtime,
+  services: readonly Service[],
+  planned: readonly string[],
+): Promise<void> {
   for (const service of services)
     if (await isListening(runtime, service)) throw serviceRunsError(serviceTitles[service], getServiceAddress(service));
-  await requireServers(runtime, services);
+  await requireServers(
+    runtime,
+    services.filter((service) => !planned.includes(service)),
+  );
 }
 
 /** Returns the command that the daemon becomes. Throws SL-ZK-UNREACHABLE, and the errors of `requireStartable`. */
@@ -37,9 +43,10 @@ export async function prepareServiceDaemon(
 ): Promise<ServerCommand> {
   // The start scripts check nothing, and a broker that lives must keep its znode.
   if (await isListening(runtime, service)) throw serviceRunsError(serviceTitles[service], getServiceAddress(service));
-  const program = await requireServer(runtime, service);
+  const program =
+    (service === "mysql" && (await findDataServer(runtime, folder))) || (await requireServer(runtime, service));
   if (service === "mysql" && (await runtime.fs.stat(`${folder}/data`)) === null)
-    await createMariaDbData(runtime, program, folder);
+    await createMysqlData(runtime, program, folder);
   await runtime.fs.makeDirectory(`${folder}/data`);
   if (service === "kafka") {
     const connectionTimeoutMs = stretchTimeout(runtime.timers, zooKeeperTimeoutMs);
@@ -48,7 +55,7 @@ export async function prepareServiceDaemon(
     await removeAbandonedZnodes(client, runtime);
     await removeDeadBroker(client);
   }
-  return { program, args: listServerArgs(runtime, service, folder, kafkaHome) };
+  return { program, args: listServerArgs(runtime, service, { program, folder, kafkaHome }) };
 }
 
 /**
@@ -59,32 +66,4 @@ export async function isDaemonServing(runtime: Runtime, service: Service, folder
   const names = service === "kafka" ? await listFolderIfExists(runtime.fs, `${folder}/data`) : [];
   const topics = names.flatMap((name) => /^(?!__)(.+)-0$/.exec(name)?.[1] ?? []);
   return isServing(runtime, service, topics);
-}
-
-/**
- * InnoDB's new files survive `kill -9` only after one orderly end. A bootstrap without statements makes them, and ends.
- */
-async function createMariaDbData(
-  { clock, fs, processes, timers }: Runtime,
-  program: string,
-  folder: string,
-): Promise<void> {
-  const work = `${folder}/new`;
-  await fs.remove(work);
-  await fs.makeDirectory(`${work}/data`);
-  const child = await processes.spawn({
-    program,
-    args: [...listServerArgs({ clock }, "mysql", work, ""), "--bootstrap"],
-    output: "talk",
-  });
-  let lastWords = "";
-  child.onOutput((_stream, line) => (lastWords = chooseLastWords(lastWords, line)));
-  child.pipe?.handle({ data: () => {}, close: () => {} });
-  child.pipe?.end();
-  const timer = timers.after(stretchTimeout(timers, bootstrapTimeoutMs), () => child.signal("SIGKILL"));
-  const { code } = await child.exited;
-  timer.cancel();
-  if (code !== 0) throw serviceStartError(serviceTitles.mysql, code !== null, lastWords);
-  await fs.rename(`${work}/data`, `${folder}/data`);
-  await fs.remove(work);
 }

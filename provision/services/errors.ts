@@ -5,8 +5,8 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 export const serviceMissingError = defineError({
   code: "SL-SERVICE-MISSING",
   meaning: {
-    en: "storm-lab starts a machine's own Redis, MariaDB or Java, and that is not installed.",
-    zh: "storm-lab 启动的是机器自己的 Redis、MariaDB 或 Java，而它没有安装。",
+    en: "A machine lacks the Redis, MySQL or Java that a service needs. storm-lab downloads the servers only for Linux on x64.",
+    zh: "某台机器缺少服务所需的 Redis、MySQL 或 Java。storm-lab 只能为 x64 上的 Linux 下载这些服务器。",
   },
   hint: { en: "Install it with the command that the error shows.", zh: "用错误里给出的命令安装它。" },
   exitCode: exitCodes.preflight,
@@ -21,6 +21,26 @@ export const serviceMissingError = defineError({
       zh: `storm-lab 需要程序 ${programs.join("、")}，而 PATH 和常见的安装位置都没有`,
     },
     hint,
+  }),
+});
+
+export const mysqlDataError = defineError({
+  code: "SL-SERVICE-DATA",
+  meaning: {
+    en: "The server that has written the cluster's MySQL data is no longer installed. MariaDB and MySQL cannot read each other's files.",
+    zh: "写入集群 MySQL 数据的那个服务器已经不在了。MariaDB 和 MySQL 无法读取对方的文件。",
+  },
+  hint: {
+    en: "Install that server again. Or move the data folder away, to start with an empty database.",
+    zh: "重新安装那个服务器。或者把数据文件夹移走，从空数据库开始。",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (folder: string, product: string) => ({
+    what: {
+      en: `the data in ${folder} need ${product}, which is missing`,
+      zh: `${folder} 里的数据需要 ${product}，但找不到它`,
+    },
+    why: { en: "MariaDB and MySQL cannot read each other's files", zh: "MariaDB 和 MySQL 无法读取对方的文件" },
   }),
 });
 
@@ -48,7 +68,7 @@ export const servicePortError = defineError({
   }),
 });
 
-export const stopSystemRedis = "sudo systemctl disable --now redis-server";
+const stopSystemRedis = "sudo systemctl disable --now redis-server";
 
 export const serviceRunsError = defineError({
   code: "SL-SERVICE-RUNS",

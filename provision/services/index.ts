@@ -3,10 +3,10 @@ export { isDaemonServing, prepareServiceDaemon, requireStartable } from "./clust
 export { serviceRunsError } from "./errors.ts";
 export type { Lines, TopicRecord } from "./kafka-records.ts";
 export { createTopics, isTopicName } from "./kafka-topics.ts";
+export { installMissingServers, listMissingServers } from "./missing-servers.ts";
 export { createMysqlQuery, isOwnMysql, loadSql, readSqlFiles } from "./mysql-client.ts";
 export { startPrivateServer } from "./private-servers.ts";
 export { isListening } from "./probe.ts";
-export { buildInventoryScript, requireInventory, requireServerPrograms } from "./programs.ts";
 export { type ServiceEvent, startServices } from "./run-services.ts";
 export { createServiceClient, type ServiceCalls, type ServiceClient } from "./service-client.ts";
 export type { ServiceContents } from "./service-contents.ts";

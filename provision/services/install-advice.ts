@@ -1,11 +1,9 @@
-/** Says how to install the programs that the services need, with root and without. */
+/** Says how to install Redis and MariaDB, with root and without, on systems that have no pinned packages. */
 import { quoteTypedArg, shellKind, verbatim } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { isOnPath, type Runtime } from "../../src/runtime/index.ts";
-import { formatJdkInstall, javaMin } from "../../src/tools/index.ts";
 import { getPackagesFolder, prepareUnpackCommand } from "./user-packages.ts";
 
-export type Product = "Java" | ServerProduct;
 type ServerProduct = "Redis" | "MariaDB";
 
 /**
@@ -18,29 +16,18 @@ const installers: Readonly<Record<string, Readonly<Record<ServerProduct, string>
     MariaDB: "sudo apt-get update && sudo apt-get install mariadb-server-core mariadb-client-core",
   },
   dnf: { Redis: "sudo dnf install redis", MariaDB: "sudo dnf install mariadb-server" },
-  zypper: { Redis: "sudo zypper install redis", MariaDB: "sudo zypper install mariadb" },
-  pacman: { Redis: "sudo pacman -S redis", MariaDB: "sudo pacman -S mariadb" },
   brew: { Redis: "brew install redis", MariaDB: "brew install mariadb" },
 };
 
 /** The first one that a machine has counts. */
-export const packageManagers = Object.keys(installers);
+const packageManagers = Object.keys(installers);
 
 const debianPackages = { Redis: "redis-server redis-tools", MariaDB: "mariadb-server-core mariadb-client-core" };
 
-/** Returns the commands, each once. There are none for an unknown manager. */
-export function listInstallSteps(manager: string, products: readonly Product[]): string[] {
-  const commands = products.map((product) =>
-    product === "Java" ? formatJdkInstall(manager, javaMin) : installers[manager]?.[product],
-  );
-  return [...new Set(commands.flatMap((command) => command?.split(" && ") ?? []))];
-}
-
 /** Returns the advice for this machine. It may write the script that the advice names. */
-export async function describeInstall(runtime: Runtime, products: readonly Product[]): Promise<Text> {
+export async function describeInstall(runtime: Runtime, servers: readonly ServerProduct[]): Promise<Text> {
   const manager = await findFirstProgram(runtime, packageManagers);
-  const steps = listInstallSteps(manager ?? "", products);
-  const servers = products.filter((product) => product !== "Java");
+  const steps = [...new Set(servers.flatMap((server) => installers[manager ?? ""]?.[server].split(" && ") ?? []))];
   const ways =
     manager === "apt-get"
       ? [
@@ -52,8 +39,6 @@ export async function describeInstall(runtime: Runtime, products: readonly Produ
           ),
         ]
       : await Promise.all(servers.map((product) => describeUserInstall(runtime, product)));
-  if (products.includes("Java"))
-    ways.push({ en: "storm-lab then offers to download Java.", zh: "之后 storm-lab 会询问是否下载 Java。" });
   const own = { en: ways.map(({ en }) => en).join("   "), zh: ways.map(({ zh }) => zh).join("   ") };
   if (steps.length === 0) return own;
   // Windows PowerShell has no `&&`.

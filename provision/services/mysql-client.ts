@@ -1,12 +1,12 @@
 /**
- * Creates databases, loads .sql files and runs queries, with MariaDB's own client.
+ * Creates databases, loads .sql files and runs queries, with the client of MariaDB or MySQL.
  * It changes no server but one that storm-lab has started.
  */
 import { decodeText, getServiceAddress, serviceHost, servicePorts, verbatim } from "../../src/platform/base/index.ts";
 import { createLineSplitter, type Runtime, readBytesIfExists, stretchTimeout } from "../../src/runtime/index.ts";
 import type { MysqlQuery } from "../../src/storm/results/stored/index.ts";
 import { sqlError } from "./errors.ts";
-import { requireServiceProgram } from "./programs.ts";
+import { mysqlClients, requireServiceProgram } from "./programs.ts";
 import { mysqlMark } from "./server-commands.ts";
 import { formatCreateDatabase, parseRow, prepareSql, type SqlFile } from "./sql-text.ts";
 
@@ -54,8 +54,8 @@ export function createMysqlQuery(runtime: Runtime, port: number = servicePorts.m
 }
 
 /**
- * Runs the file's statements, and returns MariaDB's message for each that has failed. Those before the first USE go to
- * `database`; null means one with the file's name. Throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
+ * Runs the file's statements, and returns the server's message for each that has failed. Those before the first USE
+ * go to `database`; null means one with the file's name. Throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
  */
 export async function loadSql(
   runtime: Runtime,
@@ -96,7 +96,7 @@ async function runClient(
     ...["--default-character-set=utf8mb4", "--batch", "--skip-column-names", "--binary-mode", "--force"],
   ];
   const child = await processes.spawn({
-    program: await requireServiceProgram(runtime, "mariadb"),
+    program: await requireServiceProgram(runtime, "mysql", mysqlClients),
     args,
     output: "talk",
   });

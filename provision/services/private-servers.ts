@@ -34,7 +34,7 @@ export async function startPrivateServer(
     redis: ["--port", `${port}`, "--appendonly", "no", "--save", ""],
     mysql: [`--port=${port}`, "--innodb-flush-log-at-trx-commit=0", "--innodb-file-per-table=0", "--sync-frm=0"],
   };
-  const args = [...listServerArgs(runtime, server, folder, ""), ...overrides[server], ...(options.args ?? [])];
+  const args = [...listServerArgs(runtime, server, { program, folder }), ...overrides[server], ...(options.args ?? [])];
   const isReady = () => isGreeting(runtime, server, port);
   // If the server ends early, the caller's next request fails.
   await runServer(runtime, scope, { ...options, program, args, isReady, onEnd: () => {} });

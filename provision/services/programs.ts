@@ -1,55 +1,60 @@
-/** Finds the programs of a machine's own Redis and MariaDB. */
+/** Finds the programs of Redis, MariaDB and the pinned MySQL on this machine. */
 
-import type { Service, StormLabError } from "../../src/platform/base/index.ts";
-import { delimiter, join } from "../../src/platform/base/paths.ts";
-import type { Text } from "../../src/platform/i18n/index.ts";
-import { findProgram, listFolderIfExists, type Runtime } from "../../src/runtime/index.ts";
-import { buildJavaProbeScript, findLocalJava, hasNeededJava, javaMin, parseJavaFacts } from "../../src/tools/index.ts";
-import { serviceMissingError, stopSystemRedis } from "./errors.ts";
-import { describeInstall, listInstallSteps, type Product, packageManagers } from "./install-advice.ts";
-import { listUserProgramFolders } from "./user-packages.ts";
+import { type Service, type StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { basename, delimiter, join } from "../../src/platform/base/paths.ts";
+import { findProgram, listFolderIfExists, type Runtime, thisSystem } from "../../src/runtime/index.ts";
+import { findPackageSet } from "../../src/tools/conda/index.ts";
+import { javaMin } from "../../src/tools/index.ts";
+import { serviceMissingError } from "./errors.ts";
+import { describeInstall } from "./install-advice.ts";
+import { listUserProgramFolders, pinnedMysqlPrefix } from "./user-packages.ts";
 
-const products = { java: "Java", "redis-server": "Redis", mariadbd: "MariaDB", mariadb: "MariaDB" } as const;
+export type DatabaseService = Exclude<Service, "kafka">;
 
-type Program = keyof typeof products;
+/** What a user would install for each service, and its programs. */
+const products = { kafka: `Java ${javaMin}`, redis: "Redis", mysql: "MariaDB" } as const;
+const programs = { kafka: ["java"], redis: ["redis-server"], mysql: ["mariadbd", "mariadb"] } as const;
 
 /** Packages put servers there, and a user's PATH may lack these folders. */
-const serverFolders = ["/usr/sbin", "/usr/libexec", "/usr/local/sbin"];
+export const serverFolders = ["/usr/sbin", "/usr/libexec", "/usr/local/sbin"];
 
-/** Returns the path. Throws SL-SERVICE-MISSING. */
-export async function requireServiceProgram(runtime: Runtime, program: Program): Promise<string> {
-  const path = await findServiceProgram(runtime, program);
-  if (path !== null) return path;
-  throw missingProgramsError([program], await describeInstall(runtime, [products[program]]));
+/** MariaDB comes first, since the pinned MySQL gets no security updates. */
+const servers = { redis: ["redis-server"], mysql: ["mariadbd", "mysqld"] } as const;
+export const mysqlClients = ["mariadb", "mysql"];
+
+/** `program`: the path of a server. */
+export function isMariaDb(program: string): boolean {
+  return basename(program).startsWith("mariadb");
 }
 
-/**
- * Throws SL-SERVICE-MISSING with all that this machine lacks for these services. If that is only Java, it returns:
- * the caller has a better error for that. `lacksJava` by default: Kafka is among them, and there is no Java at all.
- */
-export async function requireServerPrograms(
+/** Returns the path of the first of these programs that exists; by default, a server. Throws SL-SERVICE-MISSING. */
+export async function requireServiceProgram(
   runtime: Runtime,
-  services: readonly Service[],
-  lacksJava?: boolean,
-): Promise<void> {
-  const programs: Program[] = [];
-  for (const program of listServerPrograms(services))
-    if ((await findServiceProgram(runtime, program)) === null) programs.push(program);
-  if (programs.length === 0) return;
-  if (lacksJava ?? (services.includes("kafka") && (await findLocalJava(runtime)) === "missing"))
-    programs.unshift("java");
-  throw missingProgramsError(programs, await describeInstall(runtime, listProducts(programs)));
+  service: DatabaseService,
+  names: readonly string[] = servers[service],
+): Promise<string> {
+  const path = await findServiceProgram(runtime, names);
+  if (path !== null) return path;
+  throw await missingHereError(runtime, [service]);
+}
+
+/** Throws SL-SERVICE-MISSING with all servers that this machine lacks for these services. */
+export async function requireServerPrograms(runtime: Runtime, services: readonly Service[]): Promise<void> {
+  const lacks = async (names: readonly string[]) => (await findServiceProgram(runtime, names)) === null;
+  const missing: DatabaseService[] = [];
+  for (const service of services.filter((each) => each !== "kafka"))
+    if ((await lacks(servers[service])) || (service === "mysql" && (await lacks(mysqlClients)))) missing.push(service);
+  if (missing.length > 0) throw await missingHereError(runtime, missing);
 }
 
 /** Returns the programs that node1 needs for these services, besides Java. */
-export function listServerPrograms(services: readonly Service[]): Program[] {
-  const programs = { kafka: [], redis: ["redis-server"], mysql: ["mariadbd", "mariadb"] } as const;
-  return services.flatMap((service) => programs[service]);
+export function listServerPrograms(services: readonly Service[]): string[] {
+  return services.flatMap((service) => (service === "kafka" ? [] : programs[service]));
 }
 
 /**
- * Returns the system's programs for these services by their names, with Redis's client if it is there. They are for a
- * container's image, in which the user's own packages would not run. `requireInventory` has checked them.
+ * Returns the system's programs for these services by their names, with Redis's client if it is there. They are for an
+ * image that is copied from this machine, in which the user's own packages would not run.
  */
 export async function findServerPrograms(runtime: Runtime, services: readonly Service[]): Promise<Map<string, string>> {
   const found = new Map<string, string>();
@@ -60,58 +65,45 @@ export async function findServerPrograms(runtime: Runtime, services: readonly Se
   return found;
 }
 
-/**
- * Returns a script for any `sh`. It prints which of the servers and package managers a machine has, and its Java.
- * `labHome`: storm-lab's folder there.
- */
-export function buildInventoryScript(labHome: string): string {
-  return `for name in ${[...Object.keys(products), ...packageManagers].join(" ")}; do
-  (PATH=$PATH:${serverFolders.join(":")}; command -v $name >/dev/null) && echo "has $name"
-done
-${buildJavaProbeScript([], labHome)}`;
+/** The error for a node whose `system` has no pinned packages for these services. */
+export function missingOnHostError(services: readonly Service[], host: string, system: string): StormLabError {
+  const hint = {
+    en: `storm-lab has no download for ${system}. Use the package manager of ${host}; for containers, that of this machine`,
+    zh: `storm-lab 没有适用于 ${system} 的下载。请用 ${host} 的包管理器安装；如果节点是容器，请在本机安装`,
+  };
+  return serviceMissingError(
+    services.map((each) => products[each]),
+    services.flatMap((each) => programs[each]),
+    hint,
+    host,
+  );
+}
+
+async function missingHereError(runtime: Runtime, services: readonly DatabaseService[]): Promise<StormLabError> {
+  const missing = services.map((service) => products[service]);
+  const hint = services.every((service) => findPackageSet(service, thisSystem) !== undefined)
+    ? suggest(
+        { en: "{0}   downloads what is missing", zh: "{0}   会下载缺少的程序" },
+        `storm-lab up --with ${services.join(",")}`,
+      )
+    : await describeInstall(runtime, missing);
+  return serviceMissingError(missing, listServerPrograms(services), hint);
 }
 
 /**
- * Throws SL-SERVICE-MISSING with all that is missing for these services. `inventory`: the output of that script.
- * `host`: the machine on which it ran. Default: this one.
+ * Returns the path of the first of these programs that exists. One in storm-lab's folder comes before the system's,
+ * which may be too old. Of MySQL, only the pinned version counts.
  */
-export function requireInventory(inventory: string, services: readonly Service[], host?: string): void {
-  const has = (name: string) => inventory.split("\n").includes(`has ${name}`);
-  const programs = listServerPrograms(services).filter((program) => !has(program));
-  if (services.includes("kafka") && !hasNeededJava(parseJavaFacts(inventory))) programs.unshift("java");
-  if (programs.length === 0) return;
-  const missing = listProducts(programs);
-  const manager = packageManagers.find(has) ?? "";
-  const command = [
-    ...listInstallSteps(manager, missing),
-    // Debian's package starts a server of its own, at the port that the cluster needs.
-    ...(host !== undefined && manager === "apt-get" && missing.includes("Redis") ? [stopSystemRedis] : []),
-  ].join(" && ");
-  const hint =
-    command === ""
-      ? { en: "install what is missing there, and add it to PATH", zh: "在那里安装缺少的程序，并加入 PATH" }
-      : {
-          en: `on ${host ?? "this machine"}: ${command}`,
-          zh: `在${host === undefined ? "本机" : ` ${host} `}上运行：${command}`,
-        };
-  throw missingProgramsError(programs, hint, host);
-}
-
-/** Java is named with its version, since the machine may have an older one. */
-function missingProgramsError(programs: readonly Program[], hint: Text, host?: string): StormLabError {
-  const withVersion = (name: string) => name.replace(/^java$/i, `$& ${javaMin}`);
-  return serviceMissingError(listProducts(programs).map(withVersion), programs.map(withVersion), hint, host);
-}
-
-function listProducts(programs: readonly Program[]): Product[] {
-  return [...new Set(programs.map((program) => products[program]))];
-}
-
-/** The user's own comes first, since the system's may be too old. */
-async function findServiceProgram(runtime: Runtime, program: string): Promise<string | null> {
-  const folders = await listUserProgramFolders(runtime);
-  const own = folders.length === 0 ? null : await findProgram(runtime.fs, { PATH: folders.join(delimiter) }, program);
-  return own ?? findSystemProgram(runtime, program);
+export async function findServiceProgram(runtime: Runtime, names: readonly string[]): Promise<string | null> {
+  const all = await listUserProgramFolders(runtime);
+  for (const name of names) {
+    const isMysql = name.startsWith("mysql");
+    const folders = isMysql ? all.filter((folder) => folder.includes(`/${pinnedMysqlPrefix}`)) : all;
+    const own = folders.length === 0 ? null : await findProgram(runtime.fs, { PATH: folders.join(delimiter) }, name);
+    const path = own ?? (isMysql ? null : await findSystemProgram(runtime, name));
+    if (path !== null) return path;
+  }
+  return null;
 }
 
 async function findSystemProgram(runtime: Runtime, program: string): Promise<string | null> {

@@ -8,6 +8,7 @@ import { openZooKeeper, type ZooKeeperClient } from "../../src/zookeeper/index.t
 import { servicePortError } from "./errors.ts";
 import { formatKafkaConfig, formatZooKeeperConfig, kafkaConfigName } from "./kafka-config.ts";
 import { claimKafkaZnodes, removeKafkaZnodes } from "./kafka-znodes.ts";
+import { installMissingServers } from "./missing-servers.ts";
 import { isListening, isServing, type Server } from "./probe.ts";
 import { runServer, serverTitles } from "./run-server.ts";
 import { listServerArgs, requireServers, type ServerCommand } from "./server-commands.ts";
@@ -42,7 +43,7 @@ const zooKeeperTimeoutMs = 5000;
 /**
  * Resolves when all services serve at their addresses. They end with `scope`, which the caller also closes
  * after a failure. `signal` only ends the start. Throws SL-SERVICE-MISSING, SL-SERVICE-PORT, SL-SERVICE-START,
- * SL-SERVICE-ZOOKEEPER, SL-APACHE-JAVA and SL-APACHE-MAVEN.
+ * SL-SERVICE-ZOOKEEPER, SL-APACHE-JAVA, SL-DOWNLOAD and SL-PACKAGE-INSTALL.
  */
 export async function startServices(
   context: ServicesContext,
@@ -59,6 +60,7 @@ export async function startServices(
     if (await isFound(run, service)) onEvent({ type: "serviceFound", service });
     else needed.push(service);
   }
+  await installMissingServers(context, needed, signal);
   const programs = await requireServers(runtime, needed);
   if (programs.size === 0) return;
   if (programs.has("kafka")) {
@@ -79,7 +81,11 @@ export async function startServices(
 
 async function startService(run: ServicesRun, service: Service, program: string): Promise<void> {
   run.onEvent({ type: "serviceStarting", service });
-  const args = listServerArgs(run.runtime, service, `${run.folder}/${service}`, resolveKafka(run.labHome).home);
+  const args = listServerArgs(run.runtime, service, {
+    program,
+    folder: `${run.folder}/${service}`,
+    kafkaHome: resolveKafka(run.labHome).home,
+  });
   if (service !== "kafka") return startServer(run, service, { program, args }, {});
   await provideZooKeeper(run);
   const files = { [kafkaConfigName]: formatKafkaConfig(getServiceAddress("zookeeper")) };

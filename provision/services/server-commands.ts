@@ -2,18 +2,19 @@
  * Makes the commands that start the servers. Each runs in a folder of its own, and keeps its data in `data` below that.
  */
 
-import { type Service, serviceHost, servicePorts } from "../../src/platform/base/index.ts";
+import { must, type Service, serviceHost, servicePorts } from "../../src/platform/base/index.ts";
+import { dirname } from "../../src/platform/base/paths.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { listUtf8Options, readLocalJavaFacts } from "../../src/tools/index.ts";
 import { kafkaConfigName } from "./kafka-config.ts";
-import { requireServerPrograms, requireServiceProgram } from "./programs.ts";
+import { isMariaDb, requireServerPrograms, requireServiceProgram } from "./programs.ts";
 
 export interface ServerCommand {
   readonly program: string;
   readonly args: readonly string[];
 }
 
-/** MariaDB reports this name, so a client can tell storm-lab's server from one of the user's. */
+/** The server reports this name, so a client can tell storm-lab's server from one of the user's. */
 export const mysqlMark = "storm-lab";
 
 /** Source: "Java Version" in the documentation of Kafka 3.9. */
@@ -29,20 +30,27 @@ export async function requireServers(runtime: Runtime, services: readonly Servic
 
 /** Returns the path of the service's program. Throws SL-SERVICE-MISSING and SL-APACHE-JAVA. */
 export async function requireServer(runtime: Runtime, service: Service): Promise<string> {
-  if (service !== "kafka") return requireServiceProgram(runtime, service === "redis" ? "redis-server" : "mariadbd");
+  if (service !== "kafka") return requireServiceProgram(runtime, service);
   const { requireJava } = await import("../../src/storm/java/daemon/index.ts");
   return `${(await requireJava(runtime, await readLocalJavaFacts(runtime, []), kafkaJavaMin)).home}/bin/java`;
 }
 
-/** `folder`: the server's working folder. `kafkaHome`: the folder with Kafka's `lib`. Both are absolute paths. */
+/** All of these are absolute paths. */
+interface ServerPaths {
+  readonly program: string;
+  /** The server's working folder. */
+  readonly folder: string;
+  /** The folder with Kafka's `lib`. Only Kafka needs it. */
+  readonly kafkaHome?: string;
+}
+
 export function listServerArgs(
   { clock }: Pick<Runtime, "clock">,
   service: Service,
-  folder: string,
-  kafkaHome: string,
+  { program, folder, kafkaHome }: ServerPaths,
 ): string[] {
-  if (service === "kafka") return listKafkaArgs(kafkaHome);
-  return service === "redis" ? listRedisArgs() : listMariaDbArgs(`${folder}/data`, clock.nowMs());
+  if (service === "kafka") return listKafkaArgs(must(kafkaHome, "Kafka's folder"));
+  return service === "redis" ? listRedisArgs() : listMysqlArgs(program, `${folder}/data`, clock.nowMs());
 }
 
 function listKafkaArgs(home: string): string[] {
@@ -75,7 +83,7 @@ function listRedisArgs(): string[] {
   return [...address, ...anyPasswordArgs, "--dir", "data", "--appendonly", "yes", "--appendfsync", "always"];
 }
 
-function listMariaDbArgs(data: string, nowMs: number): string[] {
+function listMysqlArgs(program: string, data: string, nowMs: number): string[] {
   return [
     "--no-defaults",
     ...[`--datadir=${data}`, `--bind-address=${serviceHost}`, `--port=${servicePorts.mysql}`],
@@ -91,6 +99,19 @@ function listMariaDbArgs(data: string, nowMs: number): string[] {
     // The server would name China's zone CST, which Connector/J before 8.0.23 takes for Chicago.
     `--default-time-zone=${formatOffset(-new Date(nowMs).getTimezoneOffset())}`,
     ...["--innodb-buffer-pool-size=32M", "--innodb-log-file-size=8M"],
+    ...(isMariaDb(program) ? [] : listPinnedMysqlArgs(dirname(dirname(program)))),
+  ];
+}
+
+/** The program knows only the folders in which it was built. Its performance schema would take most of its memory. */
+function listPinnedMysqlArgs(home: string): string[] {
+  const folders = [`--basedir=${home}`, `--lc-messages-dir=${home}/share/mysql`];
+  // MariaDB's limit for a statement is 16 MB, and MySQL's only 4.
+  return [
+    ...folders,
+    `--character-sets-dir=${home}/share/mysql/charsets`,
+    "--performance-schema=OFF",
+    "--max-allowed-packet=16M",
   ];
 }
 

@@ -1,10 +1,14 @@
-/** Lets a user without root have Redis and MariaDB, each in a folder below STORM_LAB_HOME/packages. */
+/** Lets a user without root have Redis and MySQL, each in a folder below STORM_LAB_HOME/packages. */
 
 import { quoteTypedArg } from "../../src/platform/base/index.ts";
 import { join } from "../../src/platform/base/paths.ts";
 import { type FileSystem, findProgram, getLabHome, listFolderIfExists, type Runtime } from "../../src/runtime/index.ts";
+import type { PackageSet } from "../../src/tools/conda/index.ts";
 
-/** apt keeps its lists in a folder of the user's, since only root may refresh those of the system. */
+/**
+ * This serves systems without pinned servers, such as Debian on ARM64.
+ * apt keeps its lists in a folder of the user's, since only root may refresh those of the system.
+ */
 const unpackDebsScript = `#!/bin/sh
 # Unpacks the named packages of Debian or Ubuntu into the folder "debian" beside this file, with the libraries that the
 # system lacks. apt takes them from the system's sources, and checks their signatures. It needs no root.
@@ -43,8 +47,15 @@ write_starter bin mariadb
 write_starter sbin mariadbd '--basedir="$root/usr"'
 `;
 
-export function getPackagesFolder(): string {
-  return `${getLabHome()}/packages`;
+/** The folder of the pinned MySQL begins with this. MySQL 8 would accept no connection with storm-lab's options. */
+export const pinnedMysqlPrefix = "mysql-5.7.";
+
+export function getPackagesFolder(labHome = getLabHome()): string {
+  return `${labHome}/packages`;
+}
+
+export function getServerFolder(labHome: string, { folderName }: PackageSet): string {
+  return `${getPackagesFolder(labHome)}/${folderName}`;
 }
 
 /** Returns the folders with the programs that the user has installed without root or an administrator. */
@@ -58,11 +69,11 @@ export async function listUserProgramFolders({ fs, processes }: Runtime): Promis
   ];
   // Windows unpacks an archive into a folder of its name, so the archive's own folder is one level deeper.
   const below = (await Promise.all(packages.map((folder) => listSubfolders(fs, folder)))).flat();
-  const found: string[] = [];
+  const found = new Set<string>();
   for (const PATH of [...packages, ...below, ...below.map((folder) => `${folder}/bin`)])
-    if ((await findProgram(fs, { PATH }, "redis-server")) ?? (await findProgram(fs, { PATH }, "mariadbd")))
-      found.push(PATH);
-  return found;
+    for (const server of ["redis-server", "mariadbd", "mysqld"])
+      if ((await findProgram(fs, { PATH }, server)) !== null) found.add(PATH);
+  return [...found];
 }
 
 /** Writes the script, and returns the command line that unpacks these packages with it. */
@@ -74,7 +85,9 @@ export async function prepareUnpackCommand({ fs }: Runtime, packages: readonly s
 }
 
 async function listSubfolders(fs: FileSystem, parent: string): Promise<string[]> {
-  const paths = (await listFolderIfExists(fs, parent)).map((name) => `${parent}/${name}`);
+  // A hidden folder is still being unpacked. In reverse order, a newer version comes first.
+  const names = (await listFolderIfExists(fs, parent)).filter((name) => !name.startsWith(".")).toReversed();
+  const paths = names.map((name) => `${parent}/${name}`);
   const stats = await Promise.all(paths.map((path) => fs.stat(path)));
   return paths.filter((_, index) => stats[index]?.kind === "directory");
 }

@@ -59,7 +59,11 @@ async function runOnce({ signal }: Interruption): Promise<number> {
     const run = async () => invocation.spec.run?.(context, invocation.input);
     const exitCode = await run().catch(async (error: unknown) => {
       if (invocation.spec.offersJdk !== true) throw error;
-      await (await import("./commands/jdk-offer.ts")).offerJdk(context, error);
+      await (await import("./commands/jdk-offer.ts")).offerJdk(
+        context,
+        error,
+        invocation.input.options.fetchJdk === true,
+      );
       return run();
     });
     return interruption.exitCode ?? (typeof exitCode === "number" ? exitCode : exitCodes.done);

@@ -5,11 +5,18 @@
 export { addStormLabToPath } from "./add-to-path.ts";
 export { type ArtifactRequest, getAvailableArtifacts, type MissingArtifact } from "./apache/available-artifacts.ts";
 export { getArtifacts, missingArtifactsError } from "./apache/get-artifacts.ts";
-export { getSoftware, install, isSoftwareInstalled, softwareMissingError } from "./apache/get-software.ts";
-export { describeJdkInstall, formatJdkInstall } from "./apache/install-java.ts";
+export {
+  describeSoftwareStep,
+  getSoftware,
+  install,
+  isSoftwareInstalled,
+  softwareMissingError,
+} from "./apache/get-software.ts";
+export { describeJdkInstall } from "./apache/install-java.ts";
 export {
   buildJavaProbeScript,
   findLocalJava,
+  formatStormNames,
   hasNeededJava,
   type Java,
   type JavaFacts,
@@ -60,7 +67,6 @@ export {
   formatSoftwareTitle,
   getSoftwareKind,
   getStormBlobKey,
-  getText,
   kafkaVersion,
   parseStormMajorFromName,
   resolveKafka,
@@ -89,7 +95,7 @@ export {
   unpackExecutable,
 } from "./executable-format.ts";
 export { downloadJdk, type JdkRequest } from "./jdk/download-jdk.ts";
-export { jdkUnpackError } from "./jdk/errors.ts";
+export { getJdk } from "./jdk/get-jdk.ts";
 export { getUserJdksFolder, installJdk, unpackJdkScript } from "./jdk/install-jdk.ts";
 export { chooseJdkArchive, getJdksFolder, listJdkArchives } from "./jdk/jdk-archive.ts";
 export { computeChecksum, readFrom, writeChunks } from "./local-file.ts";

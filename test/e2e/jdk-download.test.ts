@@ -1,4 +1,4 @@
-/** Downloads and unpacks small archives that have the layouts of Temurin's. test/hosts does so with a real JDK. */
+/** Downloads and unpacks small archives that have the layouts of Temurin's. */
 import assert from "node:assert/strict";
 import { appendFile, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
@@ -31,7 +31,7 @@ const archives = {
 async function createMachine(mirror?: string) {
   const stack = new AsyncDisposableStack();
   const home = stack.use(await createTemporaryDirectory());
-  await mkdir(home.join("served"));
+  for (const name of ["served", "got"]) await mkdir(home.join(name));
   for (const [name, bytes] of Object.entries(archives)) await writeFile(home.join("served", name), bytes);
   const { url, paths } = stack.use(await serveAdoptium(home.join("served")));
   const mirrorUrl = mirror === undefined ? "" : `${url.replace("//", "//user:secret@")}${mirror}`;
@@ -53,7 +53,7 @@ describe("the download of a JDK", { skip: posixOnly("sh and tar") || onlyWithPro
       await using machine = await createMachine("/Adoptium/");
       assert.deepEqual(await readFile(`${await machine.install(system)}/${program}`), java);
       assert.match(machine.paths[1] ?? "", new RegExp(`^/Adoptium/17/jdk/${folder}/OpenJDK17U`));
-      await assert.rejects(machine.install(system), { code: "SL-JDK-UNPACK" });
+      await assert.rejects(machine.install(system), { code: "SL-PACKAGE-INSTALL" });
       assert.deepEqual(await readdir(machine.home.join(".jdks")), ["temurin-17.0.6"]);
     });
 
@@ -70,13 +70,13 @@ describe("the download of a JDK", { skip: posixOnly("sh and tar") || onlyWithPro
   it("keeps no file with another checksum", async () => {
     await using machine = await createMachine("/Adoptium");
     await appendFile(machine.home.join("served", forLinux), "\0");
-    await assert.rejects(machine.download("linux-x64"), { code: "SL-JDK-DOWNLOAD", why: /checksum/ });
+    await assert.rejects(machine.download("linux-x64"), { code: "SL-DOWNLOAD", why: /checksum/ });
     assert.deepEqual(await readdir(machine.home.join("got")), []);
   });
 
   it("names a mirror that lacks the file, without its password, and a system that has no JDK", async () => {
     await using machine = await createMachine("/other");
-    await assert.rejects(machine.download("linux-x64"), { message: /from http:\/\/127\S+\/other\/17/, why: /404/ });
+    await assert.rejects(machine.download("linux-x64"), { message: /^http:\/\/127\S+\/other\/17/, why: /404/ });
     await assert.rejects(machine.download("sunos-x64"), { why: /no JDK 17 for sunos-x64/ });
   });
 
@@ -88,7 +88,7 @@ describe("the download of a JDK", { skip: posixOnly("sh and tar") || onlyWithPro
       { name: "AbortError" },
     );
     assert.deepEqual(await readdir(machine.home.join("got")), []);
-    await assert.rejects(machine.install("linux-arm64"), { code: "SL-JDK-UNPACK" });
+    await assert.rejects(machine.install("linux-arm64"), { code: "SL-PACKAGE-INSTALL" });
     assert.deepEqual(await readdir(machine.home.join(".jdks")), []);
   });
 });

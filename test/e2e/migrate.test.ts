@@ -23,7 +23,7 @@ describe("storm-lab migrate", () => {
     const before = await lab.listProcesses();
     const plan = await lab.run(["migrate", "apache-storm", "--dry-run"]);
     assert.match(plan, /^migrate the cluster classroom to Apache Storm\n/);
-    assert.match(plan, /get Apache Storm [\d.]+ from Maven Central\n[\s\S]*keep word-count/);
+    assert.match(plan, /get Apache Storm [\d.]+ from Maven Central \(\d+ MB\)\n[\s\S]*keep word-count/);
     assert.match(plan, /cluster\.yaml: engine apache-storm, ZooKeeper apache\n[\s\S]*submit word-count again/);
 
     await lab.run(["submit", shout, "own-grouping"]);

@@ -32,7 +32,7 @@ export const modules: readonly Module[] = [
     path: "src/runtime",
     job: "the Runtime: time, network, disks, databases and processes, either real (`real/`) or simulated from a seed (`simulated/`)",
     mayImport: ["base", "i18n"],
-    entryPoints: ["index.ts", "real/machine.ts", "real/foreign-code.ts", "simulated/index.ts"],
+    entryPoints: ["index.ts", "real/machine.ts", "real/foreign-code.ts", "real/conda-channel.ts", "simulated/index.ts"],
   },
   {
     path: "src/platform/wire",
@@ -65,7 +65,7 @@ export const modules: readonly Module[] = [
     job: "other people's programs on this machine: runs a tool, finds Java, fetches from Maven, installs Apache's software " +
       "(`apache/`) and pinned packages (`conda/`)",
     mayImport: ["base", "runtime", "i18n"],
-    entryPoints: ["index.ts", "apache/log-files.ts", "conda/index.ts", "conda/package-archive.ts", "conda/default-channel.ts"],
+    entryPoints: ["index.ts", "apache/log-files.ts", "conda/index.ts", "conda/package-archive.ts"],
   },
   {
     path: "src/zookeeper",
@@ -303,7 +303,7 @@ export const modules: readonly Module[] = [
     path: "provision/services",
     job: "Kafka, Redis and MySQL on this machine: starts them for a run or as daemons of a cluster, and reads and writes topics",
     mayImport: ["base", "runtime", "i18n", "tools", "zookeeper", "java", "connectors", "results"],
-    entryPoints: ["index.ts", "kafka-config.ts", "programs.ts"],
+    entryPoints: ["index.ts", "inventory.ts", "kafka-config.ts", "programs.ts", "user-packages.ts"],
   },
   {
     path: "provision/doctor",

@@ -25,8 +25,8 @@ export const machineTexts = {
       zh: "集群里有 Apache 自己的服务器，它们是 Java 程序；JAVA_HOME、PATH 和登录环境都找不到 java",
     },
     hint: {
-      en: "install Java 17, or 25 for Storm 3, such as the package openjdk-17-jre-headless; or set JAVA_HOME in /etc/profile",
-      zh: "安装 Java 17（Storm 3 需要 25），例如软件包 openjdk-17-jre-headless；或在 /etc/profile 里设置 JAVA_HOME",
+      en: "storm-lab up   on a terminal downloads it; or unpack JDK 17 (25 for Storm 3) into ~/.jdks on that machine",
+      zh: "在终端里运行 storm-lab up 会下载它；也可以把 JDK 17（Storm 3 需要 25）解压到那台机器的 ~/.jdks",
     },
   },
   "SL-DOCTOR-JAVA-OLD": {
@@ -36,8 +36,8 @@ export const machineTexts = {
     },
     why: { en: "an older Java cannot read its classes", zh: "更旧的 Java 读不了它的类" },
     hint: {
-      en: "install that Java, such as the package openjdk-17-jre-headless or openjdk-25-jre-headless, and set JAVA_HOME to its folder",
-      zh: "安装所需的 Java，例如软件包 openjdk-17-jre-headless 或 openjdk-25-jre-headless，并让 JAVA_HOME 指向它的文件夹",
+      en: "storm-lab up   on a terminal downloads it; or unpack that JDK into ~/.jdks on that machine. The old Java can stay",
+      zh: "在终端里运行 storm-lab up 会下载它；也可以把所需的 JDK 解压到那台机器的 ~/.jdks。旧的 Java 可以保留",
     },
   },
   "SL-DOCTOR-STALE-JAVA": {

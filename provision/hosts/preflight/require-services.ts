@@ -1,17 +1,14 @@
-/** Checks, before anything changes, that node1 has the programs of the services, and that their ports are free. */
-import { isService, type Service, servicePorts, serviceTitles } from "../../../src/platform/base/index.ts";
-import { runTool } from "../../../src/tools/index.ts";
+/** Checks, before anything changes, that the ports of the services are free on each node. */
+import { type Service, servicePorts, serviceTitles } from "../../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../../cluster/layout.ts";
 import { getHostName } from "../../cluster/node-part.ts";
 import { getClusterServices } from "../../cluster/service-daemons.ts";
 import type { HostPart } from "../../plan/actions.ts";
-import { buildInventoryScript, requireInventory, serviceRunsError } from "../../services/index.ts";
+import { serviceRunsError } from "../../services/index.ts";
 import type { ProvisionContext } from "../../site/provision-context.ts";
 import { openPartHost } from "../cluster-parts.ts";
 
-/**
- * Throws SL-SERVICE-MISSING, SL-SERVICE-RUNS and the errors of hosts. A user's image is tried when it is first used.
- */
+/** Throws SL-SERVICE-RUNS and the errors of hosts. */
 export async function requireServices(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -19,26 +16,7 @@ export async function requireServices(
 ): Promise<void> {
   const { services } = getClusterServices(layout);
   const running = parts.filter(({ actions }) => !actions.some(({ kind }) => kind === "machine"));
-  // New containers get the programs of this machine.
-  if (running.length < parts.length && layout.spec.containers.image === undefined) {
-    const lines: string[] = [];
-    await runTool(context.runtime, "sh", ["-c", buildInventoryScript(context.home)], (line) => lines.push(line));
-    requireInventory(lines.join("\n"), services);
-  }
-  for (const part of running) {
-    await requirePrograms(context, part);
-    await requireFreePorts(context, part, services);
-  }
-}
-
-async function requirePrograms(context: ProvisionContext, part: HostPart): Promise<void> {
-  const started = part.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
-  // Kafka needs only Java.
-  const getsJava = part.actions.some(({ kind }) => kind === "jdk");
-  const services = started.flatMap(({ role }) => (isService(role) && !(role === "kafka" && getsJava) ? [role] : []));
-  if (services.length === 0) return;
-  const { stdout } = await (await openPartHost(context, part)).run(["sh", "-c", buildInventoryScript(part.spec.home)]);
-  requireInventory(stdout, services, getHostName(part));
+  for (const part of running) await requireFreePorts(context, part, services);
 }
 
 /** The ports of the services that the node's proxy already knows are the cluster's own. Source: proc_net_tcp(5). */

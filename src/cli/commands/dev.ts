@@ -1,6 +1,7 @@
 /** `storm-lab dev FILE [args]` runs a topology again at each save. */
 import type { ArgumentSpec, OptionSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
+import { fetchJdkOption } from "./fetch-jdk-option.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { serviceOptions, untilOption } from "./service-options.ts";
 import { confOptions } from "./storm-conf.ts";
@@ -33,6 +34,7 @@ const options = [
     },
   },
   ...serviceOptions,
+  fetchJdkOption,
   untilOption,
   ...fluxOptions,
 ] as const satisfies readonly OptionSpec[];

@@ -2,7 +2,7 @@
 
 import { escapeControls } from "../../platform/base/index.ts";
 import type { BuildEvent, JavaEvent, StormInstallEvent } from "../../storm/java/index.ts";
-import { formatArtifact, getSoftwareKind, getText, storm1Version } from "../../tools/index.ts";
+import { describeSoftwareStep, formatArtifact, storm1Version } from "../../tools/index.ts";
 import type { CommandContext } from "../command.ts";
 import { printSubmitEvent, renderBar } from "./submit-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
@@ -64,14 +64,12 @@ export function printBuildEvent(context: CommandContext, event: BuildEvent): voi
 
 function printStormInstallEvent(context: CommandContext, event: StormInstallEvent): void {
   const { globals, stderr } = context;
-  const translate = getCommandTranslator(context);
   if (event.type === "stormInstallStarted") {
-    const { program, source } = event.software;
-    const stormKey = source === storm1Version ? "storm1Size" : "stormSize";
-    const key = program === "apache-kafka" ? "kafkaSize" : stormKey;
-    const size = getSoftwareKind(source) === "version" ? ` ${translate(key)}` : "";
-    stderr.write(`${getText(event.software)[globals.language]}${size}\n`);
-  } else if (stderr.interactive)
+    const use = event.software.source === storm1Version ? "forStorm1" : "onlyOnce";
+    stderr.write(`${describeSoftwareStep(event.software)[globals.language]}${getCommandTranslator(context)(use)}\n`);
+  } else if (event.type === "serverInstallStarted")
+    stderr.write(`${getCommandTranslator(context)("getServer", event)}\n`);
+  else if (stderr.interactive)
     stderr.write(
       event.type === "stormInstallFinished"
         ? "\r\u001b[K"

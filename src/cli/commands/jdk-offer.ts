@@ -1,20 +1,21 @@
 /** Offers to download a JDK when a command has stopped for lack of one. */
 import { isStormLabError } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
-import { createTemporaryFolder, thisSystem } from "../../runtime/index.ts";
-import { downloadJdk, getUserJdksFolder, installJdk } from "../../tools/index.ts";
+import { getLabHome, thisSystem } from "../../runtime/index.ts";
+import { findJdkSet, listMissingPackages } from "../../tools/conda/index.ts";
+import { getJdk, getUserJdksFolder } from "../../tools/index.ts";
 import type { CommandContext } from "../command.ts";
 import { canPrompt, confirm } from "./cluster/confirm.ts";
 import { renderDownload } from "./java-output.ts";
 
 const texts = {
   question: {
-    en: "Download Eclipse Temurin {version} (about 200 MB) into {folder}? Any other Java stays as it is.",
-    zh: "要把 Eclipse Temurin {version}（约 200 MB）下载到 {folder} 吗？原有的 Java 保持不变。",
+    en: "Install JDK {version} in {folder}? The download has {megabytes} MB. Any other Java stays as it is.",
+    zh: "要把 JDK {version} 安装到 {folder} 吗？需要下载 {megabytes} MB。原有的 Java 保持不变。",
   },
   started: {
-    en: "get the JDK. If this is slow, name a mirror in STORM_LAB_JDK_MIRROR: storm-lab docs java-sources",
-    zh: "获取 JDK。如果太慢，可以用 STORM_LAB_JDK_MIRROR 指定镜像站：storm-lab docs java-sources",
+    en: "get the JDK. If this is slow, name a mirror in {variable}: storm-lab docs java-sources",
+    zh: "获取 JDK。如果太慢，可以用 {variable} 指定镜像站：storm-lab docs java-sources",
   },
   installed: {
     en: "JDK {version} is in {folder}. Choose this folder in your IDE, too.",
@@ -24,10 +25,12 @@ const texts = {
 
 /** Without a terminal, as in the dashboard, a download prints a line for each of so many parts. */
 const progressLines = 10;
+/** The size is rounded, since only Adoptium's API knows the present archive. */
+const temurin = { bytes: 200e6 };
 
 /**
  * Resolves when the JDK that `error` asks for is installed, so that the caller can try again. Throws `error` if it is
- * about something else, or if nobody agrees. `isAgreed`: an option has said yes. Throws SL-JDK-DOWNLOAD, SL-JDK-UNPACK.
+ * about something else, or if nobody agrees. `isAgreed`: an option has said yes. Throws the errors of `getJdk`.
  */
 export async function offerJdk(context: CommandContext, error: unknown, isAgreed = false): Promise<void> {
   if (!isStormLabError(error) || error.details.neededJdk === undefined) throw error;
@@ -35,16 +38,20 @@ export async function offerJdk(context: CommandContext, error: unknown, isAgreed
   const t = createTranslator(texts, globals.language);
   const version = Number(error.details.neededJdk);
   const runtime = context.openRuntime({ name: "jdk", level: "error" });
+  const set = findJdkSet(version, thisSystem);
   if (!isAgreed) {
     if (!canPrompt(context) || process.stdin.isTTY !== true) throw error;
     stderr.write(`${error.messages.what[globals.language]}\n`);
-    if (!(await confirm(context, t("question", { version, folder: getUserJdksFolder(runtime) }), true))) throw error;
+    const missing = set === undefined ? [temurin] : await listMissingPackages(runtime, getLabHome(), [set]);
+    const megabytes = Math.ceil(missing.reduce((sum, { bytes }) => sum + bytes, 0) / 1e6);
+    if (!(await confirm(context, t("question", { version, megabytes, folder: getUserJdksFolder(runtime) }), true)))
+      throw error;
   }
-  stderr.write(`${t("started")}\n`);
-  await using work = await createTemporaryFolder(runtime, "storm-lab-");
+  stderr.write(
+    `${t("started", { variable: set === undefined ? "STORM_LAB_JDK_MIRROR" : "STORM_LAB_CONDA_MIRROR" })}\n`,
+  );
   using progress = createDownloadProgress(context);
-  const request = { version, system: thisSystem, folder: work.path, signal, onProgress: progress.show };
-  const folder = await installJdk(runtime, await downloadJdk(runtime, request));
+  const folder = await getJdk(runtime, getLabHome(), version, { signal, onProgress: progress.show });
   stderr.write(`${t("installed", { version, folder })}\n\n`);
 }
 

@@ -5,6 +5,7 @@ import type { ArgumentSpec, CommandSpec, ExampleSpec, OptionSpec } from "../comm
 import { defineCommand, type Input } from "../define-command.ts";
 import type { ClusterInput } from "./cluster/provision-context.ts";
 import { clusterOption } from "./cluster/provision-context.ts";
+import { fetchJdkOption } from "./fetch-jdk-option.ts";
 
 type LabContext = import("./lab/lab-context.ts").LabContext;
 type Run<I> = (labContext: LabContext, input: I) => Promise<number> | Promise<void>;
@@ -92,13 +93,7 @@ export const labCommand = defineCommand({
           },
         },
         { flags: "--manual", summary: { en: "show the step and return", zh: "显示步骤后立即返回" } },
-        {
-          flags: "--fetch-jdk",
-          summary: {
-            en: "if the lab needs a JDK and none fits, download one into ~/.jdks without asking",
-            zh: "如果实验需要 JDK 而本机没有合适的，就直接下载到 ~/.jdks，不再询问",
-          },
-        },
+        fetchJdkOption,
       ],
     ),
     createLabSubcommand(

@@ -14,6 +14,7 @@ import { notForJarsError, parseArtifactsOptions } from "./jar-options.ts";
 import { askForProgram, prepareJavaProgram } from "./java-build.ts";
 import { withJavaOutput } from "./java-traces.ts";
 import { createRetryReporter } from "./nimbus-call.ts";
+import { offerJdkIfMissing } from "./node-jdk-offer.ts";
 import { type ClientContext, openClient } from "./storm-conf.ts";
 import type { submitCommand } from "./submit.ts";
 import { prepareDebugger } from "./submit-debugger.ts";
@@ -54,6 +55,7 @@ export async function runSubmitJar(
     ...artifacts,
     jars: (options.jars ?? []).map((path) => resolve(path)),
     replace: options.replace ? () => true : undefined,
+    fetchJdk: options.fetchJdk,
     sqlFiles: options.sql,
     allowedHosts: options.allowHost,
   });
@@ -73,6 +75,8 @@ export interface JavaSubmission
   readonly sqlFiles?: readonly string[];
   /** On a cluster with services, the program may connect to these other machines. Default: none. */
   readonly allowedHosts?: readonly string[];
+  /** True means that nodes without a suitable Java get a JDK without a question. Default: false. */
+  readonly fetchJdk?: boolean;
 }
 
 /**
@@ -81,11 +85,13 @@ export interface JavaSubmission
  */
 export async function submitJavaProgram(
   context: CommandContext,
-  { runtime, cluster, file, isForwarded }: ClientContext,
+  opened: ClientContext,
   client: NimbusClient,
   submission: JavaSubmission,
 ): Promise<readonly SubmittedTopology[]> {
   const stormHome = submission.stormHome ?? process.env.STORM_HOME;
+  const { runtime, cluster, file, isForwarded } = opened;
+  const nodesWithJdk = await offerJdkIfMissing(context, opened, client, { isAgreed: submission.fetchJdk === true });
   const program = await prepareJavaProgram(context, runtime, { ...submission, command: "submit", stormHome });
   const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
   const isOwn = (await listClusterNames(provisionContext)).includes(cluster);
@@ -103,6 +109,7 @@ export async function submitJavaProgram(
         confFile: file,
         isForwarded,
         site,
+        nodesWithJdk,
         openPrivateRuntime: () => context.openRuntime({ name: "submit", level: "error", keepsFilesPrivate: true }),
         onEvent,
       },

@@ -5,6 +5,7 @@
 import { defineCommand } from "../define-command.ts";
 import { acceptStateLossOption } from "./cluster/provision-context.ts";
 import { debuggerOption } from "./debugger-option.ts";
+import { fetchJdkOption } from "./fetch-jdk-option.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { commaList } from "./option-values.ts";
 import { allowHostOption, sqlOption } from "./service-options.ts";
@@ -113,6 +114,7 @@ export const submitCommand = defineCommand({
       },
     },
     allowHostOption,
+    fetchJdkOption,
     ...fluxOptions,
     {
       flags: "--storm-home <folder>",

@@ -190,21 +190,24 @@ const texts = {
     zh: "正在等待旧的 {name} 结束；{command}   让它立即结束",
   },
   noComponentErrors: { en: "No component of {name} has reported an error.", zh: "{name} 的组件都没有报告错误。" },
-  stormSize: { en: "(150 MB, once for all clusters here)", zh: "（150 MB，本机的所有集群共用）" },
   anyPassword: {
-    en: "This MySQL is MariaDB. It takes any user and password, from everybody on this machine.",
-    zh: "这个 MySQL 是 MariaDB。它接受任何用户名和密码，本机的所有人都能连接。",
+    en: "This MySQL takes any user and password, from everybody on this machine.",
+    zh: "这个 MySQL 接受任何用户名和密码，本机的所有人都能连接。",
   },
   anyPasswordOnNodes: {
-    en: "This MySQL is MariaDB. It takes any user and password, from everybody on the cluster's machines.",
-    zh: "这个 MySQL 是 MariaDB。它接受任何用户名和密码，集群各台机器上的所有人都能连接。",
+    en: "This MySQL takes any user and password, from everybody on the cluster's machines.",
+    zh: "这个 MySQL 接受任何用户名和密码，集群各台机器上的所有人都能连接。",
   },
   hasSqlFile: {
     en: "The project has {file}. To create its tables, add --sql {file}",
     zh: "项目里有 {file}。要创建其中的表，请加上 --sql {file}",
   },
-  kafkaSize: { en: "(47 MB, only this once)", zh: "（47 MB，只需下载一次）" },
-  storm1Size: { en: "(24 MB, to compile code for Storm 1)", zh: "（24 MB，用于编译 Storm 1 的代码）" },
+  getServer: {
+    en: "install {title} from conda-forge at {path}, only this once",
+    zh: "从 conda-forge 把 {title} 安装到 {path}，只需这一次",
+  },
+  onlyOnce: { en: ", only this once", zh: "，只需这一次" },
+  forStorm1: { en: ", to compile code for Storm 1", zh: "，用于编译 Storm 1 的代码" },
   downloading: { en: "downloading {bar} {megabytes} of {total} MB", zh: "正在下载 {bar} {megabytes}/{total} MB" },
   mavenBuilds: { en: "build {folder} with Maven", zh: "用 Maven 构建 {folder}" },
   staleJar: {

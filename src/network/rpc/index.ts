@@ -4,6 +4,13 @@ export type { CallOptions } from "./client-connection.ts";
 export { clusterIdKey, fetchClusterId } from "./cluster-id.ts";
 export { type Calls, connectThrift, type ThriftClient } from "./connect.ts";
 export type { CallerConnection } from "./incoming-call.ts";
-export { nodeSystemsKey, noJavaReasonKey, oldestJavaKey, ownNimbusKey, workerKindKey } from "./own-nimbus.ts";
+export {
+  hostsWithoutJavaKey,
+  nodeSystemsKey,
+  noJavaReasonKey,
+  oldestJavaKey,
+  ownNimbusKey,
+  workerKindKey,
+} from "./own-nimbus.ts";
 export { type Handlers, serveThrift, type ThriftServer } from "./serve.ts";
 export type { ServerLimits } from "./server-limits.ts";

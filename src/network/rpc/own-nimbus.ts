@@ -7,6 +7,9 @@ export const ownNimbusKey = "storm-lab.version";
 /** There it also says which Java its nodes have, if none of them runs Java topologies. */
 export const noJavaReasonKey = "storm-lab.no.java";
 
+/** There it also lists the hosts whose supervisors cannot run Java topologies. */
+export const hostsWithoutJavaKey = "storm-lab.hosts.without.java";
+
 /** There it also names the oldest Java among the nodes that run Java topologies. */
 export const oldestJavaKey = "storm-lab.oldest.java";
 

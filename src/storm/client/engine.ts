@@ -2,6 +2,7 @@
  * Finds out whether a cluster is Apache Storm's or storm-lab's, since a topology is submitted in another form to each.
  */
 import {
+  hostsWithoutJavaKey,
   nodeSystemsKey,
   noJavaReasonKey,
   oldestJavaKey,
@@ -23,6 +24,7 @@ export async function fetchJavaEngineInfo(calls: NimbusCalls) {
     engine: Object.hasOwn(conf, ownNimbusKey) ? "storm-lab" : "apache-storm",
     /** Says which Java the nodes have, if none of them runs Java topologies. */
     whyNoJava: conf[noJavaReasonKey] ?? null,
+    hostsWithoutJava: [conf[hostsWithoutJavaKey] ?? []].flat(),
     oldestJava: Number(conf[oldestJavaKey]) || null,
     stormVersion: conf["storm-lab.java.storm.version"] ?? null,
     callBytesMax: Number(conf["nimbus.thrift.max_buffer_size"]),

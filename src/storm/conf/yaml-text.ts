@@ -1,7 +1,4 @@
-/**
- * Reads YAML and remembers the place of each value, so that an error can name the line.
- * Only this file uses the YAML package.
- */
+/** Reads YAML and remembers the place of each value, so that an error can name the line. */
 
 import {
   Document,

@@ -34,6 +34,8 @@ export interface JarOptions {
 export type StormInstallEvent =
   /** Apache Storm is missing on this machine, and is downloaded or unpacked now. */
   | { readonly type: "stormInstallStarted"; readonly software: ApacheSoftware }
+  /** The same for Redis or MySQL. */
+  | { readonly type: "serverInstallStarted"; readonly title: string; readonly path: string }
   | { readonly type: "stormInstallProgress"; readonly receivedBytes: number; readonly totalBytes?: number | undefined }
   | { readonly type: "stormInstallFinished" };
 

@@ -156,15 +156,10 @@ export function noJavaOnNodesError(versions: string, source: JavaSource): StormL
       },
       "storm-lab up",
     ),
-    host: suggest(
-      {
-        en:
-          "install Java on a node, such as the package openjdk-17-jre-headless; the cluster notices it within a minute. " +
-          "If your bundle has a JDK, {0}   gives it to the hosts",
-        zh: "在节点上安装 Java，例如软件包 openjdk-17-jre-headless；集群一分钟内就会发现。如果你的离线包带有 JDK，{0}   会把它装到主机上",
-      },
-      "storm-lab up",
-    ),
+    host: {
+      en: "unpack JDK 17 into ~/.jdks on the nodes; the cluster notices it within a minute. Or ask the cluster's owner to submit with --fetch-jdk",
+      zh: "把 JDK 17 解压到各节点的 ~/.jdks，集群一分钟内就会发现。也可以请集群的所有者用 --fetch-jdk 提交一次",
+    },
   };
   return apacheJavaError({
     what: { en: "no node of this cluster can run Java topologies", zh: "这个集群没有能运行 Java topology 的节点" },

@@ -41,8 +41,8 @@ export async function requireJava(
           },
         }),
     hint: {
-      en: `${install.en}. On a terminal, local and submit offer to download it`,
-      zh: `${install.zh}。在终端里，local 和 submit 会询问是否替你下载`,
+      en: `on a terminal, local and submit offer to download it. Or ${install.en}`,
+      zh: `在终端里，local 和 submit 会询问是否替你下载。或者${install.zh}`,
     },
     details: { neededJdk: `${wanted}` },
   });

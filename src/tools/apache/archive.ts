@@ -8,13 +8,15 @@ import { defineError, exitCodes, verbatim } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import { downloadFiles } from "../download/download-files.ts";
+import { downloadError } from "../download/errors.ts";
 import { computeChecksum } from "../local-file.ts";
 import { runTool } from "../tool.ts";
 import { type ApacheSoftware, formatSoftwareTitle } from "./software.ts";
 
 /**
  * Unpacks into the existing, empty folder `into`. An archive from a URL must have a checksum beside it.
- * A signature is checked if there is one. Throws SL-APACHE-ARCHIVE.
+ * A signature is checked if there is one. Throws SL-APACHE-ARCHIVE and SL-DOWNLOAD.
  */
 export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, into: string): Promise<void> {
   const { fs } = runtime;
@@ -25,25 +27,13 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
   const get = async (location: string, name: string): Promise<string | null> => {
     if (!isRemote) return (await fs.stat(location))?.kind === "file" ? location : null;
     const file = `${beside}/${name}`;
-    const run = await runTool(runtime, "curl", [
-      "-fsSL",
-      "--retry",
-      "2",
-      "--connect-timeout",
-      "20",
-      "-o",
-      file,
-      location,
-    ]);
-    if (run === null)
-      throw archiveError(
-        software,
-        { en: "this machine has no curl", zh: "本机没有 curl" },
-        verbatim("sudo apt install curl"),
-      );
-    if (run.code === 0) return file;
-    if (run.code === refusedByServer) return null;
-    throw archiveError(software, { en: run.output, zh: run.output });
+    try {
+      await downloadFiles(runtime, [{ url: location, path: file }]);
+      return file;
+    } catch (error) {
+      if (downloadError.is(error) && notFoundStatuses.includes(error.details.httpStatus ?? "")) return null;
+      throw error;
+    }
   };
   const archive = await get(software.source, "archive.tar.gz");
   if (archive === null) throw archiveError(software, { en: "the file does not exist", zh: "没有这个文件" });
@@ -72,8 +62,8 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
  */
 const checksumServers = ["//dlcdn.apache.org/", "//downloads.apache.org/"] as const;
 
-/** Source: curl(1), exit codes: with `-f`, the server has answered 400 or more. */
-const refusedByServer = 22;
+/** A server that allows no listing, such as S3, answers 403 for a missing file. */
+const notFoundStatuses = ["403", "404", "410"];
 
 /** Apache writes the checksum in one line before the name, or in groups after it. */
 async function checkSum(runtime: Runtime, software: ApacheSoftware, archive: string, file: string): Promise<void> {

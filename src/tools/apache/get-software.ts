@@ -1,5 +1,6 @@
 /** Installs one of Apache's programs on this machine, whole or not at all. It stays for later clusters. */
 import { apacheHomeError, type StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { unpackArchive } from "./archive.ts";
 import { downloadJars, type PinnedJar } from "./download-jars.ts";
@@ -23,7 +24,7 @@ export async function isSoftwareInstalled({ fs }: Runtime, { home }: ApacheSoftw
   return (await fs.stat(`${home}/lib`))?.kind === "directory";
 }
 
-/** Throws SL-APACHE-HOME, SL-APACHE-MAVEN, SL-APACHE-ARCHIVE. */
+/** Throws SL-APACHE-HOME, SL-DOWNLOAD, SL-APACHE-MAVEN, SL-APACHE-ARCHIVE. */
 export async function getSoftware(
   runtime: Runtime,
   software: ApacheSoftware,
@@ -51,7 +52,7 @@ async function download(
     await runtime.fs.link("lib", `${into}/${workerLibrary}`);
 }
 
-/** Makes the folder `into`, and puts the jars there. Throws SL-APACHE-MAVEN. */
+/** Makes the folder `into`, and puts the jars there. Throws SL-DOWNLOAD. */
 export async function downloadPinnedJars(
   runtime: Runtime,
   pinned: readonly PinnedArtifact[],
@@ -64,8 +65,19 @@ export async function downloadPinnedJars(
     // It fills its own folder, whose files are checked again.
     const artifacts = pinned.map(({ artifact }) => artifact);
     if ((await getArtifacts(runtime, artifacts, []).catch(() => null)) === null) throw error;
+    await runtime.fs.remove(into);
+    await runtime.fs.makeDirectory(into);
     await downloadJars(runtime, pinned, into, onDownload);
   });
+}
+
+/** Returns a step of a plan, with the size of the download if that is known. */
+export function describeSoftwareStep(software: ApacheSoftware): Text {
+  const title = formatSoftwareTitle(software);
+  if (getSoftwareKind(software.source) !== "version") return { en: `unpack ${title}`, zh: `解压 ${title}` };
+  const megabytes = Math.ceil(listPinnedJars(software).reduce((sum, { bytes }) => sum + bytes, 0) / 1e6);
+  const size = megabytes === 0 ? { en: "", zh: "" } : { en: ` (${megabytes} MB)`, zh: `（${megabytes} MB）` };
+  return { en: `get ${title} from Maven Central${size.en}`, zh: `从 Maven Central 获取 ${title}${size.zh}` };
 }
 
 /** Reads a list of jar-checksums.ts. */

@@ -115,6 +115,11 @@ export function hasNeededJava({ java, javaNeeded = javaMin }: JavaFacts): boolea
   return typeof java !== "string" && java.version >= javaNeeded;
 }
 
+/** Returns the lines for `parseJavaFacts` that name these programs, for a machine where the script cannot run. */
+export function formatStormNames(software: readonly ApacheSoftware[]): string {
+  return software.map(({ program, source }) => (program === "apache-storm" ? `storm-name ${source}\n` : "")).join("");
+}
+
 /** 0: no name tells it. */
 function parseStormMajor(text: string): number {
   return Math.max(
@@ -137,10 +142,8 @@ export async function findLocalJava(runtime: Runtime): Promise<JavaLookup> {
 
 /** Returns this machine's Java for these programs. */
 export async function readLocalJavaFacts(runtime: Runtime, software: readonly ApacheSoftware[]): Promise<JavaFacts> {
-  if (!systemFeatures.hasPosixTools) {
-    const names = software.map(({ program, source }) => (program === "apache-storm" ? `storm-name ${source}\n` : ""));
-    return parseJavaFacts(`${names.join("")}${await probeWindowsJava(runtime)}`);
-  }
+  if (!systemFeatures.hasPosixTools)
+    return parseJavaFacts(`${formatStormNames(software)}${await probeWindowsJava(runtime)}`);
   let text = "";
   const run = await runTool(runtime, "sh", ["-c", buildJavaProbeScript(software)], (line) => {
     text += `${line}\n`;

@@ -1,5 +1,4 @@
 /** Decides which of Apache's programs a cluster runs, and in which folder each machine has them. This code is pure. */
-import type { Text } from "../../platform/i18n/index.ts";
 
 /** The version that clusters use unless somebody names another. */
 export const apacheStormVersion = "2.8.3";
@@ -84,11 +83,4 @@ export function parseStormMajorFromName(name: string): number | null {
 export function formatSoftwareTitle({ program, source }: ApacheSoftware): string {
   const name = programTitles[program];
   return getSoftwareKind(source) === "version" ? `${name} ${source}` : `${name} (${source})`;
-}
-
-export function getText(software: ApacheSoftware): Text {
-  const title = formatSoftwareTitle(software);
-  return getSoftwareKind(software.source) === "version"
-    ? { en: `get ${title} from Maven Central`, zh: `从 Maven Central 获取 ${title}` }
-    : { en: `unpack ${title}`, zh: `解压 ${title}` };
 }

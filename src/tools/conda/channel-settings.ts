@@ -3,7 +3,7 @@
 import { decodeText, getErrorMessage } from "../../platform/base/index.ts";
 import { parse } from "../../platform/base/yaml.ts";
 import { type Runtime, readBytesIfExists } from "../../runtime/index.ts";
-import { findDefaultChannel } from "./default-channel.ts";
+import { findDefaultChannel } from "../../runtime/real/conda-channel.ts";
 import { condarcError } from "./errors.ts";
 
 export interface ChannelSettings {

@@ -1,4 +1,4 @@
-/** Reads the files of a set from its packages. Nothing is unpacked on the way, so modes and links survive on Windows. */
+/** Reads the files of a set from its packages. Nothing is unpacked here, so modes and links survive on Windows. */
 import { posix } from "node:path";
 import { readTarStream, type TarEntry } from "../../platform/base/tar.ts";
 import type { Runtime } from "../../runtime/index.ts";

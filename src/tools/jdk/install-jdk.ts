@@ -1,10 +1,10 @@
-/** Unpacks a JDK into `~/.jdks`, where storm-lab and IntelliJ IDEA look for one. No variable is changed. */
-import { getErrorMessage, must, verbatim } from "../../platform/base/index.ts";
+/** Unpacks Eclipse Temurin into `~/.jdks`, where storm-lab and IntelliJ IDEA look for one. No variable is changed. */
+import { getErrorMessage, must } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import { type FileSystem, getHomeFolder, type Runtime } from "../../runtime/index.ts";
+import { packageInstallError } from "../conda/errors.ts";
 import { runTool } from "../tool.ts";
 import { isSafePath, writeTarFiles } from "../unpack-tar.ts";
-import { jdkUnpackError } from "./errors.ts";
 import type { JdkArchive } from "./jdk-archive.ts";
 
 /**
@@ -23,14 +23,14 @@ export function getUserJdksFolder({ processes }: Runtime): string {
   return join(processes.environment.HOME ?? getHomeFolder(), ".jdks");
 }
 
-/** Returns the JDK's folder, which appears whole or not at all. Nothing is replaced. Throws SL-JDK-UNPACK. */
+/** Returns the JDK's folder, which appears whole or not at all. Nothing is replaced. Throws SL-PACKAGE-INSTALL. */
 export async function installJdk(runtime: Runtime, { path, name }: JdkArchive): Promise<string> {
   const { fs, processes } = runtime;
   const parent = getUserJdksFolder(runtime);
   const folder = `${parent}/${name}`;
   if (!path.endsWith(".zip")) {
     const run = await runTool(runtime, "sh", ["-c", unpackJdkScript, "sh", path, folder]);
-    if (run?.code !== 0) throw jdkUnpackError(folder, verbatim(run?.output ?? "sh: not found"));
+    if (run?.code !== 0) throw packageInstallError(name, folder, run?.output ?? "sh: not found");
     return folder;
   }
   const work = `${parent}/.unpacking-${processes.pid}`;
@@ -39,7 +39,7 @@ export async function installJdk(runtime: Runtime, { path, name }: JdkArchive): 
     await fs.rename(`${work}/${(await fs.list(work))[0]}`, folder);
     return folder;
   } catch (error) {
-    throw jdkUnpackError(folder, verbatim(getErrorMessage(error)));
+    throw packageInstallError(name, folder, getErrorMessage(error));
   } finally {
     await fs.remove(work);
   }

@@ -150,8 +150,8 @@ export const dashboardMessages = {
     zh: "你用哪种语言写实验里的程序？后面的实验会沿用你的选择。",
   },
   java: {
-    en: "Java         downloads JDK 17 (200 MB) if you lack it",
-    zh: "Java         没有 JDK 17 时会自动下载（200 MB）",
+    en: "Java         installs JDK 17 (200 MB) where it is missing",
+    zh: "Java         本机或节点没有 JDK 17 时会安装（200 MB）",
   },
   typescript: { en: "TypeScript   needs nothing else, and starts faster", zh: "TypeScript   不需要别的软件，启动更快" },
   labFolder: { en: "files: {folder}", zh: "文件：{folder}" },

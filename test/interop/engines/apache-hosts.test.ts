@@ -36,7 +36,7 @@ describe("Apache's daemons on three hosts over SSH", { skip: interopSkipped }, (
 
   it("are downloaded on this machine, and each host receives only what its daemons need", async () => {
     const text = await run("up", "--yes");
-    assert.match(text, /✓ get Apache Storm [\d.]+ from Maven Central\n/);
+    assert.match(text, /✓ get Apache Storm [\d.]+ from Maven Central \(\d+ MB\)\n/);
     const given = [...text.matchAll(/✓ (node\d): put (Apache \w+)/g)].map(([, node, what]) => `${node} ${what}`);
     assert.deepEqual(given.sort(), [
       "node1 Apache Storm",

@@ -83,7 +83,7 @@ describe("pinned jars", () => {
   });
 
   it("are refused if the mirror sends other bytes", { skip: onlyWithProgram("curl") }, async () => {
-    await assert.rejects(download(formatMirrors, "other"), { code: "SL-APACHE-MAVEN", why: /another SHA-256/ });
+    await assert.rejects(download(formatMirrors, "other"), { code: "SL-DOWNLOAD", why: /expected SHA-256/ });
   });
 
   it("skip a mirror that is not for Maven Central, and a proxy that is not for its host", async () => {

@@ -50,8 +50,8 @@ export async function runInit(context: CommandContext, input: CommandInput<typeo
   }
   const provisionContext = openProvisionContext(context, "init");
   const given = await parseAnswerFlags(provisionContext.runtime, input.options);
-  const { usesHostList } = getTraits({ target: given.target ?? defaultSpec.target });
-  if (given.engine === "apache-storm" && !usesHostList) await warnIfJavaMissing(context, provisionContext);
+  const { sharesMachine } = getTraits({ target: given.target ?? defaultSpec.target });
+  if (given.engine === "apache-storm" && sharesMachine) await warnIfJavaMissing(context, provisionContext);
   return (input.options.edit ? edit : create)(context, input, provisionContext, given);
 }
 

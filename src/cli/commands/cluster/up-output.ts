@@ -12,6 +12,7 @@ import {
   getClusterServices,
   getFirewallScriptPath,
   getTraits,
+  listSteps,
   listUiUrls,
   openPortLines,
   opensPorts,
@@ -53,7 +54,11 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
     onPlan: (plan) => {
       const { summary, losses = [] } = plan;
       printText(context, `${summary[globals.language]}\n`);
-      if (plan !== shownPlan) printText(context, formatLosses(globals.language, losses, false));
+      if (plan === shownPlan) return;
+      for (const { action, text } of listSteps(plan))
+        if (action.kind === "download" || action.kind === "software")
+          printText(context, `  ${text[globals.language]}\n`);
+      printText(context, formatLosses(globals.language, losses, false));
     },
     onStep: (step) => lines.step(step),
     onStepsEnd: (error) => {

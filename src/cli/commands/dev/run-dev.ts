@@ -9,6 +9,7 @@ import { checkModuleFile } from "../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { isJavaProgram } from "../java-program.ts";
 import { createRetryReporter } from "../nimbus-call.ts";
+import type { NodeJdkOffer } from "../node-jdk-offer.ts";
 import { resolveProgramPath } from "../program-path.ts";
 import { parseServiceRequest } from "../service-options.ts";
 import { type ClientContext, findClusterByFile, openClientFrom } from "../storm-conf.ts";
@@ -30,7 +31,7 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   const isJava = await isJavaProgram(file);
   if (!isJava) await checkModuleFile(runtime, resolve(file));
   if (isJava && !file.endsWith(".jar")) await requireJdk(runtime);
-  if (opened !== null) await requireNimbus(context, opened);
+  if (opened !== null) await prepareCluster(context, opened, isJava ? { isAgreed: input.options.fetchJdk } : null);
   // Only a run knows the database of a Java program, so the first run loads the files.
   const request = { ...parseServiceRequest(input), ...(isJava ? { sqlFiles: [] } : {}) };
   // The services outlast the runs, so a save costs no start of Kafka.
@@ -77,10 +78,13 @@ async function listSources({ fs }: Runtime, path: string, isJava: boolean): Prom
 }
 
 /** No save mends a cluster that is down, so the command ends with that error. */
-async function requireNimbus(context: CommandContext, { runtime, conf }: ClientContext): Promise<void> {
+async function prepareCluster(context: CommandContext, opened: ClientContext, jdk: NodeJdkOffer | null): Promise<void> {
+  const { runtime, conf } = opened;
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
   await client.calls.getLeader();
+  // The runs do not have the keyboard, so they cannot make this offer.
+  if (jdk !== null) await (await import("../node-jdk-offer.ts")).offerJdkIfMissing(context, opened, client, jdk);
 }
 
 async function killTopologies(context: CommandContext, { runtime, conf }: ClientContext, id: string): Promise<void> {

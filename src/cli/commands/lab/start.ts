@@ -4,7 +4,7 @@
  */
 
 import { defaultSpec, ensureUp, listClusterNames, loadCluster } from "../../../../provision/index.ts";
-import { exitCodes } from "../../../platform/base/index.ts";
+import { exitCodes, suggestCommand } from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
 import { readLimitedFile, unpackHandout } from "../../../teaching/homework/index.ts";
 import {
@@ -17,6 +17,7 @@ import {
 } from "../../../teaching/lab-engine/index.ts";
 import { resolveCluster } from "../cluster/provision-context.ts";
 import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
+import { offerJdkToNodes } from "../node-jdk-offer.ts";
 import { chooseLanguage } from "./choose-language.ts";
 import {
   buildShellSetup,
@@ -57,7 +58,7 @@ export async function runStart(
       folder: folder === undefined ? undefined : resolve(folder),
       workingDirectory: resolve(),
       isChosen: how === "chosen",
-      prepareCluster: () => prepareCluster(labContext, lab),
+      prepareCluster: () => prepareCluster(labContext, lab, input.options.fetchJdk),
     });
   const { resumed: goesOn } = await start().catch(async (error: unknown) => {
     await (await import("../jdk-offer.ts")).offerJdk(context, error, input.options.fetchJdk);
@@ -96,7 +97,7 @@ async function resolveLab(labContext: LabContext, named: string | undefined): Pr
 }
 
 /** Returns null if starting the cluster is part of the lab, or the lab needs none. */
-async function prepareCluster(labContext: LabContext, lab: Lab): Promise<string | null> {
+async function prepareCluster(labContext: LabContext, lab: Lab, fetchJdk: boolean): Promise<string | null> {
   const { context, provisionContext, namedCluster } = labContext;
   if (lab.needs === null) return null;
   if (!lab.needs.cluster) return namedCluster;
@@ -104,9 +105,11 @@ async function prepareCluster(labContext: LabContext, lab: Lab): Promise<string 
   const name =
     namedCluster ?? (names.length === 0 ? defaultSpec.name : await resolveCluster(provisionContext, null, null));
   printUpResult(context, await ensureUp(provisionContext, name, createUpCallbacks(context)));
-  await requireCapacity(
-    lab,
-    new LabCluster(provisionContext, await loadCluster(provisionContext, name), context.interrupted),
-  );
+  const layout = await loadCluster(provisionContext, name);
+  await requireCapacity(lab, new LabCluster(provisionContext, layout, context.interrupted));
+  if (lab.in === "java") {
+    const hint = suggestCommand(`storm-lab lab start ${lab.id} --in java --fetch-jdk`);
+    await offerJdkToNodes(context, provisionContext, layout, { isAgreed: fetchJdk, hint });
+  }
   return name;
 }

@@ -11,25 +11,31 @@ const noticeTimeoutMs = 45_000;
 const pollMs = 500;
 
 /**
- * Returns what nimbus says about the cluster. If the nodes are on this machine and a JDK has just been installed,
- * it waits until they have found it. Throws SL-APACHE-JAVA.
+ * Returns what nimbus says about the cluster. If a JDK has just been installed, it waits until the supervisors have
+ * found it. `nodesWithJdk`: the addresses of other machines that have one. Throws SL-APACHE-JAVA.
  */
 export async function requireJavaOnNodes(
   { runtime, signal, onEvent }: JavaContext & { readonly signal: AbortSignal },
   client: NimbusClient,
   source: JavaSource = "host",
+  nodesWithJdk: readonly string[] = [],
 ) {
-  const info = await fetchJavaEngineInfo(client.calls);
-  if (info.whyNoJava === null) return info;
-  if (source === "local") {
-    await requireJava(runtime, await readLocalJavaFacts(runtime, []));
+  let info = await fetchJavaEngineInfo(client.calls);
+  // All of them must have found it, or the first one would get all workers.
+  const isReady = () => info.whyNoJava === null && !nodesWithJdk.some((node) => info.hostsWithoutJava.includes(node));
+  if (isReady()) return info;
+  if (source === "local") await requireJava(runtime, await readLocalJavaFacts(runtime, []));
+  if (source === "local" || nodesWithJdk.length > 0) {
     onEvent({ type: "waitingForJava" });
-    const wait = { what: "Java on a node", intervalMs: pollMs, timeoutMs: noticeTimeoutMs, signal };
-    const found = await waitFor(runtime, wait, async () => {
-      const later = await fetchJavaEngineInfo(client.calls);
-      return later.whyNoJava === null && later;
-    });
-    if (found !== undefined) return found;
+    await waitFor(
+      runtime,
+      { what: "Java on a node", intervalMs: pollMs, timeoutMs: noticeTimeoutMs, signal },
+      async () => {
+        info = await fetchJavaEngineInfo(client.calls);
+        return isReady();
+      },
+    );
   }
+  if (info.whyNoJava === null) return info;
   throw noJavaOnNodesError(info.whyNoJava, source);
 }

@@ -42,6 +42,8 @@ interface JarSite {
 export interface SubmitJarContext extends ProxyContext {
   /** Where the cluster lives. Null: `up` has not made it. */
   readonly site: JarSite | null;
+  /** The addresses of nodes that have a JDK, which their supervisors may not have found yet. Default: none. */
+  readonly nodesWithJdk?: readonly string[];
 }
 
 export interface SubmitJarOptions extends JarOptions, ProxyOptions {
@@ -89,6 +91,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
     context,
     client,
     site?.javaSource,
+    context.nodesWithJdk,
   );
   const version =
     engine === "storm-lab" ? (stormVersion ?? apacheStormVersion) : (await client.calls.getLeader()).version;

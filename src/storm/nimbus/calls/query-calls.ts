@@ -3,7 +3,13 @@
  * Source: Nimbus of Storm 2.8.
  */
 import packageFile from "../../../../package.json" with { type: "json" };
-import { nodeSystemsKey, noJavaReasonKey, oldestJavaKey, ownNimbusKey } from "../../../network/rpc/index.ts";
+import {
+  hostsWithoutJavaKey,
+  nodeSystemsKey,
+  noJavaReasonKey,
+  oldestJavaKey,
+  ownNimbusKey,
+} from "../../../network/rpc/index.ts";
 import { writeJson } from "../../../platform/base/index.ts";
 import {
   AlreadyAliveException,
@@ -14,7 +20,7 @@ import {
   type StormTopology,
   type TopologyInfo,
 } from "../../../platform/wire/thrift/index.ts";
-import { explainNoJava, findOldestJava, listSystems } from "../../cluster-state/index.ts";
+import { canRunJava, explainNoJava, findOldestJava, listSystems } from "../../cluster-state/index.ts";
 import { redactConf } from "../../conf/index.ts";
 import { parseJsonObject } from "../conf-values.ts";
 import { formatExecutor } from "../heartbeats.ts";
@@ -50,6 +56,7 @@ export function createQueryCalls(context: NimbusContext) {
       return writeJson({
         ...publicConf,
         [noJavaReasonKey]: explainNoJava(nodes),
+        [hostsWithoutJavaKey]: [...nodes.values()].filter((node) => !canRunJava(node)).map(({ hostname }) => hostname),
         [oldestJavaKey]: findOldestJava(nodes),
         [nodeSystemsKey]: listSystems(nodes),
       });

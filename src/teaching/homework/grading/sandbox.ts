@@ -148,7 +148,8 @@ async function listMounts(
   const paths = [...systemPaths, command[0] ?? "", ...listPackagePaths(), ...(takesJava ? forJava : [])];
   const wanted = paths.filter((path) => path.startsWith("/")).map((path) => ({ from: path, to: path }));
   // The rest of storm-lab's home has the secrets of clusters, and the jar of the solution.
-  if (takesJava) wanted.push({ from: join(labHome, "apache"), to: `${sandboxHome}/.storm-lab/apache` });
+  for (const name of takesJava ? ["apache", "packages"] : [])
+    wanted.push({ from: join(labHome, name), to: `${sandboxHome}/.storm-lab/${name}` });
   // Otherwise the executable would unpack itself for each run, into the submission's memory.
   const unpacked = getUnpackedFolder();
   if (unpacked !== null)

@@ -95,7 +95,7 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
   return scope.start(async () => {
     const temporary = scope.use(await createTemporaryFolder(runtime, "storm-lab-check-"));
     const code = await ProgramCode.read(runtime.fs, program, skippedClasses);
-    const servers = await startPrivateServers(scope, { runtime, program, code, folder: temporary.path }, options);
+    const servers = await startPrivateServers(scope, context, { program, code, folder: temporary.path }, options);
     // The overlay needs ASM, which an old Storm lacks. The user is then asked before a file is written.
     const hasOverlay = mayChangeFiles(code.calls) && (await findRewriter(program.toolchain)) !== null;
     const poolOptions = {

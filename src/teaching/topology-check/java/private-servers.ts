@@ -1,8 +1,9 @@
 /** Starts a Redis and a MySQL for a Java program that needs them, and leads its clients there. */
-import { readSqlFiles, type SqlFile } from "../../../../provision/services/index.ts";
+import { installMissingServers, readSqlFiles, type SqlFile } from "../../../../provision/services/index.ts";
 import { relative } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Runtime, Scope } from "../../../runtime/index.ts";
+import type { BuildEvent, JavaContext } from "../../../storm/java/program/index.ts";
 import {
   type CallRedirects,
   type JarOptions,
@@ -59,9 +60,11 @@ const driverRedirects = redirectTo("stormlab/check/RedirectedMysql", [
 /** The servers end with `scope`. `folder` exists. Throws SL-SERVICE-MISSING, SL-SERVICE-START and SL-SERVICE-SQL. */
 export async function startPrivateServers(
   scope: Scope,
-  { runtime, program, code, folder }: { runtime: Runtime; program: PreparedProgram; code: ProgramCode; folder: string },
+  context: JavaContext<BuildEvent>,
+  { program, code, folder }: { program: PreparedProgram; code: ProgramCode; folder: string },
   options: ServerOptions,
 ): Promise<PrivateServers> {
+  const { runtime } = context;
   const { signal } = options;
   const copyLibrary = async (name: string, files: RegExp, redirects: CallRedirects) => {
     const jars = await code.redirectLibrary(program, files, redirects);
@@ -74,11 +77,13 @@ export async function startPrivateServers(
   const sharedJars = needsMysql ? await copyLibrary("driver", driverFiles, driverRedirects) : [];
   const servers: PrivateServers = { byName: new Map(), replaced: [], jars, sharedJars, jvmOptions: [], notes: [] };
   if (jars.length > 0) {
+    await installMissingServers(context, ["redis"], signal);
     servers.byName.set(redis, await PrivateRedis.start(runtime, scope, folder, signal));
     servers.replaced.push(redis);
   }
   if (sharedJars.length > 0) {
     const files = await findSqlFiles(runtime, options);
+    await installMissingServers(context, ["mysql"], signal);
     const server = await PrivateMysql.start(runtime, scope, { folder, signal, databases, files });
     servers.byName.set(mysql, server);
     for (const note of files.length === 0 ? [noteNoSqlFile()] : server.notes) servers.notes.push(note);

@@ -1,0 +1,89 @@
+/**
+ * Gives a node the JDK, Redis or MySQL that it lacks. They are stored in storm-lab's home folder there, and removed
+ * with the last cluster. The node's own programs and its profile are not changed.
+ */
+import { basename, dirname } from "../../src/platform/base/paths.ts";
+import { findJdkSet, packageInstallError } from "../../src/tools/conda/index.ts";
+import {
+  chooseJdkArchive,
+  getJdksFolder,
+  hasNeededJava,
+  javaMin,
+  listJdkArchives,
+  unpackJdkScript,
+} from "../../src/tools/index.ts";
+import type { ClusterPart } from "../cluster/node-part.ts";
+import type { Action } from "../plan/actions.ts";
+import { buildInventoryScript, type Inventory, parseInventory } from "../services/inventory.ts";
+import type { Host, UploadOptions } from "../site/host.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
+import { noResponseError } from "./call-node.ts";
+import { openPartHost } from "./cluster-parts.ts";
+
+/** Rejects with the errors of hosts. */
+export async function fetchInventory(context: ProvisionContext, part: ClusterPart): Promise<Inventory> {
+  const host = await openPartHost(context, part);
+  const { code, stdout, stderr } = await host.run(["sh", "-c", buildInventoryScript(host.home, part.layout.software)]);
+  const inventory = parseInventory(stdout);
+  if (inventory === null) throw noResponseError(host, code, stderr);
+  return inventory;
+}
+
+/** Where no JDK is pinned, a Temurin from a bundle serves. The plan is empty if there is neither, or no need. */
+export async function planJdk(
+  { runtime, home: labHome }: ProvisionContext,
+  { spec }: ClusterPart,
+  { system, java }: Inventory,
+): Promise<Action[]> {
+  if (hasNeededJava(java)) return [];
+  const folder = getJdksFolder(spec.home);
+  const { javaNeeded = javaMin } = java;
+  const set = findJdkSet(javaNeeded, system);
+  if (set !== undefined) return [{ kind: "packages", set, path: `${folder}/${set.folderName}`, labHome }];
+  const archive = chooseJdkArchive(await listJdkArchives(runtime.fs, labHome), system, javaNeeded);
+  return archive === undefined ? [] : [{ kind: "jdk", archive: archive.path, path: `${folder}/${archive.name}` }];
+}
+
+/** This file marks the folders that storm-lab has unpacked. The user may have others beside them. */
+const markName = ".installed-by-storm-lab";
+
+/** Removes the installed sets, and what interrupted installations have left. $1: storm-lab's home folder. */
+export const removePackagesScript = `for mark in "$1"/jdks/*/${markName} "$1"/packages/*/${markName}; do
+  [ ! -e "$mark" ] || rm -rf "\${mark%/*}"
+done
+rm -rf "$1"/jdks/.*.part-* "$1"/packages/.*.part-*`;
+
+/**
+ * $1: a .tar.gz. $2: the new folder, which appears only if the command in the further arguments succeeds there.
+ * Searches for programs skip the hidden folder in which it is unpacked.
+ */
+const unpackSetScript = `archive=$1 folder=$2 work="\${2%/*}/.\${2##*/}.part-"
+shift 2
+for old in "$work"*; do [ -d "/proc/\${old##*-}" ] || rm -rf "$old"; done
+work=$work$$
+trap 'rm -rf "$work"' EXIT
+trap 'exit 1' HUP INT TERM PIPE
+mkdir -p "$work" && tar -xzmof "$archive" -C "$work" || exit
+said=$(cd "$work" && "$@" 2>&1) || { echo "$said" >&2; exit 1; }
+true >"$work/${markName}" && mv -T "$work" "$folder"`;
+
+/** tar reports a full disk for each further file. */
+const errorLinesMax = 3;
+
+/** `archive`: a file of this machine. Throws SL-HOST-FILE and SL-PACKAGE-INSTALL. */
+export async function installArchive(
+  host: Host,
+  archive: string,
+  action: Extract<Action, { readonly kind: "packages" | "jdk" }>,
+  options: UploadOptions,
+): Promise<void> {
+  const { path } = action;
+  const file = `${dirname(path)}/.${basename(path)}.tar.gz.part-upload`;
+  const { title, trial } = action.kind === "jdk" ? { title: "JDK", trial: [] } : action.set;
+  const script = action.kind === "jdk" ? unpackJdkScript : unpackSetScript;
+  await host.upload(archive, file, options);
+  const { code, stderr } = await host.run(["sh", "-c", script, "sh", file, path, ...trial], { signal: options.signal });
+  await host.run(["rm", "-f", file]);
+  if (code !== 0)
+    throw packageInstallError(title, `${host.name}:${path}`, stderr.trim().split("\n", errorLinesMax).join("; "));
+}

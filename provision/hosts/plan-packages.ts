@@ -1,0 +1,73 @@
+/** Adds to the plan of `up` the JDK and the servers that each node lacks. */
+import { isService, type Service } from "../../src/platform/base/index.ts";
+import { findPackageSet } from "../../src/tools/conda/index.ts";
+import { formatStormNames, getJdksFolder, hasNeededJava, parseJavaFacts } from "../../src/tools/index.ts";
+import { getNodeArch } from "../cluster/image-system.ts";
+import { getHostName } from "../cluster/node-part.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import type { Action, HostPart } from "../plan/actions.ts";
+import type { Inventory } from "../services/inventory.ts";
+import { missingOnHostError } from "../services/programs.ts";
+import { getServerFolder } from "../services/user-packages.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
+import { runsWorkers } from "./java-on-nodes.ts";
+import { fetchInventory, planJdk } from "./packages-on-hosts.ts";
+
+/** `isNew`: the node has nothing of the cluster yet. Throws SL-SERVICE-MISSING where nothing is pinned. */
+export async function withPackages<Part extends HostPart & { readonly isNew: boolean }>(
+  context: ProvisionContext,
+  parts: readonly Part[],
+): Promise<Part[]> {
+  const joining = parts.filter((part) => part.isNew && runsWorkers(part));
+  const staying = parts.filter((part) => !part.isNew && runsWorkers(part) && !awaitsMachine(part));
+  const runsJava = joining.length > 0 && (await haveOwnJdk(context, staying));
+  return Promise.all(
+    parts.map(async (part) => {
+      const added = await planPackages(context, part, runsJava && joining.includes(part));
+      return { ...part, actions: part.actions.toSpliced(awaitsMachine(part) ? 1 : 0, 0, ...added) };
+    }),
+  );
+}
+
+function awaitsMachine({ actions }: HostPart): boolean {
+  return actions[0]?.kind === "machine";
+}
+
+/** True if storm-lab has given one of these nodes a JDK. Then Java topologies may move to a new node, too. */
+async function haveOwnJdk(context: ProvisionContext, parts: readonly HostPart[]): Promise<boolean> {
+  for (const part of parts) {
+    const { java } = (await fetchInventory(context, part)).java;
+    if (typeof java === "string") continue;
+    if (getTraits(part.spec).createsMachines || java.home.startsWith(getJdksFolder(part.spec.home))) return true;
+  }
+  return false;
+}
+
+/** Plans what the daemons that the part starts need. `wantsJava`: the node gets a JDK in any case. */
+async function planPackages(context: ProvisionContext, part: HostPart, wantsJava: boolean): Promise<Action[]> {
+  const started = part.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
+  const services = started.map(({ role }) => role).filter(isService);
+  const needsJava = wantsJava || (started.length > 0 && part.layout.software.length > 0);
+  if (!needsJava && services.length === 0) return [];
+  const inventory = awaitsMachine(part) ? predictInventory(part) : await fetchInventory(context, part);
+  if (inventory === null) return [];
+  const actions = needsJava ? await planJdk(context, part, inventory) : [];
+  const hasJava = hasNeededJava(inventory.java) || actions.length > 0;
+  const unavailable: Service[] = services.filter((service) => service === "kafka" && !hasJava);
+  for (const service of services) {
+    if (service === "kafka" || inventory.servers.includes(service)) continue;
+    const set = findPackageSet(service, inventory.system);
+    if (set === undefined) unavailable.push(service);
+    else actions.push({ kind: "packages", set, path: getServerFolder(part.spec.home, set), labHome: context.home });
+  }
+  if (unavailable.length > 0) throw missingOnHostError(unavailable, getHostName(part), inventory.system);
+  return actions;
+}
+
+/** The pinned image has neither Java nor a server. Null means that only the running container can tell. */
+function predictInventory({ spec, layout }: HostPart): Inventory | null {
+  const arch = getNodeArch(spec);
+  if (arch === undefined) return null;
+  const java = parseJavaFacts(`${formatStormNames(layout.software)}java-missing`);
+  return { system: `linux-${arch}`, java, servers: [] };
+}

@@ -1,0 +1,53 @@
+/** Prepares the data folder of MariaDB or MySQL. Neither server can read the other's files. */
+import { serviceTitles } from "../../src/platform/base/index.ts";
+import { type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
+import { mysqlDataError, serviceStartError } from "./errors.ts";
+import { chooseLastWords } from "./last-words.ts";
+import { findServiceProgram, isMariaDb } from "./programs.ts";
+import { listServerArgs } from "./server-commands.ts";
+
+const bootstrapTimeoutMs = 60_000;
+
+/**
+ * Returns the path of the server that has written `data` in this folder, or null if there are no data yet.
+ * Throws SL-SERVICE-DATA if that server is missing.
+ */
+export async function findDataServer(runtime: Runtime, folder: string): Promise<string | null> {
+  const has = async (name: string) => (await runtime.fs.stat(`${folder}/data/${name}`)) !== null;
+  if (!(await has("ibdata1"))) return null;
+  // Only MariaDB has the storage engine Aria.
+  const isOfMariaDb = await has("aria_log_control");
+  const program = await findServiceProgram(runtime, [isOfMariaDb ? "mariadbd" : "mysqld"]);
+  if (program === null) throw mysqlDataError(`${folder}/data`, isOfMariaDb ? "MariaDB" : "MySQL 5.7");
+  return program;
+}
+
+/**
+ * Creates `data` in this folder. InnoDB's new files survive `kill -9` only after one orderly end, so the server makes
+ * them in a run of its own. Throws SL-SERVICE-START.
+ */
+export async function createMysqlData(
+  { clock, fs, processes, timers }: Runtime,
+  program: string,
+  folder: string,
+): Promise<void> {
+  const work = `${folder}/new`;
+  await fs.remove(work);
+  await fs.makeDirectory(`${work}/data`);
+  const mode = isMariaDb(program) ? "--bootstrap" : "--initialize-insecure";
+  const child = await processes.spawn({
+    program,
+    args: [...listServerArgs({ clock }, "mysql", { program, folder: work }), mode],
+    output: "talk",
+  });
+  let lastWords = "";
+  child.onOutput((_stream, line) => (lastWords = chooseLastWords(lastWords, line)));
+  child.pipe?.handle({ data: () => {}, close: () => {} });
+  child.pipe?.end();
+  const timer = timers.after(stretchTimeout(timers, bootstrapTimeoutMs), () => child.signal("SIGKILL"));
+  const { code } = await child.exited;
+  timer.cancel();
+  if (code !== 0) throw serviceStartError(serviceTitles.mysql, code !== null, lastWords);
+  await fs.rename(`${work}/data`, `${folder}/data`);
+  await fs.remove(work);
+}
