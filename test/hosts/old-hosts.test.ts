@@ -111,7 +111,7 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
     const stormLab = (...args: string[]) => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
     await stormLab("up", "--yes");
     await stormLab("new", "typescript", "words");
-    await stormLab("submit", "words", "--workers", "2");
+    await stormLab("submit", "-c", "topology.workers=2", "words");
     const hasResults = async () => /^counts: \d+ in all/m.test(await stormLab("results", "words")) || undefined;
     await eventually(hasResults, timeouts.largeCluster, "the counts");
     await run(`rm ${hostsHome}/bin/storm-lab`);
