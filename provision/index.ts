@@ -5,7 +5,7 @@
 import type { ContainersOptions, RemoveContainersOptions } from "./hosts/containers/containers.ts";
 import type { KeySetup } from "./hosts/ssh/key-setup.ts";
 import type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
-import type { Host, ProgramFile } from "./site/host.ts";
+import type { Host } from "./site/host.ts";
 
 export type { NetworkFault } from "../src/runtime/index.ts";
 export { applyFirewall, checkFirewall } from "./access/firewall.ts";
@@ -27,6 +27,7 @@ export {
   type ClusterLayout,
   countNodes,
   type Daemon,
+  listEndpoints,
   listUiUrls,
   type Node,
   type Role,
@@ -138,9 +139,9 @@ export async function loadClusterJsonSchema(): Promise<unknown> {
 }
 
 /** Gives each node a container, or finds it. The code for it is loaded only when it is used. */
-export async function openContainers(options: ContainersOptions, program: ProgramFile): Promise<Host[]> {
+export async function openContainers(options: ContainersOptions): Promise<Host[]> {
   const { makeContainers, reachContainer } = await import("./hosts/containers/containers.ts");
-  await makeContainers(options, program);
+  await makeContainers(options);
   return Promise.all(options.nodes.map(({ name }) => reachContainer(options, name)));
 }
 

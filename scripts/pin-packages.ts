@@ -13,7 +13,7 @@ interface Recipe extends Pick<PackageSet, "name" | "trial"> {
   readonly product: string;
   /** The packages for each system. The first one gives the set its version. */
   readonly specs: Readonly<Record<string, string>>;
-  /** True means that all declared dependencies are pinned, too. Default: only the named packages. */
+  /** True means that the dependencies that nodes use are pinned, too. Default: only the named packages. */
   readonly withDependencies?: boolean;
 }
 
@@ -28,6 +28,9 @@ interface SolvedPackage {
 
 const cpp = "libstdcxx libgcc";
 const tools = "bash coreutils findutils gawk grep gzip procps-ng sed tar";
+/** These dependencies serve compilers, windows and the installation of further packages. */
+const unusedDependency =
+  /^(?:kernel-headers_.+|ld_impl_.+|zstd|libgomp|_openmp_mutex|libpython|tk|pip|setuptools|wheel|packaging)$/;
 const openJdk = { product: "OpenJDK", trial: ["bin/java", "-version"] };
 
 const recipes: readonly Recipe[] = [
@@ -90,11 +93,13 @@ function pinSet({ name, product, trial, withDependencies }: Recipe, system: stri
     ),
   );
   const { version } = must(named[0], name);
-  const packages = (withDependencies ? solved : named).map(({ subdir, fn, size, sha256 }) => ({
-    file: `${subdir}/${fn}`,
-    bytes: size,
-    sha256,
-  }));
+  const packages = (withDependencies ? solved.filter((one) => !unusedDependency.test(one.name)) : named).map(
+    ({ subdir, fn, size, sha256 }) => ({
+      file: `${subdir}/${fn}`,
+      bytes: size,
+      sha256,
+    }),
+  );
   return {
     name,
     system,

@@ -111,7 +111,7 @@ if (files.length === 0 && plan.files.length > 0) {
 }
 for (const kind of plan.enabledKinds) process.env[`STORM_LAB_${kind.toUpperCase()}`] = "1";
 // The hosts and Apache Storm get the executable.
-if (plan.enabledKinds.some((kind) => ["binary", "hosts", "interop"].includes(kind))) {
+if (plan.enabledKinds.some((kind) => ["binary", "hosts", "interop", "windows"].includes(kind))) {
   const env = { ...process.env, STORM_LAB_HOME: (await import("../test/kit/conda.ts")).sharedLabHome };
   execFileSync(process.execPath, [join(root, "scripts", "binary.ts")], { stdio: "inherit", env });
 }

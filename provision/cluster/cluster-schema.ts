@@ -140,7 +140,10 @@ const schema = z.strictObject(
         .optional()
         .describe("An image that the engine has, with bash and glibc. Without it, storm-lab makes one."),
       mounts: z
-        .array(z.string(mountList).regex(/^[^:~\n][^:\n]*:\/[^:\n]+(?::r[ow])?$/, mountList), mountList)
+        .array(
+          z.string(mountList).regex(/^(?:[A-Za-z]:(?=[\\/]))?[^:~\n][^:\n]*:\/[^:\n]+(?::r[ow])?$/, mountList),
+          mountList,
+        )
         .optional()
         .describe("Folders of this machine that every node sees, such as ./data:/data or ./data:/data:ro."),
     })

@@ -106,11 +106,11 @@ export interface Ports {
 }
 
 /** When all nodes share one address, each has this many ports. */
-const portsPerNode = 10;
+export const portsPerNode = 10;
 /** So many nodes find different ports for their slots in a block. */
 const nodesPerBlock = 10;
 /** How many ports of a block are for the metrics of supervisors. */
-const supervisorMetricsPorts = 17;
+export const supervisorMetricsPorts = 17;
 const tickTimeMs = { classroom: 500, storm: 2000 } as const;
 
 /**
@@ -383,11 +383,18 @@ export function listNodesWithRole({ nodes, daemons }: ClusterLayout, targetRole:
   return nodes.filter(({ name }) => daemons.some(({ role, node }) => role === targetRole && node === name));
 }
 
+/** The role that serves each of these, and the place among its ports. */
+const endpoints = { drpc: ["drpc", 0], drpcHttp: ["drpc", 2], ui: ["ui", 0], prometheus: ["prometheus", 0] } as const;
+
+/** Returns where each daemon of a kind is reached. Containers may publish them under different port numbers. */
+export function listEndpoints({ daemons }: Pick<ClusterLayout, "daemons">, of: keyof typeof endpoints): PlannedPort[] {
+  const [wanted, index] = endpoints[of];
+  return daemons.flatMap(({ role, ports }) => (role === wanted ? (ports[index] ?? []) : []));
+}
+
 /** Returns the URLs for a browser. */
-export function listUiUrls({ daemons }: Pick<ClusterLayout, "daemons">, of: "ui" | "prometheus" = "ui"): string[] {
-  return daemons.flatMap(({ role, ports: [first] }) =>
-    role === of && first !== undefined ? [`http://${first.host}:${first.port}`] : [],
-  );
+export function listUiUrls(layout: Pick<ClusterLayout, "daemons">, of: "ui" | "prometheus" = "ui"): string[] {
+  return listEndpoints(layout, of).map(({ host, port }) => `http://${host}:${port}`);
 }
 
 /** Returns the file that lists the faults on the network between the nodes. */

@@ -15,7 +15,10 @@ export async function withMounts({ fs }: Runtime, layout: ClusterLayout, file: s
   const mounts: string[] = [];
   const targets: string[] = [];
   for (const mount of spec.containers.mounts) {
-    const [named = "", ...rest] = mount.split(":");
+    // The source may begin with a drive letter.
+    const end = mount.lastIndexOf(":/");
+    const named = mount.slice(0, end);
+    const rest = mount.slice(end + 1).split(":");
     const path = resolve(dirname(file), named);
     // Docker would create the folder, and give it to root.
     if ((await fs.stat(path)) === null) throw mountMissingError(path);

@@ -7,6 +7,7 @@ import {
   type ClusterLayout,
   getPrometheusYamlPath,
   getWorkerMetricsOffset,
+  listEndpoints,
   listNodesWithRole,
   type Role,
 } from "./layout.ts";
@@ -27,7 +28,7 @@ export function buildMonitoringFiles(layout: ClusterLayout, folder: string): Des
 }
 
 function buildPrometheusYaml(layout: ClusterLayout): string {
-  const { spec, ensemble, ports } = layout;
+  const { spec, ensemble } = layout;
   const toTargets = (host: string, port: number | null) => (port === null ? [] : [`${host}:${port}`]);
   // Apache's daemons serve no metrics.
   const listOwnEngineNodes = (role: Role) => (spec.engine === "storm-lab" ? listNodesWithRole(layout, role) : []);
@@ -44,8 +45,8 @@ function buildPrometheusYaml(layout: ClusterLayout): string {
     worker: listNodesWithRole(layout, "supervisor").flatMap(({ address, slotPorts }) =>
       slotPorts.flatMap((port) => toTargets(address, port + offset)),
     ),
-    drpc: listNodesWithRole(layout, "drpc").flatMap(({ address }) => toTargets(address, ports.drpcHttp)),
-    ui: listNodesWithRole(layout, "ui").flatMap(({ address }) => toTargets(address, ports.ui)),
+    drpc: listEndpoints(layout, "drpcHttp").flatMap(({ host, port }) => toTargets(host, port)),
+    ui: listEndpoints(layout, "ui").flatMap(({ host, port }) => toTargets(host, port)),
   };
   const jobs = Object.entries(targets)
     .filter(([, all]) => all.length > 0)

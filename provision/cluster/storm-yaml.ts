@@ -123,13 +123,18 @@ export function getLogFolder(folder: string): string {
 
 function formatSeedsSection(layout: ClusterLayout): string {
   const nimbuses = layout.nodes.slice(0, layout.spec.nimbus.count).map(({ address }) => address);
-  return formatSection("The hosts where clients ask for the leading nimbus.", { "nimbus.seeds": nimbuses });
+  return formatSection("The hosts where clients ask for the leading nimbus.", {
+    "nimbus.seeds": [...new Set(nimbuses)],
+  });
 }
 
 /** A seed names the leader as the nodes know it. */
 function formatHostNamesSection(layout: ClusterLayout): string {
   const within = toInternalLayout(layout).nodes.slice(0, layout.spec.nimbus.count);
-  const known = within.map(({ address }, index) => [address, layout.nodes[index]?.address ?? address] as const);
+  const known = within.map((inner, index) => {
+    const { address, nimbusPort } = layout.nodes[index] ?? inner;
+    return [inner.address, nimbusPort === inner.nimbusPort ? address : `${address}:${nimbusPort}`] as const;
+  });
   if (known.every(([name, address]) => name === address)) return "";
   const hosts = Object.fromEntries(known);
   return formatSection("The addresses of nimbuses whose names this machine cannot resolve.", {
@@ -140,7 +145,7 @@ function formatHostNamesSection(layout: ClusterLayout): string {
 function formatDrpcSection({ spec, nodes, ports }: ClusterLayout): string {
   if (spec.drpc.count === 0) return "";
   return formatSection("The DRPC servers, and their ports: for clients, for topologies, and for calls over HTTP.", {
-    "drpc.servers": nodes.slice(0, spec.drpc.count).map(({ address }) => address),
+    "drpc.servers": [...new Set(nodes.slice(0, spec.drpc.count).map(({ address }) => address))],
     "drpc.port": ports.drpc,
     "drpc.invocations.port": ports.drpcInvocations,
     "drpc.http.port": ports.drpcHttp,

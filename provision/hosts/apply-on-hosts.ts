@@ -4,12 +4,12 @@
  */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { requireProgram } from "../../src/tools/index.ts";
 import { type Action, describeAction, type HostPart, onHost, type PlanStep, trackPercent } from "../plan/actions.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { callNode, getProgramPath } from "./call-node.ts";
 import { openPartHost } from "./cluster-parts.ts";
 import { changeService } from "./host-service.ts";
+import { requireNodeProgram } from "./program.ts";
 import type { SoftwarePacks } from "./software-on-hosts.ts";
 
 export interface ApplyOnHostsOptions {
@@ -29,8 +29,8 @@ export async function applyOnHosts(
   { do: what, parts }: Extract<Action, { readonly kind: "hosts" }>,
   options: ApplyOnHostsOptions,
 ): Promise<void> {
-  const installs = parts.some(({ actions }) => actions.some(({ kind }) => kind === "install"));
-  const program = installs ? await requireProgram(context) : "";
+  const lacking = parts.find(({ actions }) => actions.some(({ kind }) => kind === "install"));
+  const program = lacking === undefined ? "" : await requireNodeProgram(context, lacking.spec);
   const uploads = parts.map((part) => uploadPrograms(context, part, program, options));
   await Promise.allSettled(uploads);
   const outcomes = await Promise.allSettled(

@@ -4,12 +4,12 @@
  */
 
 import { isStormLabError, must, type StormLabError } from "../../src/platform/base/index.ts";
-import { type ConnectOptions, NetError, type Socket } from "../../src/runtime/index.ts";
+import { type ConnectOptions, getLabHome, NetError, type Socket } from "../../src/runtime/index.ts";
 import type { ClusterSpec, SshHostSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import type { Host, Hosts, MissingMachine, ProgramFile } from "../site/host.ts";
+import type { Host, Hosts, MissingMachine } from "../site/host.ts";
 import type { EngineAccess } from "./containers/engine.ts";
 import type { ConnectContext } from "./ssh/connection.ts";
 import type { SshEntry } from "./ssh/target.ts";
@@ -109,12 +109,12 @@ export class HostPool implements Hosts, AsyncDisposable {
   async findMissing(layout: ClusterLayout): Promise<readonly MissingMachine[]> {
     if (!getTraits(layout.spec).createsMachines) return [];
     const { buildContainersOptions, findMissingContainers } = await loadContainers();
-    return findMissingContainers(await buildContainersOptions(this.#access, layout));
+    return findMissingContainers(await buildContainersOptions(this.#access, layout, getLabHome()));
   }
 
-  async make(layout: ClusterLayout, program: ProgramFile, onMade: (node: string) => void): Promise<void> {
+  async make(layout: ClusterLayout, onMade: (node: string) => void): Promise<void> {
     const { buildContainersOptions, makeContainers } = await loadContainers();
-    await makeContainers(await buildContainersOptions(this.#access, layout), program, onMade);
+    await makeContainers(await buildContainersOptions(this.#access, layout, getLabHome()), onMade);
     // Some nodes have other machines now.
     await this[Symbol.asyncDispose]();
   }

@@ -1,12 +1,20 @@
 /** The storm-lab executable, for machines that have nothing else of storm-lab. */
 import { computeChecksum, requireProgram, runTool } from "../../src/tools/index.ts";
+import type { ClusterSpec } from "../cluster/cluster-spec.ts";
+import { getNodeArch } from "../cluster/image-system.ts";
 import type { Host, ProgramFile } from "../site/host.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { getProgramPath } from "./call-node.ts";
 
+/** Returns the path of the executable for the nodes of this cluster. Throws SL-HOST-EXECUTABLE. */
+export function requireNodeProgram(context: ProvisionContext, spec: ClusterSpec): Promise<string> {
+  const { buildExecutable: build } = context;
+  return requireProgram({ ...context, buildExecutable: build && (() => build(getNodeArch(spec))) });
+}
+
 /** Throws SL-HOST-EXECUTABLE. */
-export async function readProgram(context: ProvisionContext): Promise<ProgramFile> {
-  const path = await requireProgram(context);
+export async function readProgram(context: ProvisionContext, spec: ClusterSpec): Promise<ProgramFile> {
+  const path = await requireNodeProgram(context, spec);
   // This machine may itself be a host, whose cache has the checksum of another file.
   const [program, ...args] = buildChecksumCommand(path, `${context.home}/cache/given`);
   const known = /^[0-9a-f]{64}$/m.exec((await runTool(context.runtime, program, args))?.output ?? "");

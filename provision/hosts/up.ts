@@ -53,7 +53,7 @@ export async function planUpOnHosts(
 ): Promise<PreparedUp> {
   // It may have to be built. That waits until the engine or a host has answered.
   let reading = known === undefined ? null : Promise.resolve(known);
-  const getProgram = () => (reading ??= readProgram(context));
+  const getProgram = () => (reading ??= readProgram(context, layout.spec));
   const missing = await context.hosts.findMissing(layout);
   const files = await planOwnFiles(context, layout, clusterFile);
   const leaving = (await findAbandonedParts(context, layout)).map((part) => planLeaving(context, part));
@@ -81,7 +81,7 @@ export async function planUpOnHosts(
   const upgrades = parts.filter(({ isUpgrade }) => isUpgrade);
   const upgrade = (part: HostPart): Action => ({ kind: "hosts", do: "up", parts: [part] });
   const actions: Action[] = [
-    ...(await planDownloads(context, listPackageSets(parts))),
+    ...(await planDownloads(context, [...missing.flatMap(({ packages }) => packages), ...listPackageSets(parts)])),
     ...(await planSoftwareHere(context, parts)),
     ...files.actions,
     { kind: "hosts", do: "down", parts: await Promise.all(leaving) },
@@ -103,7 +103,7 @@ export async function planUpOnHosts(
   const plan = deferNewServers({ summary: upgrades.length > 0 ? describeUpgrade(layout) : summary, actions }, layout);
   if (missing.length === 0) return { layout, plan };
   const withMachines = async (onMade: (node: string) => void): Promise<PreparedUp> => {
-    await context.hosts.make(layout, program, onMade);
+    await context.hosts.make(layout, onMade);
     return planUpOnHosts(context, layout, clusterFile, lostNodes, program);
   };
   return { layout, plan, withMachines };
@@ -140,7 +140,7 @@ function planMachine(
   return {
     ...part,
     summary: later?.summary ?? summary,
-    actions: [make, ...(later?.actions ?? [])],
+    actions: later === null ? [make] : [make, { kind: "install", path: getProgramPath(part.spec) }, ...later.actions],
     isUpgrade: false,
     hasStoppedDaemons: true,
     isNew,

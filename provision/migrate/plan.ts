@@ -18,6 +18,7 @@ import {
   getTraits,
   getWorkerStormVersion,
   type Loss,
+  listEndpoints,
   listSteps,
   planJavaOnNodes,
 } from "../index.ts";
@@ -123,9 +124,7 @@ export async function describeMigration(
     summary: getMigrateText(isHalfDone ? "goOnSummary" : "summary", { name, engine }),
     steps: lines,
     losses: await fetchAllLosses(migration, running),
-    drpcAddresses: layout.nodes
-      .slice(0, layout.spec.drpc.count)
-      .map(({ address }) => `${address}:${layout.ports.drpc}`),
+    drpcAddresses: listEndpoints(layout, "drpc").map(({ host, port }) => `${host}:${port}`),
     lacksExecutable: to === "apache-storm" && context.executable === null && running.some(needsExecutable),
   };
 }

@@ -11,6 +11,7 @@ import {
   loadCluster,
   type PortHolder,
   type ProvisionContext,
+  resolveClusterLayout,
 } from "../site/provision-context.ts";
 import { createSite } from "./create-site.ts";
 
@@ -24,11 +25,14 @@ export interface BusyPort extends PlannedPort {
 /** Returns the first taken port. Null means that all are free now. */
 export async function findBusyPort(context: ProvisionContext, spec: ClusterSpec): Promise<BusyPort | null> {
   const { runtime } = context;
-  const layout = layoutCluster(spec, getClusterFolder(context, spec.name), await hasLoopbackAliases(runtime));
+  const { createsMachines } = getTraits(spec);
+  const layout = createsMachines
+    ? await resolveClusterLayout(context, spec)
+    : layoutCluster(spec, getClusterFolder(context, spec.name), await hasLoopbackAliases(runtime));
   for (const planned of layout.daemons.flatMap(({ id, ports }) => ports.map((port) => ({ ...port, daemon: id })))) {
     const { host, port, isInner = false } = planned;
     // Containers use this machine's ports only for connections from outside.
-    if (isInner && getTraits(spec).createsMachines) continue;
+    if (isInner && createsMachines) continue;
     if ((await probePort(runtime, host, port)) === null) continue;
     const own = await findPortOwner(context, port);
     // A cluster may use its own ports.

@@ -14,13 +14,15 @@ import type { ClusterLayout } from "../cluster/layout.ts";
  */
 export async function findOtherNimbus(
   runtime: Runtime,
-  { clientYaml, nodes, spec, ports }: ClusterLayout,
+  { clientYaml, nodes, spec }: ClusterLayout,
 ): Promise<string | null> {
   const read = await readStormConf(runtime, { file: clientYaml, candidates: [], overrides: [] }).catch(() => null);
   const id = read?.conf.get(clusterIdKey);
   if (typeof id !== "string") return null;
-  const seeds = nodes.slice(0, spec.nimbus.count).map(({ address }) => address);
-  const nimbus = await fetchClusterId(runtime, seeds, ports.nimbus);
+  const seeds = nodes
+    .slice(0, spec.nimbus.count)
+    .map(({ address, nimbusPort }) => ({ host: address, port: nimbusPort }));
+  const nimbus = await fetchClusterId(runtime, seeds);
   return nimbus === null || nimbus.clusterId === id ? null : nimbus.address;
 }
 

@@ -1,6 +1,6 @@
 /** Checks whether the daemons of a role answer. It asks them over HTTP, which all of them serve. */
 import { type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
-import { type ClusterLayout, listNodesWithRole } from "../cluster/layout.ts";
+import { type ClusterLayout, listEndpoints } from "../cluster/layout.ts";
 
 /** A starting daemon is asked again soon. */
 const responseTimeoutMs = 2000;
@@ -12,10 +12,9 @@ export async function findSilentDaemons(
   layout: ClusterLayout,
   service: "drpc" | "ui" | "prometheus",
 ): Promise<string[]> {
-  const port = service === "drpc" ? layout.ports.drpcHttp : layout.ports[service];
-  const hosts = listNodesWithRole(layout, service);
-  const answers = await Promise.all(hosts.map(({ address }) => isResponding(runtime, address, port)));
-  return hosts.flatMap(({ address }, index) => (answers[index] === true ? [] : [`${address}:${port}`]));
+  const endpoints = listEndpoints(layout, service === "drpc" ? "drpcHttp" : service);
+  const answers = await Promise.all(endpoints.map(({ host, port }) => isResponding(runtime, host, port)));
+  return endpoints.flatMap(({ host, port }, index) => (answers[index] === true ? [] : [`${host}:${port}`]));
 }
 
 /** An accepted connection proves nothing: where ports are published, the container engine accepts it. */

@@ -2,9 +2,11 @@
  * The interface of a machine that has a node of a cluster, however it is reached. No process of storm-lab waits there.
  * It needs only the storm-lab executable, and a way to run it.
  */
+
 import type { Readable, Writable } from "node:stream";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ConnectOptions, Socket } from "../../src/runtime/index.ts";
+import type { PackageSet } from "../../src/tools/conda/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 
@@ -96,6 +98,8 @@ export interface MissingMachine {
   readonly isNew: boolean;
   /** True means that the machine runs, and must end first, with its daemons. */
   readonly isReplaced: boolean;
+  /** What this machine needs to make its image. Empty means that the image exists, or needs no packages. */
+  readonly packages: readonly PackageSet[];
 }
 
 /** The machines of clusters that run elsewhere. */
@@ -119,8 +123,8 @@ export interface Hosts {
   enter(spec: ClusterSpec): Promise<boolean>;
   /** Returns what `make` would do; empty for machines that are simply there. */
   findMissing(layout: ClusterLayout): Promise<readonly MissingMachine[]>;
-  /** Gives every node its machine with this program. `onMade` is called for each node. */
-  make(layout: ClusterLayout, program: ProgramFile, onMade: (node: string) => void): Promise<void>;
+  /** Gives every node its machine. `onMade` is called for each node. */
+  make(layout: ClusterLayout, onMade: (node: string) => void): Promise<void>;
   /** Starts the machine of a node if it was made for the cluster and is stopped. */
   wake(spec: ClusterSpec, number: number): Promise<void>;
   /** Releases one machine that the cluster no longer uses. A machine that was made for it is removed with its data. */

@@ -6,6 +6,7 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
 import { requireFolderFormat } from "../cluster/folder-format.ts";
 import { type ClusterLayout, countNodes, getClientYamlPath, layoutCluster } from "../cluster/layout.ts";
+import { separatePublishedPorts } from "../cluster/published-ports.ts";
 import { readClusterFile } from "../cluster/read-cluster-file.ts";
 import { withSecret } from "../cluster/secret.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -23,10 +24,10 @@ export interface ProvisionContext {
   /** The storm-lab executable, for hosts that have nothing of storm-lab. Null means that there is none. */
   readonly executable: string | null;
   /**
-   * Builds the executable unless it is up to date, and returns its path.
+   * Builds the executable unless it is up to date, and returns its path. Default of `arch`: this machine's processor.
    * Absent means that it cannot be built here, or the user has named one.
    */
-  readonly buildExecutable?: (() => Promise<string>) | undefined;
+  readonly buildExecutable?: ((arch?: string) => Promise<string>) | undefined;
   /** The machines of clusters that run elsewhere. */
   readonly hosts: Hosts;
   /** Returns the program that listens on a port of this machine. Null means unknown. */
@@ -79,14 +80,15 @@ export async function resolveClusterLayout(context: ProvisionContext, spec: Clus
   const folder = getClusterFolder(context, spec.name);
   const { sharesMachine, usesHostList } = getTraits(spec);
   if (sharesMachine) return layoutCluster(spec, folder, await hasLoopbackAliases(context.runtime));
-  // Containers publish the same ports that a cluster of processes has.
+  // Elsewhere the engine runs in a virtual machine, and only 127.0.0.1 surely leads there.
+  const hasOneAddress = !usesHostList && platform !== "linux";
   const addresses = await Promise.all(
     Array.from({ length: countNodes(spec) }, async (_, index) =>
-      usesHostList ? context.hosts.resolveAddress(spec, index + 1) : `127.0.0.${index + 1}`,
+      usesHostList ? context.hosts.resolveAddress(spec, index + 1) : `127.0.0.${hasOneAddress ? 1 : index + 1}`,
     ),
   );
   const layout = layoutCluster(spec, `${spec.home}/clusters/${spec.name}`, true, addresses);
-  return { ...layout, clientYaml: getClientYamlPath(folder) };
+  return { ...(hasOneAddress ? separatePublishedPorts(layout) : layout), clientYaml: getClientYamlPath(folder) };
 }
 
 /** Returns the layout with everything for its files. The cluster keeps its secret, or gets a new one. */

@@ -3,6 +3,7 @@ import { symlink, writeFile } from "node:fs/promises";
 import { userInfo } from "node:os";
 import { join } from "node:path";
 import { fetchStormCommandJars, fetchStormJars } from "../../scripts/interop/apache-storm-jars.ts";
+import { provideMirror, shareDownloads } from "../kit/conda.ts";
 import {
   createTemporaryDirectory,
   type RunningProcess,
@@ -38,6 +39,8 @@ export async function startContainerLab(): Promise<ContainerLab> {
   await fetchStormJars();
   await fetchStormCommandJars();
   await symlink(join(userInfo().homedir, ".m2"), folder.join(".m2"));
+  await provideMirror(["image", "jdk", "redis", "mysql"]);
+  shareDownloads(folder.join(".storm-lab"));
   const { DOCKER_HOST } = engine.environment;
   const docker: ContainerLab["docker"] = async (...args) => {
     await using command = engine.startInside("docker", ["--host", DOCKER_HOST, ...args]);

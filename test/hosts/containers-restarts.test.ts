@@ -127,7 +127,7 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     }
     await writeFile(lab.folder.join("cluster.yaml"), `${small}${keys}`);
     assert.deepEqual(await listRows(), before);
-    await run("ssh", "node1", "echo in the image >/mark && rm /usr/local/bin/storm-lab");
+    await run("ssh", "node1", "echo in the image >/mark");
     await lab.docker("commit", "--change", 'ENTRYPOINT ["/bin/false"]', "--change", "USER 7", node1, "mine:1");
     assert.match(await run("up", "--yes"), /make its container again with other image, mounts/);
     const text = await run("ssh", "node1", "cat /mark /texts/a.txt; touch /texts/b 2>/dev/null || echo read-only");

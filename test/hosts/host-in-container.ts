@@ -3,6 +3,7 @@ import { after, before } from "node:test";
 import { openContainers } from "../../provision/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
+import { provideMirror, sharedLabHome } from "../kit/conda.ts";
 import { type ContainerEngine, type EngineKind, startContainerEngine } from "./container-engine.ts";
 import { describeHostContract } from "./host-contract.ts";
 
@@ -10,23 +11,22 @@ import { describeHostContract } from "./host-contract.ts";
 export function describeHostInContainer(kind: EngineKind): void {
   let engine: ContainerEngine;
   before(async () => {
+    await provideMirror(["image"]);
     engine = await startContainerEngine(kind);
   });
   after(() => engine?.[Symbol.asyncDispose]());
 
   describeHostContract(async () => {
-    const [node1] = await openContainers(
-      {
-        runtime: createRealRuntime({ name: "test", self: { command: [] }, level: "error" }),
-        environment: engine.environment,
-        localUser: { name: "me", home: "/nonexistent" },
-        acceptHostKey: async () => false,
-        cluster: "contract",
-        home: "/export/server/storm-lab",
-        nodes: [{ name: "node1", address: "127.0.0.1", ports: [] }],
-      },
-      { path: "/usr/bin/env", checksum: "env" },
-    );
+    const [node1] = await openContainers({
+      runtime: createRealRuntime({ name: "test", self: { command: [] }, level: "error" }),
+      environment: engine.environment,
+      localUser: { name: "me", home: "/nonexistent" },
+      acceptHostKey: async () => false,
+      labHome: sharedLabHome,
+      cluster: "contract",
+      home: "/export/server/storm-lab",
+      nodes: [{ name: "node1", address: "127.0.0.1", ports: [] }],
+    });
     return must(node1, "node1");
   });
 }

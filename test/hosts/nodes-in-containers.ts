@@ -8,6 +8,7 @@ import { after, before, it } from "node:test";
 import { type Host, openContainers, removeContainers } from "../../provision/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
+import { provideMirror, sharedLabHome } from "../kit/conda.ts";
 import { createTemporaryDirectory, eventually, startProcess, timeouts, withDeadline } from "../kit/index.ts";
 import { startSshServer } from "../kit/ssh-server.ts";
 import { type ContainerEngine, type EngineKind, startContainerEngine } from "./container-engine.ts";
@@ -25,6 +26,7 @@ const buildFetchScript = (address: string) =>
 export function describeNodesInContainers(kind: EngineKind): void {
   let engine: ContainerEngine;
   before(async () => {
+    await provideMirror(["image"]);
     engine = await startContainerEngine(kind);
   });
   after(() => engine?.[Symbol.asyncDispose]());
@@ -36,17 +38,23 @@ export function describeNodesInContainers(kind: EngineKind): void {
     acceptHostKey: async () => false,
   });
 
-  /**
-   * In these containers, `storm-lab` is just Node, since it can listen, connect and wait.
-   * `at` is the address on which node1 is published.
-   */
-  const open = async ({ cluster = "c1", at = "127.0.0.1" } = {}): Promise<[Host, Host]> => {
+  /** `at` is the address on which node1 is published. `changes`: further options. */
+  const open = async ({ cluster = "c1", at = "127.0.0.1", changes = {} } = {}): Promise<[Host, Host]> => {
     const nodes = [
-      { name: "node1", address: at, ports: [8080] },
+      { name: "node1", address: at, ports: [{ inner: 8080, outer: 8081 }] },
       { name: "node2", address: "127.0.0.9", ports: [] },
     ];
-    const options = { ...createAccess(), cluster, home, nodes, limits };
-    const [node1, node2] = await openContainers(options, { path: process.execPath, checksum: process.version });
+    const options = {
+      ...createAccess(),
+      cluster,
+      home,
+      nodes,
+      limits,
+      labHome: sharedLabHome,
+      mounts: [`${process.execPath}:/node:ro`],
+      ...changes,
+    };
+    const [node1, node2] = await openContainers(options);
     return [must(node1, "node1"), must(node2, "node2")];
   };
   const remove = (cluster: string, options = {}): Promise<void> =>
@@ -66,11 +74,11 @@ export function describeNodesInContainers(kind: EngineKind): void {
     const [node1, node2] = await open();
     const up = Promise.withResolvers<string>();
     const ending = new AbortController();
-    const serving = node1.run(["storm-lab", "-e", server], { signal: ending.signal, onLine: up.resolve });
+    const serving = node1.run(["/node", "-e", server], { signal: ending.signal, onLine: up.resolve });
     serving.catch(up.reject);
     await withDeadline(up.promise, timeouts.command, "the server in node1");
-    assert.equal(await runOnHost(node2, "storm-lab", "-e", buildFetchScript(`${node1.address}:8080`)), "node1");
-    await using client = engine.startInside(process.execPath, ["-e", buildFetchScript("127.0.0.1:8080")]);
+    assert.equal(await runOnHost(node2, "/node", "-e", buildFetchScript(`${node1.address}:8080`)), "node1");
+    await using client = engine.startInside(process.execPath, ["-e", buildFetchScript("127.0.0.1:8081")]);
     await client.assertExit(0, timeouts.command);
     assert.equal(client.stdout, "node1\n");
     ending.abort();
@@ -149,6 +157,38 @@ export function describeNodesInContainers(kind: EngineKind): void {
     const [node1] = await open();
     const script = "import json, logging, sqlite3, ssl, zlib; print(json.dumps(['词']))";
     assert.equal(await runOnHost(node1, "python3", "-c", script), '["\\u8bcd"]');
+    const data =
+      "import ssl, zoneinfo; print(zoneinfo.ZoneInfo('Asia/Shanghai'), ssl.create_default_context().get_ca_certs() != [])";
+    assert.equal(await runOnHost(node1, "python", "-c", data), "Asia/Shanghai True");
+  });
+
+  it("have every library that their programs and Python's modules need", async () => {
+    const [node1] = await open();
+    const script = `for file in /usr/bin/* /usr/lib/python3.*/lib-dynload/*; do
+      LD_TRACE_LOADED_OBJECTS=1 /lib64/ld-linux-x86-64.so.2 "$file" 2>/dev/null || :
+    done`;
+    const libraries = await runOnHost(node1, "sh", "-c", script);
+    assert.match(libraries, /libsqlite3/);
+    assert.deepEqual(libraries.match(/.*not found/g), null);
+  });
+
+  it("keep an image with servers of this machine for as long as their data", async () => {
+    const place = { cluster: "old", at: "127.0.0.5" };
+    const getId = () => docker("inspect", "--format", "{{.Id}}", "storm-lab-old-node1");
+    const assertServer = async (changes: object) => {
+      const [node1] = await open({ ...place, changes });
+      assert.equal(await runOnHost(node1, "mariadbd", "copied"), "copied");
+    };
+    await assertServer({ copied: { servers: new Map([["mariadbd", "/bin/echo"]]) } });
+    const first = await getId();
+    await assertServer({});
+    assert.equal(await getId(), first);
+    await assertServer({ limits: {} });
+    assert.notEqual(await getId(), first);
+    await remove("old", { keepData: true });
+    await assertServer({});
+    await remove("old");
+    assert.equal(await docker("images", "--quiet", "localhost/storm-lab-kept"), "");
   });
 
   it("are recreated when their configuration changes, and keep their data", async () => {
@@ -175,11 +215,8 @@ export function describeNodesInContainers(kind: EngineKind): void {
   it("are created only once by two concurrent calls", async () => {
     const at = "127.0.0.4";
     const [[one], [other]] = await Promise.all([open({ cluster: "c3", at }), open({ cluster: "c3", at })]);
-    assert.equal(await runOnHost(one, "storm-lab", "-p", "os.hostname()"), "node1");
-    assert.equal(
-      await runOnHost(other, "storm-lab", "-e", 'dns.lookup("node2", (error) => console.log(error))'),
-      "null",
-    );
+    assert.equal(await runOnHost(one, "/node", "-p", "os.hostname()"), "node1");
+    assert.equal(await runOnHost(other, "/node", "-e", 'dns.lookup("node2", (error) => console.log(error))'), "null");
     assert.equal((await docker("ps", "--quiet", "--filter", "label=storm-lab.cluster=c3")).split("\n").length, 2);
     await Promise.all([remove("c3"), remove("c3")]);
   });

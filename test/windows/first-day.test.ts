@@ -31,11 +31,11 @@ describe("storm-lab on Windows", { skip: windowsSkipped }, () => {
     assert.match(await windows.stormLab("path", "remove"), /^✓ removed/);
   });
 
-  it("refuses containers, and names WSL 2", async () => {
+  it("looks for the named pipe of a container engine, and names Docker Desktop", async () => {
     await writeFile(join(windows.drive, "containers.yaml"), "target: containers\n");
     await using up = windows.start([...stormLabCommand, "up", "--file", "D:\\containers.yaml"]);
     await up.assertExit(3, timeouts.command);
-    assert.match(up.stdout, /^✗ SL-CLUSTER-SYSTEM .+\n.+\n.+WSL 2\n$/);
+    assert.match(up.stdout, /^✗ SL-CONTAINER-ENGINE .+pipe\/docker_engine.+\n.+\n.+start Docker Desktop/);
   });
 
   it("reports that everything works here, without the user's name", async () => {

@@ -40,6 +40,8 @@ export interface Windows extends AsyncDisposable {
   readonly drive: string;
   /** The user's home folder on this machine. Commands run there. */
   readonly home: string;
+  /** A command of Linux after these words runs on its network. */
+  readonly enterNetwork: readonly string[];
   /** Starts a Windows program. Both of its outputs arrive as standard output, at its end. */
   start(argv: readonly string[], options?: StartOptions): RunningProcess;
   /** Runs a Windows program, which must succeed, and returns its output. */
@@ -115,7 +117,7 @@ export async function startWindows({
     });
   const run: Windows["run"] = (argv, options) => waitForOutput(start(argv, options), timeouts.test);
   return {
-    ...{ drive, home, start, run },
+    ...{ drive, home, start, run, enterNetwork: enter },
     stormLab: (...args) => run([...stormLabCommand, ...args]),
     openTerminal: (...args) => new TestTerminal([...inTerminal, ...args], env, { columns: 200, rows: 60 }, home),
     waitForClassArchives: () => waitForClassArchives(prefix),

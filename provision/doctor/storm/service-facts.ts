@@ -14,7 +14,13 @@ import {
   type SupervisorClock,
   type UnreadableNode,
 } from "../../../src/storm/cluster-state/index.ts";
-import { getConnectString, getZooKeeperSettings, type StormConf } from "../../../src/storm/conf/index.ts";
+import {
+  getConnectString,
+  getZooKeeperSettings,
+  listNimbusSeeds,
+  resolveNimbus,
+  type StormConf,
+} from "../../../src/storm/conf/index.ts";
 import { listAllSqliteFiles, type SqliteFileRecord } from "../../../src/storm/topology/states.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { queryTransactional } from "../../index.ts";
@@ -139,16 +145,14 @@ async function probeZooKeeper(
 type NimbusFacts = Pick<ServiceFacts, "leader" | "supervisors" | "topologies">;
 
 async function gatherNimbusFacts(runtime: Runtime, conf: StormConf): Promise<NimbusFacts> {
-  const port = conf.getNumber("nimbus.thrift.port");
-  for (const seed of conf.getStrings("nimbus.seeds")) {
+  for (const { host: seed, port } of listNimbusSeeds(conf)) {
     const leading = await queryNimbus(runtime, seed, port, (calls) => calls.getLeader({}));
     if (leading === null) continue;
     const { host, port: leaderPort } = leading;
-    const known = conf.get("storm-lab.client.hosts") as Readonly<Record<string, unknown>>;
-    const address = String(known[host] ?? host);
-    const problem = await probePort(runtime, address, leaderPort);
+    const reachable = resolveNimbus(conf, leading);
+    const problem = await probePort(runtime, reachable.host, reachable.port);
     // If the leader's name does not resolve here, the seed itself may be the leader.
-    const queried = problem === null ? ([address, leaderPort] as const) : ([seed, port] as const);
+    const queried = problem === null ? ([reachable.host, reachable.port] as const) : ([seed, port] as const);
     const response = await queryNimbus(runtime, ...queried, (calls) => fetchCluster(runtime, calls));
     const leader = { host, port: leaderPort, seed: `${seed}:${port}`, problem };
     return { leader, supervisors: response?.supervisors ?? null, topologies: response?.topologies ?? [] };

@@ -10,8 +10,8 @@ export interface ContainerNode {
   readonly name: string;
   /** The address of its ports on this machine: 127.0.0.1, or another loopback address. */
   readonly address: string;
-  /** The ports that are published there, under the same numbers. */
-  readonly ports: readonly number[];
+  /** The ports that are published there: the number in the container, and that on this machine. */
+  readonly ports: readonly { readonly inner: number; readonly outer: number }[];
 }
 
 /** The limits of each node. Absent values mean no limit. */
@@ -21,17 +21,24 @@ export interface ContainerLimits {
   readonly cpus?: number | undefined;
 }
 
+/** What an image that is made from this machine's files has, besides the tools. */
+export interface CopiedPrograms {
+  /** Absent means no Java. */
+  readonly javaHome?: string | undefined;
+  /** Absent means that a container with any Java will do. */
+  readonly javaVersion?: number | undefined;
+  /** The paths of programs such as `redis-server`, by their names. Only node1 needs them. */
+  readonly servers: ReadonlyMap<string, string>;
+}
+
 export interface DesiredContainer {
   readonly cluster: string;
   readonly node: ContainerNode;
   /** STORM_LAB_HOME in the container. A volume stores this folder. */
   readonly home: string;
   readonly limits: ContainerLimits;
-  readonly needsJava: boolean;
-  /** Absent means that any Java will do. */
-  readonly javaVersion?: number | undefined;
-  /** The programs of services that storm-lab's image must have, such as `redis-server`. Default: none. */
-  readonly servers?: readonly string[];
+  /** Absent means that the image needs no programs of this machine. */
+  readonly copied?: CopiedPrograms | undefined;
   /** The user's image. Absent means that storm-lab makes one. */
   readonly userImage?: ImageFacts | undefined;
   /** Folders of this machine, each as `SOURCE:TARGET` or `SOURCE:TARGET:ro`, with absolute paths. Default: none. */
@@ -60,13 +67,20 @@ const serversLabel = "storm-lab.servers";
 const userImageLabel = "storm-lab.user-image";
 /** Engines report mounts in different forms, so this label has them as they were asked for. */
 const mountsLabel = "storm-lab.mounts";
+/** The pinned programs would look for these files in the folder in which they were built. */
+const dataFolders = [
+  "TERMINFO=/usr/share/terminfo",
+  "PYTHONTZPATH=/usr/share/zoneinfo",
+  "SSL_CERT_FILE=/usr/ssl/cacert.pem",
+];
 const nanoseconds = 1e9;
 /** A daemon may take less than this to end in good order (`stopTimeoutMs` of managed-process.ts). */
 export const stopSeconds = 20;
 const logFiles = { "max-size": "10m", "max-file": "2" };
 
 export function buildContainerConfig(desired: DesiredContainer, image: string): ContainerConfig {
-  const { cluster, node, home, needsJava, javaVersion = "yes", userImage, mounts = [], servers = [] } = desired;
+  const { cluster, node, home, copied, userImage, mounts = [] } = desired;
+  const servers = listCopiedServers(desired);
   const keepRunning = getKeepRunningPath(`${home}/clusters/${cluster}`);
   const path = userImage?.path ?? "/usr/local/bin:/usr/bin:/bin";
   const name = getContainerName(cluster, node.name);
@@ -78,16 +92,21 @@ export function buildContainerConfig(desired: DesiredContainer, image: string): 
     Cmd: ["-c", initScript, "init", keepRunning, node.name],
     // The volume belongs to root, whatever user an image names.
     User: "0",
-    Env: [`PATH=${home}/bin:${path}`, `STORM_LAB_HOME=${home}`, "SHELL=/bin/bash"],
+    Env: [
+      `PATH=${home}/bin:${path}`,
+      `STORM_LAB_HOME=${home}`,
+      "SHELL=/bin/bash",
+      ...(userImage === undefined ? dataFolders : []),
+    ],
     WorkingDir: home,
     Labels: {
       ...buildLabels(cluster, node.name),
       [userImageLabel]: userImage?.id ?? "",
       [mountsLabel]: mounts.join("\n"),
       ...(servers.length > 0 ? { [serversLabel]: servers.join(" ") } : {}),
-      ...(needsJava ? { [javaLabel]: `${javaVersion}` } : {}),
+      ...(copied?.javaHome === undefined ? {} : { [javaLabel]: `${copied.javaVersion ?? "yes"}` }),
     },
-    ExposedPorts: Object.fromEntries(node.ports.map((port) => [`${port}/tcp`, {}])),
+    ExposedPorts: Object.fromEntries(node.ports.map(({ inner }) => [`${inner}/tcp`, {}])),
     StopSignal: "SIGTERM",
     StopTimeout: stopSeconds,
     Healthcheck: {
@@ -101,11 +120,22 @@ export function buildContainerConfig(desired: DesiredContainer, image: string): 
   };
 }
 
+/** True means that the container's image has a Java or a server that was copied from this machine. */
+export function hasCopiedPrograms({ Config: { Labels } }: ContainerFacts): boolean {
+  // A user's image may have inherited the labels.
+  return !Labels[userImageLabel] && (javaLabel in Labels || serversLabel in Labels);
+}
+
+/** No container is replaced for Redis's client. */
+function listCopiedServers({ node, copied }: DesiredContainer): string[] {
+  return node.name === "node1" ? [...(copied?.servers.keys() ?? [])].filter((name) => name !== "redis-cli") : [];
+}
+
 function buildHostConfig({ cluster, node, home, limits, mounts = [] }: DesiredContainer): HostConfig {
   const toBinding = (port: number) => [{ HostIp: node.address, HostPort: String(port) }];
   return {
     NetworkMode: getNetworkName(cluster),
-    PortBindings: Object.fromEntries(node.ports.map((port) => [`${port}/tcp`, toBinding(port)])),
+    PortBindings: Object.fromEntries(node.ports.map(({ inner, outer }) => [`${inner}/tcp`, toBinding(outer)])),
     Mounts: [{ Type: "volume", Source: getContainerName(cluster, node.name), Target: home }],
     Binds: [...mounts],
     RestartPolicy: { Name: "unless-stopped" },
@@ -116,8 +146,8 @@ function buildHostConfig({ cluster, node, home, limits, mounts = [] }: DesiredCo
 }
 
 /**
- * Returns the names of the differences; empty: the container is right. In storm-lab's own image only Java and the
- * servers matter, since the program itself is in the volume.
+ * Returns the names of the differences; empty: the container is right. In storm-lab's own image only copied
+ * programs matter, since all others are in the volume.
  */
 export function listConfigDifferences(
   desired: DesiredContainer,
@@ -132,10 +162,11 @@ export function listConfigDifferences(
     [{ en: "processors", zh: "处理器" }, HostConfig.NanoCpus ?? 0, config.NanoCpus ?? 0],
     [
       { en: "Java", zh: "Java" },
-      desired.needsJava && (java === undefined || `${desired.javaVersion ?? java}` !== java),
+      desired.copied?.javaHome !== undefined &&
+        (java === undefined || `${desired.copied.javaVersion ?? java}` !== java),
       false,
     ],
-    [{ en: "servers", zh: "服务器程序" }, (desired.servers ?? []).every((name) => servers.includes(name)), true],
+    [{ en: "servers", zh: "服务器程序" }, listCopiedServers(desired).every((name) => servers.includes(name)), true],
     [{ en: "image", zh: "镜像" }, Config.Labels[userImageLabel] ?? "", desired.userImage?.id ?? ""],
     [{ en: "mounts", zh: "挂载" }, Config.Labels[mountsLabel] ?? "", (desired.mounts ?? []).join("\n")],
     [{ en: "network", zh: "网络" }, getNetworkName(desired.cluster) in NetworkSettings.Networks, true],

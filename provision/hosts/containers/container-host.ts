@@ -69,7 +69,7 @@ export class ContainerHost implements Host {
     const env = Object.entries(options.env ?? {}).map(([name, value]) => `${name}=${value}`);
     // A stream such as a terminal may never end, so nothing may wait for its rest.
     const shell = options.input === undefined || options.input instanceof Readable ? announced : announcedReader;
-    const execution = await this.#execute([...shell, ...argv], env, output);
+    const execution = await this.#execute([...shell, ...argv], env, output, options.input !== undefined);
     const over = new AbortController();
     const ended = execution.outputEnded.then(() => over.abort());
     const givenUp = this.#endWhenGivenUp(execution, options.signal, output, over.signal);
@@ -100,9 +100,9 @@ export class ContainerHost implements Host {
     if (signal?.aborted === true) throw hostInterruptedError(this.name);
   }
 
-  async #execute(argv: string[], env: string[], output: OutputHandlers): Promise<Execution> {
+  async #execute(argv: string[], env: string[], output: OutputHandlers, hasInput: boolean): Promise<Execution> {
     try {
-      return await this.#engine.execute(this.#container, argv, env, output);
+      return await this.#engine.execute(this.#container, argv, env, output, hasInput);
     } catch (error) {
       throw containerLostError(this.name, error);
     }
@@ -133,7 +133,7 @@ export class ContainerHost implements Host {
     const group = (await output.group) ?? "";
     try {
       const silent = { stdout: () => {}, stderr: () => {} };
-      const ending = await this.#execute(["/bin/sh", "-c", endScript, "sh", group], [], silent);
+      const ending = await this.#execute(["/bin/sh", "-c", endScript, "sh", group], [], silent, false);
       ending.endInput();
       await ending.outputEnded;
     } catch {

@@ -4,21 +4,24 @@
  */
 
 import { createHash } from "node:crypto";
-import { getErrorMessage, isStormLabError, type Service } from "../../../src/platform/base/index.ts";
+import { getErrorMessage, isStormLabError, must } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { type Runtime, waitFor } from "../../../src/runtime/index.ts";
-import { findLocalJava, type Java, javaMin, readLocalJavaFacts } from "../../../src/tools/index.ts";
-import type { ClusterLayout } from "../../cluster/layout.ts";
-import { findServerPrograms, listServerPrograms } from "../../services/programs.ts";
-import type { Host, MissingMachine, ProgramFile } from "../../site/host.ts";
+import { javaMin, readLocalJavaFacts } from "../../../src/tools/index.ts";
+import { copiesLocalPrograms } from "../../cluster/image-system.ts";
+import { type ClusterLayout, toInternalLayout } from "../../cluster/layout.ts";
+import { findServerPrograms } from "../../services/programs.ts";
+import type { Host, MissingMachine } from "../../site/host.ts";
 import {
   buildContainerConfig,
   buildLabels,
   type ContainerLimits,
   type ContainerNode,
+  type CopiedPrograms,
   type DesiredContainer,
   getContainerName,
   getNetworkName,
+  hasCopiedPrograms,
   listConfigDifferences,
   stopSeconds,
 } from "./container-config.ts";
@@ -31,39 +34,39 @@ import {
   imageMissingError,
   imageUnsuitableError,
   portTakenError,
-  programUnsuitableError,
 } from "./errors.ts";
-import { buildNodeImage, neededTools } from "./node-image.ts";
+import { neededTools } from "./node-image.ts";
+import {
+  ensureImage,
+  findKeptImage,
+  hasPinnedImage,
+  type ImageSource,
+  keepImage,
+  removeUnusedImages,
+} from "./own-images.ts";
+import { getImageSet } from "./pinned-image.ts";
 
-export interface ContainersOptions extends EngineAccess {
+export interface ContainersOptions extends EngineAccess, ImageSource {
   readonly cluster: string;
   /** STORM_LAB_HOME in the containers. */
   readonly home: string;
   readonly nodes: readonly ContainerNode[];
   /** The limits of each node. Default: none. */
   readonly limits?: ContainerLimits;
-  /** True means that the containers get this machine's Java. Default: false. */
-  readonly needsJava?: boolean;
-  /** They get this one instead of the usual one. */
-  readonly newerJava?: Java | undefined;
-  /** The services of node1, whose programs the image must have. Default: none. */
-  readonly services?: readonly Service[] | undefined;
   /** The name of an image that the engine has. Default: storm-lab makes one. */
   readonly image?: string | undefined;
   /** See `DesiredContainer`. */
   readonly mounts?: readonly string[] | undefined;
 }
 
-/** The name contains a host that means this machine. Podman would search registries otherwise. */
-const imageName = "localhost/storm-lab-node";
-
-/**
- * Publishes the ports that clients use, with the same numbers as in a cluster of processes.
- * storm-lab's own nodes get this machine's Java, too, if it has one that runs Java topologies.
- */
-export async function buildContainersOptions(access: EngineAccess, layout: ClusterLayout): Promise<ContainersOptions> {
-  const { spec, nodes, daemons, software } = layout;
-  const { java, javaNeeded = javaMin } = await readLocalJavaFacts(access.runtime, software);
+/** Publishes the ports that clients use. `layout`: as this machine sees it. `labHome`: see `ImageSource`. */
+export async function buildContainersOptions(
+  access: EngineAccess,
+  layout: ClusterLayout,
+  labHome: string,
+): Promise<ContainersOptions> {
+  const { spec, nodes } = layout;
+  const within = toInternalLayout(layout);
   const { memory, cpus, image, mounts } = spec.containers;
   const unit = memory?.endsWith("g") === true ? 1024 ** 3 : 1024 ** 2;
   return {
@@ -73,21 +76,33 @@ export async function buildContainersOptions(access: EngineAccess, layout: Clust
     limits: { memoryBytes: memory === undefined ? undefined : Number.parseInt(memory, 10) * unit, cpus },
     image,
     mounts,
-    services: spec.services,
-    needsJava: image === undefined && (software.length > 0 || (typeof java !== "string" && java.version >= javaMin)),
-    newerJava: javaNeeded > javaMin && typeof java !== "string" ? java : undefined,
-    nodes: nodes.map(({ name, address }) => ({
-      name,
-      address,
-      ports: daemons
-        .filter(({ node }) => node === name)
-        .flatMap(({ ports }) => ports.flatMap(({ port, isInner = false }) => (isInner ? [] : [port]))),
-    })),
+    labHome,
+    copied: copiesLocalPrograms(spec) ? await findProgramsToCopy(access.runtime, layout) : undefined,
+    nodes: nodes.map(({ name, address }) => ({ name, address, ports: listPublishedPorts(layout, within, name) })),
   };
 }
 
+function listPublishedPorts(layout: ClusterLayout, within: ClusterLayout, name: string): ContainerNode["ports"] {
+  const listPorts = ({ daemons }: ClusterLayout) => daemons.flatMap(({ node, ports }) => (node === name ? ports : []));
+  const inner = listPorts(within);
+  return listPorts(layout).flatMap(({ port, isInner }, index) =>
+    isInner ? [] : [{ inner: must(inner[index], `the port ${port} in ${name}`).port, outer: port }],
+  );
+}
+
+/** The nodes get this machine's Java if it can run Java topologies. */
+async function findProgramsToCopy(runtime: Runtime, { spec, software }: ClusterLayout): Promise<CopiedPrograms> {
+  const { java, javaNeeded = javaMin } = await readLocalJavaFacts(runtime, software);
+  const servers = await findServerPrograms(runtime, spec.services ?? []);
+  if (typeof java === "string" || (software.length === 0 && java.version < javaMin)) return { servers };
+  return { servers, javaHome: java.home, javaVersion: javaNeeded > javaMin ? java.version : undefined };
+}
+
 /** Rejects with SL-CONTAINER-ENGINE, and with SL-HOST-LOST when the container does not run or is paused. */
-export async function reachContainer(options: Omit<ContainersOptions, "nodes">, name: string): Promise<Host> {
+export async function reachContainer(
+  options: Omit<ContainersOptions, "nodes" | "labHome">,
+  name: string,
+): Promise<Host> {
   const { runtime, cluster, home } = options;
   const engine = await connectEngine(options);
   const container = await engine.inspectContainer(getContainerName(cluster, name));
@@ -117,11 +132,7 @@ async function findUserImage(engine: Engine, { image }: ContainersOptions): Prom
 }
 
 /** Tries the image in a container of its own, before a node that works is replaced. Rejects with SL-CONTAINER-IMAGE. */
-async function requireTools(
-  engine: Engine,
-  { runtime, cluster, services = [] }: ContainersOptions,
-  image: string,
-): Promise<void> {
+async function requireTools(engine: Engine, { runtime, cluster }: ContainersOptions, image: string): Promise<void> {
   const name = getContainerName(cluster, "trial");
   await engine.removeContainer(name);
   // The shell waits for input, so the container runs until it is removed.
@@ -139,8 +150,7 @@ async function requireTools(
     });
     const script = 'for tool; do command -v "$tool" >/dev/null || echo "$tool"; done';
     const host = new ContainerHost(runtime, engine, { name, home: "/" }, name);
-    const servers = [...listServerPrograms(services), ...(services.includes("kafka") ? ["java"] : [])];
-    const { stdout } = await host.run(["/bin/sh", "-c", script, "sh", ...neededTools, ...servers]);
+    const { stdout } = await host.run(["/bin/sh", "-c", script, "sh", ...neededTools]);
     if (stdout !== "") throw imageUnsuitableError(image, stdout.trim().split("\n"));
   } finally {
     await engine.removeContainer(name);
@@ -157,12 +167,35 @@ export async function findMissingContainers(options: ContainersOptions): Promise
     nodes.map(async (node): Promise<MissingMachine[]> => {
       const name = getContainerName(cluster, node.name);
       const container = await engine.inspectContainer(name);
-      const what = describePendingAction(buildDesiredContainer(options, node, userImage), container);
+      const desired = buildDesiredContainer(options, node, userImage);
+      const what = describePendingAction(desired, container);
       if (what === null) return [];
-      return [{ node: node.name, what, isNew: !volumes.includes(name), isReplaced: container?.State.Running === true }];
+      const isMade = container === null || listConfigDifferences(desired, container).length > 0;
+      const packages = isMade && (await needsPackages(engine, options, name, container)) ? [getImageSet()] : [];
+      return [
+        {
+          node: node.name,
+          what,
+          isNew: !volumes.includes(name),
+          isReplaced: container?.State.Running === true,
+          packages,
+        },
+      ];
     }),
   );
   return found.flat();
+}
+
+/** `before`: the container that the new one replaces. */
+async function needsPackages(
+  engine: Engine,
+  options: ContainersOptions,
+  name: string,
+  before: ContainerFacts | null,
+): Promise<boolean> {
+  if (options.image !== undefined || options.copied !== undefined) return false;
+  if ((before !== null && hasCopiedPrograms(before)) || (await findKeptImage(engine, name)) !== null) return false;
+  return !(await hasPinnedImage(engine, options));
 }
 
 /** Null means that there is nothing to do. */
@@ -185,15 +218,16 @@ function describePendingAction(desired: DesiredContainer, container: ContainerFa
  */
 export async function makeContainers(
   options: ContainersOptions,
-  program: ProgramFile,
   onMade: (node: string) => void = () => {},
 ): Promise<void> {
   const { runtime, cluster, nodes } = options;
   const engine = await connectEngine(options);
   const userImage = await findUserImage(engine, options);
   if (options.image !== undefined) await requireTools(engine, options, options.image);
-  let image = options.image === undefined ? null : Promise.resolve(options.image);
-  const getImage = () => (image ??= ensureImage(runtime, engine, program, options));
+  let own: Promise<string> | null = null;
+  const getOwnImage = () => (own ??= ensureImage(engine, options));
+  const getImage = async (name: string) =>
+    options.image ?? (options.copied === undefined ? await findKeptImage(engine, name) : null) ?? getOwnImage();
   const bridge = `sl-${createHash("sha256").update(cluster).digest("hex").slice(0, 12)}`;
   await pollUntilFound(runtime, `the network of ${cluster}`, async () => {
     const [found] = await engine.listNetworks(buildLabels(cluster));
@@ -209,32 +243,11 @@ export async function makeContainers(
 }
 
 function buildDesiredContainer(
-  { cluster, home, limits = {}, needsJava = false, newerJava, mounts, services = [] }: ContainersOptions,
+  { cluster, home, limits = {}, copied, mounts }: ContainersOptions,
   node: ContainerNode,
   userImage: ImageFacts | undefined,
 ): DesiredContainer {
-  const servers = node.name === "node1" && userImage === undefined ? listServerPrograms(services) : [];
-  return { cluster, home, limits, servers, needsJava, javaVersion: newerJava?.version, node, userImage, mounts };
-}
-
-async function ensureImage(
-  runtime: Runtime,
-  engine: Engine,
-  program: ProgramFile,
-  { needsJava, newerJava, services = [] }: ContainersOptions,
-): Promise<string> {
-  const java = newerJava ?? (needsJava ? await findLocalJava(runtime) : "unneeded");
-  if (java === "missing") throw programUnsuitableError(program.path, "this machine has no Java to copy into the image");
-  const servers = await findServerPrograms(runtime, services);
-  const { hash, streamArchive } = await buildNodeImage(
-    runtime,
-    program,
-    java === "unneeded" ? null : java.home,
-    servers,
-  );
-  const tag = hash.slice(0, 16);
-  if (!(await engine.hasImage(imageName, tag))) await engine.importImage(imageName, tag, streamArchive());
-  return `${imageName}:${tag}`;
+  return { cluster, home, limits, copied, node, userImage, mounts };
 }
 
 /** `image`: needed only for a new container. */
@@ -242,14 +255,15 @@ async function ensureContainer(
   runtime: Runtime,
   engine: Engine,
   desired: DesiredContainer,
-  image: () => Promise<string>,
+  image: (name: string) => Promise<string>,
 ): Promise<void> {
   const { cluster, node } = desired;
   const name = getContainerName(cluster, node.name);
   const container = await pollUntilFound(runtime, `the container ${name}`, async () => {
     const found = await engine.inspectContainer(name);
     if (found !== null && listConfigDifferences(desired, found).length === 0) return found;
-    const config = buildContainerConfig(desired, await image());
+    if (found !== null) await keepImage(engine, found);
+    const config = buildContainerConfig(desired, await image(name));
     // Everything that must be kept is in the volume.
     if (found !== null) await endContainer(engine, found.Id);
     await engine.createVolume(name, buildLabels(cluster, node.name));
@@ -309,11 +323,12 @@ export async function removeContainers(cluster: string, options: RemoveContainer
   const labels = buildLabels(cluster, node);
   await pollUntilFound(runtime, `a container of ${cluster}`, async () => {
     const containers = await engine.listContainers(labels);
+    if (keepData) for (const container of containers) await keepImage(engine, container);
     await Promise.all(containers.map(({ Id }) => (keepData ? endContainer(engine, Id) : engine.removeContainer(Id))));
     return containers.length === 0 ? true : null;
   });
   for (const id of await engine.listNetworks(labels)) await engine.removeNetwork(id);
-  if (!keepData) for (const name of await engine.listVolumes(labels)) await engine.removeVolume(name);
-  // Images that other clusters use stay.
-  for (const id of await engine.listImportedImages(imageName)) await engine.removeImage(id);
+  const volumes = keepData ? [] : await engine.listVolumes(labels);
+  for (const name of volumes) await engine.removeVolume(name);
+  await removeUnusedImages(engine, volumes);
 }

@@ -4,6 +4,7 @@
 export type EngineEnvironment = Readonly<Record<string, string | undefined>>;
 
 export type EngineAddress =
+  /** A Unix socket, or a named pipe of Windows. */
   | { readonly kind: "socket"; readonly path: string }
   /**
    * DOCKER_HOST names no local socket. dockerode reads the variable, and the certificates that belong to it, by itself.
@@ -21,21 +22,35 @@ export interface DockerContext {
   readonly tls: { readonly ca?: string; readonly cert?: string; readonly key?: string };
 }
 
+interface LocalSystem {
+  /** The name is Node's. */
+  readonly platform: string;
+  /** The user's home folder. */
+  readonly home: string;
+}
+
 /**
  * Returns the addresses in the order in which they are tried.
  * DOCKER_HOST, if set, is the only one, and so is a context.
  */
 export function listEngineAddresses(
   environment: EngineEnvironment,
+  system: LocalSystem,
   context: DockerContext | null = null,
 ): EngineAddress[] {
-  const { DOCKER_HOST: named = "", XDG_RUNTIME_DIR: own = "" } = environment;
-  const host = context?.host ?? named;
-  if (host.startsWith("unix://")) return [{ kind: "socket", path: host.slice("unix://".length) }];
+  const host = context?.host ?? environment.DOCKER_HOST ?? "";
+  const path = /^(?:unix|npipe):\/\/(.*)/.exec(host)?.[1];
+  if (path !== undefined) return [{ kind: "socket", path }];
   if (context !== null) return [{ kind: "context", host, tls: context.tls }];
   if (host !== "") return [{ kind: "environment", host }];
-  const sockets = ["/var/run/docker.sock"];
-  if (own !== "") sockets.push(`${own}/docker.sock`, `${own}/podman/podman.sock`);
-  sockets.push("/run/podman/podman.sock");
-  return sockets.map((path) => ({ kind: "socket", path }));
+  return listUsualSockets(environment, system).map((path) => ({ kind: "socket", path }));
+}
+
+/** The first is the default of the command `docker`. Those in `.docker` are Docker Desktop's. */
+function listUsualSockets({ XDG_RUNTIME_DIR: own = "" }: EngineEnvironment, { platform, home }: LocalSystem): string[] {
+  if (platform === "win32")
+    return ["docker_engine", "dockerDesktopLinuxEngine", "podman-machine-default"].map((name) => `//./pipe/${name}`);
+  if (platform === "darwin") return ["/var/run/docker.sock", `${home}/.docker/run/docker.sock`];
+  const rootless = own === "" ? [] : [`${own}/docker.sock`, `${own}/podman/podman.sock`];
+  return ["/var/run/docker.sock", ...rootless, "/run/podman/podman.sock", `${home}/.docker/desktop/docker.sock`];
 }

@@ -3,7 +3,7 @@
 import { type Duplex, Readable } from "node:stream";
 import type Docker from "dockerode";
 import { getErrorMessage } from "../../../src/platform/base/index.ts";
-import type { Runtime } from "../../../src/runtime/index.ts";
+import { platform, type Runtime } from "../../../src/runtime/index.ts";
 import type { TerminalSize, UserTerminal } from "../../site/host.ts";
 import { joinTerminal } from "../shell.ts";
 import { type AcceptHostKey, createHostVerifier, openHostKeyCheck } from "../ssh/host-keys.ts";
@@ -11,7 +11,9 @@ import { type LocalUser, resolveTarget } from "../ssh/target.ts";
 import { readDockerContext } from "./docker-context.ts";
 import { type EngineAddress, type EngineEnvironment, listEngineAddresses } from "./engine-address.ts";
 import { engineRefusedError, noEngineError } from "./errors.ts";
+import { encodeFrame, lastFrame, withFramedInput } from "./framed-input.ts";
 import { findInstalledEngines } from "./installed-engines.ts";
+import type { NodeImage } from "./node-image.ts";
 import { executeWithPodman, isKnownToPodman } from "./podman-exec.ts";
 
 export type ContainerConfig = Docker.ContainerCreateOptions;
@@ -63,7 +65,7 @@ export async function connectEngine(access: EngineAccess): Promise<Engine> {
   const { default: Client } = await import("dockerode");
   const tried: { address: string; error: unknown }[] = [];
   const context = await readDockerContext(access);
-  for (const address of listEngineAddresses(access.environment, context)) {
+  for (const address of listEngineAddresses(access.environment, { platform, home: access.localUser.home }, context)) {
     let refusal: Error | null = null;
     const options = await buildDockerOptions(access, address, (reason) => {
       refusal = reason;
@@ -146,15 +148,24 @@ export class Engine {
     return { id: facts.Id, path: facts.Config.Env?.find((one) => one.startsWith("PATH="))?.slice("PATH=".length) };
   }
 
-  async hasImage(repository: string, tag: string): Promise<boolean> {
-    return (await this.#listImages({ reference: [`${repository}:${tag}`] })).length > 0;
+  /** Gives an image a further name. */
+  async tagImage(id: string, repository: string, tag: string): Promise<void> {
+    await this.#request(this.#docker.getImage(id).tag({ repo: repository, tag }));
   }
 
   /** Two commands that import at the same time leave two images, one of which has the name. */
-  async importImage(repository: string, tag: string, archive: AsyncIterable<Uint8Array>): Promise<void> {
+  async importImage(repository: string, tag: string, { platform, streamArchive }: NodeImage): Promise<void> {
     // The tag must be part of the name, since Podman ignores it otherwise.
-    const options = { repo: `${repository}:${tag}`, changes: `LABEL ${imageLabel}=${tag}` };
-    const answer = await this.#request(this.#docker.importImage(Readable.from(archive), options));
+    const options = {
+      repo: `${repository}:${tag}`,
+      changes: `LABEL ${imageLabel}=${tag}`,
+      ...(platform && { platform }),
+    };
+    const archive = Readable.from(streamArchive());
+    // An archive that cannot be read is not the engine's fault.
+    const answer = await this.#request(this.#docker.importImage(archive, options)).catch((error: unknown) => {
+      throw archive.errored ?? error;
+    });
     const messages = await new Promise<readonly { readonly error?: string }[]>((resolve, reject) => {
       this.#docker.modem.followProgress(answer, (error, all) => (error === null ? resolve(all) : reject(error)));
     });
@@ -241,12 +252,19 @@ export class Engine {
     await this.#request(this.#docker.getVolume(name).remove(), [404]);
   }
 
-  /** Starts a program in a running container. */
-  async execute(id: string, argv: string[], env: string[], output: OutputHandlers): Promise<Execution> {
+  /** Starts a program in a running container. With input, the container needs bash and dd. */
+  async execute(
+    id: string,
+    argv: string[],
+    env: string[],
+    output: OutputHandlers,
+    hasInput: boolean,
+  ): Promise<Execution> {
     if (this.#local !== null && (await this.#isKnownToPodman(this.#local, id)))
       return executeWithPodman(this.#local, id, argv, env, output);
-    const attached = { AttachStdin: true, AttachStdout: true, AttachStderr: true };
-    const execution = await this.#docker.getContainer(id).exec({ Cmd: argv, Env: env, ...attached });
+    const attached = { AttachStdin: hasInput, AttachStdout: true, AttachStderr: true };
+    const Cmd = hasInput ? withFramedInput(argv) : argv;
+    const execution = await this.#docker.getContainer(id).exec({ Cmd, Env: env, ...attached });
     const stream = await execution.start({ hijack: true, stdin: true });
     const createSink = (write: (bytes: Uint8Array) => void) => ({ write }) as unknown as NodeJS.WritableStream;
     this.#docker.modem.demuxStream(stream, createSink(output.stdout), createSink(output.stderr));
@@ -255,9 +273,13 @@ export class Engine {
       // A broken connection is closed, too; the exit code tells the rest.
       stream.on("error", () => stream.destroy());
     });
+    let isInputOpen = hasInput;
     return {
-      write: (bytes) => writeTo(stream, bytes),
-      endInput: () => stream.end(),
+      write: (bytes) => writeTo(stream, encodeFrame(bytes)),
+      endInput: () => {
+        if (isInputOpen && stream.writable) stream.write(lastFrame);
+        isInputOpen = false;
+      },
       close: () => stream.destroy(),
       outputEnded,
       exitCode: async () => {
@@ -288,10 +310,6 @@ export class Engine {
     this.#knownToPodman.set(id, known);
     known.catch(() => this.#knownToPodman.delete(id));
     return known;
-  }
-
-  async #listImages(filters: Record<string, string[]>): Promise<string[]> {
-    return (await this.#request(this.#docker.listImages({ filters }))).map(({ Id }) => Id);
   }
 
   /** Returns the engine's answer; undefined when the status is one of `expected`. Throws SL-CONTAINER-REFUSED. */

@@ -7,6 +7,7 @@ import {
   type StormLabError,
   suggest,
 } from "../../../src/platform/base/index.ts";
+import { platform } from "../../../src/runtime/index.ts";
 import { hostConnectionError } from "../errors.ts";
 import type { InstalledEngines } from "./installed-engines.ts";
 
@@ -22,8 +23,8 @@ const containerEngineError = defineError({
     zh: "节点要在容器里运行，但本机的 Docker 和 Podman 都没有应答。",
   },
   hint: {
-    en: "Start Docker (sudo systemctl start docker) or install it; set DOCKER_HOST to use an engine elsewhere.",
-    zh: "启动 Docker（sudo systemctl start docker）或安装它；DOCKER_HOST 可以指定别处的引擎。",
+    en: "Start Docker Desktop or Docker (sudo systemctl start docker), or install it; set DOCKER_HOST to use an engine elsewhere.",
+    zh: "启动 Docker Desktop 或 Docker（sudo systemctl start docker），或安装它；DOCKER_HOST 可以指定别处的引擎。",
   },
   exitCode: exitCodes.preflight,
 });
@@ -63,7 +64,19 @@ function adviseOnContext(name: string) {
   };
 }
 
+const desktopAdvice = {
+  why: {
+    en: "Docker Desktop does not run here, or DOCKER_HOST has a wrong address",
+    zh: "这里没有运行 Docker Desktop，或者 DOCKER_HOST 指向了别处",
+  },
+  hint: {
+    en: "install or start Docker Desktop, and wait until its engine runs",
+    zh: "安装或启动 Docker Desktop，并等它的引擎启动完毕",
+  },
+};
+
 function adviseOnEngine(tried: readonly Attempt[], { hasDocker, hasPodman, isRoot }: InstalledEngines) {
+  if (platform !== "linux") return desktopAdvice;
   const podman = `systemctl ${isRoot ? "" : "--user "}enable --now podman.socket`;
   if (hasPodman && !hasDocker)
     return {
@@ -225,26 +238,22 @@ export function containerPausedError(node: string): StormLabError {
   });
 }
 
-export const programUnsuitableError = defineError({
+export const nothingToCopyError = defineError({
   code: "SL-CONTAINER-PROGRAM",
   meaning: {
-    en: "The container image cannot be built: this machine lacks storm-lab's executable, or a library or tool that it needs.",
-    zh: "无法构建容器镜像：本机缺少 storm-lab 可执行文件，或缺少它需要的库或工具。",
+    en: "The container image cannot be built: this machine lacks a library or tool that it needs.",
+    zh: "无法构建容器镜像：本机缺少它需要的库或工具。",
   },
   hint: {
-    en: "Containers are made on Linux, from the executable storm-lab; install what the error names.",
-    zh: "镜像要在 Linux 上用 storm-lab 可执行文件构建；请安装错误信息里指出的库或工具。",
+    en: "install what is missing, or name an image of your own in containers.image",
+    zh: "安装缺少的库或工具，或在 containers.image 里指定你自己的镜像",
   },
   exitCode: exitCodes.preflight,
-  describe: (program: string, reason: string) => ({
-    what: { en: `no image can be made with ${program}: ${reason}`, zh: `无法用 ${program} 构建镜像：${reason}` },
+  describe: (missing: string) => ({
+    what: { en: `no image can be made: this machine has no ${missing}`, zh: `无法构建镜像：本机没有 ${missing}` },
     why: {
-      en: "the image is made from the program, libraries and tools of this machine, which must run Linux",
-      zh: "容器里的程序、库和工具都取自这台机器，它必须是 Linux",
-    },
-    hint: {
-      en: "install what is missing, or name storm-lab's executable for Linux in STORM_LAB_EXECUTABLE",
-      zh: "安装缺少的库或工具，或用 STORM_LAB_EXECUTABLE 指定 Linux 版的 storm-lab 可执行文件",
+      en: "storm-lab has no packages for this processor, so it makes the image from this machine's files",
+      zh: "storm-lab 没有适合这种处理器的软件包，所以用本机的文件构建镜像",
     },
   }),
 });

@@ -1,171 +1,42 @@
 /**
- * Builds the image for nodes from this machine's files: the storm-lab executable, a shell with the usual tools, Python,
- * and their shared libraries. It needs no registry, and the same files always make the same image.
+ * What each image for nodes has. storm-lab itself is not in it: `up` copies that into a node's volume, as on a host.
+ * This code is pure.
  */
-import { createHash } from "node:crypto";
-import { posix } from "node:path";
-import { must } from "../../../src/platform/base/index.ts";
-import { type TarContent, type TarEntry, toTarContent, writeTar } from "../../../src/platform/base/tar.ts";
-import type { Runtime } from "../../../src/runtime/index.ts";
-import { readFrom, runTool } from "../../../src/tools/index.ts";
-import type { ProgramFile } from "../../site/host.ts";
-import { programUnsuitableError } from "./errors.ts";
-import { collectJavaFiles } from "./java-files.ts";
-import { collectPythonFiles } from "./python-files.ts";
+import { type TarEntry, toTarContent } from "../../../src/platform/base/tar.ts";
 
 export interface NodeImage {
-  /** The hash of its content. */
+  /** The same content gives the same hash. */
   readonly hash: string;
+  /** Its system as engines name it, such as `linux/amd64`. Absent means that of the engine. */
+  readonly platform?: string;
   streamArchive(): AsyncIterable<Uint8Array>;
 }
 
-/** The tutorial and clusters use this folder by default, so the program need not be uploaded there. */
-const nodeHome = "/export/server/storm-lab";
-
 /** Nobody can work on a node without these tools. */
-export const neededTools = "bash cat chmod cut dirname env mkdir mv nohup rm sed sh sha256sum sleep wc".split(" ");
-/**
- * Further tools for people who look around, and for the scripts of a cluster. Those that this machine has are included.
- */
-const furtherTools = `awk base64 basename cp date dd df du echo false find free grep gzip head
-  hostname id ip kill less ln ls mktemp nc nice printf ps pwd readlink rmdir seq setsid
-  sort ss stat stty tail tar tee test timeout touch tr true uname uniq xargs yes`.split(/\s+/);
-const toolFolders = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"];
-/** Older C libraries load these by name to look up an address, so no program lists them. */
-const lookupLibraries = ["libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2"];
-/** Libraries in jars need these parts of the C library, for instance RocksDB's, which nimbus loads. */
-const jarLibraries = ["libdl.so.2", "libm.so.6", "libpthread.so.0", "librt.so.1", "libutil.so.1"];
+export const neededTools =
+  "bash cat chmod cut dd dirname env gzip mkdir mv nohup readlink rm sed sh sha256sum sleep tail tar wc".split(" ");
 
-/**
- * `javaHome`: this machine's Java, for nodes that need it. Null means that they do not. `servers`: the paths of further
- * programs, by their names.
- */
-export async function buildNodeImage(
-  runtime: Runtime,
-  { path: program, checksum }: ProgramFile,
-  javaHome: string | null,
-  servers: ReadonlyMap<string, string> = new Map(),
-): Promise<NodeImage> {
-  const tools = new Map([...(await findTools(runtime)), ...servers]);
-  const missing = neededTools.find((name) => !tools.has(name));
-  if (missing !== undefined)
-    throw programUnsuitableError(program, `this machine has no ${missing} to copy into the image`);
-  const java = javaHome === null ? { paths: [], libraries: [] } : await collectJavaFiles(runtime, javaHome);
-  const python = await collectPythonFiles(runtime);
-  const loaded = [...java.libraries, ...(python?.libraries ?? [])];
-  const libraries = await findLibraries(runtime, program, [...new Set(tools.values())], loaded);
-  const beside = [
-    ...buildBaseEntries(),
-    ...buildToolEntries(tools, await loadFiles(runtime, tools.values())),
-    ...[...(await loadFiles(runtime, [...libraries, ...java.paths, ...(python?.paths ?? [])]))].map(
-      ([path, content]) => ({
-        path: path.slice(1),
-        mode: 0o755,
-        content,
-      }),
-    ),
-    ...(javaHome === null ? [] : [createLinkEntry("usr/bin/java", `${javaHome}/bin/java`)]),
-    ...(python === null ? [] : ["python", "python3"].map((name) => createLinkEntry(`usr/bin/${name}`, python.program))),
-  ];
-  const hash = createHash("sha256").update(checksum);
-  for await (const bytes of writeTar(beside)) hash.update(bytes);
-  const own = { path: "usr/local/bin/storm-lab", mode: 0o755, content: await loadFile(runtime, program) };
-  return { hash: hash.digest("hex"), streamArchive: () => writeTar([...beside, own]) };
-}
-
-/** Returns the real file of each tool. */
-async function findTools({ fs }: Runtime): Promise<Map<string, string>> {
-  const found = new Map<string, string>();
-  for (const name of [...neededTools, ...furtherTools].sort()) {
-    for (const folder of toolFolders) {
-      const path = await fs.realPath(`${folder}/${name}`);
-      if (path === null) continue;
-      found.set(name, path);
-      break;
-    }
-  }
-  return found;
-}
-
-/**
- * Finds libraries with `ldd`, for the program, the tools, and the files of Java and Python.
- * Those may lack some until they run.
- */
-async function findLibraries(
-  runtime: Runtime,
-  program: string,
-  tools: readonly string[],
-  loaded: readonly string[],
-): Promise<string[]> {
-  const runLdd = async (files: readonly string[]) => {
-    const lines: string[] = [];
-    const run = await runTool(runtime, "ldd", files, (line) => lines.push(line));
-    if (run === null)
-      throw programUnsuitableError(program, "this machine has no ldd, which lists the libraries that it needs");
-    return parseLddOutput(lines);
-  };
-  const { paths: needed, missing } = await runLdd([program, ...tools]);
-  if (missing.length > 0) throw programUnsuitableError(program, `this machine has no ${missing.join(", ")}`);
-  const paths = [...needed, ...(loaded.length === 0 ? [] : (await runLdd(loaded)).paths)];
-  const cLibrary = paths.find((path) => path.endsWith("/libc.so.6"));
-  const unlisted = [...lookupLibraries, ...(loaded.length === 0 ? [] : jarLibraries)];
-  const beside = cLibrary === undefined ? [] : unlisted.map((name) => cLibrary.replace("libc.so.6", name));
-  const there = await Promise.all(beside.map(async (path) => ((await runtime.fs.stat(path)) === null ? [] : [path])));
-  return [...new Set([...paths, ...there.flat()])].sort();
-}
-
-/** `ldd` prints `name => path (address)`, or only the path. A library of the kernel has no path. */
-export function parseLddOutput(lines: readonly string[]): { paths: string[]; missing: string[] } {
-  const found = lines.flatMap((line) => /^\s+(?:\S+ => )?(\/\S+) \(0x/.exec(line)?.[1] ?? []);
-  const missing = lines.flatMap((line) => /^\s+(\S+) => not found/.exec(line)?.[1] ?? []);
-  // Java's programs name `lib/../lib`.
-  return { paths: [...new Set(found.map((path) => posix.normalize(path)))], missing: [...new Set(missing)] };
-}
-
-function buildBaseEntries(): TarEntry[] {
-  const createFolderEntry = (path: string, mode = 0o755): TarEntry => ({ path, mode, content: { kind: "folder" } });
-  const createFileEntry = (path: string, text: string, mode = 0o644): TarEntry => ({
-    path,
-    mode,
-    content: toTarContent(text),
-  });
+/** Returns the folders and the settings of a system whose programs are in /usr/bin. */
+export function buildBaseEntries(): TarEntry[] {
   return [
-    ...["dev", "etc", "proc", "run", "sys", "usr", "usr/bin", "usr/local", "usr/local/bin"].map((path) =>
-      createFolderEntry(path),
-    ),
+    ...["dev", "etc", "proc", "run", "sys", "usr", "usr/bin"].map((path) => createFolderEntry(path)),
     createFolderEntry("tmp", 0o1777),
     createFolderEntry("root", 0o700),
     createLinkEntry("bin", "usr/bin"),
     createFileEntry("etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
     createFileEntry("etc/group", "root:x:0:\n"),
     createFileEntry("etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n"),
-    // A volume that is mounted here begins with a copy of this folder. A link costs each node nothing.
-    createLinkEntry(`${nodeHome.slice(1)}/bin/storm-lab`, "/usr/local/bin/storm-lab"),
   ];
 }
 
-function createLinkEntry(path: string, to: string): TarEntry {
+export function createLinkEntry(path: string, to: string): TarEntry {
   return { path, mode: 0o777, content: { kind: "link", to } };
 }
 
-/** Several tools may be one program that looks at its name. It is stored once, with links for the others. */
-function buildToolEntries(tools: ReadonlyMap<string, string>, files: ReadonlyMap<string, TarContent>): TarEntry[] {
-  const first = new Map<string, string>();
-  return [...tools].map(([name, path]) => {
-    const other = first.get(path);
-    first.set(path, other ?? name);
-    const content = other === undefined ? must(files.get(path), path) : { kind: "link" as const, to: other };
-    return { path: `usr/bin/${name}`, mode: 0o755, content };
-  });
+export function createFileEntry(path: string, text: string, mode = 0o644): TarEntry {
+  return { path, mode, content: toTarContent(text) };
 }
 
-async function loadFiles(runtime: Runtime, paths: Iterable<string>): Promise<Map<string, TarContent>> {
-  return new Map(
-    await Promise.all([...new Set(paths)].map(async (path) => [path, await loadFile(runtime, path)] as const)),
-  );
-}
-
-async function loadFile(runtime: Runtime, path: string): Promise<TarContent> {
-  const size = must(await runtime.fs.stat(path), path).size;
-  return { kind: "file", size, bytes: () => readFrom(runtime, path, 0, size) };
+function createFolderEntry(path: string, mode = 0o755): TarEntry {
+  return { path, mode, content: { kind: "folder" } };
 }

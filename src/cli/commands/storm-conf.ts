@@ -152,7 +152,8 @@ async function checkClusterId(context: CommandContext, { runtime, conf, file }: 
   const { clusterIdKey, fetchClusterId } = await import("../../network/rpc/index.ts");
   const id = conf.get(clusterIdKey);
   if (file !== null && id === null) return;
-  const nimbus = await fetchClusterId(runtime, conf.getStrings("nimbus.seeds"), conf.getNumber("nimbus.thrift.port"));
+  const { listNimbusSeeds } = await import("../../storm/conf/index.ts");
+  const nimbus = await fetchClusterId(runtime, listNimbusSeeds(conf));
   if (nimbus === null) return;
   const { address } = nimbus;
   if (nimbus.clusterId === id) {

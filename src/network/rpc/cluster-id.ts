@@ -13,6 +13,11 @@ import { connectThrift } from "./connect.ts";
  */
 export const clusterIdKey = "storm-lab.cluster.id";
 
+interface Seed {
+  readonly host: string;
+  readonly port: number;
+}
+
 interface AnsweringNimbus {
   /** The seed that has answered, as `host:port`. */
   readonly address: string;
@@ -24,14 +29,10 @@ interface AnsweringNimbus {
 const timeoutMs = 1500;
 
 /** Asks all seeds at once, and returns the first answer. Returns null if none has answered in time. Never rejects. */
-export async function fetchClusterId(
-  runtime: Runtime,
-  seeds: readonly string[],
-  port: number,
-): Promise<AnsweringNimbus | null> {
+export async function fetchClusterId(runtime: Runtime, seeds: readonly Seed[]): Promise<AnsweringNimbus | null> {
   const ended = new AbortController();
   const limits = { connectTimeoutMs: timeoutMs, timeoutMs, signal: ended.signal };
-  const ask = async (host: string): Promise<AnsweringNimbus> => {
+  const ask = async ({ host, port }: Seed): Promise<AnsweringNimbus> => {
     await using nimbus = await connectThrift({ runtime, host, port, service: Nimbus, ...limits });
     const id = (JSON.parse(await nimbus.calls.getNimbusConf()) as Readonly<Record<string, unknown>>)[clusterIdKey];
     return { address: `${host}:${port}`, clusterId: typeof id === "string" ? id : null };

@@ -7,6 +7,7 @@ import { connectThrift, type ThriftClient } from "../../network/rpc/index.ts";
 import { isStormLabError } from "../../platform/base/index.ts";
 import { Nimbus } from "../../platform/wire/thrift/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
+import { listNimbusSeeds, type NimbusAddress, resolveNimbus, type StormConf } from "../conf/index.ts";
 import { leaderNotFoundError, type SeedFailure } from "./leader-errors.ts";
 import { type RetryRule, retryDelayMs } from "./retry-delays.ts";
 
@@ -20,10 +21,7 @@ export interface Leader {
 
 export interface LeaderSearch {
   readonly runtime: Runtime;
-  readonly seeds: readonly string[];
-  readonly port: number;
-  /** Addresses of hosts that cannot be looked up, by name. */
-  readonly hosts: Readonly<Record<string, unknown>>;
+  readonly conf: StormConf;
   readonly retry: RetryRule;
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
@@ -37,12 +35,12 @@ const connectTimeoutMs = 5_000;
 export async function findLeader(search: LeaderSearch): Promise<Leader> {
   for (let retry = 0; ; retry++) {
     const failures: SeedFailure[] = [];
-    for (const seed of search.seeds) {
+    for (const seed of listNimbusSeeds(search.conf)) {
       const found = await querySeed(search, seed);
       if ("connection" in found) return found;
       failures.push(found);
     }
-    const error = leaderNotFoundError(search.seeds, failures);
+    const error = leaderNotFoundError(search.conf.getStrings("nimbus.seeds"), failures);
     if (retry >= search.retry.times) throw error;
     const delayMs = retryDelayMs(search.retry, retry, search.runtime.random);
     search.onRetry(error, delayMs);
@@ -51,22 +49,22 @@ export async function findLeader(search: LeaderSearch): Promise<Leader> {
   }
 }
 
-async function querySeed(search: LeaderSearch, host: string): Promise<Leader | SeedFailure> {
-  const { port } = search;
+async function querySeed(search: LeaderSearch, { host, port }: NimbusAddress): Promise<Leader | SeedFailure> {
   const seed = `${host}:${port}`;
   let leader: SeedFailure["leader"] = null;
   let connection: NimbusConnection | null = null;
   try {
     connection = await connect(search, host, port);
     const response = await connection.calls.getLeader({}, { timeoutMs: connectTimeoutMs });
-    const reachableHost = String(search.hosts[response.host] ?? response.host);
-    if (reachableHost === host && response.port === port) return { host: response.host, port, connection };
+    const reachable = resolveNimbus(search.conf, response);
+    if (reachable.host === host && reachable.port === port)
+      return { host: response.host, port: response.port, connection };
     await connection.close();
-    leader = { name: `${response.host}:${response.port}`, address: `${reachableHost}:${response.port}` };
+    leader = { name: `${response.host}:${response.port}`, address: `${reachable.host}:${reachable.port}` };
     return {
       host: response.host,
       port: response.port,
-      connection: await connect(search, reachableHost, response.port),
+      connection: await connect(search, reachable.host, reachable.port),
     };
   } catch (error) {
     await connection?.close();

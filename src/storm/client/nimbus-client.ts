@@ -114,9 +114,7 @@ export class NimbusClient implements AsyncDisposable {
     const { runtime, conf, retryTimes, onRetry } = this.#options;
     const lookup = findLeader({
       runtime,
-      seeds: conf.getStrings("nimbus.seeds"),
-      port: conf.getNumber("nimbus.thrift.port"),
-      hosts: conf.get("storm-lab.client.hosts") as Readonly<Record<string, unknown>>,
+      conf,
       retry: {
         times: retryTimes ?? conf.getNumber("storm.nimbus.retry.times"),
         intervalMs: conf.getNumber("storm.nimbus.retry.interval.millis"),

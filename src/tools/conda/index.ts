@@ -4,4 +4,4 @@ export { packageInstallError } from "./errors.ts";
 export { installPackageSet, packPackageSet } from "./install-package-set.ts";
 export { type CondaPackage, findJdkSet, findPackageSet, type PackageSet } from "./package-set.ts";
 export { readPackageSet } from "./read-package-set.ts";
-export type { PackageSetName } from "./select-files.ts";
+export { type PackageSetName, selectionVersion } from "./select-files.ts";

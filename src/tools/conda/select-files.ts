@@ -31,10 +31,20 @@ function selectJdkFile(path: string): string | null {
   return /^(?:vcruntime|msvcp)140(?:_1)?\.dll$/.test(path) ? `bin/${path}` : keepIf(sharedLibrary, path);
 }
 
+/** Nodes compile nothing, and show neither manuals nor windows. */
+const unusedInImage = [
+  /^(?:info|include|man|compiler_compat|share\/(?:man|doc|info|locale))\/|\.a$/,
+  /^lib\/lib(?:\w+san|quadmath|itm)\./,
+  /^lib\/python[\d.]+\/(?:(?:idlelib|tkinter|turtledemo|lib2to3|test|config-[^/]+)\/|lib-dynload\/_tkinter)/,
+  /^bin\/(?:idle|2to3|pydoc|python.*-config)/,
+  /^share\/terminfo\/.\/(?!ansi$|dumb|linux|screen|tmux|vt[12]\d0$|xterm)/,
+];
+
 /** The C library goes to /lib64, and all else below /usr. */
 function selectImageFile(path: string): string | null {
+  if (path.endsWith("/sysroot/usr/bin/getent")) return "usr/bin/getent";
   if (/^\w+-conda[^/]*\//.test(path)) return glibcFile.exec(path)?.[1] ?? null;
-  return /^(?:info|include|man|share\/(?:man|doc|info|locale))\/|\.a$/.test(path) ? null : `usr/${path}`;
+  return unusedInImage.some((pattern) => pattern.test(path)) ? null : `usr/${path}`;
 }
 
 function keepIf(pattern: RegExp, path: string): string | null {

@@ -65,8 +65,8 @@ const texts = {
   },
   targetContainers: { en: "in containers of this machine", zh: "本机的容器" },
   targetContainersNote: {
-    en: "Each node is a container of Docker or Podman. Nothing is downloaded.",
-    zh: "每个节点是一个容器，使用 Docker 或 Podman，不下载任何东西。",
+    en: "Each node is a container of Docker or Podman. The first start downloads its tools.",
+    zh: "每个节点是一个容器，使用 Docker 或 Podman。第一次启动时会下载容器里的工具。",
   },
   targetHelp: {
     en: "The commands are the same everywhere. Hosts need only Linux and an SSH server: up installs storm-lab there.",

@@ -27,7 +27,6 @@ import {
 import type { LogQuery } from "../../../provision/operations/read-logs.ts";
 import { failedInputHint } from "../../../src/platform/base/index.ts";
 import type { ExecutorStats, TopologyInfo } from "../../../src/platform/wire/thrift/index.ts";
-import { isWindows } from "../../kit/systems.ts";
 // A plan loads this module when it needs it, and virtual time would not wait for that.
 import "../../../src/storm/cluster-state/index.ts";
 import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
@@ -197,7 +196,7 @@ describe("a cluster", () => {
     assert.equal(spec.storm["storm.scheduler"], "org.apache.storm.scheduler.DefaultScheduler");
     for (const name of [null, "c"]) assert.deepEqual((await plan({ name, file: null })).plan.actions, []);
     await machine.write(file, `${text}engine: apache-storm\n`);
-    await assert.rejects(plan({}), { code: isWindows ? "SL-CLUSTER-SYSTEM" : "SL-CLUSTER-MOVED" });
+    await assert.rejects(plan({}), { code: "SL-CLUSTER-MOVED" });
   });
 
   it("is written by init without a start, and needs a name when there are several", async () => {

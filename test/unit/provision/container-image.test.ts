@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
+import { copiesLocalPrograms, getNodeArch } from "../../../provision/cluster/image-system.ts";
+import { parseLddOutput } from "../../../provision/hosts/containers/copied-image.ts";
 import { collectJavaFiles } from "../../../provision/hosts/containers/java-files.ts";
-import { parseLddOutput } from "../../../provision/hosts/containers/node-image.ts";
 import { dirname } from "../../../src/platform/base/paths.ts";
 import {
   encodeTarEntry,
@@ -58,6 +60,14 @@ describe("an archive for a container engine", () => {
     const file = { path: `a/${"文".repeat(40)}/c`, isExecutable: false, bytes: Buffer.from("x") };
     assert.equal(readTar(Buffer.concat([encodeTarEntry(file), tarEnd]))?.[0]?.path, file.path);
   });
+});
+
+it("the image is for x64, except on another Linux, which copies its own programs", () => {
+  const spec = { ...defaultSpec, target: "containers" } as const;
+  const choose = (system: string) => [getNodeArch(spec, system), copiesLocalPrograms(spec, system)];
+  for (const system of ["linux-x64", "win32-x64", "darwin-arm64"]) assert.deepEqual(choose(system), ["x64", false]);
+  assert.deepEqual(choose("linux-arm64"), [undefined, true]);
+  assert.equal(getNodeArch({ ...spec, containers: { image: "mine" } }, "darwin-arm64"), undefined);
 });
 
 describe("parsing ldd's output", () => {

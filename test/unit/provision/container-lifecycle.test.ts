@@ -18,7 +18,6 @@ import { createTemporaryDirectory, posixOnly } from "../../kit/index.ts";
 type Response = readonly [status: number, body?: unknown];
 
 const name = "storm-lab-c-node1";
-const program = { path: "unused", checksum: "" };
 
 /** An engine with one cluster, and with the image `mine`. */
 class FakeEngine {
@@ -107,10 +106,11 @@ async function setUp(context: TestContext) {
     acceptHostKey: async () => false,
     cluster: "c",
     home: "/home",
+    labHome: folder.path,
     image: "mine",
-    nodes: [{ name: "node1", address: "127.0.0.1", ports: [6627] }],
+    nodes: [{ name: "node1", address: "127.0.0.1", ports: [{ inner: 6627, outer: 6627 }] }],
   };
-  await makeContainers(options, program);
+  await makeContainers(options);
   return {
     engine,
     options,
@@ -133,10 +133,10 @@ describe("a node's container", { skip: posixOnly("the socket of an engine") }, (
     ]);
     await assert.rejects(plan({ image: "missing" }), { code: "SL-CONTAINER-IMAGE" });
     engine.result.stdout = "tar\n";
-    await assert.rejects(makeContainers(changed, program), { code: "SL-CONTAINER-IMAGE" });
+    await assert.rejects(makeContainers(changed), { code: "SL-CONTAINER-IMAGE" });
     assert.deepEqual([await plan(), [...engine.containers.keys()]], [[], [name]]);
     engine.result.stdout = "";
-    await makeContainers(changed, program);
+    await makeContainers(changed);
     assert.deepEqual([await plan(changed), engine.stopped], [[], [name]]);
   });
 

@@ -6,20 +6,27 @@ import type { ContainerFacts } from "../../../provision/hosts/containers/engine.
 import { listEngineAddresses } from "../../../provision/hosts/containers/engine-address.ts";
 import { ProgramOutput } from "../../../provision/hosts/program-output.ts";
 import { openContainers, removeContainers } from "../../../provision/index.ts";
-import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { createTemporaryDirectory, posixOnly } from "../../kit/index.ts";
+import { createRealRuntime, platform } from "../../../src/runtime/index.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
 import { startSshServer } from "../../kit/ssh-server.ts";
 
 describe("a container engine", () => {
   it("is looked for at Docker's and Podman's sockets, or only at DOCKER_HOST if that is set", () => {
-    const listPaths = (environment: Record<string, string>) =>
-      listEngineAddresses(environment).map((address) => (address.kind === "socket" ? address.path : address.host));
-    assert.deepEqual(listPaths({}), ["/var/run/docker.sock", "/run/podman/podman.sock"]);
+    const listPaths = (environment: Record<string, string>, platform = "linux") =>
+      listEngineAddresses(environment, { platform, home: "/me" }).map((address) =>
+        address.kind === "socket" ? address.path : address.host,
+      );
+    const desktop = "/me/.docker/desktop/docker.sock";
+    assert.deepEqual(listPaths({}), ["/var/run/docker.sock", "/run/podman/podman.sock", desktop]);
+    assert.deepEqual(listPaths({}, "darwin"), ["/var/run/docker.sock", "/me/.docker/run/docker.sock"]);
+    assert.equal(listPaths({}, "win32")[0], "//./pipe/docker_engine");
+    assert.deepEqual(listPaths({ DOCKER_HOST: "npipe:////./pipe/other" }, "win32"), ["//./pipe/other"]);
     assert.deepEqual(listPaths({ XDG_RUNTIME_DIR: "/run/user/7" }), [
       "/var/run/docker.sock",
       "/run/user/7/docker.sock",
       "/run/user/7/podman/podman.sock",
       "/run/podman/podman.sock",
+      desktop,
     ]);
     assert.deepEqual(listPaths({ DOCKER_HOST: "unix:///a/b.sock", XDG_RUNTIME_DIR: "/run/user/7" }), ["/a/b.sock"]);
     assert.deepEqual(listPaths({ DOCKER_HOST: "tcp://10.0.0.1:2376" }), ["tcp://10.0.0.1:2376"]);
@@ -34,13 +41,14 @@ describe("a container engine", () => {
       acceptHostKey: async () => false,
       cluster: "c",
       home: "/home",
+      labHome: folder.path,
       nodes: [{ name: "node1", address: "127.0.0.1", ports: [] }],
     };
-    const opened = openContainers(options, { path: process.execPath, checksum: "" });
+    const opened = openContainers(options);
     await assert.rejects(opened, (error: Error & { code?: string; hint?: string }) => {
       assert.equal(error.code, "SL-CONTAINER-ENGINE");
       assert.ok(error.message.includes(`${folder.join("docker.sock")}: ENOENT`), error.message);
-      assert.match(error.hint ?? "", /install Docker or Podman/);
+      assert.match(error.hint ?? "", platform === "linux" ? /install Docker or Podman/ : /start Docker Desktop/);
       return true;
     });
   });
@@ -69,7 +77,7 @@ describe("a container engine", () => {
   });
 
   it("that does not run is started with the command of the installed one", {
-    skip: posixOnly("the engines of Linux"),
+    skip: platform !== "linux" && "needs the engines of Linux",
   }, async () => {
     await using folder = await createTemporaryDirectory();
     const environment = { DOCKER_HOST: `unix://${folder.join("no.sock")}`, PATH: folder.path };
@@ -113,8 +121,12 @@ describe("a container engine", () => {
 });
 
 describe("an existing container", () => {
-  const node = { name: "node2", address: "127.0.0.2", ports: [2181, 6627] };
-  const desired = { cluster: "c", node, home: "/home", limits: { memoryBytes: 1e9, cpus: 0.5 }, needsJava: false };
+  const node = {
+    name: "node2",
+    address: "127.0.0.2",
+    ports: [2181, 6627].map((port) => ({ inner: port, outer: port })),
+  };
+  const desired = { cluster: "c", node, home: "/home", limits: { memoryBytes: 1e9, cpus: 0.5 } };
   const { HostConfig, Cmd } = buildContainerConfig(desired, "i:1");
   const there = {
     Id: "1",
@@ -131,10 +143,11 @@ describe("an existing container", () => {
   });
 
   it("differs from the spec if it lacks the Java that is needed", () => {
-    assert.deepEqual(listDifferences({ needsJava: true }), ["Java"]);
-    const Config = { Image: "i:0", Cmd, Labels: buildContainerConfig({ ...desired, needsJava: true }, "i:1").Labels };
-    assert.deepEqual(listDifferences({ needsJava: true }, { Config }), []);
-    assert.deepEqual(listDifferences({ needsJava: true, javaVersion: 25 }, { Config }), ["Java"]);
+    const copied = { javaHome: "/jdk", servers: new Map() };
+    assert.deepEqual(listDifferences({ copied }), ["Java"]);
+    const Config = { Image: "i:0", Cmd, Labels: buildContainerConfig({ ...desired, copied }, "i:1").Labels };
+    assert.deepEqual(listDifferences({ copied }, { Config }), []);
+    assert.deepEqual(listDifferences({ copied: { ...copied, javaVersion: 25 } }, { Config }), ["Java"]);
     assert.deepEqual(listDifferences({}, { Config }), []);
   });
 
@@ -145,7 +158,7 @@ describe("an existing container", () => {
 
   it("differs from the spec if its ports, limits or network do", () => {
     assert.deepEqual(listDifferences({ node: { ...node, address: "127.0.0.3" } }), ["ports"]);
-    assert.deepEqual(listDifferences({ node: { ...node, ports: [2181] } }), ["ports"]);
+    assert.deepEqual(listDifferences({ node: { ...node, ports: node.ports.slice(1) } }), ["ports"]);
     assert.deepEqual(listDifferences({ limits: { memoryBytes: 1e9 } }), ["processors"]);
     assert.deepEqual(listDifferences({ limits: { cpus: 0.5 } }), ["memory"]);
     assert.deepEqual(listDifferences({}, { NetworkSettings: { Networks: {} } }), ["network"]);

@@ -14,14 +14,18 @@ const linesShown = 3;
 /**
  * Returns the path. Does nothing if the file is newer than the last build of the sources. Throws SL-HOST-EXECUTABLE.
  */
-export async function buildExecutable(context: CommandContext, { fs, processes }: Runtime): Promise<string> {
+export async function buildExecutable(
+  context: CommandContext,
+  { fs, processes }: Runtime,
+  arch: string = process.arch,
+): Promise<string> {
   const root = getPackageFolder();
-  const path = join(root, "dist", "storm-lab");
+  const path = join(root, "dist", arch === process.arch ? "storm-lab" : `storm-lab-${arch}`);
   const built = await fs.stat(path);
   const sources = await fs.stat(join(root, "dist", ".inputs"));
   if (built !== null && built.modifiedMs >= (sources?.modifiedMs ?? 0)) return path;
   context.stderr.write(`${localize(context.globals.language, announcement)}\n`);
-  const args = ["scripts/run.mjs", "scripts/binary.ts"];
+  const args = ["scripts/run.mjs", "scripts/binary.ts", "--arch", arch];
   const env = { STORM_LAB_LANG: context.globals.language };
   const child = await processes.spawn({ program: process.execPath, args, cwd: root, env, output: "pipe" });
   const lines: string[] = [];

@@ -103,7 +103,7 @@ function createLazyHosts(context: CommandContext, runtime: Runtime, isReadOnly: 
     connect: async (options) => (await pool)?.connect(options) ?? null,
     enter: async (spec) => (await pool)?.enter(spec) ?? false,
     findMissing: async (layout) => (await getPool()).findMissing(layout),
-    make: async (layout, file, onMade) => (await getPool()).make(layout, file, onMade),
+    make: async (layout, onMade) => (await getPool()).make(layout, onMade),
     wake: async (spec, number) => (await getPool()).wake(spec, number),
     drop: async (spec, number) => (await getPool()).drop(spec, number),
     release: async (spec, keepData) => (await getPool()).release(spec, keepData),
@@ -116,9 +116,13 @@ export function createProvisionContext(
   own: Runtime,
   { isReadOnly = false }: ProvisionContextOptions = {},
 ): ProvisionContext {
-  let building: Promise<string> | null = null;
-  const buildExecutable = () =>
-    (building ??= import("./build-executable.ts").then((module) => module.buildExecutable(context, own)));
+  const builds = new Map<string, Promise<string>>();
+  const buildExecutable = (arch: string = process.arch) => {
+    const build =
+      builds.get(arch) ?? import("./build-executable.ts").then((module) => module.buildExecutable(context, own, arch));
+    builds.set(arch, build);
+    return build;
+  };
   const hosts = createLazyHosts(context, own, isReadOnly);
   const net: Net = {
     listen: (options, onConnection) => own.net.listen(options, onConnection),

@@ -12,6 +12,7 @@ import {
   getClusterServices,
   getFirewallScriptPath,
   getTraits,
+  listEndpoints,
   listSteps,
   listUiUrls,
   openPortLines,
@@ -116,9 +117,9 @@ function printInterrupted({ interrupted, globals, stderr }: CommandContext, erro
 }
 
 function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds: number): void {
-  const { spec, folder, ensemble, nodes, ports } = layout;
+  const { spec, folder, ensemble, nodes } = layout;
   const nimbus = nodes.slice(0, spec.nimbus.count).map(({ address, nimbusPort }) => `${address}:${nimbusPort}`);
-  const drpc = nodes.slice(0, spec.drpc.count).map(({ address }) => `${address}:${ports.drpc}`);
+  const drpc = listEndpoints(layout, "drpc").map(({ host, port }) => `${host}:${port}`);
   const ui = listUiUrls(layout);
   const prometheus = listUiUrls(layout, "prometheus");
   const zookeeper = ensemble.servers.map(({ host, clientPort }) => `${host}:${clientPort}`);

@@ -31,8 +31,8 @@ export const nimbusKeys: Keys = {
     zh: "仅 storm-lab：up 给集群的 id；带 id 的客户端会拒绝 id 不同的 nimbus",
   }),
   "storm-lab.client.hosts": supported({}, mapping, {
-    en: "storm-lab only: name of a nimbus → its address, for clients that cannot resolve the name",
-    zh: "仅 storm-lab：nimbus 的名字 → 它的地址，供无法解析名字的客户端使用",
+    en: "storm-lab only: name of a nimbus → its address or address:port, for clients that cannot resolve the name",
+    zh: "仅 storm-lab：nimbus 的名字 → 它的地址或“地址:端口”，供无法解析名字的客户端使用",
   }),
   "nimbus.thrift.port": supported(6627, port, { en: "port of nimbus", zh: "nimbus 的端口" }),
   "storm-lab.nimbus.metrics.port": supported(-1, fixedPortOrOff, {

@@ -1,0 +1,56 @@
+/**
+ * Publishes the ports of all containers at one address, for machines on which 127.0.0.2 is missing or may not reach
+ * the engine. Inside the containers, every port keeps its usual number. This code is pure.
+ */
+import {
+  type ClusterLayout,
+  type Daemon,
+  type PlannedPort,
+  portsPerNode,
+  type Role,
+  supervisorMetricsPorts,
+} from "./layout.ts";
+
+/**
+ * Workers are not published, so the numbers of a node's slots are free on this machine.
+ * The further daemons of these roles use them, from this offset.
+ */
+const slotOffsets: Partial<Record<Role, number>> = { nimbus: 0, drpc: 2, ui: 5 };
+
+/**
+ * Gives the published ports different numbers. node1 keeps its own. ZooKeeper's client ports and the supervisors'
+ * metrics count up, as in a cluster of processes. The ports of each daemon keep their order.
+ */
+export function separatePublishedPorts(layout: ClusterLayout): ClusterLayout {
+  const daemons = layout.daemons.map((daemon) => ({ ...daemon, ports: movePorts(layout, daemon) }));
+  const listPublished = (name: string, wanted: Role) =>
+    daemons
+      .filter(({ node, role }) => node === name && role === wanted)
+      .flatMap(({ ports }) => ports.flatMap(({ port, isInner }) => (isInner ? [] : [port])));
+  const nodes = layout.nodes.map((node) => {
+    const [nimbusPort = node.nimbusPort, nimbusMetricsPort = node.nimbusMetricsPort] = listPublished(
+      node.name,
+      "nimbus",
+    );
+    const [supervisorMetricsPort = null] = listPublished(node.name, "supervisor");
+    return { ...node, nimbusPort, nimbusMetricsPort, supervisorMetricsPort };
+  });
+  const servers = layout.ensemble.servers.map((server) => {
+    const [clientPort = server.clientPort] = listPublished(`node${server.id}`, "zookeeper");
+    return { ...server, clientPort };
+  });
+  const zooKeepers = servers.length > 0 ? servers : layout.zooKeepers;
+  return { ...layout, daemons, nodes, ensemble: { ...layout.ensemble, servers }, zooKeepers };
+}
+
+function movePorts({ nodes, ensemble, ports }: ClusterLayout, daemon: Daemon): PlannedPort[] {
+  const shift = nodes.findIndex(({ name }) => name === daemon.node);
+  const offset = slotOffsets[daemon.role];
+  return daemon.ports.map((planned, index) => {
+    if (shift === 0 || planned.isInner) return planned;
+    if (offset !== undefined) return { ...planned, port: ports.firstSlot + shift * portsPerNode + offset + index };
+    if (daemon.role === "supervisor" && shift >= supervisorMetricsPorts) return { ...planned, isInner: true };
+    const isShared = daemon.role === "supervisor" || planned.port === ensemble.servers[0]?.clientPort;
+    return isShared ? { ...planned, port: planned.port + shift } : planned;
+  });
+}

@@ -1,0 +1,125 @@
+/**
+ * Builds the image for nodes from this machine's files, on a Linux for which no packages are pinned: a shell with the
+ * usual tools, Python, Java, the servers, and their shared libraries.
+ */
+import { createHash } from "node:crypto";
+import { posix } from "node:path";
+import { must } from "../../../src/platform/base/index.ts";
+import { type TarContent, type TarEntry, writeTar } from "../../../src/platform/base/tar.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
+import { readFrom, runTool } from "../../../src/tools/index.ts";
+import { nothingToCopyError } from "./errors.ts";
+import { collectJavaFiles } from "./java-files.ts";
+import { buildBaseEntries, createLinkEntry, type NodeImage, neededTools } from "./node-image.ts";
+import { collectPythonFiles } from "./python-files.ts";
+
+/**
+ * Further tools for people who look around, and for the scripts of a cluster. Those that this machine has are included.
+ */
+const furtherTools = `awk base64 basename cp date df du echo false find free grep head
+  hostname id ip kill less ln ls mktemp nc nice printf ps pwd rmdir seq setsid
+  sort ss stat stty tee test timeout touch tr true uname uniq xargs yes`.split(/\s+/);
+const toolFolders = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"];
+/** Older C libraries load these by name to look up an address, so no program lists them. */
+const lookupLibraries = ["libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2"];
+/** Libraries in jars need these parts of the C library, for instance RocksDB's, which nimbus loads. */
+const jarLibraries = ["libdl.so.2", "libm.so.6", "libpthread.so.0", "librt.so.1", "libutil.so.1"];
+
+/**
+ * `javaHome`: this machine's Java, for nodes that need it. Null means that they do not. `servers`: the paths of further
+ * programs, by their names.
+ */
+export async function buildCopiedImage(
+  runtime: Runtime,
+  javaHome: string | null,
+  servers: ReadonlyMap<string, string>,
+): Promise<NodeImage> {
+  const tools = new Map([...(await findTools(runtime)), ...servers]);
+  const missing = neededTools.find((name) => !tools.has(name));
+  if (missing !== undefined) throw nothingToCopyError(missing);
+  const java = javaHome === null ? { paths: [], libraries: [] } : await collectJavaFiles(runtime, javaHome);
+  const python = await collectPythonFiles(runtime);
+  const loaded = [...java.libraries, ...(python?.libraries ?? [])];
+  const libraries = await findLibraries(runtime, [...new Set(tools.values())], loaded);
+  const entries = [
+    ...buildBaseEntries(),
+    ...buildToolEntries(tools, await loadFiles(runtime, tools.values())),
+    ...[...(await loadFiles(runtime, [...libraries, ...java.paths, ...(python?.paths ?? [])]))].map(
+      ([path, content]) => ({
+        path: path.slice(1),
+        mode: 0o755,
+        content,
+      }),
+    ),
+    ...(javaHome === null ? [] : [createLinkEntry("usr/bin/java", `${javaHome}/bin/java`)]),
+    ...(python === null ? [] : ["python", "python3"].map((name) => createLinkEntry(`usr/bin/${name}`, python.program))),
+  ];
+  const hash = createHash("sha256");
+  for await (const bytes of writeTar(entries)) hash.update(bytes);
+  return { hash: hash.digest("hex"), streamArchive: () => writeTar(entries) };
+}
+
+/** Returns the real file of each tool. */
+async function findTools({ fs }: Runtime): Promise<Map<string, string>> {
+  const found = new Map<string, string>();
+  for (const name of [...neededTools, ...furtherTools].sort()) {
+    for (const folder of toolFolders) {
+      const path = await fs.realPath(`${folder}/${name}`);
+      if (path === null) continue;
+      found.set(name, path);
+      break;
+    }
+  }
+  return found;
+}
+
+/**
+ * Finds libraries with `ldd`, for this program, the tools, and the files of Java and Python.
+ * Those may lack some until they run.
+ */
+async function findLibraries(runtime: Runtime, tools: readonly string[], loaded: readonly string[]): Promise<string[]> {
+  const runLdd = async (files: readonly string[]) => {
+    const lines: string[] = [];
+    const run = await runTool(runtime, "ldd", files, (line) => lines.push(line));
+    if (run === null) throw nothingToCopyError("ldd");
+    return parseLddOutput(lines);
+  };
+  const { paths: needed, missing } = await runLdd([`/proc/${runtime.processes.pid}/exe`, ...tools]);
+  if (missing.length > 0) throw nothingToCopyError(missing.join(", "));
+  const paths = [...needed, ...(loaded.length === 0 ? [] : (await runLdd(loaded)).paths)];
+  const cLibrary = paths.find((path) => path.endsWith("/libc.so.6"));
+  const unlisted = [...lookupLibraries, ...(loaded.length === 0 ? [] : jarLibraries)];
+  const beside = cLibrary === undefined ? [] : unlisted.map((name) => cLibrary.replace("libc.so.6", name));
+  const there = await Promise.all(beside.map(async (path) => ((await runtime.fs.stat(path)) === null ? [] : [path])));
+  return [...new Set([...paths, ...there.flat()])].sort();
+}
+
+/** `ldd` prints `name => path (address)`, or only the path. A library of the kernel has no path. */
+export function parseLddOutput(lines: readonly string[]): { paths: string[]; missing: string[] } {
+  const found = lines.flatMap((line) => /^\s+(?:\S+ => )?(\/\S+) \(0x/.exec(line)?.[1] ?? []);
+  const missing = lines.flatMap((line) => /^\s+(\S+) => not found/.exec(line)?.[1] ?? []);
+  // Java's programs name `lib/../lib`.
+  return { paths: [...new Set(found.map((path) => posix.normalize(path)))], missing: [...new Set(missing)] };
+}
+
+/** Several tools may be one program that looks at its name. It is stored once, with links for the others. */
+function buildToolEntries(tools: ReadonlyMap<string, string>, files: ReadonlyMap<string, TarContent>): TarEntry[] {
+  const first = new Map<string, string>();
+  return [...tools].map(([name, path]) => {
+    const other = first.get(path);
+    first.set(path, other ?? name);
+    const content = other === undefined ? must(files.get(path), path) : { kind: "link" as const, to: other };
+    return { path: `usr/bin/${name}`, mode: 0o755, content };
+  });
+}
+
+async function loadFiles(runtime: Runtime, paths: Iterable<string>): Promise<Map<string, TarContent>> {
+  return new Map(
+    await Promise.all([...new Set(paths)].map(async (path) => [path, await loadFile(runtime, path)] as const)),
+  );
+}
+
+async function loadFile(runtime: Runtime, path: string): Promise<TarContent> {
+  const size = must(await runtime.fs.stat(path), path).size;
+  return { kind: "file", size, bytes: () => readFrom(runtime, path, 0, size) };
+}

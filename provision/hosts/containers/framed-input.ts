@@ -1,0 +1,24 @@
+/**
+ * Marks the end of a program's input within the stream. Docker's API expects a half-closed connection for that, but
+ * Node cannot half-close a named pipe of Windows. A frame is a line with a length, and that many bytes.
+ * This code is pure.
+ */
+
+/** The decoder keeps neither of the program's outputs open, so nothing waits for it. */
+const decodeScript = `decode() {
+  while read -r size && [ "$size" != 0 ]; do dd iflag=fullblock bs="$size" count=1 || break; done
+}
+exec 3<&0
+exec "$@" < <(exec <&3 2>/dev/null; decode) 3<&-`;
+
+/** Returns a command that reads frames, and gives their content to `argv`, which keeps the process id. */
+export function withFramedInput(argv: readonly string[]): string[] {
+  return ["bash", "--norc", "-c", decodeScript, "bash", ...argv];
+}
+
+/** No bytes give no frame, since an empty frame ends the input. */
+export function encodeFrame(bytes: Uint8Array): Uint8Array {
+  return bytes.length === 0 ? bytes : Buffer.concat([Buffer.from(`${bytes.length}\n`), bytes]);
+}
+
+export const lastFrame: Uint8Array = Buffer.from("0\n");

@@ -1,0 +1,60 @@
+/** Chooses, makes and removes the images of nodes whose cluster names none. */
+import type { Runtime } from "../../../src/runtime/index.ts";
+import { type CopiedPrograms, hasCopiedPrograms } from "./container-config.ts";
+import type { ContainerFacts, Engine } from "./engine.ts";
+import type { NodeImage } from "./node-image.ts";
+import { buildPinnedImage } from "./pinned-image.ts";
+
+export interface ImageSource {
+  readonly runtime: Runtime;
+  /** STORM_LAB_HOME of this machine, which has the downloaded packages. */
+  readonly labHome: string;
+  /** Present means that the image is made from this machine's files. Default: from the pinned packages. */
+  readonly copied?: CopiedPrograms | undefined;
+}
+
+/** The names contain a host that means this machine. Podman would search registries otherwise. */
+const ownRepository = "localhost/storm-lab-node";
+/** Its tags are the names of volumes. */
+const keptRepository = "localhost/storm-lab-kept";
+
+/** True means that the engine has the image of the pinned packages, so that they need not be downloaded. */
+export async function hasPinnedImage(engine: Engine, { runtime, labHome }: ImageSource): Promise<boolean> {
+  return (await engine.inspectImage(`${ownRepository}:${getTag(await buildPinnedImage(runtime, labHome))}`)) !== null;
+}
+
+/** Returns the image's name. The packages must have been downloaded, unless the engine has it already. */
+export async function ensureImage(engine: Engine, { runtime, labHome, copied }: ImageSource): Promise<string> {
+  const image =
+    copied === undefined
+      ? await buildPinnedImage(runtime, labHome)
+      : await (await import("./copied-image.ts")).buildCopiedImage(runtime, copied.javaHome ?? null, copied.servers);
+  const name = `${ownRepository}:${getTag(image)}`;
+  if ((await engine.inspectImage(name)) === null) await engine.importImage(ownRepository, getTag(image), image);
+  return name;
+}
+
+function getTag({ hash }: NodeImage): string {
+  return hash.slice(0, 16);
+}
+
+/**
+ * Keeps an image with copied programs for later containers of the same volume, whose data may need them:
+ * the pinned MySQL cannot read the files of MariaDB.
+ */
+export async function keepImage(engine: Engine, container: ContainerFacts): Promise<void> {
+  if (hasCopiedPrograms(container))
+    await engine.tagImage(container.Image, keptRepository, container.Name.replace(/^\//, ""));
+}
+
+/** Returns the name of the image that `keepImage` has kept for the volume. Null means that there is none. */
+export async function findKeptImage(engine: Engine, volume: string): Promise<string | null> {
+  const name = `${keptRepository}:${volume}`;
+  return (await engine.inspectImage(name)) === null ? null : name;
+}
+
+/** Removes the images that no container uses, and that are kept for no other volumes than these. */
+export async function removeUnusedImages(engine: Engine, removedVolumes: readonly string[]): Promise<void> {
+  for (const volume of removedVolumes) await engine.removeImage(`${keptRepository}:${volume}`);
+  for (const id of await engine.listImportedImages(ownRepository)) await engine.removeImage(id);
+}
