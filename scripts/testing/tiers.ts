@@ -64,7 +64,7 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["rotation", ["scenarios/teaching/scenarios/exercises"]],
 
   // These begin on machines without Java, and take minutes to install everything.
-  ["release", ["hosts/java-student", "hosts/missing-jdk"]],
+  ["release", ["hosts/java-student", "hosts/missing-programs", "interop/tools/conda-packages"]],
   // These repeat on another platform what the others have shown.
   ["release", [/^(binary|windows)\//, "hosts/podman", "interop/engines/older-storm"]],
 

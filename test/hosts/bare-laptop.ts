@@ -1,15 +1,13 @@
 /**
  * A laptop whose user is not root, and that has Node, JDK 8 and a fresh clone, but no other Java, Maven, Redis or
- * MariaDB. It has ports of its own. It reaches the package registries through a proxy, which also plays Adoptium.
+ * MariaDB. It has ports of its own. It reaches the package registries through a proxy.
  */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdir } from "node:fs/promises";
-import { createServer, get, type RequestListener } from "node:http";
+import { createServer, get } from "node:http";
 import { connect } from "node:net";
 import { pipeline } from "node:stream";
 import { installJdk8 } from "../../scripts/windows/install.ts";
-import { createAdoptiumHandler, packLocalJdk } from "../kit/adoptium.ts";
 import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts, withDeadline } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 
@@ -27,7 +25,7 @@ const proxyPort = 3128;
 const absentPackages =
   "redis-server redis-tools libjemalloc2 liblzf1 mariadb-server-core mariadb-client-core liburing2 maven";
 
-/** $1: an empty folder, $2: the repository, $3: JDK 8. The packages are removed only from overlays. */
+/** $1: an empty folder, $2: the repository, $3: JDK 8. The packages are removed only from an overlay. */
 const bootScript = `ip link set lo up
 mkdir -p "$1/mnt/student/storm-lab" "$1/mnt/jdk8"
 git -C "$2" ls-files -z --cached --others --exclude-standard | tar -C "$2" --null -T - -cf - | tar -C "$1/mnt/student/storm-lab" -xf -
@@ -35,17 +33,11 @@ chown -R ${nobody}:${nobody} "$1/mnt/student"
 mount --bind "$3" "$1/mnt/jdk8"
 mkdir "$1/layers"
 mount -t tmpfs none "$1/layers"
-for folder in /usr /var/lib/dpkg; do
-  layer=$1/layers/\${folder##*/}
-  mkdir -p "$layer/upper" "$layer/work"
-  mount -t overlay -o "lowerdir=$folder,upperdir=$layer/upper,workdir=$layer/work" overlay $folder
-done
+mkdir "$1/layers/upper" "$1/layers/work"
+mount -t overlay -o "lowerdir=/usr,upperdir=$1/layers/upper,workdir=$1/layers/work" overlay /usr
 for package in ${absentPackages}; do
   dpkg -L $package | grep '^/usr/' | while read -r file; do [ -d "$file" ] || rm -f "$file"; done
-  sed -i "/^Package: $package$/,/^$/d" /var/lib/dpkg/status
 done
-# apt refuses to work while another package misses one of these.
-sed -i -E '/^(Pre-)?Depends:/d' /var/lib/dpkg/status
 mount --rbind "$1/mnt" /mnt
 for folder in /usr/lib/jvm /tmp; do mount -t tmpfs none $folder; done
 echo ready
@@ -55,13 +47,11 @@ wait`;
 export async function startBareLaptop(): Promise<BareLaptop> {
   await using stack = new AsyncDisposableStack();
   const folder = stack.use(await createTemporaryDirectory());
-  await mkdir(folder.join("adoptium"));
-  await packLocalJdk(folder.join("adoptium"));
   const unshare = "--pdeathsig KILL unshare --mount --net --pid --kill-child --mount-proc".split(" ");
   const boot = ["sh", "-ec", bootScript, "sh", folder.path, repositoryRoot, installJdk8()];
   const machine = stack.use(startProcess("setpriv", [...unshare, ...boot]));
   await machine.waitForLine(/^ready$/, timeouts.command);
-  stack.use(await serveProxy(machine.pid, createAdoptiumHandler(folder.join("adoptium"))));
+  stack.use(await serveProxy(machine.pid));
   const enter = [
     ...["nsenter", "--target", `${machine.pid}`, "--mount", "--net", `--pid=/proc/${machine.pid}/ns/pid_for_children`],
     ...["setpriv", `--reuid=${nobody}`, `--regid=${nobody}`, "--clear-groups", "--no-new-privs"],
@@ -89,8 +79,6 @@ function listVariables(): string[] {
     TERM: "xterm-256color",
     LANG: "C.UTF-8",
     STORM_LAB_LANG: "zh",
-    STORM_LAB_JDK_API: proxy,
-    STORM_LAB_JDK_MIRROR: `${proxy}/Adoptium/`,
     http_proxy: proxy,
     https_proxy: proxy,
     no_proxy: "127.0.0.1",
@@ -100,8 +88,8 @@ function listVariables(): string[] {
   }).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${value}`]));
 }
 
-/** A child opens the port in the network of the process `pid`, and hands it over. `serve` gets direct requests. */
-async function serveProxy(pid: number, serve: RequestListener): Promise<Disposable> {
+/** A child opens the port in the network of the process `pid`, and hands it over. */
+async function serveProxy(pid: number): Promise<Disposable> {
   const script = `const server = net.createServer().listen(${proxyPort}, "127.0.0.1", () => process.send("", server))`;
   using child = spawn("nsenter", ["--net", "--target", `${pid}`, process.execPath, "-e", script], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
@@ -109,7 +97,6 @@ async function serveProxy(pid: number, serve: RequestListener): Promise<Disposab
   const [, listener] = await withDeadline(once(child, "message"), timeouts.process, "the proxy's port");
   const server = createServer((request, response) => {
     const { url = "/", headers } = request;
-    if (url.startsWith("/")) return serve(request, response);
     get(url, { headers, agent: false }, (answer) =>
       pipeline(answer, response.writeHead(answer.statusCode ?? 502, answer.headers), () => {}),
     ).on("error", () => response.destroy());

@@ -19,7 +19,6 @@ import { hostsSkipped } from "./hosts-skipped.ts";
 const enter = "\r";
 const readme = readFileSync(join(repositoryRoot, "README.zh.md"), "utf8");
 const upWithAll = "storm-lab up --with kafka,redis,mysql";
-const withoutRoot = /不用管理员权限：(.*)$/m;
 
 describe("a student with only Node and JDK 8", { skip: hostsSkipped }, () => {
   let laptop: BareLaptop;
@@ -44,10 +43,7 @@ describe("a student with only Node and JDK 8", { skip: hostsSkipped }, () => {
       const terminal = type(command, folder);
       if (command.includes("--rate")) lasting.push(terminal);
       else if (command.includes("--watch")) await answer(terminal, /Wuhan/, "\u0003");
-      else if (command.includes("up --with")) {
-        await finish(type(find(await finish(terminal, 3), withoutRoot)));
-        await finish(type(command, folder));
-      } else await finish(terminal);
+      else await finish(terminal);
     }
     for (const terminal of lasting) await finish(terminal);
   }
@@ -90,10 +86,6 @@ describe("a student with only Node and JDK 8", { skip: hostsSkipped }, () => {
     await finish(terminal);
   });
 
-  it("is told at once of all that the services need", async () => {
-    assert.match(await finish(type(upWithAll), 3), /本机没有安装 Java 17、Redis、MariaDB/);
-  });
-
   it("finishes lab 1", async () => {
     await doLab(1, type("storm-lab lab start 1"));
     await finish(type("storm-lab kill word-count -w 0"));
@@ -102,8 +94,8 @@ describe("a student with only Node and JDK 8", { skip: hostsSkipped }, () => {
   it("gets a JDK, which the running cluster finds, and finishes lab 2", async () => {
     const screen = type("storm-lab lab start 2");
     await answer(screen, /用哪种语言？/);
-    await answer(screen, /Eclipse Temurin 17.*\[Y\/n\]/);
-    await screen.waitFor(/█ (\d+)\/\1 MB\nJDK 17 已安装到 \S+\/\.jdks\/temurin-17/);
+    await answer(screen, /要把 JDK 17.*\[Y\/n\]/);
+    await screen.waitFor(/█ (\d+)\/\1 MB\nJDK 17 已安装到 \S+\/\.jdks\/openjdk-17/);
     await doLab(2, screen);
   });
 
@@ -112,12 +104,11 @@ describe("a student with only Node and JDK 8", { skip: hostsSkipped }, () => {
     await finish(type("storm-lab kill exact -w 0"));
   });
 
-  it("installs MariaDB without root, and it serves", async () => {
-    await finish(type(find(await finish(type(upWithAll), 3), withoutRoot)));
+  it("installs MySQL without root, and it serves", async () => {
     await finish(type(upWithAll));
     const sql = "create database a; create table a.b (c text); insert into a.b values ('武汉'); select c from a.b;";
     writeFileSync(laptop.locate("/mnt/query.sql"), sql);
-    assert.match(await finish(laptop.open("storm-lab ssh node1 'mariadb -h 127.0.0.1 </mnt/query.sql'")), /^武汉$/m);
+    assert.match(await finish(laptop.open("storm-lab ssh node1 'mysql -h 127.0.0.1 </mnt/query.sql'")), /^武汉$/m);
   });
 });
 
@@ -127,8 +118,8 @@ async function answer(terminal: TestTerminal, question: RegExp, keys = enter): P
 }
 
 /** Returns the screen at the end of the command. */
-async function finish(terminal: TestTerminal, exitCode = 0): Promise<string> {
-  assert.equal(await terminal.exit().catch(String), exitCode, terminal.text.trim());
+async function finish(terminal: TestTerminal): Promise<string> {
+  assert.equal(await terminal.exit().catch(String), 0, terminal.text.trim());
   return terminal.text.trim();
 }
 

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import type { UiPipeline, UiResponses } from "../../src/storm/client/index.ts";
+import { shareDownloads } from "../kit/conda.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { startAtHome } from "./home-override.ts";
@@ -11,7 +12,7 @@ import { hostsSkipped } from "./hosts-skipped.ts";
 import { describeServicesContract, fewDaemons } from "./services-contract.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
 
-const setUp = `if [ "$1" = node4 ]; then
+const setUp = `if [ "$1" = node1 ]; then
   mount -t tmpfs none /usr/lib/jvm
   for file in /usr/bin/redis-server /usr/sbin/mariadbd; do mount --bind /dev/null $file; done
 fi`;
@@ -20,6 +21,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts({ setUp }, 4);
+    shareDownloads(join(lab.localHome, ".storm-lab"));
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
@@ -45,10 +47,16 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
   };
   const noListeners = ["ECONNREFUSED", "ECONNREFUSED", "ECONNREFUSED"];
 
-  it("are refused before any change if node1 lacks programs, or a node has a port taken", async () => {
+  it("use the programs that node1 has, and get those that it lacks", async () => {
+    const listPlanned = async () =>
+      (await run("up", "--with", "kafka,redis,mysql", "--dry-run")).match(/(?<=put )(OpenJDK|Redis|MySQL)/g);
     await useHosts(4, 2, 3);
-    await assertRefused(/Java 17, Redis, MariaDB are not installed on node1/);
+    assert.equal(await listPlanned(), null);
     await useHosts(1, 2, 3);
+    assert.deepEqual(await listPlanned(), ["OpenJDK", "Redis", "MySQL"]);
+  });
+
+  it("are refused before any change if a node has a port taken", async () => {
     await using other = getHost(3).startInside("redis-server", ["--bind", "127.0.0.1", "--save", ""]);
     await other.waitForLine(/Ready to accept/, timeouts.process);
     await assertRefused(/a program already listens at node3:6379/);
@@ -92,7 +100,7 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
     const [kafka = "", redis, mysql = ""] = await ask(2, 1);
     assert.ok(kafka.includes("\0\0\0\x01\0\0"), "Kafka repeats the number of the request, without an error");
     assert.equal(redis, "+PONG\r\n");
-    assert.match(mysql, /MariaDB/);
+    assert.match(mysql, /5\.7\.\d+/);
     assert.deepEqual(await ask(4, 1), ["", "", ""]);
     assert.deepEqual(await ask(4, 2), noListeners);
     await run("allow", getHost(4).address, "--yes");

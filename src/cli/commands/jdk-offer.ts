@@ -14,8 +14,8 @@ const texts = {
     zh: "要把 JDK {version} 安装到 {folder} 吗？需要下载 {megabytes} MB。原有的 Java 保持不变。",
   },
   started: {
-    en: "get the JDK. If this is slow, name a mirror in {variable}: storm-lab docs java-sources",
-    zh: "获取 JDK。如果太慢，可以用 {variable} 指定镜像站：storm-lab docs java-sources",
+    en: "get the JDK. If this is slow, name a mirror in {variable}: storm-lab docs install",
+    zh: "获取 JDK。如果太慢，可以用 {variable} 指定镜像站：storm-lab docs install",
   },
   installed: {
     en: "JDK {version} is in {folder}. Choose this folder in your IDE, too.",

@@ -24,9 +24,11 @@ export interface PackageSet {
   readonly packages: readonly CondaPackage[];
 }
 
+export const pinnedSets = pinned as readonly PackageSet[];
+
 /** `system` is Node's name, such as `win32-x64`. Returns undefined if nothing is pinned for it. */
 export function findPackageSet(name: PackageSetName, system: string): PackageSet | undefined {
-  return (pinned as PackageSet[]).find((set) => set.name === name && set.system === system);
+  return pinnedSets.find((set) => set.name === name && set.system === system);
 }
 
 const jdkSets = [

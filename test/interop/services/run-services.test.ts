@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { readdir, writeFile } from "node:fs/promises";
 import { it } from "node:test";
 import { exitCodes } from "../../../src/platform/base/index.ts";
-import { timeouts } from "../../kit/index.ts";
+import { provideMirror } from "../../kit/conda.ts";
+import { getStormLabCommand, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { createServicesHome } from "./services-home.ts";
 
@@ -19,6 +20,8 @@ export default () => {
   return { name: "nothing", topology: builder.createTopology() };
 };
 `;
+
+const client = ["mariadb", "-h127.0.0.1", "-uanybody", "-psecret", "--default-character-set=utf8mb4", "-N"];
 
 const sql = `SET NAMES gbk; CREATE TABLE words (word varchar(20)) CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci;
 INSERT INTO missing VALUES (1);
@@ -37,7 +40,6 @@ it("dev keeps Kafka, Redis and MySQL on loopback, and they end even if it is kil
   const addresses = [2181, 3306, 6379, 9092].map((port) => `127.0.0.1:${port}`);
   assert.deepEqual(await lab.listListeners(), addresses);
   assert.match(dev.stderr, /shop\.sql: ERROR 1146 .* at line 2/);
-  const client = ["mariadb", "-h127.0.0.1", "-uanybody", "-psecret", "--default-character-set=utf8mb4", "-N"];
   assert.equal(await lab.runProgram([...client, "-e", "SELECT * FROM shop.words"]), "你好\n");
   assert.equal(await lab.runProgram(["redis-cli", "AUTH", "classroom"]), "classroom\n");
 
@@ -66,6 +68,40 @@ it("dev keeps Kafka, Redis and MySQL on loopback, and they end even if it is kil
   await lab.run(["local", "topology.mjs", "--with", "redis"]);
   assert.deepEqual(await readdir(`${lab.home}/services`), []);
   assert.deepEqual(await lab.listListeners(), []);
+});
+
+it("a machine without servers gets Redis and MySQL, and a cluster keeps the server of its data", {
+  skip: interopSkipped,
+}, async () => {
+  await using lab = await createServicesHome();
+  await writeFile(lab.directory.join("topology.mjs"), topology);
+  await writeFile(lab.directory.join("shop.sql"), sql);
+  const hide =
+    'for name in redis-server mariadbd mariadb; do mount --bind /dev/null "$(command -v $name)"; done; exec env "$@"';
+  const mirror = `STORM_LAB_CONDA_MIRROR=${await provideMirror(["redis", "mysql"])}`;
+  const runBare = async (line: string) => {
+    await using child = lab.startProgram([
+      "unshare",
+      "--mount",
+      "sh",
+      "-c",
+      hide,
+      "sh",
+      mirror,
+      ...getStormLabCommand(),
+      ...line.split(" "),
+    ]);
+    await child.assertExit(0, timeouts.job);
+    return child.stdout + child.stderr;
+  };
+  assert.match(await runBare("local topology.mjs --sql shop.sql"), /install MySQL 5\.7.*ERROR 1146 \S+ at line 2/s);
+  const steps = await runBare("up --zookeeper 1 --supervisors 0 --with redis,mysql --sql shop.sql");
+  assert.deepEqual(steps.match(/(?<=✓ )(download|put) \w+/g), ["download Redis", "put Redis"]);
+  await lab.run(["fault", "kill", "mysql"]);
+  // This command sees MariaDB, too.
+  await lab.run(["start", "mysql"]);
+  assert.match(await lab.runProgram([...client, "-e", "SELECT word, @@version FROM shop.words"]), /^你好\t5\.7/);
+  assert.equal(await lab.runProgram(["redis-cli", "AUTH", "classroom"]), "classroom\n");
 });
 
 it("a run leaves a MySQL of the user's as it is", { skip: interopSkipped }, async () => {

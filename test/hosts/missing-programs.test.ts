@@ -1,0 +1,134 @@
+/** Machines get the JDK and the servers that they lack, also while their cluster runs. */
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { readdir, rename, symlink, writeFile } from "node:fs/promises";
+import { userInfo } from "node:os";
+import { join } from "node:path";
+import { describe, it } from "node:test";
+import { shareDownloads } from "../kit/conda.ts";
+import {
+  createTemporaryDirectory,
+  eventually,
+  getStormLabCommand,
+  repositoryRoot,
+  startProcess,
+  timeouts,
+  waitForOutput,
+} from "../kit/index.ts";
+import { TestTerminal } from "../tui/terminal.ts";
+import { hostsHome, startKnownHosts, writeClusterFile } from "./control-machine.ts";
+import { hostsSkipped } from "./hosts-skipped.ts";
+
+const hideJava = "mount -t tmpfs none /usr/lib/jvm";
+const question = /Install JDK 17.*\[Y\/n\]/;
+const starter = join(repositoryRoot, "labs/02-word-count/java/starter");
+const submit = "submit lab-2-word-count-java WordCountTopology";
+
+describe("a missing program", { skip: hostsSkipped }, () => {
+  async function createUser(home: string) {
+    // Storm's jars are not downloaded again.
+    await symlink(join(userInfo().homedir, ".m2"), join(home, ".m2"));
+    const env = { HOME: home, STORM_LAB_HOME: `${home}/.storm-lab`, JAVA_HOME: "", CI: "" };
+    shareDownloads(env.STORM_LAB_HOME);
+    const toArgs = (line: string) => [
+      "--mount",
+      "sh",
+      "-c",
+      `${hideJava} && exec "$@"`,
+      "sh",
+      ...getStormLabCommand(),
+      ...line.split(" "),
+    ];
+    const start = (line: string, more = {}) =>
+      startProcess("unshare", toArgs(line), { cwd: home, env: { ...env, ...more } });
+    const run = (line: string, more = {}) => waitForOutput(start(line, more), timeouts.job);
+    const hasCounted = async () => {
+      // The command fails until a worker has begun its log.
+      await using logs = start("logs wordcount2");
+      await logs.exit(timeouts.command);
+      return /the=\d/.test(logs.stdout) || undefined;
+    };
+    return {
+      start,
+      run,
+      openTerminal: (line: string) =>
+        new TestTerminal(["unshare", ...toArgs(line)], env, { columns: 200, rows: 200 }, home),
+      waitForCounts: () => eventually(hasCounted, timeouts.largeCluster, "the counts of a Java worker"),
+    };
+  }
+
+  it("reaches hosts like CentOS 7, is found by their scripts, and leaves them with the cluster", async () => {
+    await using lab = await startKnownHosts({ system: "centos7" }, 4);
+    const addresses = lab.hosts.map(({ address }) => address);
+    const settings = "zookeeper: { servers: 1 }\ndrpc: { count: 0 }\nservices: [kafka, redis, mysql]\n";
+    await writeClusterFile(lab, settings, addresses.slice(0, 3));
+    const { start, run, openTerminal, waitForCounts } = await createUser(lab.localHome);
+    const listJdks = () => lab.hosts.map(({ disk }) => existsSync(join(disk, hostsHome, "jdks")));
+    const plan = await run("up --dry-run", { STORM_LAB_HOME: `${lab.localHome}/empty` });
+    assert.match(
+      plan,
+      /download OpenJDK .*\(\d+ MB\)\n.*Redis .*\(\d+ MB\)\n.*MySQL .*\(\d+ MB\)\n.*Kafka .*\(\d+ MB\)/,
+    );
+    await writeFile(join(lab.localHome, "shop.sql"), "CREATE TABLE tea (name TEXT); INSERT INTO tea VALUES ('茶');");
+    await run("up --sql shop.sql");
+    assert.deepEqual(listJdks(), [true, false, false, false]);
+
+    await using declined = openTerminal("lab start 2 --in java");
+    await declined.waitFor(question);
+    declined.type("\r");
+    await declined.waitFor(/put OpenJDK.*Any other Java on the nodes.*\[Y\/n\]/s, timeouts.job);
+    declined.type("n\r");
+    assert.equal(await declined.exit(), 3);
+    await using refused = start(`submit ${starter}`);
+    await refused.assertExit(3, timeouts.command);
+    assert.match(refused.stderr, /^✗ SL-NODE-JDK.*--fetch-jdk/s, "nothing is downloaded before the offer");
+    await run(/storm-lab (.*--fetch-jdk)/.exec(declined.text)?.[1] ?? declined.text);
+    assert.deepEqual(listJdks(), [true, true, true, false]);
+    await run(submit);
+    await waitForCounts();
+    await run("kill wordcount2 -w 0 --yes");
+    await writeClusterFile(lab, settings, addresses);
+    await run("up --yes");
+    assert.deepEqual(listJdks(), [true, true, true, true]);
+
+    const [first] = lab.hosts;
+    await first?.powerOff();
+    await first?.powerOn();
+    // A login or systemd runs this script without storm-lab's variables.
+    await run("ssh node1 -- env -u STORM_LAB_HOME PATH=/usr/bin clusters/three/start-all.sh");
+    assert.match(await run("up"), /nothing to do/);
+    assert.match(await run("ssh node1 -- mysqldump -h127.0.0.1 shop"), /VALUES \('茶'\)/);
+    await run("down --yes --accept-state-loss");
+    assert.deepEqual(
+      lab.hosts.filter(({ disk }) => existsSync(join(disk, hostsHome))),
+      [],
+    );
+  });
+
+  it("is downloaded only with consent; doctor names a supervisor that has not found it, and submit waits", async () => {
+    await using home = await createTemporaryDirectory();
+    await using cleanup = new AsyncDisposableStack();
+    const { start, run, openTerminal, waitForCounts } = await createUser(home.path);
+    await using refused = start("lab start 2 --in java");
+    await refused.assertExit(3, timeouts.command);
+    await run("up --ports free");
+    cleanup.defer(async () => void (await run("down --yes")));
+    await using declined = openTerminal("up --with kafka");
+    await declined.waitFor(question);
+    declined.type("n\r");
+    assert.equal(await declined.exit(), 3);
+    assert.equal(existsSync(home.join(".jdks")), false);
+    await run(/storm-lab (.*--fetch-jdk)/.exec(refused.stderr)?.[1] ?? refused.stderr);
+
+    await rename(home.join(".jdks", ...(await readdir(home.join(".jdks")))), home.join("unusual"));
+    await run("restart supervisor");
+    await using doctor = start("doctor", { JAVA_HOME: home.join("unusual") });
+    await doctor.waitForLine(/supervisor1 has not found the Java \d+/, timeouts.command);
+
+    await using terminal = openTerminal(submit);
+    await terminal.waitFor(question);
+    terminal.type("\r");
+    assert.equal(await terminal.exit(), 0, terminal.text);
+    await waitForCounts();
+  });
+});
