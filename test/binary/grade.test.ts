@@ -1,0 +1,25 @@
+/** Grades with the executable, which must start inside its own sandbox. */
+import assert from "node:assert/strict";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { it } from "node:test";
+import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { binarySkipped, executable } from "./built.ts";
+
+/** A program that had unpacked itself in the sandbox would be writable. */
+const requireReadOnly = `import { accessSync, constants } from "node:fs";
+import { throws } from "node:assert";
+throws(() => accessSync("/proc/self/exe", constants.W_OK), { code: "EROFS" });
+`;
+
+it("a submission runs on the teacher's unpacked program, and cannot change it", { skip: binarySkipped }, async () => {
+  await using folder = await createTemporaryDirectory();
+  const options = { cwd: folder.path, env: { STORM_LAB_HOME: folder.join("home") } };
+  const run = (...args: string[]) => waitForOutput(startProcess(executable, args, options), timeouts.job);
+  await run("new", "lab", "orders");
+  writeFileSync(folder.join("orders/lab.yaml"), "seeds: 1\n", { flag: "a" });
+  mkdirSync(folder.join("submissions"));
+  const solution = readFileSync(folder.join("orders/solution/topology.ts"), "utf8");
+  writeFileSync(folder.join("submissions/ann.ts"), `${requireReadOnly}${solution}`);
+  await run("grade", "orders", "submissions");
+  assert.match(readFileSync(folder.join("grades/grades.csv"), "utf8"), /^ann,passed,10/m);
+});
