@@ -27,12 +27,16 @@ const processors = { x64: "x86_64", arm64: "aarch64" };
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const { values } = parseArgs({
-  options: { arch: { type: "string", default: process.arch }, output: { type: "string" } },
+  options: {
+    arch: { type: "string", default: process.arch },
+    output: { type: "string" },
+    progress: { type: "boolean", default: false },
+  },
 });
 const arch = architectures.find((each) => each === values.arch);
 if (arch === undefined) throw new Error(`--arch ${values.arch}: there are ${architectures.join(", ")}`);
 await withFolder(async (folder) => {
-  const libraries = await readLibraries(arch);
+  const libraries = await readLibraries(arch, values.progress);
   const program = readFileSync(await buildProgram(folder, arch, libraries.licences));
   const bytes = await wrapExecutable(
     processors[arch],

@@ -6,7 +6,7 @@ import { isStormLabError, must } from "../../src/platform/base/index.ts";
 import type { TarEntry } from "../../src/platform/base/tar.ts";
 import { detectLanguage, localize, type Text } from "../../src/platform/i18n/index.ts";
 import { createRealRuntime, getLabHome } from "../../src/runtime/index.ts";
-import { findPackageSet, type PackageSet, readPackageSet } from "../../src/tools/conda/index.ts";
+import { findPackageSet, listMissingPackages, type PackageSet, readPackageSet } from "../../src/tools/conda/index.ts";
 import { executableFormat } from "../../src/tools/index.ts";
 import { formatLicence } from "./licences.ts";
 import type { Architecture } from "./native-files.ts";
@@ -27,13 +27,21 @@ const libraries = [
   ...["lib/libstdc++.so.6", "lib/libgcc_s.so.1"],
 ];
 
-/** Downloads them once, into STORM_LAB_HOME. If that fails, it warns and returns no files. */
-export async function readLibraries(arch: Architecture): Promise<Libraries> {
+/**
+ * Downloads them once, into STORM_LAB_HOME. If that fails, it warns and returns no files.
+ * `printsBytes`: it writes the progress as numbers, from which `up` draws its bar.
+ */
+export async function readLibraries(arch: Architecture, printsBytes: boolean): Promise<Libraries> {
   const set = must(findPackageSet("libraries", `linux-${arch}`), `the libraries for ${arch}`);
   const runtime = createRealRuntime({ name: "build", self: { command: [process.execPath] } });
   const contents = new Map<string, TarEntry["content"]>();
   try {
-    const entries = readPackageSet(runtime, getLabHome(), set, { onProgress: createProgress() });
+    const missing = await listMissingPackages(runtime, getLabHome(), [set]);
+    const size = `${Math.ceil(missing.reduce((sum, { bytes }) => sum + bytes, 0) / 1_000_000)} MB`;
+    if (missing.length > 0)
+      report({ en: `download the libraries for older systems (${size})`, zh: `下载旧系统所需的库（${size}）` });
+    const onProgress = (received: number, total: number) => void process.stderr.write(`bytes ${received} ${total}\n`);
+    const entries = readPackageSet(runtime, getLabHome(), set, printsBytes ? { onProgress } : {});
     for await (const { path, content } of entries) contents.set(path, content);
   } catch (error) {
     if (!isStormLabError(error)) throw error;
@@ -66,21 +74,6 @@ async function readLicences({ packages }: PackageSet, read: (path: string) => Pr
     texts.push(formatLicence(path, `${await read(`licenses/${path}`)}`));
   texts.push(formatLicence("gcc-libs/COPYING3", readFileSync(new URL("gpl-3.txt", import.meta.url), "utf8")));
   return texts.join("");
-}
-
-/** The output is often a pipe, so this writes a line for each quarter. */
-function createProgress(): (receivedBytes: number, totalBytes: number) => void {
-  let shown = -1;
-  return (receivedBytes, totalBytes) => {
-    const percent = 25 * Math.floor((4 * receivedBytes) / totalBytes);
-    if (percent <= shown) return;
-    shown = percent;
-    const size = `${Math.ceil(totalBytes / 1_000_000)} MB`;
-    report({
-      en: `download the libraries for older systems (${size})  ${percent} %`,
-      zh: `下载旧系统所需的库（${size}）  ${percent} %`,
-    });
-  };
 }
 
 /** `up` shows the lines that begin with this mark. */

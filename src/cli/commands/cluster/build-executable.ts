@@ -4,6 +4,7 @@ import { join } from "../../../platform/base/paths.ts";
 import { localize } from "../../../platform/i18n/index.ts";
 import { getPackageFolder, type Runtime } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
+import { createDownloadProgress } from "../jdk-offer.ts";
 
 const announcement = {
   en: "build storm-lab as one file for the nodes; this takes up to a minute",
@@ -25,13 +26,16 @@ export async function buildExecutable(
   const sources = await fs.stat(join(root, "dist", ".inputs"));
   if (built !== null && built.modifiedMs >= (sources?.modifiedMs ?? 0)) return path;
   context.stderr.write(`${localize(context.globals.language, announcement)}\n`);
-  const args = ["scripts/run.mjs", "scripts/binary.ts", "--arch", arch];
+  const args = ["scripts/run.mjs", "scripts/binary.ts", "--arch", arch, "--progress"];
   const env = { STORM_LAB_LANG: context.globals.language };
   const child = await processes.spawn({ program: process.execPath, args, cwd: root, env, output: "pipe" });
   const lines: string[] = [];
+  using progress = createDownloadProgress(context);
   child.onOutput((_stream, line) => {
     // The build marks what it says about the download of its libraries.
-    if (line.startsWith("· ")) context.stderr.write(`${line}\n`);
+    const bytes = /^bytes (\d+) (\d+)$/.exec(line);
+    if (bytes !== null) progress.show(Number(bytes[1]), Number(bytes[2]));
+    else if (line.startsWith("· ")) context.stderr.write(`${line}\n`);
     else lines.push(line.trim());
   });
   if ((await child.exited).code === 0) return path;
