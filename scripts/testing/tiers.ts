@@ -47,7 +47,7 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   // Access, lost states and the wizard's whole path never rotate.
   ["full", [/^(e2e|hosts|interop)\/.*(access|allow-list|lost-state|state-loss)/]],
   ["full", ["e2e/cluster-identity", "e2e/state-identity", "hosts/two-users", "hosts/ssh-login", "hosts/ssh-services"]],
-  ["full", [/^hosts\/wizard-to-labs-containers-java$/, "interop/storm/java/local-mode"]],
+  ["full", [/^hosts\/wizard-to-labs-java$/, "interop/storm/java/local-mode"]],
   // One file for each other main behaviour. First migration, outages and kills.
   ["full", ["interop/engines/migrate-states", "hosts/ssh-outages", "e2e/cluster-kills", "interop/kafka/pipeline"]],
   // Labs, classes and `check`.

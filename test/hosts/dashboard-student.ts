@@ -47,12 +47,15 @@ const expectedScreens: Readonly<Record<string, RegExp>> = {
   "1 count": /sentences \(1\).*▼.*split \(2\).*▼.*count \(2\)/s,
   "2 log": /\w+=\d+, \w+=\d+/,
   "6 once": /│ 8340 /,
+  "24 send": /\w+,\d/,
+  "24 chart": /(Wuhan|Chengdu) .*\d/,
 };
 
 /** These commands go on beside the next one, as soon as the screen shows this. */
 const lastingCommands: readonly (readonly [string, RegExp])[] = [
   ["drpc call exclamation", /exclamation hello {2}running/],
   ["drpc bench", /│ reach /],
+  ["kafka send orders tuesday.txt --rate", /--rate 2 {2}running/],
 ];
 
 /** Begins in the list of labs, and ends there. */

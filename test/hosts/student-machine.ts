@@ -15,12 +15,17 @@ import { hostUser } from "./ssh-hosts.ts";
 export type Target = "processes" | "containers" | "ssh";
 
 export interface StudentMachine extends AsyncDisposable {
+  /** The home folder, as the test sees it. */
   readonly home: string;
+  /** The executable, as `start` needs it. */
+  readonly program: string;
   /** Runs a command in the home folder, without a terminal. */
   start(...argv: readonly string[]): RunningProcess;
   /** Runs storm-lab in a terminal of 120 × 34. */
   openTerminal(...args: readonly string[]): TestTerminal;
 }
+
+export const terminalSize = { columns: 120, rows: 34 };
 
 export async function startStudentMachine(target: Target): Promise<StudentMachine> {
   await using stack = new AsyncDisposableStack();
@@ -33,9 +38,9 @@ export async function startStudentMachine(target: Target): Promise<StudentMachin
   const owned = stack.move();
   return {
     home,
+    program,
     start: (...argv) => startProcess("env", [...words, ...argv], { cwd: home }),
-    openTerminal: (...args) =>
-      new TestTerminal(["env", ...words, program, ...args], {}, { columns: 120, rows: 34 }, home),
+    openTerminal: (...args) => new TestTerminal(["env", ...words, program, ...args], {}, terminalSize, home),
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
 }

@@ -1,6 +1,7 @@
 /**
  * Tests the whole path of a student, with the executable in one terminal and with default settings: the wizard starts
  * a cluster, the dashboard leads through labs 1, 2 and 6, and the one-key scripts stop and start the cluster.
+ * Over SSH, she types inside the first of her course's old machines. In Java, she has a bundle there, and does lab 24.
  */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
@@ -9,7 +10,7 @@ import { after, before, describe, it } from "node:test";
 import type { LabLanguage } from "../../src/teaching/lab-engine/index.ts";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import type { TestTerminal } from "../tui/terminal.ts";
-import { program } from "./control-machine.ts";
+import { type CourseMachines, startCourseMachines } from "./course-machines.ts";
 import { doLab } from "./dashboard-student.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { type StudentMachine, startStudentMachine } from "./student-machine.ts";
@@ -24,10 +25,13 @@ const questions = {
 
 export function describeWizardToLabs(target: "ssh" | "containers", language: LabLanguage): void {
   describe(`from the wizard to the finished labs: ${target}, ${language}`, { skip: hostsSkipped }, () => {
+    const hasPipeline = target === "ssh" && language === "java";
     let machine: StudentMachine;
+    let course: CourseMachines;
     let terminal: TestTerminal;
     before(async () => {
-      machine = await startStudentMachine(target);
+      if (target === "ssh") course = await startCourseMachines(language === "java" ? "bundle" : "executable");
+      machine = target === "ssh" ? course : await startStudentMachine(target);
       terminal = machine.openTerminal("init");
     });
     after(async () => {
@@ -48,7 +52,7 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
       await terminal.waitFor(/▸ 1 {2}Five minutes/);
     });
 
-    for (const number of [1, 2, 6])
+    for (const number of hasPipeline ? [1, 2, 6, 24] : [1, 2, 6])
       it(`finishes lab ${number} in the dashboard`, async () => {
         assert.match(terminal.text, /Enter starts a lab/, "the part before this lab has failed");
         await doLab({ terminal, home: machine.home, target, language }, number);
@@ -59,19 +63,22 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
       terminal.type(`6/wordcount2-6-${enter}`);
       await terminal.waitFor(/wordcount2-.*worker\.log +node3/);
       terminal.type(`/\u0015supervisor.log${enter}${enter}`);
-      await terminal.waitFor(/INFO.*reach-drpc/);
+      await terminal.waitFor(/INFO.*(reach-drpc|sales|exact)-/);
     });
 
     it("stops and starts the cluster with the one-key scripts", async () => {
       terminal.type("q");
       assert.equal(await terminal.exit(), 0);
-      const folder = join(machine.home, ".storm-lab", "clusters", "classroom");
+      const folder = join(".storm-lab", "clusters", "classroom");
       await run(join(folder, "stop-all.sh"));
-      const stopped = await run(program, "ps");
+      const stopped = await run(machine.program, "ps");
       assert.match(stopped, /nimbus1 +node1 +stopped/);
       assert.doesNotMatch(stopped, /running/);
       await run(join(folder, "start-all.sh"));
-      assert.match(await run(program, "status", "--exit-code"), /supervisors: 2 of 2/);
+      // The script waits neither for Kafka nor for the worker of lab 24.
+      const isWell = async () => !/^[✗?]/m.test(await run(machine.program, "status")) || undefined;
+      if (hasPipeline) await eventually(isWell, timeouts.largeCluster, "the pipeline");
+      assert.match(await run(machine.program, "status", "--exit-code"), /supervisors: 2 of 2/);
     });
 
     it("runs the topology of the README, with the output that is printed there", async () => {
@@ -79,18 +86,25 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
       const [, code = "", submit = "", call = "", output] =
         /```js\n(.*?)```.*?\$ storm-lab (.*?)\n.*?\$ storm-lab (.*?)\n(.*?\n)/s.exec(readme) ?? [];
       await writeFile(join(machine.home, "words.mjs"), code);
-      await run(program, ...submit.split(" "));
-      const isAnswered = async () => (await run(program, ...call.split(" "))) === output || undefined;
+      await run(machine.program, ...submit.split(" "));
+      const isAnswered = async () => (await run(machine.program, ...call.split(" "))) === output || undefined;
       await eventually(isAnswered, timeouts.cluster, `the answer ${output}`);
     });
 
     it("shows no log of an earlier topology of the same name from another node", async () => {
-      await run(program, "submit", "lab-1-five-minutes/topology.ts", "-c", "topology.workers=1");
-      const readLog = async () => (await run(program, "logs", "five-minutes")) || undefined;
+      await run(machine.program, "submit", "lab-1-five-minutes/topology.ts", "-c", "topology.workers=1");
+      const readLog = async () => (await run(machine.program, "logs", "five-minutes")) || undefined;
       assert.doesNotMatch(
         await eventually(readLog, timeouts.cluster, "the worker's log"),
         /Shut down worker|five-minutes-\d+-\d+ \|/,
       );
     });
+
+    if (target === "ssh")
+      it("leaves her JDK 8, her profile and her ZooKeeper untouched, also after down", async () => {
+        await course.assertUntouched();
+        await run(machine.program, "down", "--yes", "--accept-state-loss");
+        await course.assertUntouched();
+      });
   });
 }

@@ -8,7 +8,7 @@ mkdir -p "$2"/usr/{bin,sbin,lib64,local,share,lib/{openssh,x86_64-linux-gnu}} "$
 cd "$2"
 
 # Only these programs of this machine are visible. They find their own glibc by a loader with another name.
-for name in awk cmp diff find free grep gzip hostname ip iptables ip6tables kill less mount pgrep ps run-parts scp script sed \
+for name in awk cmp curl diff find free grep gzip hostname ip iptables ip6tables kill less mount pgrep ps run-parts scp script sed \
   setarch setpriv setsid flock ss ssh ssh-keygen tar umount unshare which xargs; do
   if path=$(PATH=/usr/bin:/usr/sbin type -P "$name"); then cp "$path" ".$path"; fi
 done

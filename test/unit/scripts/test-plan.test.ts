@@ -25,7 +25,7 @@ describe("the plan of a test run", () => {
       "sim/new": "quick",
       "contract/runtime/new": "gate",
       "hosts/wizard-to-labs": "gate",
-      "hosts/wizard-to-labs-containers-java": "full",
+      "hosts/wizard-to-labs-java": "full",
       "interop/access/new": "full",
       "hosts/new-state-loss": "full",
       "hosts/wizard-to-labs-new": "rotation",

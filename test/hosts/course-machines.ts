@@ -1,0 +1,96 @@
+/**
+ * The three virtual machines of a course: like CentOS 7, without internet, and with the student's own JDK 8 and
+ * ZooKeeper. She has no root, and types inside node1.
+ */
+import assert from "node:assert/strict";
+import { copyFile, readFile, writeFile } from "node:fs/promises";
+import { connect } from "node:net";
+import { basename, join } from "node:path";
+import { text } from "node:stream/consumers";
+import { must, quoteShellArg } from "../../src/platform/base/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
+import { getLibrarySet, getPinnedLibraries, librarySets } from "../../src/tools/index.ts";
+import { shareDownloads, sharedLabHome } from "../kit/conda.ts";
+import { eventually, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import { TestTerminal } from "../tui/terminal.ts";
+import { program, startNamedHosts } from "./control-machine.ts";
+import { prepareHome } from "./home-override.ts";
+import { oldJavaHome } from "./old-system/old-system.ts";
+import { hostUser, type SshHosts } from "./ssh-hosts.ts";
+import { type StudentMachine, terminalSize } from "./student-machine.ts";
+
+export interface CourseMachines extends StudentMachine {
+  /** Asserts that her JDK, her profile and her ZooKeeper are on each host as they were before storm-lab came. */
+  assertUntouched(): Promise<void>;
+}
+
+/** The JDK and the profile belong to her, so storm-lab could change them. */
+const setUpScript = `cp -r ${oldJavaHome} jdk8
+echo 'export JAVA_HOME=$HOME/jdk8 PATH=$HOME/jdk8/bin:$PATH' >.bashrc
+echo '. ~/.bashrc' >.bash_profile
+(umask 077; cp "$1/id_ed25519" "$1/known_hosts" .ssh)
+setsid jdk8/bin/java -Xint -XX:+UseSerialGC -Dzookeeper.jmx.log4j.disable=true -cp "$1/*" \\
+  org.apache.storm.shade.org.apache.zookeeper.server.ZooKeeperServerMain 2181 zookeeper >zookeeper.out 2>&1 </dev/null &`;
+
+/** Even a session would add a log file to ZooKeeper's folder. */
+const describeScript = `java -version 2>&1; echo "$JAVA_HOME $PATH"; cat .bashrc .bash_profile
+find jdk8 -printf '%p %s %T@\\n' | sort | cksum; find zookeeper; pgrep -f 'ZooKeeperServer[M]ain'`;
+
+/** `brings`: what she has copied to node1. Either way, the program is then `~/storm-lab`. */
+export async function startCourseMachines(brings: "executable" | "bundle"): Promise<CourseMachines> {
+  await using stack = new AsyncDisposableStack();
+  const lab = stack.use(await startNamedHosts({ system: "centos7" }));
+  const prefix = prepareHome(lab.localHome);
+  const buildLogin = (host: string, argv: readonly string[], flag = "-T") => {
+    const command = ["bash", "-lc", 'LANG=en_US.UTF-8 exec "$@"', "bash", ...argv].map(quoteShellArg).join(" ");
+    return [...prefix, "ssh", "-F", "none", "-q", flag, `${hostUser.name}@${host}`, command];
+  };
+  const runScript = (host: string, script: string) =>
+    waitForOutput(startProcess("env", buildLogin(host, ["sh", "-ec", script, "sh", lab.shared])), timeouts.job);
+  await shareFiles(lab);
+  for (const { name, address } of lab.hosts) {
+    await runScript(name, setUpScript);
+    const ask = () => text(connect(2181, address).end("ruok")).catch(() => "");
+    await eventually(async () => (await ask()) === "imok" || undefined, timeouts.command, `ZooKeeper on ${name}`);
+  }
+  const describeOwnSoftware = () => Promise.all(lab.hosts.map(({ name }) => runScript(name, describeScript)));
+  const ownSoftwareBefore = await describeOwnSoftware();
+  if (brings === "bundle") {
+    const command = await exportBundle(lab);
+    await runScript("node1", `ln -s "$1/lab.tar.gz" . && ${command}`);
+  } else {
+    await copyFile(program, join(lab.shared, "storm-lab"));
+    await runScript("node1", 'cp "$1/storm-lab" .');
+  }
+  const owned = stack.move();
+  return {
+    home: join(must(lab.hosts[0], "node1").disk, "home", hostUser.name),
+    program: "./storm-lab",
+    start: (...argv) => startProcess("env", buildLogin("node1", argv)),
+    openTerminal: (...args) => new TestTerminal(buildLogin("node1", ["./storm-lab", ...args], "-tt"), {}, terminalSize),
+    assertUntouched: async () => assert.deepEqual(await describeOwnSoftware(), ownSoftwareBefore),
+    [Symbol.asyncDispose]: () => owned.disposeAsync(),
+  };
+}
+
+/** Shares her SSH key, and Apache ZooKeeper 3.4.6, which is part of an old Storm's jar. */
+async function shareFiles({ localHome, shared }: SshHosts): Promise<void> {
+  const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+  const libraries = await getLibrarySet(runtime, sharedLabHome, librarySets.curator, () => {});
+  const files = [
+    ...(await getPinnedLibraries(runtime, sharedLabHome, ["storm010"], () => {})),
+    ...libraries.values().filter((file) => file.includes("slf4j-api")),
+    ...["id_ed25519", "known_hosts"].map((name) => join(localHome, ".ssh", name)),
+  ];
+  for (const file of files) await writeFile(join(shared, basename(file)), await readFile(file));
+}
+
+/** The teacher has only the executable, and no Maven that works. Returns the command that it prints for students. */
+async function exportBundle({ localHome, shared }: SshHosts): Promise<string> {
+  const env = { STORM_LAB_HOME: join(localHome, "teacher"), JAVA_HOME: "/nonexistent" };
+  shareDownloads(env.STORM_LAB_HOME);
+  const exporting = startProcess(program, ["bundle", "export", "lab.tar.gz", "--java"], { cwd: shared, env });
+  const output = await waitForOutput(exporting, timeouts.test);
+  assert.match(exporting.stderr, /lacks Maven's plugins/);
+  return must(/tar xzf .*/.exec(output)?.[0], `a command in ${output}`);
+}
