@@ -6,6 +6,7 @@
 import { must, quoteShellArg } from "../../src/platform/base/index.ts";
 import type { SshHostSpec } from "./cluster-spec.ts";
 import type { ClusterLayout, Node } from "./layout.ts";
+import { getNodeHostName } from "./node-part.ts";
 import { hasNimbus } from "./storm-yaml.ts";
 
 export function startHostsScript(layout: ClusterLayout): string {
@@ -24,10 +25,11 @@ export function stopHostsScript(layout: ClusterLayout): string {
   ]);
 }
 
-function listLogins({ spec, nodes }: ClusterLayout, order: readonly Node[]): string {
+function listLogins(layout: ClusterLayout, order: readonly Node[]): string {
+  const { spec, nodes } = layout;
   const lines = order.map((node) => {
     const host = must(spec.hosts[nodes.indexOf(node)], `the host of ${node.name}`);
-    return `on ${node.name} ${buildLoginArgs(host).map(quoteShellArg).join(" ")}`;
+    return `on ${[getNodeHostName(layout, node.name), ...buildLoginArgs(host)].map(quoteShellArg).join(" ")}`;
   });
   return lines.join("\n");
 }
