@@ -13,8 +13,8 @@ export interface NodeImage {
 }
 
 /** Nobody can work on a node without these tools. */
-export const neededTools =
-  "bash cat chmod cut dd dirname env gzip mkdir mv nohup readlink rm sed sh sha256sum sleep tail tar wc".split(" ");
+export const neededTools = `bash cat chmod cut dd dirname env grep gzip head mkdir mktemp mv nohup readlink rm sed sh
+  sha256sum sleep tail tar uname wc`.split(/\s+/);
 
 /** Returns the folders and the settings of a system whose programs are in /usr/bin. */
 export function buildBaseEntries(): TarEntry[] {
