@@ -66,7 +66,10 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   // These begin on machines without Java, and take minutes to install everything.
   ["release", ["hosts/java-student", "hosts/missing-programs", "interop/tools/conda-packages"]],
   // These repeat on another platform what the others have shown.
-  ["release", [/^(binary|windows)\//, "hosts/podman", "interop/engines/older-storm"]],
+  [
+    "release",
+    [/^(binary|windows)\//, "hosts/podman", "hosts/containers-earlier-version", "interop/engines/older-storm"],
+  ],
 
   ["gate", [/^contract\//]],
   ["quick", [/^(unit|sim|scenarios|differential)\//]],

@@ -1,5 +1,6 @@
 import { appendFile } from "node:fs/promises";
 import { after, before, describe } from "node:test";
+import { timeouts, waitForOutput } from "../kit/index.ts";
 import { type ContainerLab, startContainerLab } from "./container-lab.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { describeServicesContract, fewDaemons } from "./services-contract.ts";
@@ -12,5 +13,9 @@ describe("Kafka, Redis and MySQL in containers", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  describeServicesContract(() => ({ home: lab.folder.path, start: lab.start }));
+  const installClients = async () => {
+    const script = "docker exec storm-lab-three-node1 tar -c packages | docker exec -i storm-lab-three-$0 tar -x";
+    for (const node of ["node2", "node3"]) await waitForOutput(lab.start(["sh", "-c", script, node]), timeouts.command);
+  };
+  describeServicesContract(() => ({ home: lab.folder.path, start: lab.start, installClients }));
 });

@@ -13,6 +13,8 @@ export interface ServicesMachine {
   readonly home: string;
   /** Runs a program in that folder. */
   start(argv: readonly string[]): RunningProcess;
+  /** Gives node2 and node3 the servers' clients, after `up`. Absent means that they have them. */
+  installClients?(): Promise<void>;
 }
 
 /** Lines of cluster.yaml that leave out what the services do not need. */
@@ -40,6 +42,7 @@ export function describeServicesContract(getMachine: () => ServicesMachine): voi
   it("are started by up", async () => {
     await shareKafka(getMachine().home);
     assert.match(await run("up", "--with", "kafka,redis,mysql"), /Kafka +127.0.0.1:9092 on every node/);
+    await getMachine().installClients?.();
   });
 
   it("get the topics and tables of submit, and serve the other nodes at localhost", async () => {
@@ -48,10 +51,7 @@ export function describeServicesContract(getMachine: () => ServicesMachine): voi
     assert.match(await run("kafka", "topics"), /^words +1 +0$/m);
     assert.equal(await pipe("茶\nmilk\n茶\n", "kafka", "send", "words"), "Sent 3 records to words.\n");
     await waitForCount(2);
-    assert.equal(
-      await pipe("SELECT cups FROM shop.tea", "ssh", "node3", "mariadb --no-defaults -N -h 127.0.0.1"),
-      "7\n",
-    );
+    assert.equal(await pipe("SELECT cups FROM shop.tea", "ssh", "node3", "mysql --no-defaults -N -h 127.0.0.1"), "7\n");
   });
 
   it("are read by results", async () => {

@@ -5,15 +5,18 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { startContainerEngine } from "../hosts/container-engine.ts";
 import { provideMirror, shareDownloads } from "../kit/conda.ts";
-import { eventually, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
+import { eventually, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
 import { startWindows, stormLabCommand, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
 
+const enter = "\r";
+const down = "\u001b[B";
 const relay = join(import.meta.dirname, "desktop-relay.ts");
 const env = { DOCKER_HOST: "tcp://127.0.0.1:2375", STORM_LAB_EXECUTABLE: "D:\\for-linux" };
 
 describe("containers from a laptop with Windows", { skip: windowsSkipped }, () => {
   const stack = new AsyncDisposableStack();
   let windows: Windows;
+  let pipe: RunningProcess;
   const run = (...args: string[]) => windows.run([...stormLabCommand, ...args], { env });
 
   before(async () => {
@@ -21,24 +24,39 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
     windows = stack.use(await startWindows({ hasOwnNetwork: true }));
     const tunnel = join(windows.drive, "tunnel");
     const socket = engine.environment.DOCKER_HOST.replace("unix://", "");
-    for (const [role, enter] of Object.entries({ engine: engine.commandPrefix, laptop: windows.enterNetwork })) {
-      const started = stack.use(startProcess("env", [...enter, process.execPath, relay, role, tunnel, socket]));
+    for (const [role, prefix] of Object.entries({ engine: engine.commandPrefix, laptop: windows.enterNetwork })) {
+      const started = stack.use(startProcess("env", [...prefix, process.execPath, relay, role, tunnel, socket]));
       await started.waitForLine(/^ready$/, timeouts.command);
     }
+    pipe = stack.use(windows.start([windowsNode, "D:\\storm-lab\\test\\windows\\desktop-relay.ts", "pipe", "D:\\pid"]));
+    await eventually(() => existsSync(join(windows.drive, "pid")) || undefined, timeouts.command, "the named pipe");
     // hosts.test.ts builds this file under Wine.
     cpSync(join(repositoryRoot, "dist", "storm-lab"), join(windows.drive, "for-linux"));
   });
   after(() => stack.disposeAsync());
 
+  it("finds the engine at Docker's named pipe in the wizard", async () => {
+    await using wizard = windows.openTerminal("init");
+    await wizard.waitFor(/Where does it run/);
+    wizard.type(down + down + enter);
+    // Wine's console overwrites the titles of some questions.
+    for (const question of [/called/, /How large/, /How soon/, /question 5/, /What else|question 6/]) {
+      await wizard.waitFor(question);
+      wizard.type(enter);
+    }
+    await wizard.waitFor(/This is the plan|question 7/);
+    wizard.type(down + enter);
+    assert.equal(await wizard.exit(), 0);
+  });
+
   it("shows the download of the image in the plan", async () => {
-    await run("init", "--yes", "--target", "containers");
     assert.match(await run("up", "--dry-run"), /download .*\d+ MB.*make its container/s);
   });
 
   it("makes the image, and starts the cluster", async () => {
-    await provideMirror(["image"]);
+    await provideMirror(["image", "redis"]);
     shareDownloads(join(windows.home, ".storm-lab"));
-    assert.match(await run("up", "--yes"), /127\.0\.0\.1:2183/);
+    assert.match(await run("up", "--yes", "--file", "cluster.yaml"), /make its container.*127\.0\.0\.1:2183/s);
     assert.match(await run("status", "--exit-code"), /supervisors: 2 of 2/);
   });
 
@@ -47,24 +65,19 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
       await run("lab", "verify", lab, "--cluster", "classroom");
     });
 
-  it("finds Docker's named pipe, and calls the nodes through it", async () => {
-    await using pipe = windows.start([
-      windowsNode,
-      "D:\\storm-lab\\test\\windows\\desktop-relay.ts",
-      "pipe",
-      "D:\\ready",
-    ]);
-    await eventually(() => existsSync(join(windows.drive, "ready")) || undefined, timeouts.command, "the named pipe");
-    assert.match(
-      await windows.run([...stormLabCommand, "ps"], { env: { DOCKER_HOST: undefined } }),
-      /nimbus1 +node1 +running/,
-    );
-    await windows.run(["taskkill", "/f", "/pid", readFileSync(join(windows.drive, "ready"), "utf8")]);
-    await pipe.assertExit(1, timeouts.command);
+  it("gives node1 a Redis, which the laptop lacks", async () => {
+    assert.doesNotMatch(await run("up", "--yes", "--with", "redis"), /container again/);
+    assert.equal(await run("ssh", "node1", "redis-cli", "ping"), "PONG\n");
+  });
+
+  it("calls the nodes through the named pipe, too", async () => {
+    assert.match(await windows.stormLab("ps"), /nimbus1 +node1 +running/);
   });
 
   it("removes the cluster, and leaves no process", async () => {
     await run("down", "--yes", "--accept-state-loss");
+    await windows.run(["taskkill", "/f", "/pid", readFileSync(join(windows.drive, "pid"), "utf8")]);
+    await pipe.assertExit(1, timeouts.command);
     assert.deepEqual(await windows.listLeftovers(), []);
   });
 });

@@ -104,7 +104,9 @@ export async function startWindows({
     execFileSync("env", [...enter, join(programs, "wineserver"), option], { env, stdio: "ignore" });
   // The server ends by itself a minute after its last program.
   callServer("-p60");
-  const cleared = Object.keys(process.env).filter((name) => /^(STORM_LAB_|JAVA_|MAVEN_|NODE_|LC_|npm_|TMP)/.test(name));
+  const cleared = Object.keys(process.env).filter((name) =>
+    /^(STORM_LAB_|DOCKER_|JAVA_|MAVEN_|NODE_|LC_|npm_|TMP)/.test(name),
+  );
   const wineEnv = { ...Object.fromEntries(cleared.map((name) => [name, undefined])), ...env };
   const unset = cleared.filter((name) => !(name in env)).flatMap((name) => ["-u", name]);
   const wine64 = [...enter, join(programs, "wine64")];

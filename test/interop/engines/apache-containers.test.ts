@@ -1,4 +1,4 @@
-/** Runs Apache's own programs in containers. Their image has this machine's Java and the libraries that it needs. */
+/** Runs Apache's own programs in containers. Their image has the libraries that the pinned JDK and RocksDB need. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
