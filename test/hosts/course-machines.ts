@@ -79,7 +79,7 @@ async function shareFiles({ localHome, shared }: SshHosts): Promise<void> {
   const libraries = await getLibrarySet(runtime, sharedLabHome, librarySets.curator, () => {});
   const files = [
     ...(await getPinnedLibraries(runtime, sharedLabHome, ["storm010"], () => {})),
-    ...libraries.values().filter((file) => file.includes("slf4j-api")),
+    ...[...libraries.values()].filter((file) => file.includes("slf4j-api")),
     ...["id_ed25519", "known_hosts"].map((name) => join(localHome, ".ssh", name)),
   ];
   for (const file of files) await writeFile(join(shared, basename(file)), await readFile(file));
