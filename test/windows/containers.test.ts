@@ -77,7 +77,7 @@ describe("containers from a laptop with Windows", { skip: windowsSkipped }, () =
   it("removes the cluster, and leaves no process", async () => {
     await run("down", "--yes", "--accept-state-loss");
     await windows.run(["taskkill", "/f", "/pid", readFileSync(join(windows.drive, "pid"), "utf8")]);
-    await pipe.assertExit(1, timeouts.command);
+    await pipe.assertExit(0, timeouts.command);
     assert.deepEqual(await windows.listLeftovers(), []);
   });
 });
