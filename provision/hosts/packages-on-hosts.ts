@@ -3,7 +3,7 @@
  * with the last cluster. The node's own programs and its profile are not changed.
  */
 import { basename, dirname } from "../../src/platform/base/paths.ts";
-import { findJdkSet, packageInstallError } from "../../src/tools/conda/index.ts";
+import { findJdkSet, installMark, packageInstallError } from "../../src/tools/conda/index.ts";
 import {
   chooseJdkArchive,
   getJdksFolder,
@@ -29,7 +29,7 @@ export async function fetchInventory(context: ProvisionContext, part: ClusterPar
   return inventory;
 }
 
-/** Where no JDK is pinned, a Temurin from a bundle serves. The plan is empty if there is neither, or no need. */
+/** A Temurin from a bundle comes before the pinned JDK. The plan is empty if there is neither, or no need. */
 export async function planJdk(
   { runtime, home: labHome }: ProvisionContext,
   { spec }: ClusterPart,
@@ -38,34 +38,35 @@ export async function planJdk(
   if (hasNeededJava(java)) return [];
   const folder = getJdksFolder(spec.home);
   const { javaNeeded = javaMin } = java;
-  const set = findJdkSet(javaNeeded, system);
-  if (set !== undefined) return [{ kind: "packages", set, path: `${folder}/${set.folderName}`, labHome }];
   const archive = chooseJdkArchive(await listJdkArchives(runtime.fs, labHome), system, javaNeeded);
-  return archive === undefined ? [] : [{ kind: "jdk", archive: archive.path, path: `${folder}/${archive.name}` }];
+  if (archive !== undefined) return [{ kind: "jdk", archive: archive.path, path: `${folder}/${archive.name}` }];
+  const set = findJdkSet(javaNeeded, system);
+  return set === undefined ? [] : [{ kind: "packages", set, path: `${folder}/${set.folderName}`, labHome }];
 }
 
-/** This file marks the folders that storm-lab has unpacked. The user may have others beside them. */
-const markName = ".installed-by-storm-lab";
-
 /** Removes the installed sets, and what interrupted installations have left. $1: storm-lab's home folder. */
-export const removePackagesScript = `for mark in "$1"/jdks/*/${markName} "$1"/packages/*/${markName}; do
+export const removePackagesScript = `for mark in "$1"/jdks/*/${installMark} "$1"/packages/*/${installMark}; do
   [ ! -e "$mark" ] || rm -rf "\${mark%/*}"
 done
 rm -rf "$1"/jdks/.*.part-* "$1"/packages/.*.part-*`;
 
 /**
  * $1: a .tar.gz. $2: the new folder, which appears only if the command in the further arguments succeeds there.
- * Searches for programs skip the hidden folder in which it is unpacked.
+ * Like `installPackageSet`, it replaces only a broken installation of ours. An old `sync` has no options.
  */
 const unpackSetScript = `archive=$1 folder=$2 work="\${2%/*}/.\${2##*/}.part-"
 shift 2
+said=$(cd "$folder" 2>&1 && "$@" 2>&1) && [ -n "$said" ] && exit
 for old in "$work"*; do [ -d "/proc/\${old##*-}" ] || rm -rf "$old"; done
 work=$work$$
 trap 'rm -rf "$work"' EXIT
 trap 'exit 1' HUP INT TERM PIPE
 mkdir -p "$work" && tar -xzmof "$archive" -C "$work" || exit
 said=$(cd "$work" && "$@" 2>&1) || { echo "$said" >&2; exit 1; }
-true >"$work/${markName}" && mv -T "$work" "$folder"`;
+true >"$work/${installMark}" || exit
+sync -f "$work" 2>/dev/null || sync 2>/dev/null
+[ ! -e "$folder/${installMark}" ] || rm -rf "$folder"
+mv -T "$work" "$folder"`;
 
 /** tar reports a full disk for each further file. */
 const errorLinesMax = 3;

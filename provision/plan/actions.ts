@@ -51,7 +51,7 @@ export type Action =
   | { readonly kind: "put"; readonly software: ApacheSoftware }
   /** The machine gets the program of the set at `path`. `labHome`: where this machine keeps the packages. */
   | { readonly kind: "packages"; readonly set: PackageSet; readonly path: string; readonly labHome: string }
-  /** A host without a pinned JDK gets the one in `archive`, a file of this machine, and unpacks it at `path`. */
+  /** The host gets the Temurin JDK in `archive`, a file of this machine, and unpacks it at `path`. */
   | { readonly kind: "jdk"; readonly archive: string; readonly path: string }
   /** `text`: the systemd unit that restarts that host's part; empty: the unit is removed. */
   | { readonly kind: "service"; readonly unit: string; readonly text: string }

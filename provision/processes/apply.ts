@@ -92,7 +92,7 @@ async function executeAction(
     case "remove":
       return fs.remove(action.path);
     case "software":
-      return getSoftware(runtime, action.software, options.onProgress);
+      return getSoftware(runtime, action.software, options.onProgress, options.signal);
     case "download":
       return downloadPackages(runtime, action.labHome, [action.set], options);
     case "packages":

@@ -1,6 +1,6 @@
 /** Finds out which Java and which servers a Linux machine has, with a script for any `sh`. This code is pure. */
 import { quoteShellArg } from "../../src/platform/base/index.ts";
-import { findPackageSet } from "../../src/tools/conda/index.ts";
+import { findPackageSet, installMark } from "../../src/tools/conda/index.ts";
 import { type ApacheSoftware, buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../src/tools/index.ts";
 import { type DatabaseService, serverFolders } from "./programs.ts";
 import { getPackagesFolder, pinnedMysqlPrefix } from "./user-packages.ts";
@@ -24,8 +24,9 @@ echo "system $(uname -sm)"
 packages=${quoteShellArg(getPackagesFolder(labHome))}
 PATH=$PATH:${serverFolders.join(":")}
 for folder in "$packages"/* "$packages"/*/bin "$packages"/*/src "$packages"/*/*/bin; do PATH=$folder:$PATH; done
+for mark in "$packages"/*/${installMark}; do PATH=\${mark%/*}/bin:$PATH; done
 echo "redis $(redis-server --version 2>/dev/null)"
-for file in "$packages"/${pinnedMysqlPrefix}*/bin/mysqld; do [ ! -x "$file" ] || echo mysql; done
+for file in "$packages"/${pinnedMysqlPrefix}*/bin/mysqld; do [ ! -s "$file" ] || echo mysql; done
 if [ -x "$(command -v mariadbd)" ] && [ -x "$(command -v mariadb)" ]; then echo mysql; fi`;
 }
 

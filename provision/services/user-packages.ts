@@ -3,7 +3,7 @@
 import { quoteTypedArg } from "../../src/platform/base/index.ts";
 import { join } from "../../src/platform/base/paths.ts";
 import { type FileSystem, findProgram, getLabHome, listFolderIfExists, type Runtime } from "../../src/runtime/index.ts";
-import type { PackageSet } from "../../src/tools/conda/index.ts";
+import { installMark, type PackageSet } from "../../src/tools/conda/index.ts";
 
 /**
  * This serves systems without pinned servers, such as Debian on ARM64.
@@ -70,6 +70,8 @@ export async function listUserProgramFolders({ fs, processes }: Runtime): Promis
   // Windows unpacks an archive into a folder of its name, so the archive's own folder is one level deeper.
   const below = (await Promise.all(packages.map((folder) => listSubfolders(fs, folder)))).flat();
   const found = new Set<string>();
+  // storm-lab has installed a pinned server because the others were unsuitable, so that comes first.
+  for (const folder of packages) if ((await fs.stat(`${folder}/${installMark}`)) !== null) found.add(`${folder}/bin`);
   for (const PATH of [...packages, ...below, ...below.map((folder) => `${folder}/bin`)])
     for (const server of ["redis-server", "mariadbd", "mysqld"])
       if ((await findProgram(fs, { PATH }, server)) !== null) found.add(PATH);

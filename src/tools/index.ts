@@ -8,7 +8,6 @@ export { getArtifacts, missingArtifactsError } from "./apache/get-artifacts.ts";
 export {
   describeSoftwareStep,
   getSoftware,
-  install,
   isSoftwareInstalled,
   softwareMissingError,
 } from "./apache/get-software.ts";

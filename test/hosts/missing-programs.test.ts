@@ -86,7 +86,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     assert.deepEqual(listJdks(), [true, true, true, false]);
     await run(submit);
     await waitForCounts();
-    await run("kill wordcount2 -w 0 --yes");
+    await run("kill wordcount2 -w 0");
     await writeClusterFile(lab, settings, addresses);
     await run("up --yes");
     assert.deepEqual(listJdks(), [true, true, true, true]);
@@ -98,6 +98,9 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     await run("ssh node1 -- env -u STORM_LAB_HOME PATH=/usr/bin clusters/three/start-all.sh");
     assert.match(await run("up"), /nothing to do/);
     assert.match(await run("ssh node1 -- mysqldump -h127.0.0.1 shop"), /VALUES \('茶'\)/);
+    await run("stop redis");
+    await run("ssh node1 -- truncate -s 0 packages/redis-*/bin/redis-server");
+    assert.match(await run("up"), /✓ node1: put Redis/);
     await run("down --yes --accept-state-loss");
     assert.deepEqual(
       lab.hosts.filter(({ disk }) => existsSync(join(disk, hostsHome))),

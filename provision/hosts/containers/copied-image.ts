@@ -16,9 +16,9 @@ import { collectPythonFiles } from "./python-files.ts";
 /**
  * Further tools for people who look around, and for the scripts of a cluster. Those that this machine has are included.
  */
-const furtherTools = `awk base64 basename cp date df du echo false find free
+const furtherTools = `awk base64 basename cp date df du echo false find flock free
   hostname id ip kill less ln ls nc nice printf ps pwd rmdir seq setsid
-  sort ss stat stty tee test timeout touch tr true uniq xargs yes`.split(/\s+/);
+  sort ss stat stty sync tee test timeout touch tr true uniq xargs yes`.split(/\s+/);
 const toolFolders = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"];
 /** Older C libraries load these by name to look up an address, so no program lists them. */
 const lookupLibraries = ["libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2"];

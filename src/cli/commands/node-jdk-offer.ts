@@ -7,6 +7,7 @@ import {
   loadCluster,
   type ProvisionContext,
   planJavaOnNodes,
+  withClusterLock,
 } from "../../../provision/index.ts";
 import { defineError, exitCodes, type Hint } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
@@ -73,6 +74,7 @@ export async function offerJdkToNodes(
   if (context.globals.output === "text") showPlan(context, plan);
   const canAsk = canPrompt(context) && process.stdin.isTTY === true;
   if (!(isAgreed || (canAsk ? await confirm(context, t("question"), true) : createsMachines))) {
+    context.interrupted.throwIfAborted();
     const hosts = listSteps(plan)
       .flatMap(({ host }) => host ?? [])
       .join(", ");
@@ -81,9 +83,8 @@ export async function offerJdkToNodes(
     return [];
   }
   const lines = new StepPrinter(context);
-  await plan
-    .apply({ onStep: (step) => lines.step(step), interrupted: context.interrupted })
-    .finally(() => lines.flush());
+  const apply = () => plan.apply({ onStep: (step) => lines.step(step), interrupted: context.interrupted });
+  await withClusterLock(provisionContext, layout.spec.name, apply).finally(() => lines.flush());
   return plan.readyNodes;
 }
 

@@ -15,7 +15,7 @@ import { runTool } from "../tool.ts";
 import { type ApacheSoftware, formatSoftwareTitle } from "./software.ts";
 
 /**
- * Unpacks into the existing, empty folder `into`. An archive from a URL must have a checksum beside it.
+ * Unpacks into the new folder `into`. An archive from a URL must have a checksum beside it.
  * A signature is checked if there is one. Throws SL-APACHE-ARCHIVE and SL-DOWNLOAD.
  */
 export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, into: string): Promise<void> {

@@ -6,6 +6,7 @@ import { createHash } from "node:crypto";
 import { basename } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { downloadFiles } from "../download/download-files.ts";
+import { computeChecksum } from "../local-file.ts";
 import type { OnDownload } from "./maven.ts";
 import { readMavenSettings } from "./maven-settings.ts";
 
@@ -23,7 +24,7 @@ const hint = {
 };
 
 /**
- * Puts the jars into the existing folder `into`, which the caller removes after a failure.
+ * Puts the jars into the existing folder `into`, which may have some of them from an earlier attempt.
  * Throws SL-DOWNLOAD, SL-MAVEN-FILE.
  */
 export async function downloadJars(
@@ -31,12 +32,15 @@ export async function downloadJars(
   jars: readonly PinnedJar[],
   into: string,
   onDownload: OnDownload,
+  signal?: AbortSignal,
 ): Promise<void> {
   const { fs } = runtime;
   const settings = await readMavenSettings(runtime);
   const getFile = ({ path }: PinnedJar) => `${into}/${basename(path)}`;
   const missing: PinnedJar[] = [];
   for (const jar of jars) {
+    if ((await fs.stat(getFile(jar))) !== null && (await computeChecksum(runtime, getFile(jar))) === jar.sha256)
+      continue;
     // Best effort: the jar is downloaded otherwise.
     const bytes = await fs.readFile(`${settings.localRepository}/${jar.path}`).catch(() => null);
     if (bytes !== null && createHash("sha256").update(bytes).digest("hex") === jar.sha256)
@@ -44,5 +48,11 @@ export async function downloadJars(
     else missing.push(jar);
   }
   const files = missing.map((jar) => ({ ...jar, url: `${settings.url}/${jar.path}`, path: getFile(jar) }));
-  await downloadFiles(runtime, files, { login: settings.login, proxy: settings.proxy, hint, onProgress: onDownload });
+  await downloadFiles(runtime, files, {
+    login: settings.login,
+    proxy: settings.proxy,
+    hint,
+    signal,
+    onProgress: onDownload,
+  });
 }

@@ -1,7 +1,9 @@
 /** Installs one of Apache's programs on this machine, whole or not at all. It stays for later clusters. */
 import { apacheHomeError, type StormLabError } from "../../platform/base/index.ts";
+import { basename } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import { createAtomically, resumePartialPath } from "../download/partial-path.ts";
 import { unpackArchive } from "./archive.ts";
 import { downloadJars, type PinnedJar } from "./download-jars.ts";
 import { getArtifacts } from "./get-artifacts.ts";
@@ -29,12 +31,13 @@ export async function getSoftware(
   runtime: Runtime,
   software: ApacheSoftware,
   onDownload: OnDownload = () => {},
+  signal?: AbortSignal,
 ): Promise<void> {
   if (await isSoftwareInstalled(runtime, software)) return;
   const kind = getSoftwareKind(software.source);
   if (kind === "folder") throw softwareMissingError(software);
-  await install(runtime, software, (work) =>
-    kind === "version" ? download(runtime, software, work, onDownload) : unpackArchive(runtime, software, work),
+  await createAtomically(runtime, software.home, (work) =>
+    kind === "version" ? download(runtime, software, work, onDownload, signal) : unpackArchive(runtime, software, work),
   );
 }
 
@@ -43,32 +46,47 @@ async function download(
   software: ApacheSoftware,
   into: string,
   onDownload: OnDownload,
+  signal?: AbortSignal,
 ): Promise<void> {
+  await runtime.fs.makeDirectory(into);
   const pinned = listPinnedJars(software);
   if (pinned.length === 0) await assemble(runtime, software, into, onDownload);
-  else await downloadPinnedJars(runtime, pinned, `${into}/lib`, onDownload);
+  else await downloadPinnedJars(runtime, pinned, { into: `${into}/lib`, beside: software.home, onDownload, signal });
   // Storm's archive has a folder of its own for workers; here it is the same one.
   if (software.program === "apache-storm" && workerLibrary !== "lib")
     await runtime.fs.link("lib", `${into}/${workerLibrary}`);
 }
 
-/** Makes the folder `into`, and puts the jars there. Throws SL-DOWNLOAD. */
+interface PinnedJarsOptions {
+  /** The folder for the jars, which is created. They appear there only when all are complete. */
+  readonly into: string;
+  /** An unfinished download stays beside this path, where a later command resumes it. */
+  readonly beside: string;
+  readonly onDownload?: OnDownload;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Throws SL-DOWNLOAD, and the reason of `signal`. */
 export async function downloadPinnedJars(
   runtime: Runtime,
   pinned: readonly PinnedArtifact[],
-  into: string,
-  onDownload: OnDownload,
+  { into, beside, onDownload = () => {}, signal }: PinnedJarsOptions,
 ): Promise<void> {
-  await runtime.fs.makeDirectory(into);
-  await downloadJars(runtime, pinned, into, onDownload).catch(async (error: unknown) => {
+  const { fs } = runtime;
+  const work = await resumePartialPath(runtime, `${beside}-jars`);
+  await fs.makeDirectory(work);
+  await downloadJars(runtime, pinned, work, onDownload, signal).catch(async (error: unknown) => {
     // Maven also knows encrypted passwords and Java's certificates.
     // It fills its own folder, whose files are checked again.
     const artifacts = pinned.map(({ artifact }) => artifact);
-    if ((await getArtifacts(runtime, artifacts, []).catch(() => null)) === null) throw error;
-    await runtime.fs.remove(into);
-    await runtime.fs.makeDirectory(into);
-    await downloadJars(runtime, pinned, into, onDownload);
+    if (!signal?.aborted && (await getArtifacts(runtime, artifacts, []).catch(() => null)) !== null)
+      return downloadJars(runtime, pinned, work, onDownload, signal);
+    if ((await fs.list(work)).length === 0) await fs.remove(work);
+    throw error;
   });
+  await fs.makeDirectory(into);
+  for (const { path } of pinned) await fs.rename(`${work}/${basename(path)}`, `${into}/${basename(path)}`);
+  await fs.remove(work);
 }
 
 /** Returns a step of a plan, with the size of the download if that is known. */
@@ -103,27 +121,6 @@ function listPinnedJars({ program, source }: ApacheSoftware): PinnedArtifact[] {
   };
   const list = checksums[`${program} ${source}`];
   return list === undefined ? [] : parseChecksums(list);
-}
-
-/** `fill` puts the missing program into a new folder, which then gets its name. */
-export async function install(
-  runtime: Runtime,
-  software: ApacheSoftware,
-  fill: (work: string) => Promise<void>,
-): Promise<void> {
-  const { fs } = runtime;
-  const { home } = software;
-  // Two commands may install it at the same time.
-  const work = `${home}.${runtime.processes.pid}`;
-  await fs.makeDirectory(work);
-  try {
-    await fill(work);
-    await fs.rename(work, home).catch(async (error: unknown) => {
-      if (!(await isSoftwareInstalled(runtime, software))) throw error;
-    });
-  } finally {
-    await fs.remove(work);
-  }
 }
 
 /** `nodes`: the nodes that lack it; empty: this machine does. */

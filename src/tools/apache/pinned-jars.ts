@@ -69,21 +69,14 @@ async function getJars(
   jars: ReturnType<typeof parseChecksums>,
   onMissing: (coordinates: readonly string[]) => void,
 ): Promise<string[]> {
-  const { fs, processes } = runtime;
+  const { fs } = runtime;
   const folder = `${labHome}/apache/libraries`;
   const getPath = (jar: { readonly path: string }, from = folder) => `${from}/${basename(jar.path)}`;
   const stats = await Promise.all(jars.map((jar) => fs.stat(getPath(jar))));
   const missing = jars.filter((_, index) => stats[index] === null);
   if (missing.length > 0) {
     onMissing(missing.map(({ coordinates }) => coordinates));
-    // Two commands may download at the same time, and neither may see half a jar.
-    const work = `${folder}/download.${processes.pid}`;
-    try {
-      await downloadPinnedJars(runtime, missing, work, () => {});
-      for (const jar of missing) await fs.rename(getPath(jar, work), getPath(jar));
-    } finally {
-      await fs.remove(work);
-    }
+    await downloadPinnedJars(runtime, missing, { into: folder, beside: folder });
   }
   return jars.map((jar) => getPath(jar));
 }

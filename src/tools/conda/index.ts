@@ -2,6 +2,13 @@
 export { downloadPackages, getDownloadsFolder, getPackagePath, listMissingPackages } from "./download-packages.ts";
 export { packageInstallError } from "./errors.ts";
 export { installPackageSet, packPackageSet } from "./install-package-set.ts";
-export { type CondaPackage, findJdkSet, findPackageSet, type PackageSet, pinnedSets } from "./package-set.ts";
+export {
+  type CondaPackage,
+  findJdkSet,
+  findPackageSet,
+  installMark,
+  type PackageSet,
+  pinnedSets,
+} from "./package-set.ts";
 export { readPackageSet } from "./read-package-set.ts";
 export { type PackageSetName, selectionVersion } from "./select-files.ts";

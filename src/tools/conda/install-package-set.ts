@@ -12,15 +12,16 @@ import { writeChunks } from "../local-file.ts";
 import { runTool } from "../tool.ts";
 import { getDownloadsFolder } from "./download-packages.ts";
 import { packageInstallError } from "./errors.ts";
-import type { PackageSet } from "./package-set.ts";
+import { installMark, type PackageSet } from "./package-set.ts";
 import { readPackageSet } from "./read-package-set.ts";
 import { selectionVersion } from "./select-files.ts";
 
 /**
- * Creates `folder` with the set's files, if its program runs on this machine. Nothing is replaced.
+ * Creates `folder` with the set's files, if its program runs on this machine.
+ * An earlier installation there is replaced if it no longer runs.
  * Throws SL-PACKAGE-INSTALL, and the errors of `downloadPackages`.
  */
-export function installPackageSet(
+export async function installPackageSet(
   runtime: Runtime,
   labHome: string,
   set: PackageSet,
@@ -28,17 +29,20 @@ export function installPackageSet(
   progress: DownloadProgress = {},
 ): Promise<void> {
   const { fs } = runtime;
-  return createAtomically(runtime, folder, async (partial) => {
+  if ((await fs.stat(`${folder}/${installMark}`)) !== null) {
+    if ((await findProblem(runtime, set, folder)) === null) return;
+    await fs.remove(folder);
+  }
+  await createAtomically(runtime, folder, async (partial) => {
     for await (const { path, mode, content } of readPackageSet(runtime, labHome, set, progress)) {
       const target = `${partial}/${path}`;
       await fs.makeDirectory(dirname(target));
       if (content.kind === "link") await fs.link(content.to, target);
-      if (content.kind === "file") await writeChunks(runtime, target, content.bytes(), { mode });
+      if (content.kind === "file") await writeChunks(runtime, target, content.bytes(), { mode, isDurable: true });
     }
-    const [program, ...args] = set.trial;
-    if (program === undefined) return;
-    const run = await runTool(runtime, `${partial}/${program}`, args, undefined, {}, progress.signal);
-    if (run?.code !== 0) throw new Error(run?.output || `${program} cannot be started`);
+    const problem = await findProblem(runtime, set, partial);
+    if (problem !== null) throw new Error(problem);
+    await fs.writeFile(`${partial}/${installMark}`, new Uint8Array());
   }).catch((error: unknown) => rethrow(error, set, folder, progress));
 }
 
@@ -65,6 +69,17 @@ export async function packPackageSet(
     ),
   ).catch((error: unknown) => rethrow(error, set, file, progress));
   return file;
+}
+
+/** Returns null if the program in `folder` runs, and tells its version. An empty file would run as a silent script. */
+async function findProblem(
+  runtime: Runtime,
+  { trial: [program, ...args] }: PackageSet,
+  folder: string,
+): Promise<string | null> {
+  if (program === undefined) return null;
+  const run = await runTool(runtime, `${folder}/${program}`, args);
+  return run?.code === 0 && run.output !== "" ? null : run?.output || `${program} cannot be started`;
 }
 
 function rethrow(error: unknown, { title }: PackageSet, place: string, { signal }: DownloadProgress): never {

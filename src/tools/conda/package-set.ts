@@ -24,6 +24,9 @@ export interface PackageSet {
   readonly packages: readonly CondaPackage[];
 }
 
+/** This file marks a folder in which storm-lab has installed a set. It replaces or removes no other folder. */
+export const installMark = ".installed-by-storm-lab";
+
 export const pinnedSets = pinned as readonly PackageSet[];
 
 /** `system` is Node's name, such as `win32-x64`. Returns undefined if nothing is pinned for it. */

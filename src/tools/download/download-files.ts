@@ -2,11 +2,11 @@
 import { type StormLabError, verbatim } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import { ignoreMissing, pause, type Runtime } from "../../runtime/index.ts";
+import { pause, type Runtime } from "../../runtime/index.ts";
 import { computeChecksum } from "../local-file.ts";
 import { type CurlFailure, type CurlOptions, runCurl } from "./curl.ts";
 import { downloadError } from "./errors.ts";
-import { getPartialPath, listAbandonedPaths } from "./partial-path.ts";
+import { getPartialPath, resumePartialPath } from "./partial-path.ts";
 
 export interface Download {
   readonly url: string;
@@ -80,10 +80,7 @@ export async function downloadFiles(
 async function downloadFile(runtime: Runtime, file: Download, options: DownloadOptions): Promise<void> {
   const { fs } = runtime;
   const { url, path, sha256 } = file;
-  const partial = getPartialPath(runtime, path);
-  await fs.makeDirectory(dirname(path));
-  for (const abandoned of await listAbandonedPaths(runtime, path))
-    await fs.rename(abandoned, partial).catch((error: unknown) => ignoreMissing(error, undefined));
+  const partial = await resumePartialPath(runtime, path);
   // The bytes of an earlier command may be wrong, such as a login page. Then the whole file is downloaded again.
   const rounds = (await fs.stat(partial)) === null ? 1 : 2;
   for (let round = 0; round < rounds; round++) {

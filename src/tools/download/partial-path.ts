@@ -1,6 +1,6 @@
 /** Names the file or folder in which a process prepares something, until a rename makes it appear as a whole. */
 import { basename, dirname } from "../../platform/base/paths.ts";
-import { listFolderIfExists, type Runtime } from "../../runtime/index.ts";
+import { ignoreMissing, listFolderIfExists, type Runtime } from "../../runtime/index.ts";
 
 /** The name begins with a dot, so that searches for installed programs skip it. */
 export function getPartialPath({ processes }: Runtime, path: string): string {
@@ -11,8 +11,21 @@ export function getPartialPath({ processes }: Runtime, path: string): string {
 export async function listAbandonedPaths({ fs, processes }: Runtime, path: string): Promise<string[]> {
   const prefix = `.${basename(path)}.part-`;
   return (await listFolderIfExists(fs, dirname(path)))
-    .filter((name) => name.startsWith(prefix) && !processes.isAlive(Number(name.slice(prefix.length))))
+    .filter((name) => name.startsWith(prefix) && !processes.isAlive(Number.parseInt(name.slice(prefix.length), 10)))
     .map((name) => `${dirname(path)}/${name}`);
+}
+
+/** Like `getPartialPath`, but it takes over what an ended process has left, so that its work can be resumed. */
+export async function resumePartialPath(runtime: Runtime, path: string): Promise<string> {
+  const { fs } = runtime;
+  const partial = getPartialPath(runtime, path);
+  await fs.makeDirectory(dirname(path));
+  for (const abandoned of await listAbandonedPaths(runtime, path)) {
+    if ((await fs.stat(partial)) !== null) await fs.remove(abandoned);
+    // Another command may take it first.
+    else await fs.rename(abandoned, partial).catch((error: unknown) => ignoreMissing(error, undefined));
+  }
+  return partial;
 }
 
 /** `create` makes a file or folder at the path that it gets. That becomes `path`, or is removed after a failure. */

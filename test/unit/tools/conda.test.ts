@@ -1,7 +1,7 @@
 /** Reads conda's settings, and installs small made-up packages. test/interop has the real ones. */
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
-import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { describe, it } from "node:test";
 import { zstdCompressSync } from "node:zlib";
@@ -52,11 +52,12 @@ describe("a set of packages", { skip: posixOnly("sh and links") }, () => {
     mode: 0o755,
     content: toTarContent(text),
   });
+  const working = "#!/bin/sh\necho 17";
   const link = (path: string, to: string): TarEntry => ({ ...file(path), content: { kind: "link", to } });
 
   async function install(home: string, entries: readonly TarEntry[]): Promise<void> {
     const bytes = encodeZip(new Map([["pkg-a.tar.zst", packFile(zstdCompressSync(await buffer(writeTar(entries))))]]));
-    await mkdir(`${home}/downloads`);
+    await mkdir(`${home}/downloads`, { recursive: true });
     await writeFile(`${home}/downloads/a.conda`, bytes);
     const packages = [{ file: "a.conda", bytes: bytes.length, sha256: hash("sha256", bytes) }];
     await installPackageSet(
@@ -70,14 +71,29 @@ describe("a set of packages", { skip: posixOnly("sh and links") }, () => {
   it("is installed with its links and modes, and without unneeded files", async () => {
     await using home = await createTemporaryDirectory();
     await mkdir(home.join("to/.jdk.part-99999999"), { recursive: true });
-    await install(home.path, [link("bin/java", "../real"), file("real", "#!/bin/sh\n"), file("jmods/a")]);
+    await install(home.path, [link("bin/java", "../real"), file("real", working), file("jmods/a")]);
     assert.deepEqual((await readdir(home.join("to"), { recursive: true })).sort(), [
       "jdk",
+      "jdk/.installed-by-storm-lab",
       "jdk/bin",
       "jdk/bin/java",
       "jdk/real",
     ]);
-    assert.equal(await readFile(home.join("to/jdk/bin/java"), "utf8"), "#!/bin/sh\n");
+    assert.equal(await readFile(home.join("to/jdk/bin/java"), "utf8"), working);
+  });
+
+  it("replaces a broken installation of its own, but no folder of the user's", async () => {
+    await using home = await createTemporaryDirectory();
+    const java = home.join("to/jdk/bin/java");
+    const reinstall = () => install(home.path, [file("bin/java", working)]);
+    await reinstall();
+    await writeFile(java, "");
+    await reinstall();
+    assert.equal(await readFile(java, "utf8"), working);
+    await writeFile(java, "mine");
+    await rm(home.join("to/jdk/.installed-by-storm-lab"));
+    await assert.rejects(reinstall(), { code: "SL-PACKAGE-INSTALL" });
+    assert.equal(await readFile(java, "utf8"), "mine");
   });
 
   for (const [title, entries, why] of [

@@ -2,12 +2,13 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, it } from "node:test";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { downloadJars } from "../../../src/tools/apache/download-jars.ts";
+import { downloadPinnedJars, parseChecksums } from "../../../src/tools/apache/get-software.ts";
 import { stormChecksums } from "../../../src/tools/apache/jar-checksums.ts";
 import { readMavenSettings } from "../../../src/tools/apache/maven-settings.ts";
 import { apacheStormVersion } from "../../../src/tools/index.ts";
@@ -84,6 +85,19 @@ describe("pinned jars", () => {
 
   it("are refused if the mirror sends other bytes", { skip: onlyWithProgram("curl") }, async () => {
     await assert.rejects(download(formatMirrors, "other"), { code: "SL-DOWNLOAD", why: /expected SHA-256/ });
+  });
+
+  it("stay after a failure, and a later command does not download them again", async () => {
+    await using home = await createTemporaryDirectory();
+    await mkdir(home.join(".m2"));
+    await writeFile(home.join(".m2/settings.xml"), `<settings>${formatMirrors(1)}</settings>`);
+    await mkdir(home.join(".storm-jars.part-99999999"));
+    await writeFile(home.join(".storm-jars.part-99999999/a-1.jar"), "a");
+    const jars = parseChecksums(`g:a:1 1 ${pin("a").sha256}\ng:b:1 1 ${pin("b").sha256}`);
+    const options = { into: home.join("lib"), beside: home.join("storm") };
+    await assert.rejects(downloadPinnedJars(withHome(home.path), jars, { ...options, signal: AbortSignal.abort() }));
+    await downloadPinnedJars(withHome(home.path), jars.slice(0, 1), options);
+    assert.deepEqual([await readdir(home.path), await readdir(options.into)], [[".m2", "lib"], ["a-1.jar"]]);
   });
 
   it("skip a mirror that is not for Maven Central, and a proxy that is not for its host", async () => {

@@ -1,10 +1,13 @@
 /** Builds the single executable of a clone, as `npm run build:binary` does. Hosts and containers need it. */
-import { hostExecutableError, suggest } from "../../../platform/base/index.ts";
+import { hostExecutableError, isStormLabError, suggest } from "../../../platform/base/index.ts";
 import { join } from "../../../platform/base/paths.ts";
 import { localize } from "../../../platform/i18n/index.ts";
-import { getPackageFolder, type Runtime } from "../../../runtime/index.ts";
+import { getLabHome, getPackageFolder, type Runtime } from "../../../runtime/index.ts";
+import { downloadPackages, findPackageSet } from "../../../tools/conda/index.ts";
+import { readProgramTarget } from "../../../tools/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { createDownloadProgress } from "../jdk-offer.ts";
+import { warn } from "../texts.ts";
 
 const announcement = {
   en: "build storm-lab as one file for the nodes; this takes up to a minute",
@@ -17,14 +20,16 @@ const linesShown = 3;
  */
 export async function buildExecutable(
   context: CommandContext,
-  { fs, processes }: Runtime,
+  runtime: Runtime,
   arch: string = process.arch,
 ): Promise<string> {
+  const { fs, processes } = runtime;
   const root = getPackageFolder();
   const path = join(root, "dist", arch === process.arch ? "storm-lab" : `storm-lab-${arch}`);
   const built = await fs.stat(path);
   const sources = await fs.stat(join(root, "dist", ".inputs"));
-  if (built !== null && built.modifiedMs >= (sources?.modifiedMs ?? 0)) return path;
+  const isFresh = built !== null && built.modifiedMs >= (sources?.modifiedMs ?? 0);
+  if (isFresh && !(await fetchMissingLibraries(context, runtime, path, arch))) return path;
   context.stderr.write(`${localize(context.globals.language, announcement)}\n`);
   const args = ["scripts/run.mjs", "scripts/binary.ts", "--arch", arch, "--progress"];
   const env = { STORM_LAB_LANG: context.globals.language };
@@ -54,4 +59,29 @@ export async function buildExecutable(
       "npm run build:binary",
     ),
   });
+}
+
+/** Returns true if the file was built without its libraries, and they have now been downloaded. */
+async function fetchMissingLibraries(
+  context: CommandContext,
+  runtime: Runtime,
+  path: string,
+  arch: string,
+): Promise<boolean> {
+  const set = findPackageSet("libraries", `linux-${arch}`);
+  if (set === undefined || (await readProgramTarget(runtime, path))?.hasLibraries !== false) return false;
+  try {
+    using progress = createDownloadProgress(context);
+    await downloadPackages(runtime, getLabHome(), [set], { signal: context.interrupted, onProgress: progress.show });
+    return true;
+  } catch (error) {
+    if (!isStormLabError(error)) throw error;
+    const { what } = error.messages;
+    const text = {
+      en: `${path} will not run on CentOS 7: ${what.en}`,
+      zh: `${path} 不能在 CentOS 7 上运行：${what.zh}`,
+    };
+    warn(context, localize(context.globals.language, text));
+    return false;
+  }
 }

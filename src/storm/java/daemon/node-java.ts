@@ -6,11 +6,11 @@ import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
 import {
   addStormLabToPath,
   apacheStormVersion,
+  createAtomically,
   findLocalJava,
   formatLoggingFile,
   getSoftware,
   getStormBlobKey,
-  install,
   isSoftwareInstalled,
   type Java,
   listUtf8Options,
@@ -43,7 +43,7 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
   const get = async (download: Download): Promise<void> => {
     if (await isSoftwareInstalled(runtime, storm)) return;
     try {
-      await install(runtime, storm, async (work) => {
+      await createAtomically(runtime, storm.home, async (work) => {
         try {
           await download(getStormBlobKey(stormVersion), `${work}.tar`);
           await unpackSoftware(runtime, work);
