@@ -3,7 +3,7 @@ import { serviceTitles } from "../../src/platform/base/index.ts";
 import { type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
 import { mysqlDataError, serviceStartError } from "./errors.ts";
 import { chooseLastWords } from "./last-words.ts";
-import { findServiceProgram, isMariaDb } from "./programs.ts";
+import { findServiceProgram } from "./programs.ts";
 import { listServerArgs } from "./server-commands.ts";
 
 const bootstrapTimeoutMs = 60_000;
@@ -24,7 +24,8 @@ export async function findDataServer(runtime: Runtime, folder: string): Promise<
 
 /**
  * Creates `data` in this folder. InnoDB's new files survive `kill -9` only after one orderly end, so the server makes
- * them in a run of its own. Throws SL-SERVICE-START.
+ * them in a run of its own. MySQL's `--initialize` would add grant tables, with which a FLUSH PRIVILEGES turns
+ * passwords on. Throws SL-SERVICE-START.
  */
 export async function createMysqlData(
   { clock, fs, processes, timers }: Runtime,
@@ -34,10 +35,9 @@ export async function createMysqlData(
   const work = `${folder}/new`;
   await fs.remove(work);
   await fs.makeDirectory(`${work}/data`);
-  const mode = isMariaDb(program) ? "--bootstrap" : "--initialize-insecure";
   const child = await processes.spawn({
     program,
-    args: [...listServerArgs({ clock }, "mysql", { program, folder: work }), mode],
+    args: [...listServerArgs({ clock }, "mysql", { program, folder: work }), "--bootstrap"],
     output: "talk",
   });
   let lastWords = "";

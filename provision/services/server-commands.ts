@@ -103,15 +103,15 @@ function listMysqlArgs(program: string, data: string, nowMs: number): string[] {
   ];
 }
 
-/** The program knows only the folders in which it was built. Its performance schema would take most of its memory. */
 function listPinnedMysqlArgs(home: string): string[] {
-  const folders = [`--basedir=${home}`, `--lc-messages-dir=${home}/share/mysql`];
-  // MariaDB's limit for a statement is 16 MB, and MySQL's only 4.
+  const share = `${home}/share/mysql`;
   return [
-    ...folders,
-    `--character-sets-dir=${home}/share/mysql/charsets`,
-    "--performance-schema=OFF",
-    "--max-allowed-packet=16M",
+    // The program knows only the folders in which it was built.
+    ...[`--basedir=${home}`, `--lc-messages-dir=${share}`, `--character-sets-dir=${share}/charsets`],
+    // SHOW VARIABLES, which Connector/J before 5.1.36 sends, would need the performance schema.
+    ...["--performance-schema=OFF", "--show-compatibility-56=ON"],
+    // These are as in MariaDB, so that a statement works on both servers.
+    ...["--max-allowed-packet=16M", "--sql-mode=STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION"],
   ];
 }
 

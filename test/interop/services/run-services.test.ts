@@ -100,6 +100,10 @@ it("a machine without servers gets Redis and MySQL, and a cluster keeps the serv
   await lab.run(["fault", "kill", "mysql"]);
   // This command sees MariaDB, too.
   await lab.run(["start", "mysql"]);
+  await using flush = lab.startProgram([...client, "-e", "FLUSH PRIVILEGES"]);
+  await flush.exit(timeouts.command);
+  // Old drivers send the first statement, and many course projects one like the second.
+  await lab.runProgram([...client, "-e", "SHOW VARIABLES; SELECT word, COUNT(*) FROM shop.words"]);
   assert.match(await lab.runProgram([...client, "-e", "SELECT word, @@version FROM shop.words"]), /^你好\t5\.7/);
   assert.equal(await lab.runProgram(["redis-cli", "AUTH", "classroom"]), "classroom\n");
 });
