@@ -83,6 +83,7 @@ Java runs in Apache Storm's own worker, version 2.8.3, beside workers in TypeScr
 web page mark such workers with \`(Java)\`.
 
 - Nodes need Java 17 or later, in JAVA_HOME, on the PATH or in a [usual folder](java-sources.md#which-java).
+  \`submit\` [offers a JDK](java-sources.md#download-a-jdk) to those that lack it.
   Containers get the Java of your machine. Nodes without Java run the other
   topologies. If no node has Java, the submit says so before it uploads anything.
 - For another Storm 2.8, write \`storm-lab.java.storm.version: "2.8.2"\` below \`storm:\` in cluster.yaml, and run \`storm-lab up\`.
