@@ -1,11 +1,12 @@
 /** Plans the downloads of pinned packages, so that the user sees them with their sizes before anything happens. */
+
+import type { Runtime } from "../../src/runtime/index.ts";
 import { listMissingPackages, type PackageSet } from "../../src/tools/conda/index.ts";
-import type { ProvisionContext } from "../site/provision-context.ts";
 import type { Action } from "./actions.ts";
 
 /** Returns an action for each set of which this machine lacks something. A shared package counts once. */
 export async function planDownloads(
-  { runtime, home }: Pick<ProvisionContext, "runtime" | "home">,
+  { runtime, home }: { readonly runtime: Runtime; readonly home: string },
   sets: readonly PackageSet[],
 ): Promise<Extract<Action, { readonly kind: "download" }>[]> {
   const unplanned = new Set((await listMissingPackages(runtime, home, sets)).map(({ file }) => file));

@@ -21,7 +21,7 @@ export interface ServiceDaemonOptions {
 /** All daemons start at once, so ZooKeeper may still elect its leader. */
 const zooKeeperTimeoutMs = 120_000;
 
-/** `planned`: the servers that are about to be installed. Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING, SL-APACHE-JAVA. */
+/** `planned`: the servers that will be installed. Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING, SL-APACHE-JAVA. */
 export async function requireStartable(
   runtime: Runtime,
   services: readonly Service[],

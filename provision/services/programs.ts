@@ -48,7 +48,7 @@ export async function requireServerPrograms(runtime: Runtime, services: readonly
 }
 
 /** Returns the programs that node1 needs for these services, besides Java. */
-export function listServerPrograms(services: readonly Service[]): string[] {
+function listServerPrograms(services: readonly Service[]): string[] {
   return services.flatMap((service) => (service === "kafka" ? [] : programs[service]));
 }
 
@@ -84,7 +84,7 @@ async function missingHereError(runtime: Runtime, services: readonly DatabaseSer
   const hint = services.every((service) => findPackageSet(service, thisSystem) !== undefined)
     ? suggest(
         { en: "{0}   downloads what is missing", zh: "{0}   会下载缺少的程序" },
-        `storm-lab up --with ${services.join(",")}`,
+        ["storm-lab up", ...services.map((service) => `--with ${service}`)].join(" "),
       )
     : await describeInstall(runtime, missing);
   return serviceMissingError(missing, listServerPrograms(services), hint);

@@ -83,8 +83,6 @@ export {
   type XmlElement,
 } from "./apache/xml.ts";
 export { type DesiredFile, makeExecutable, makeFolderPrivate, makePrivate } from "./desired-file.ts";
-export type { DownloadProgress } from "./download/download-files.ts";
-export { downloadError } from "./download/errors.ts";
 export { createAtomically, getPartialPath, listAbandonedPaths } from "./download/partial-path.ts";
 export { type ProgramTarget, readProgramTarget, requireProgram } from "./executable.ts";
 export {

@@ -1,6 +1,6 @@
 /** Runs the executable on a host like CentOS 7, and on hosts and disks where it cannot run. */
 import assert from "node:assert/strict";
-import { copyFileSync, readdirSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { wrapExecutable } from "../../scripts/binary/wrap.ts";
@@ -117,6 +117,6 @@ describe("a host like CentOS 7", { skip: hostsSkipped }, () => {
     await run(`rm ${hostsHome}/bin/storm-lab`);
     await stormLab("down", "--yes");
     assert.doesNotMatch(await run("ps -eo args"), /storm-lab\.d/);
-    assert.ok(!readdirSync(join(getHost(1).disk, "home", hostUser.name)).includes("storm-lab"));
+    assert.ok(!existsSync(join(getHost(1).disk, hostsHome)));
   });
 });

@@ -157,7 +157,7 @@ export function noJavaOnNodesError(versions: string, source: JavaSource): StormL
       "storm-lab up",
     ),
     host: {
-      en: "unpack JDK 17 into ~/.jdks on the nodes; the cluster notices it within a minute. Or ask the cluster's owner to submit with --fetch-jdk",
+      en: "unpack JDK 17 into ~/.jdks on the nodes, and wait a minute; or ask the cluster's owner to submit with --fetch-jdk",
       zh: "把 JDK 17 解压到各节点的 ~/.jdks，集群一分钟内就会发现。也可以请集群的所有者用 --fetch-jdk 提交一次",
     },
   };

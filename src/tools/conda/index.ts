@@ -3,7 +3,6 @@ export { downloadPackages, getDownloadsFolder, getPackagePath, listMissingPackag
 export { packageInstallError } from "./errors.ts";
 export { installPackageSet, packPackageSet } from "./install-package-set.ts";
 export {
-  type CondaPackage,
   findJdkSet,
   findPackageSet,
   installMark,
