@@ -1,6 +1,6 @@
 /** Machines get the JDK and the servers that they lack, also while their cluster runs. */
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { existsSync, globSync } from "node:fs";
 import { readdir, rename, symlink, writeFile } from "node:fs/promises";
 import { userInfo } from "node:os";
 import { join } from "node:path";
@@ -103,7 +103,7 @@ describe("a missing program", { skip: hostsSkipped }, () => {
     assert.match(await run("up"), /✓ node1: put Redis/);
     await run("down --yes --accept-state-loss");
     assert.deepEqual(
-      lab.hosts.filter(({ disk }) => existsSync(join(disk, hostsHome))),
+      lab.hosts.flatMap(({ disk }) => globSync(join(disk, `${hostsHome}{,/**}`))),
       [],
     );
   });
