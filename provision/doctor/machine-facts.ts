@@ -12,7 +12,7 @@ export async function gatherMachineFacts(
   needed: readonly ClusterLayout[],
   known: readonly ClusterLayout[],
 ): Promise<MachineFacts> {
-  // Nodes in containers use this machine's Java.
+  // Containers with a copied image use this machine's Java.
   const software = [...needed, ...known].flatMap((layout) =>
     createSite(context, layout).javaSource === "host" ? [] : layout.software,
   );

@@ -69,11 +69,10 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
     await runAsRoot(3, (host) => host.run(["umount", hostsHome]));
   });
 
-  it("require Java and the configured Apache Storm folder for the apache-storm engine", async () => {
+  it("plan a missing Java, and require the configured Apache Storm folder for the apache-storm engine", async () => {
     await writeClusterFile(lab, "engine: apache-storm\n");
     await runAsRoot(3, (host) => host.run(["mount", "-t", "tmpfs", "none", "/usr/lib/jvm"]));
-    const error = await stormLab(3, "up", "--yes");
-    assert.match(error, /^✗ SL-DOCTOR-JAVA node3: there is no Java\n/);
+    assert.deepEqual((await stormLab(0, "up", "--dry-run")).match(/\w+(?=: put OpenJDK)/g), ["node3"]);
     await runAsRoot(3, (host) => host.run(["umount", "/usr/lib/jvm"]));
     await writeClusterFile(lab, "engine: apache-storm\napache: { storm: /opt/storm }\n");
     assert.match(

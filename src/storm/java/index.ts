@@ -29,7 +29,7 @@
  * - `src/storm/flux/java-classes.ts` knows the Java classes that a Flux file may name.
  * - `src/tools/apache` finds Java on a machine, downloads jars, and knows the class paths of Apache's scripts;
  *   `up` needs these too.
- * - `provision/hosts/containers/java-files.ts` brings this machine's Java into containers.
+ * - `provision/hosts/java-on-nodes.ts` brings a JDK to hosts and containers.
  */
 export { requireBytecode } from "./bytecode.ts";
 export { openClassArchive } from "./class-archive.ts";

@@ -1,10 +1,11 @@
 /** Runs Apache's own programs in containers. Their image has the libraries that the pinned JDK and RocksDB need. */
 import assert from "node:assert/strict";
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { cp, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { defaultSpec, type ProcessRow } from "../../../provision/index.ts";
 import { fetchZooKeeperJars } from "../../../scripts/interop/apache-zookeeper-jars.ts";
+import { resolveSoftware } from "../../../src/tools/index.ts";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
@@ -26,9 +27,11 @@ const lastResults =
 describe("Apache's daemons in containers", { skip: interopSkipped }, () => {
   let lab: ContainerLab;
   before(async () => {
-    // The lab has no network, so ZooKeeper's jars must be in Maven's folder.
-    await fetchZooKeeperJars(defaultSpec.apache.zookeeper);
     lab = await startContainerLab();
+    // The lab has no network.
+    const { home } = resolveSoftware(lab.folder.join(".storm-lab"), "apache-zookeeper", defaultSpec.apache.zookeeper);
+    const { classPath } = await fetchZooKeeperJars(defaultSpec.apache.zookeeper);
+    await cp(dirname(classPath), join(home, "lib"), { recursive: true });
     await writeFile(lab.folder.join("cluster.yaml"), small);
   });
   after(() => lab?.[Symbol.asyncDispose]());

@@ -65,20 +65,21 @@ export class SimulatedHost implements Host {
     if (typeof input !== "string") throw new Error("a simulated host takes only a text as input");
     if (script.includes("sha256sum")) return program && createHash("sha256").update(program).digest("hex");
     if (script.includes("is-enabled")) return this.unit;
+    if (script.includes("java-missing")) return "java-missing\nsystem Linux x86_64\n";
     if (script.includes("SQLite")) return "";
     if (script.includes("boot_id")) return this.name;
     if (script.includes("for file; do cat")) {
       const texts = await Promise.all(rest.map((path) => readTextIfExists(runtime.fs, path)));
       return texts.includes(null) ? null : `${texts.join("\0")}\0`;
     }
-    if (script.endsWith('"$program" node') && program !== null) {
+    if (script.endsWith('exec "$@" node') && program !== null) {
       const context = { ...this.#machine.context, runtime, home };
       const interrupted = this.#machine.controller.signal;
       await serveNode(
         { context, interrupted, write: (line) => onLine?.(writeJson(line)), examine: async () => null },
         input,
       );
-    } else if (script.includes("$program")) return program && "";
+    } else if (script.endsWith('[ -x "$1" ]')) return program && "";
     else if (script.includes("daemon-reload")) this.unit = input;
     else if (script.includes("iptables")) this.blocked = rest;
     else if (script.includes("rmdir")) this.program = null;

@@ -15,6 +15,7 @@ async function countBuilds(builtMs: number | null, exitCode = 0): Promise<number
     const modifiedMs = path.endsWith(".inputs") ? sourcesMs : builtMs;
     return modifiedMs === null ? null : { modifiedMs };
   };
+  const open = async () => ({ read: async () => 0, close: async () => {} });
   const spawn = async () => {
     builds++;
     const onOutput = (onLine: (stream: string, line: string) => void) => onLine("stderr", "ENOSPC: no space left");
@@ -23,7 +24,7 @@ async function countBuilds(builtMs: number | null, exitCode = 0): Promise<number
   const context = { globals: { language: "en" }, stderr: createRecordedTerminal() };
   await buildExecutable(
     context as unknown as CommandContext,
-    { fs: { stat }, processes: { spawn } } as unknown as Runtime,
+    { fs: { stat, open }, processes: { spawn } } as unknown as Runtime,
   );
   return builds;
 }
