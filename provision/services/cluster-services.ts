@@ -4,7 +4,7 @@ import { listFolderIfExists, type Runtime, stretchTimeout } from "../../src/runt
 import { openZooKeeper } from "../../src/zookeeper/index.ts";
 import { serviceRunsError } from "./errors.ts";
 import { removeAbandonedZnodes, removeDeadBroker } from "./kafka-znodes.ts";
-import { createMysqlData, findDataServer } from "./mysql-data.ts";
+import { findDataServer, prepareMysqlData } from "./mysql-data.ts";
 import { isListening, isServing } from "./probe.ts";
 import { listServerArgs, requireServer, requireServers, type ServerCommand } from "./server-commands.ts";
 
@@ -45,8 +45,7 @@ export async function prepareServiceDaemon(
   if (await isListening(runtime, service)) throw serviceRunsError(serviceTitles[service], getServiceAddress(service));
   const program =
     (service === "mysql" && (await findDataServer(runtime, folder))) || (await requireServer(runtime, service));
-  if (service === "mysql" && (await runtime.fs.stat(`${folder}/data`)) === null)
-    await createMysqlData(runtime, program, folder);
+  if (service === "mysql") await prepareMysqlData(runtime, program, folder);
   await runtime.fs.makeDirectory(`${folder}/data`);
   if (service === "kafka") {
     const connectionTimeoutMs = stretchTimeout(runtime.timers, zooKeeperTimeoutMs);

@@ -3,8 +3,8 @@ import { serviceTitles } from "../../src/platform/base/index.ts";
 import { type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
 import { mysqlDataError, serviceStartError } from "./errors.ts";
 import { chooseLastWords } from "./last-words.ts";
-import { findServiceProgram } from "./programs.ts";
-import { listServerArgs } from "./server-commands.ts";
+import { findServiceProgram, isMariaDb } from "./programs.ts";
+import { listServerArgs, mysqlSocketName } from "./server-commands.ts";
 
 const bootstrapTimeoutMs = 60_000;
 
@@ -22,22 +22,24 @@ export async function findDataServer(runtime: Runtime, folder: string): Promise<
   return program;
 }
 
-/**
- * Creates `data` in this folder. InnoDB's new files survive `kill -9` only after one orderly end, so the server makes
- * them in a run of its own. MySQL's `--initialize` would add grant tables, with which a FLUSH PRIVILEGES turns
- * passwords on. Throws SL-SERVICE-START.
- */
-export async function createMysqlData(
-  { clock, fs, processes, timers }: Runtime,
-  program: string,
-  folder: string,
-): Promise<void> {
+/** Makes `data` in this folder ready for a start. No server may run on it. Throws SL-SERVICE-START. */
+export async function prepareMysqlData(runtime: Runtime, program: string, folder: string): Promise<void> {
+  if ((await runtime.fs.stat(`${folder}/data`)) === null) await createData(runtime, program, folder);
+  // A killed MySQL leaves its process id there. It would not start while any process has that id, as after a reboot.
+  await runtime.fs.remove(`${folder}/data/${mysqlSocketName}.lock`);
+}
+
+/** InnoDB's new files survive `kill -9` only after one orderly end, so the server makes them in a run of its own. */
+async function createData({ clock, fs, processes, timers }: Runtime, program: string, folder: string): Promise<void> {
   const work = `${folder}/new`;
   await fs.remove(work);
   await fs.makeDirectory(`${work}/data`);
   const child = await processes.spawn({
     program,
-    args: [...listServerArgs({ clock }, "mysql", { program, folder: work }), "--bootstrap"],
+    args: [
+      ...listServerArgs({ clock }, "mysql", { program, folder: work }),
+      isMariaDb(program) ? "--bootstrap" : "--initialize-insecure",
+    ],
     output: "talk",
   });
   let lastWords = "";
@@ -48,6 +50,8 @@ export async function createMysqlData(
   const { code } = await child.exited;
   timer.cancel();
   if (code !== 0) throw serviceStartError(serviceTitles.mysql, code !== null, lastWords);
+  // With a table of users, the FLUSH PRIVILEGES of a .sql file would make MySQL check passwords.
+  for (const ending of ["frm", "MYD", "MYI"]) await fs.remove(`${work}/data/mysql/user.${ending}`);
   await fs.rename(`${work}/data`, `${folder}/data`);
   await fs.remove(work);
 }

@@ -17,6 +17,8 @@ export interface ServerCommand {
 /** The server reports this name, so a client can tell storm-lab's server from one of the user's. */
 export const mysqlMark = "storm-lab";
 
+export const mysqlSocketName = "mysql.sock";
+
 /** Source: "Java Version" in the documentation of Kafka 3.9. */
 const kafkaJavaMin = 8;
 
@@ -88,7 +90,7 @@ function listMysqlArgs(program: string, data: string, nowMs: number): string[] {
     "--no-defaults",
     ...[`--datadir=${data}`, `--bind-address=${serviceHost}`, `--port=${servicePorts.mysql}`],
     // The path of a socket has at most 107 bytes, so it is relative to the data.
-    ...["--socket=mysql.sock", "--pid-file=mysql.pid", "--console", `--report-host=${mysqlMark}`],
+    ...[`--socket=${mysqlSocketName}`, "--pid-file=mysql.pid", "--console", `--report-host=${mysqlMark}`],
     // The server then starts on an empty folder, and takes the user and password of any program.
     // It opens no file of the user's for them.
     ...["--skip-grant-tables", `--secure-file-priv=${data}`],
@@ -110,6 +112,8 @@ function listPinnedMysqlArgs(home: string): string[] {
     ...[`--basedir=${home}`, `--lc-messages-dir=${share}`, `--character-sets-dir=${share}/charsets`],
     // SHOW VARIABLES, which Connector/J before 5.1.36 sends, would need the performance schema.
     ...["--performance-schema=OFF", "--show-compatibility-56=ON"],
+    // Its notes would push the cause of a failure out of the last lines of the log.
+    "--log-error-verbosity=2",
     // These are as in MariaDB, so that a statement works on both servers.
     ...["--max-allowed-packet=16M", "--sql-mode=STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION"],
   ];

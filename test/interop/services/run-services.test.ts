@@ -98,6 +98,8 @@ it("a machine without servers gets Redis and MySQL, and a cluster keeps the serv
   const steps = await runBare("up --zookeeper 1 --supervisors 0 --with redis,mysql --sql shop.sql");
   assert.deepEqual(steps.match(/(?<=✓ )(download|put) \w+/g), ["download Redis", "put Redis"]);
   await lab.run(["fault", "kill", "mysql"]);
+  // After a reboot, another process may have the id of the killed server.
+  await writeFile(`${lab.home}/clusters/classroom/node1/mysql/data/mysql.sock.lock`, `${process.pid}\n`);
   // This command sees MariaDB, too.
   await lab.run(["start", "mysql"]);
   await using flush = lab.startProgram([...client, "-e", "FLUSH PRIVILEGES"]);
