@@ -83,7 +83,7 @@ export const modules: readonly Module[] = [
     path: "src/storm/conf",
     job: "Storm's keys with their defaults and rules; storm.yaml",
     mayImport: ["base", "runtime", "i18n", "topology"],
-    entryPoints: ["index.ts", "worker-memory.ts"],
+    entryPoints: ["index.ts", "nimbus-addresses.ts", "worker-memory.ts"],
   },
   {
     path: "src/storm/cluster-state",

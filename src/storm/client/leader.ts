@@ -7,7 +7,8 @@ import { connectThrift, type ThriftClient } from "../../network/rpc/index.ts";
 import { isStormLabError } from "../../platform/base/index.ts";
 import { Nimbus } from "../../platform/wire/thrift/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
-import { listNimbusSeeds, type NimbusAddress, resolveNimbus, type StormConf } from "../conf/index.ts";
+import type { StormConf } from "../conf/index.ts";
+import { listNimbusSeeds, type NimbusAddress, resolveNimbus } from "../conf/nimbus-addresses.ts";
 import { leaderNotFoundError, type SeedFailure } from "./leader-errors.ts";
 import { type RetryRule, retryDelayMs } from "./retry-delays.ts";
 

@@ -24,7 +24,7 @@ export {
 } from "./debugger.ts";
 export type { KeySpec, KeySupport, Keys } from "./key.ts";
 export { knownKeys } from "./known-keys.ts";
-export { listNimbusSeeds, type NimbusAddress, resolveNimbus } from "./nimbus-addresses.ts";
+export { listNimbusSeeds, resolveNimbus } from "./nimbus-addresses.ts";
 export {
   allowSubmitKeys,
   type ConfSources,
