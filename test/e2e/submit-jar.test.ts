@@ -106,7 +106,7 @@ describe("submit of a jar", () => {
     await writeFile(`${folder}/release`, 'JAVA_VERSION="17.0.1"\n');
     for (const tool of ["sh", "sed", "readlink"]) await symlink(`/bin/${tool}`, `${folder}/${tool}`);
     const version = { JAVA_HOME: folder, HOME: folder, STORM_LAB_HOME: directory.path, PATH: folder };
-    assert.match(await expectRefused(args, 3, version), /^get Apache Storm 2\.8\.3[\s\S]*SL-APACHE-MAVEN/m);
+    assert.match(await expectRefused(args, 3, version), /^get Apache Storm 2\.8\.3[\s\S]*SL-DOWNLOAD/m);
     const home = { JAVA_HOME: folder, STORM_HOME: folder };
     assert.match(await expectRefused(args, 3, home), /SL-APACHE-HOME[\s\S]*jdk\/lib is not a folder/);
   });

@@ -50,9 +50,9 @@ describe("an Apache release archive", { skip: interopSkipped }, () => {
     await change(folder);
     return join(folder, archive);
   };
-  const assertRejected = (source: string, why: RegExp) =>
+  const assertRejected = (source: string, why: RegExp, code = "SL-APACHE-ARCHIVE") =>
     assert.rejects(get(source), (error: Error & { code?: string; why?: string }) => {
-      assert.equal(error.code, "SL-APACHE-ARCHIVE");
+      assert.equal(error.code, code);
       assert.match(error.why ?? "", why);
       return true;
     });
@@ -117,7 +117,7 @@ describe("an Apache release archive", { skip: interopSkipped }, () => {
       server.closeAllConnections();
       await new Promise((resolve) => server.close(resolve));
     }
-    await assertRejected(`${baseUrl}/apache-storm-2.8.3/${archive}`, /^curl: /);
+    await assertRejected(`${baseUrl}/apache-storm-2.8.3/${archive}`, /^curl: /, "SL-DOWNLOAD");
   });
 });
 
