@@ -63,12 +63,10 @@ export const withoutRattler: Plugin = {
  * @platformatic/kafka runs on every supported Node, but tells npm that it needs a newer one.
  *   Users would get a warning or a refusal when they install storm-lab.
  *   So it is no dependency, and is bundled into dist/ with everything it needs.
- * Of @conda-org/rattler, only an address is bundled.
  * The others are bundled because every command loads a small part of them, or because only `storm-lab docs` needs
  * a few of their files.
  */
 export const carriedPackages: readonly string[] = [
-  "@conda-org/rattler",
   "@platformatic/kafka",
   "cross-spawn",
   "get-east-asian-width",
@@ -80,6 +78,9 @@ export const carriedPackages: readonly string[] = [
   "tar",
   "unbzip2-stream",
 ];
+
+/** The sources import these, but the build replaces them with their answers. */
+export const replacedPackages: readonly string[] = ["@conda-org/rattler"];
 
 /** These are bundled into the web page and the playground. */
 export const pagePackages: readonly string[] = ["@dagrejs/dagre", "buffer", "path-browserify", "preact"];

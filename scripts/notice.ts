@@ -1,7 +1,7 @@
 /** Makes NOTICE from package.json and the lockfile. `npm run docs` writes it. */
 import { readFileSync } from "node:fs";
 import packageFile from "../package.json" with { type: "json" };
-import { carriedPackages, pagePackages } from "./bundled-packages.ts";
+import { carriedPackages, pagePackages, replacedPackages } from "./bundled-packages.ts";
 
 /** What a package's entry in the lockfile does not tell. */
 const remarks: Readonly<Record<string, string>> = {
@@ -23,6 +23,10 @@ npm installs these packages beside the program, with the packages that they need
 
 ${listPackages([...Object.keys(dependencies), ...optional])}
 - Node.js (MIT, and the licences of what it carries)
+
+Only the build runs these packages. None of their code is in the program.
+
+${listPackages(replacedPackages)}
 
 These packages are inside of dist/, with the packages that they need. dist/LICENSES has their licences.
 
