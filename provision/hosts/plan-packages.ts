@@ -5,7 +5,7 @@ import { formatStormNames, getJdksFolder, hasNeededJava, parseJavaFacts } from "
 import { getNodeArch } from "../cluster/image-system.ts";
 import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import type { Action, HostPart } from "../plan/actions.ts";
+import { type Action, type HostPart, listStartedDaemons } from "../plan/actions.ts";
 import type { Inventory } from "../services/inventory.ts";
 import { missingOnHostError } from "../services/programs.ts";
 import { getServerFolder } from "../services/user-packages.ts";
@@ -45,7 +45,7 @@ async function haveOwnJdk(context: ProvisionContext, parts: readonly HostPart[])
 
 /** Plans what the daemons that the part starts need. `wantsJava`: the node gets a JDK in any case. */
 async function planPackages(context: ProvisionContext, part: HostPart, wantsJava: boolean): Promise<Action[]> {
-  const started = part.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
+  const started = listStartedDaemons(part.actions);
   const services = started.map(({ role }) => role).filter(isService);
   const needsJava = wantsJava || (started.length > 0 && part.layout.software.length > 0);
   if (!needsJava && services.length === 0) return [];

@@ -100,6 +100,11 @@ export function listSteps({ actions }: Plan): PlannedStep[] {
   );
 }
 
+/** Returns the daemons that these actions of one machine start. */
+export function listStartedDaemons(actions: readonly Action[]): Daemon[] {
+  return actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
+}
+
 /** Returns the steps that end something, and those among them whose loss is permanent. */
 export function listDestructiveSteps(plan: Plan): Readonly<Record<"all" | "forGood", readonly PlannedStep[]>> {
   const steps = listSteps(plan);

@@ -14,7 +14,7 @@ import { getLocalStateFolder, getLogFolder } from "../cluster/storm-yaml.ts";
 import { endProcess } from "../machine/end-process.ts";
 import { type LaunchedDaemon, launchDaemon } from "../machine/launch-daemon.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
-import type { Plan } from "../plan/actions.ts";
+import { listStartedDaemons, type Plan } from "../plan/actions.ts";
 import { deferNewServers } from "../plan/ensemble-growth.ts";
 import { planDown, planUp, planUpgrade, stopOrder } from "../plan/make-plan.ts";
 import type { ServiceClient } from "../services/index.ts";
@@ -102,7 +102,7 @@ export class LocalSite implements Site {
     if (kept.length === 0) return;
     const { runtime } = this.#context;
     const stops = actions.flatMap((action) => (action.kind === "stop" ? [action.process] : []));
-    const starts = actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
+    const starts = listStartedDaemons(actions);
     for (const one of (await observeProcesses(runtime, this.#layout.folder)).running.values()) {
       const isConcerned = [...stops, ...starts].some(({ id }) => id === one.id);
       const isPlanned = stops.some(({ pid, identity }) => pid === one.pid && identity === one.identity);
@@ -115,7 +115,7 @@ export class LocalSite implements Site {
     const layout = this.#layout;
     const { runtime } = this.#context;
     const stops = new Set(plan.actions.flatMap((action) => (action.kind === "stop" ? [action.process.id] : [])));
-    const starts = plan.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
+    const starts = listStartedDaemons(plan.actions);
     // A daemon that is to be restarted may use its own ports.
     const fresh = starts.filter(({ id }) => !stops.has(id));
     await requireStartableServices(runtime, fresh, plan.actions);

@@ -4,7 +4,7 @@ import { type Runtime, waitFor } from "../../src/runtime/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
 import { listServiceDaemons } from "../cluster/service-daemons.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
-import type { Action, Plan } from "../plan/actions.ts";
+import { type Action, listStartedDaemons, type Plan } from "../plan/actions.ts";
 import { listPackageSets, planDownloads } from "../plan/downloads.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { daemonExitedError } from "./start-errors.ts";
@@ -30,7 +30,7 @@ export async function requireStartableServices(
 
 /** Returns a plan that first installs the servers which this machine lacks for the daemons that `plan` starts. */
 export async function withMissingServers(context: ProvisionContext, plan: Plan): Promise<Plan> {
-  const started = plan.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
+  const started = listStartedDaemons(plan.actions);
   const services = listServiceDaemons(started).map(({ role }) => role);
   if (services.length === 0) return plan;
   const missing = await (await loadServices()).listMissingServers(context.runtime, context.home, services);
