@@ -14,7 +14,7 @@ import {
 } from "../../storm/java/sources/index.ts";
 import type { CommandContext } from "../command.ts";
 import { getShellCommand } from "../shell.ts";
-import { canPrompt, promptLine } from "./cluster/confirm.ts";
+import { canPromptAtKeyboard, promptLine } from "./cluster/confirm.ts";
 import { printBuildEvent } from "./java-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
 
@@ -33,7 +33,7 @@ export interface JavaProgramFiles {
  * Without an answer it returns `name`, and the build lists the commands.
  */
 export async function askForProgram(context: CommandContext, name: ProgramName): Promise<ProgramName> {
-  if (name.path.endsWith(".jar") || !canPrompt(context) || process.stdin.isTTY !== true) return name;
+  if (name.path.endsWith(".jar") || !canPromptAtKeyboard(context)) return name;
   const choices = await listProgramChoices(realFileSystem, name);
   if (choices.length === 0) return name;
   const translate = getCommandTranslator(context);

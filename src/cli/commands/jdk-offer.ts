@@ -5,7 +5,7 @@ import { getLabHome, thisSystem } from "../../runtime/index.ts";
 import { findJdkSet, listMissingPackages } from "../../tools/conda/index.ts";
 import { getJdk, getUserJdksFolder } from "../../tools/index.ts";
 import type { CommandContext } from "../command.ts";
-import { canPrompt, confirm } from "./cluster/confirm.ts";
+import { canPromptAtKeyboard, confirm } from "./cluster/confirm.ts";
 import { renderDownload } from "./java-output.ts";
 
 const texts = {
@@ -40,7 +40,7 @@ export async function offerJdk(context: CommandContext, error: unknown, isAgreed
   const runtime = context.openRuntime({ name: "jdk", level: "error" });
   const set = findJdkSet(version, thisSystem);
   if (!isAgreed) {
-    if (!canPrompt(context) || process.stdin.isTTY !== true) throw error;
+    if (!canPromptAtKeyboard(context)) throw error;
     stderr.write(`${error.messages.what[globals.language]}\n`);
     const missing = set === undefined ? [temurin] : await listMissingPackages(runtime, getLabHome(), [set]);
     const megabytes = Math.ceil(missing.reduce((sum, { bytes }) => sum + bytes, 0) / 1e6);

@@ -14,7 +14,7 @@ import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
 import { fetchJavaEngineInfo, type NimbusClient } from "../../storm/client/index.ts";
 import { javaMin } from "../../tools/index.ts";
 import type { CommandContext } from "../command.ts";
-import { canPrompt, confirm } from "./cluster/confirm.ts";
+import { canPromptAtKeyboard, confirm } from "./cluster/confirm.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
 import { StepPrinter, showPlan } from "./cluster/steps.ts";
 import type { ClientContext } from "./storm-conf.ts";
@@ -72,7 +72,7 @@ export async function offerJdkToNodes(
   if (plan.actions.length === 0) return plan.readyNodes;
   const t = createTranslator(texts, context.globals.language);
   if (context.globals.output === "text") showPlan(context, plan);
-  const canAsk = canPrompt(context) && process.stdin.isTTY === true;
+  const canAsk = canPromptAtKeyboard(context);
   if (!(isAgreed || (canAsk ? await confirm(context, t("question"), true) : createsMachines))) {
     context.interrupted.throwIfAborted();
     const hosts = listSteps(plan)

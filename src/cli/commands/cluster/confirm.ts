@@ -13,6 +13,11 @@ export function canPrompt({ globals, stdout }: CommandContext): boolean {
   return stdout.interactive && globals.output === "text";
 }
 
+/** Like `canPrompt`, but the input must come from that terminal too, and not from a pipe. */
+export function canPromptAtKeyboard(context: CommandContext): boolean {
+  return canPrompt(context) && process.stdin.isTTY === true;
+}
+
 /** Returns true if the answer is y or yes, and `usual` if nothing is typed. An interrupted command gives false. */
 export async function confirm(context: CommandContext, question: string, usual = false): Promise<boolean> {
   const answer = (await readAnswer(context, `${question} ${usual ? "[Y/n]" : "[y/N]"} `))?.trim();

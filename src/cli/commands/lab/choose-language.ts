@@ -1,7 +1,7 @@
 /** Decides in which programming language a lab begins. A student is asked once, and later labs follow the answer. */
 
 import { findJavaLab, type Lab, type LabLanguage } from "../../../teaching/lab-engine/index.ts";
-import { canPrompt, promptLine } from "../cluster/confirm.ts";
+import { canPromptAtKeyboard, promptLine } from "../cluster/confirm.ts";
 import { badOptionError } from "../option-values.ts";
 import { createSession, type LabContext } from "./lab-context.ts";
 
@@ -34,7 +34,7 @@ export async function chooseLanguage(
   const session = createSession(labContext, lab);
   if (session.progress !== null && !session.isFinished) return { lab: session.lab, how: "known" };
   if (file.progress.language !== null) return { lab: getForm(file.progress.language), how: "known" };
-  if (!canPrompt(context) || process.stdin.isTTY !== true) return { lab, how: "default" };
+  if (!canPromptAtKeyboard(context)) return { lab, how: "default" };
   const language = await askForLanguage(labContext);
   return language === null ? null : { lab: getForm(language), how: "chosen" };
 }

@@ -14,7 +14,7 @@ import type { Provision } from "../../../storm/java/local/index.ts";
 import { checkNeeds, type Needs } from "../../../storm/java/program/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getShellCommand } from "../../shell.ts";
-import { canPrompt, confirm } from "../cluster/confirm.ts";
+import { canPromptAtKeyboard, confirm } from "../cluster/confirm.ts";
 import { listRequestWords, type ServiceRequest } from "../service-options.ts";
 import type { LocalArgs } from "./run-local.ts";
 import type { Screen } from "./screen.ts";
@@ -97,7 +97,7 @@ export class ProgramServices implements AsyncDisposable {
 
   /** A run of `dev` does not have the keyboard. */
   get #canAsk(): boolean {
-    return this.#args.isDev !== true && canPrompt(this.#context) && process.stdin.isTTY === true;
+    return this.#args.isDev !== true && canPromptAtKeyboard(this.#context);
   }
 
   #ask(question: string, onBusy: () => void): Promise<boolean> {
