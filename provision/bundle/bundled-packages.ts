@@ -8,15 +8,14 @@ import {
   findPackageSet,
   getDownloadsFolder,
   getPackagePath,
-  installPackageSet,
   listMissingPackages,
   type PackageSetName,
 } from "../../src/tools/conda/index.ts";
 import {
   chooseJdkArchive,
   downloadJdk,
+  getJdk,
   getJdksFolder,
-  getUserJdksFolder,
   hasNeededJava,
   installJdk,
   type JdkRequest,
@@ -83,7 +82,5 @@ export async function installBundledJdk(
     return archive === undefined ? null : installJdk(runtime, archive);
   }
   if ((await listMissingPackages(runtime, home, [set])).length > 0) return null;
-  const folder = `${getUserJdksFolder(runtime)}/${set.folderName}`;
-  await installPackageSet(runtime, home, set, folder, { signal });
-  return folder;
+  return getJdk(runtime, home, javaMin, { signal }, system);
 }

@@ -10,15 +10,16 @@ export async function getJdk(
   labHome: string,
   version: number,
   progress: DownloadProgress,
+  system = thisSystem,
 ): Promise<string> {
   const { findJdkSet, installPackageSet } = await import("../conda/index.ts");
-  const set = findJdkSet(version, thisSystem);
+  const set = findJdkSet(version, system);
   if (set !== undefined) {
     const folder = `${getUserJdksFolder(runtime)}/${set.folderName}`;
     await installPackageSet(runtime, labHome, set, folder, progress);
     return folder;
   }
   await using work = await createTemporaryFolder(runtime, "storm-lab-");
-  const request = { ...progress, version, system: thisSystem, folder: work.path };
+  const request = { ...progress, version, system, folder: work.path };
   return await installJdk(runtime, await downloadJdk(runtime, request));
 }

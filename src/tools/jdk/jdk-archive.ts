@@ -20,10 +20,9 @@ const adoptiumNames: Readonly<Record<string, string>> = {
   win32: "windows",
   darwin: "mac",
   arm64: "aarch64",
-  x86_64: "x64",
 };
 
-/** `system` is Node's name, such as `darwin-arm64`. The processor may also have the name that `uname -m` prints. */
+/** `system` is Node's name, such as `darwin-arm64`. */
 export function toAdoptiumSystem(system: string): Pick<JdkArchive, "architecture" | "os"> {
   const [os = "", architecture = ""] = system.split("-").map((name) => adoptiumNames[name] ?? name);
   return { architecture, os };
