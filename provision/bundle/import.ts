@@ -9,7 +9,7 @@ import { installBundledJdk, packagesInBundle } from "./bundled-packages.ts";
 import { installSoftware, softwareInBundle } from "./bundled-software.ts";
 import { bundleWriteError, pathOccupiedError } from "./errors.ts";
 import type { Installation } from "./installation.ts";
-import { type BundledFile, checksumsFile, parseChecksums, readBundle } from "./read-bundle.ts";
+import { type BundledFile, checksumsFile, parseSha256Sums, readBundle } from "./read-bundle.ts";
 
 export interface ImportOptions {
   /** The absolute path of the archive. */
@@ -80,7 +80,9 @@ function isProgramFile(path: string): boolean {
 /** The list of checksums in the program's folder names only the files there. */
 function keepProgramChecksums(file: BundledFile): BundledFile {
   if (file.path !== checksumsFile) return file;
-  const kept = [...parseChecksums(Buffer.concat(file.chunks).toString("utf8"))].filter(([path]) => isProgramFile(path));
+  const kept = [...parseSha256Sums(Buffer.concat(file.chunks).toString("utf8"))].filter(([path]) =>
+    isProgramFile(path),
+  );
   return { ...file, chunks: [Buffer.from(kept.map(([path, sum]) => `${sum}  ${path}\n`).join(""))] };
 }
 

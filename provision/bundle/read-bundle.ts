@@ -43,7 +43,7 @@ export async function* readBundle(runtime: Runtime, file: string): AsyncGenerato
     yield { path, mode, chunks };
   }
   if (sums === null) throw damaged("it has no SHA256SUMS", "它没有 SHA256SUMS");
-  const expected = parseChecksums(sums);
+  const expected = parseSha256Sums(sums);
   found.delete(checksumsFile);
   for (const [path, sum] of found)
     if (expected.get(path) !== sum) throw damaged(`${path} is not what was exported`, `${path} 与导出时的内容不同`);
@@ -51,7 +51,7 @@ export async function* readBundle(runtime: Runtime, file: string): AsyncGenerato
 }
 
 /** Reads the output of `sha256sum`, and returns each checksum by its path. */
-export function parseChecksums(text: string): Map<string, string> {
+export function parseSha256Sums(text: string): Map<string, string> {
   return new Map(text.split("\n").flatMap((line) => (line === "" ? [] : [[line.slice(66), line.slice(0, 64)]])));
 }
 

@@ -51,7 +51,7 @@ describe("the launcher of the single executable", { skip: linuxOnly("/proc") }, 
     assert.equal(await run(folder, "up"), `${folder.join("my file.d", digest, "storm-lab")} up\n`);
   });
 
-  it("ignores what lies beside it in a folder that all users share, and keeps each version in the cache", async () => {
+  it("ignores the files beside it in a folder that all users share, and keeps each version in the cache", async () => {
     await using folder = await createTemporaryDirectory();
     const first = await write(folder, { "storm-lab": 'echo "$0"' });
     await run(folder);
