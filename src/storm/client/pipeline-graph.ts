@@ -10,9 +10,9 @@ const texts = {
   combined: { en: "combined", zh: "已预聚合" },
 } as const;
 
-/** True for the components and streams by which Trident coordinates its batches, in both languages. */
+/** True for the components and streams by which Trident and DRPC coordinate their batches, in both languages. */
 export function isCoordinationId(id: string): boolean {
-  return /^\$(mastercoord|spoutcoord|batch|commit|success|coord|chunks)(-|$)/.test(id);
+  return /^\$(mastercoord|spoutcoord|batch|commit|success|coord|chunks)(-|$)|CoordinatedBolt\/coord-stream$/.test(id);
 }
 
 /** Leaves out the system's components and streams. Trident runs a source in a bolt, which becomes a spout here. */

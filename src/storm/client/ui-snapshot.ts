@@ -4,6 +4,7 @@
  */
 import type { UiAddress, UiClusterEvent } from "./ui-responses.ts";
 
+export { ComponentNames } from "../topology/component-names.ts";
 export { isSystemId } from "../topology/topology-id.ts";
 export { attributeLateTuples, mergeWatermarks, type TaskProgress } from "../topology/watermark-status.ts";
 export * from "./charts.ts";

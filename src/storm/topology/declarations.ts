@@ -5,8 +5,6 @@
 
 /** A site is `file:line`. */
 export interface Declaration {
-  /** The user's name for a component whose id a builder has made up. */
-  readonly label?: string | undefined;
   readonly site?: string | undefined;
   /** The site of the operation that may leave tuples out. */
   readonly operationSite?: string | undefined;

@@ -5,6 +5,7 @@
 export { BoltDeclarer, type ComponentHandle, type Source, SpoutDeclarer, TopologyBuilder } from "./builder.ts";
 export type { Anchors, BasicOutputCollector, OutputCollector, SpoutOutputCollector } from "./collectors.ts";
 export { copyComponent } from "./component-copy.ts";
+export { ComponentNames, componentLabelKey, nameComponentSpecs, readComponentLabel } from "./component-names.ts";
 export {
   type AnyComponent,
   BaseBasicBolt,
@@ -136,7 +137,7 @@ export {
   withRebuildPerTask,
   withWarnings,
 } from "./topology.ts";
-export { isSystemId, parseTopologyName } from "./topology-id.ts";
+export { isBatchCoordinatorId, isSystemId, parseTopologyName } from "./topology-id.ts";
 export { MemoryTransactionalState, type TransactionalState } from "./transactional-state.ts";
 export { type TridentOutline, tridentOutlineKey } from "./trident-outline.ts";
 export {

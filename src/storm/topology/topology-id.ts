@@ -9,3 +9,8 @@ export function parseTopologyName(topologyId: string): string {
 export function isSystemId(id: string): boolean {
   return id.startsWith("__");
 }
+
+/** True for the spout that begins and commits the batches of a group of Trident's streams. */
+export function isBatchCoordinatorId(id: string): boolean {
+  return id.startsWith("$mastercoord");
+}

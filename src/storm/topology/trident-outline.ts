@@ -1,9 +1,7 @@
-/** A component of Trident tells in its conf what the user has written, so that a graph can show that. */
+/** A component of Trident tells in its conf which topics it reads, so that a graph can show their lag. */
 import type { KafkaSource } from "./kafka-sources.ts";
 
 export interface TridentOutline {
-  /** The names of its streams, operations and states. */
-  readonly label: string;
   /** Only an ordinary spout has a `groupId`. Otherwise the coordinator of the stream keeps the offsets. */
   readonly sources: readonly (KafkaSource & { readonly stream: string; readonly groupId?: string })[];
 }

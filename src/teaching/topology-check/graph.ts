@@ -8,11 +8,6 @@ export function isInternalId(id: string): boolean {
   return isSystemId(id) || id.startsWith("$") || id.endsWith("/coord-stream");
 }
 
-/** True for the spout that begins and commits the batches of a group of Trident's streams. */
-export function isCoordinatorId(id: string): boolean {
-  return id.startsWith("$mastercoord");
-}
-
 /** Returns the components that carry the user's data, each after those that feed it, and with only such inputs. */
 export function listUserComponents({ components }: TopologyGraph): ComponentNode[] {
   const nodes = components

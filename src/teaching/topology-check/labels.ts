@@ -1,18 +1,17 @@
 /** Lets a check see the user's own names in place of the ids that Trident and the builder for DRPC make up. */
+
+import { ComponentNames } from "../../storm/topology/index.ts";
+import { isInternalId } from "./graph.ts";
 import { nameState, type Runner, type RunRecord, type Scenario } from "./runner.ts";
 
 /** Returns a runner whose components have their labels as ids.  */
 export function applyLabels(runner: Runner): Runner {
   const { engine, topology } = runner;
   const labels = new Map<string, string>();
-  const taken = new Set(topology.components.map(({ id }) => id));
-  for (const { id, label } of topology.components) {
-    if (label === undefined || label === "") continue;
-    let unique = label;
-    for (let copy = 2; taken.has(unique); copy++) unique = `${label}-${copy}`;
-    taken.add(unique);
-    labels.set(id, unique).set(nameState(id), nameState(unique));
-  }
+  // The analysis recognizes Storm's own components by their ids.
+  const names = new ComponentNames(topology.components.filter(({ id }) => !isInternalId(id)));
+  for (const { id } of topology.components)
+    labels.set(id, names.getName(id)).set(nameState(id), nameState(names.getName(id)));
   const ids = new Map([...labels].map(([id, label]) => [label, id]));
   const toLabel = (id: string) => labels.get(id) ?? id;
   const toId = (label: string) => ids.get(label) ?? label;

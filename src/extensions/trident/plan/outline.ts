@@ -1,24 +1,27 @@
 /** Says which parts of the user's code a component runs. This code is pure. */
-import { listKafkaSources, type TridentOutline, type TridentStateSpec } from "../../../storm/topology/index.ts";
+import { listKafkaSources, type TridentOutline } from "../../../storm/topology/index.ts";
 import { readLagConf } from "../../connectors/index.ts";
 import type { Node } from "./node.ts";
 
-/** `nodes` are in the order of the user's calls. `fallback` is the label if none of them has a name. */
-export function createOutline(
-  nodes: readonly Node[],
-  states: ReadonlyMap<Node, TridentStateSpec>,
-  fallback: string,
-): TridentOutline {
-  const names = nodes.flatMap((node) => {
-    // A node that writes a state is named after its last field, unless the user has named it.
-    const given = node.name === node.fields.at(-1) ? undefined : node.name;
-    return given || states.get(node)?.name || node.name || node.operation?.name || [];
-  });
+/**
+ * A segment is named after its streams and states, or else after its operations, or else after its last field.
+ * `nodes` are in the order of the user's calls.
+ */
+export function labelSegment(nodes: readonly Node[]): string {
+  const candidates = [
+    nodes.flatMap(({ name }) => name ?? []),
+    nodes.flatMap(({ operation }) => operation?.name || []),
+    nodes.at(-1)?.fields.slice(-1) ?? [],
+  ];
+  return [...new Set(candidates.find((names) => names.length > 0))].join("+") || "answer";
+}
+
+export function createOutline(nodes: readonly Node[]): TridentOutline {
   const sources = nodes
     .flatMap(({ source }) => source ?? [])
     .flatMap(({ streamId: stream, spout }) => {
       const conf = spout.getComponentConfiguration?.() ?? {};
       return listKafkaSources([{ conf }]).map((source) => ({ ...source, ...readLagConf(conf), stream }));
     });
-  return { label: [...new Set(names)].join("+") || fallback, sources };
+  return { sources };
 }

@@ -20,6 +20,7 @@ import {
   type Conf,
   type ConfLike,
   type CustomStreamGrouping,
+  componentLabelKey,
   type FieldList,
   type IBasicBolt,
   type IRichBolt,
@@ -125,11 +126,13 @@ export class LinearDRPCTopologyBuilder {
     const count = this.drafts.length;
     builder
       .setBolt(formatBoltId(count), new JoinResult(prepareId))
+      .addConfiguration(componentLabelKey, "JoinResult")
       .fieldsGrouping(formatBoltId(count - 1), result.streamId, [result.requestField])
       .fieldsGrouping(prepareId, prepareStreams.return, ["request"]);
-    builder.setBolt(formatBoltId(count + 1), new ReturnResults()).noneGrouping(formatBoltId(count));
-    addDeclaration(formatBoltId(count), { label: "JoinResult" });
-    addDeclaration(formatBoltId(count + 1), { label: "ReturnResults" });
+    builder
+      .setBolt(formatBoltId(count + 1), new ReturnResults())
+      .addConfiguration(componentLabelKey, "ReturnResults")
+      .noneGrouping(formatBoltId(count));
     const topology = builder.createTopology();
     const ungrouped = this.drafts.flatMap(({ groupings }, index) =>
       index > 0 && groupings.length === 0 ? [formatBoltId(index)] : [],
@@ -155,12 +158,14 @@ export class LinearDRPCTopologyBuilder {
     };
     const coordinated =
       typeof bolt === "function" ? () => new CoordinatedBolt(bolt(), spec) : new CoordinatedBolt(bolt, spec);
-    const declarer: Declarer = builder.setBolt(formatBoltId(index), coordinated, parallelism).addConfigurations(conf);
+    const declarer: Declarer = builder
+      .setBolt(formatBoltId(index), coordinated, parallelism)
+      .addConfigurations({ [componentLabelKey]: label, ...conf });
     if (isDetecting) declarer.fieldsGrouping(prepareId, prepareStreams.id, ["request"]);
     if (groupings.length === 0) declarer.noneGrouping(before);
     for (const group of groupings) group(declarer, before);
     if (index > 0) declarer.directGrouping(before, coordinatedStreamId);
-    addDeclaration(formatBoltId(index), { label, site, groupingSites: { [before]: groupingSite } });
+    addDeclaration(formatBoltId(index), { site, groupingSites: { [before]: groupingSite } });
   }
 }
 

@@ -22,10 +22,11 @@ import {
   prepareProgram,
   programFailedError,
 } from "../../../storm/java/program/index.ts";
+import { isBatchCoordinatorId } from "../../../storm/topology/index.ts";
 import { unpackCode } from "../../../storm/user-code/index.ts";
 import { assertCallsFit } from "../calls.ts";
 import { RunFiles } from "../files/run-files.ts";
-import { isCoordinatorId, listSpouts, listUserComponents } from "../graph.ts";
+import { listSpouts, listUserComponents } from "../graph.ts";
 import { type RecorderOptions, TopicRecorder } from "../kafka/topic-recorder.ts";
 import { noteFixedBatches } from "../reasons.ts";
 import {
@@ -113,7 +114,7 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
     const topology = await captureTopology(context, pool, run, options.signal);
     const { calls = [] } = options;
     // The states of Trident can be judged without the calls that read them.
-    if (calls.length > 0 || !topology.components.some(({ id }) => isCoordinatorId(id)))
+    if (calls.length > 0 || !topology.components.some(({ id }) => isBatchCoordinatorId(id)))
       assertCallsFit(
         calls,
         topology.components.flatMap(({ functionName }) => functionName ?? []),

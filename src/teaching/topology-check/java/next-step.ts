@@ -2,7 +2,8 @@
  * Decides what happens when no worker of a run has anything to do.
  * Only this lets tuples time out and windows by time close, so the speed of the machine never does. This code is pure.
  */
-import { isCoordinatorId } from "../graph.ts";
+
+import { isBatchCoordinatorId } from "../../../storm/topology/index.ts";
 import type { IdleCommand, TaskStatus } from "./messages.ts";
 
 export interface IdleRun {
@@ -63,7 +64,7 @@ export function chooseNextStep(run: IdleRun): NextStep {
   const checkpointWaitMs = Math.min(run.messageTimeoutMs, checkpointsMsMax);
   if (bolts.some(({ awaitsState }) => awaitsState) && waitedMs < checkpointWaitMs) return "wait";
   if (spouts.some((spout) => run.silentMs < getSilenceMs(run, spout))) return "wait";
-  const hasBatches = tasks.some(({ component }) => isCoordinatorId(component));
+  const hasBatches = tasks.some(({ component }) => isBatchCoordinatorId(component));
   const mayPause = dependsOnTime(run) && !run.hasSteadySpouts && run.silentMs < silenceMs.long;
   if (hasBatches && (isCheckpointLost || mayPause)) return "wait";
   if (spouts.some(({ held }) => held > 0)) return "release";

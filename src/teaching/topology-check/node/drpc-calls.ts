@@ -10,12 +10,12 @@ import {
   BaseBasicBolt,
   BaseRichSpout,
   type Conf,
+  isBatchCoordinatorId,
   type SpoutOutputCollector,
   type TopologyContext,
 } from "../../../storm/topology/index.ts";
 import type { LoadedTopology } from "../../../storm/user-code/index.ts";
 import { assertCallsFit } from "../calls.ts";
-import { isCoordinatorId } from "../graph.ts";
 import type { ComponentNode, DrpcCall } from "../runner.ts";
 
 /** The roles by the components' ids. */
@@ -33,7 +33,7 @@ export function findDrpcRoles({ topology }: LoadedTopology, calls: readonly Drpc
     component instanceof DRPCSpout || component instanceof BatchCallSpout ? [component.functionName] : [],
   );
   // The states of Trident can be judged without the calls that read them.
-  if (calls.length === 0 && components.some(({ id }) => isCoordinatorId(id))) return {};
+  if (calls.length === 0 && components.some(({ id }) => isBatchCoordinatorId(id))) return {};
   assertCallsFit(calls, functions);
   const roles = made.flatMap(([id, component]): [string, DrpcRoles[string]][] => {
     if (component instanceof DRPCSpout || component instanceof BatchCallSpout) return [[id, "calls"]];

@@ -3,7 +3,13 @@
  * This code is pure.
  */
 import { ackerId, planTopology, type TopologyPlan } from "../../../storm/executor/index.ts";
-import { type Conf, type Declaration, isWindowed, mergeConf } from "../../../storm/topology/index.ts";
+import {
+  type Conf,
+  type Declaration,
+  isWindowed,
+  mergeConf,
+  readComponentLabel,
+} from "../../../storm/topology/index.ts";
 import type { LoadedTopology } from "../../../storm/user-code/index.ts";
 import type { TasksByWorker } from "../../../storm/worker/index.ts";
 import { isInternalId } from "../graph.ts";
@@ -40,7 +46,7 @@ export function describeTopology(
     tasks: planned.get(id)?.tasks.length ?? 1,
     isWindowed: isWindowed(planned.get(id)?.conf ?? {}),
     drpcRole: drpcRoles?.[id],
-    label: declarations?.get(id)?.label,
+    label: readComponentLabel(conf),
     site: declarations?.get(id)?.site,
     operationSite: declarations?.get(id)?.operationSite,
     inputs: inputs.map((input) => ({ ...input, site: declarations?.get(id)?.groupingSites?.[input.componentId] })),

@@ -1,10 +1,11 @@
 /** The control withholds input on purpose. A result in which that does not show would hide a loss, too. */
+
+import { isBatchCoordinatorId } from "../../../storm/topology/index.ts";
 import type { RunSummary } from "../analysis/run-summary.ts";
 import { getTrace } from "../analysis/trace.ts";
 import { findUnseenResults } from "../analysis/unseen-results.ts";
 import { type ComparedView, listResultViews, showsControl, type Variations } from "../analysis/view.ts";
 import { chooseViews } from "../analysis/views.ts";
-import { isCoordinatorId } from "../graph.ts";
 import { explainUnknownResult, reasons } from "../reasons.ts";
 import type { MessageRef } from "../runner.ts";
 import type { CheckSession } from "./session.ts";
@@ -50,7 +51,7 @@ export async function runControl(
  */
 function planControls({ topology }: CheckSession, reference: RunSummary): MessageRef[][] {
   if (topology.isTransactional) {
-    const coordinators = topology.components.filter(({ id }) => isCoordinatorId(id));
+    const coordinators = topology.components.filter(({ id }) => isBatchCoordinatorId(id));
     return [coordinators.map(({ id }) => ({ component: id, taskIndex: 0, index: 0 }))];
   }
   const all = getTrace(reference).messages.map(({ component, taskIndex, index }) => ({ component, taskIndex, index }));

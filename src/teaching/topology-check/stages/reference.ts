@@ -1,5 +1,6 @@
 /** The first stage of a check: the reference, and the runs that show what may differ without a fault. */
 
+import { isBatchCoordinatorId } from "../../../storm/topology/index.ts";
 import { findMissingAcks, findUntracked, listSilentBolts } from "../analysis/ack-causes.ts";
 import type { Baseline } from "../analysis/diagnosis.ts";
 import { areEqual, countItems } from "../analysis/entries.ts";
@@ -7,7 +8,7 @@ import { listFileUses } from "../analysis/file-uses.ts";
 import { RunSummary } from "../analysis/run-summary.ts";
 import { getTrace } from "../analysis/trace.ts";
 import { findStableColumns } from "../analysis/tuple-views.ts";
-import { isCoordinatorId, listLastBolts, listSpouts } from "../graph.ts";
+import { listLastBolts, listSpouts } from "../graph.ts";
 import { limits } from "../limits.ts";
 import * as texts from "../reasons.ts";
 import { nameState, referenceSeed, type Scenario } from "../runner.ts";
@@ -77,7 +78,7 @@ export async function judgeReference(session: CheckSession, first: RunSummary): 
       return [id, findStableColumns(first.get(id).emitted, other.get(id).emitted)];
     }),
   );
-  const coordinators = session.topology.components.map(({ id }) => id).filter(isCoordinatorId);
+  const coordinators = session.topology.components.map(({ id }) => id).filter(isBatchCoordinatorId);
   return { reference, views, isTransactional, coordinators, stableColumns };
 }
 

@@ -7,7 +7,7 @@ import {
 } from "../../../extensions/connectors/index.ts";
 import { readJson } from "../../../platform/base/index.ts";
 import type { StormTopology } from "../../../platform/wire/thrift/index.ts";
-import type { UiPipeline } from "../../../storm/client/index.ts";
+import { nameComponents, type UiPipeline } from "../../../storm/client/index.ts";
 import { isCoordinationId, isSystemId } from "../../../storm/client/ui-snapshot.ts";
 import {
   type Conf,
@@ -39,6 +39,7 @@ export function outlineTopology(
     const bytes = "serialized_java" in object ? object.serialized_java : undefined;
     return { id, bytes, conf: readJson(spec.common.json_conf || "{}") as Conf };
   });
+  const names = nameComponents({ spouts, bolts });
   const usesMysql = JSON.stringify(topologyConf).includes("mysql://");
   const createReader = (stream: string): OffsetReader => {
     const listStreams = (conf: Conf) => (conf[savepointKeys.streams] ?? []) as readonly string[];
@@ -58,7 +59,7 @@ export function outlineTopology(
       const services = [...sources.map(() => "Kafka"), ...(java?.services ?? listServices(conf))];
       return {
         id,
-        label: trident?.label ?? (java?.label || id),
+        label: names.getName(id),
         services: [...new Set(services)].map((name) => (name === "JDBC" && usesMysql ? "MySQL" : name)),
         isCombining: java?.isCombining ?? false,
         sources: sources.map((each) => ({

@@ -79,7 +79,7 @@ it("draws TypeScript's Trident, and finds its committed offsets", async () => {
     .groupBy(["value"])
     .persistentAggregate(new DatabaseMapStateFactory("redis://127.0.0.1", "total"), [], new Count(), ["n"]);
   const topology = topologyToThrift(trident.build().description, "topology.ts");
-  assert.deepEqual(listArrows(topology), ["orders(Kafka) > total(Redis)"]);
+  assert.deepEqual(listArrows(topology), ["orders(Kafka) > n(Redis)"]);
   const metadata = { 4: { orders: [{ ...partition, to: 7 }] }, 5: { orders: [{ ...partition, to: 9 }] } };
   const [orders] = outlineTopology(topology, {}, createStore({ "orders/coordinator": { currtx: 5, metadata } }));
   assert.deepEqual(await orders?.sources[0]?.readOffsets?.([partition]), new Map([["cups-0", 7]]));

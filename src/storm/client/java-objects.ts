@@ -1,5 +1,5 @@
 /**
- * Reads Java's serialized objects as plain data, and runs nothing of them. Primitive values are skipped.
+ * Reads Java's serialized objects as plain data, and runs nothing of them. Primitive fields are skipped.
  * Source: Java Object Serialization Specification, chapter 6. This code is pure.
  */
 
@@ -10,6 +10,8 @@ export interface JavaObject {
   readonly fields: Map<string, JavaValue>;
   /** The elements of an array, or what `writeObject` has added: for a map, keys and values in turn. */
   readonly items: JavaValue[];
+  /** The content of an array of primitives, such as a `byte[]`. */
+  bytes?: Uint8Array;
 }
 
 export type JavaValue = JavaObject | string | null;
@@ -67,6 +69,10 @@ export function getField(root: JavaValue, ...path: readonly string[]): JavaValue
 
 export function listItems(value: JavaValue): readonly JavaValue[] {
   return typeof value === "string" ? [] : (value?.items ?? []);
+}
+
+export function listStrings(value: JavaValue): string[] {
+  return listReachable(value).strings;
 }
 
 class ObjectReader {
@@ -148,10 +154,11 @@ class ObjectReader {
     return object;
   }
 
-  #readElements({ className, items }: JavaObject): void {
+  #readElements(array: JavaObject): void {
+    const { className, items } = array;
     const length = this.#readNumber(4);
     const size = primitiveBytes[className.charAt(1)];
-    if (size !== undefined) this.#take(size * length);
+    if (size !== undefined) array.bytes = this.#take(size * length);
     else while (items.length < length) items.push(this.#readValue());
   }
 

@@ -1,0 +1,60 @@
+/** Finds the readable names of components in what nimbus answers: ours or Apache Storm's, for TypeScript or Java. */
+import { readJson } from "../../platform/base/index.ts";
+import type { StormTopology } from "../../platform/wire/thrift/index.ts";
+import { ComponentNames, readComponentLabel } from "../topology/index.ts";
+import { labelLinearBolt, labelTridentComponent } from "./java-labels.ts";
+import type { NimbusCalls } from "./nimbus-client.ts";
+
+/** Takes the answer of `getTopology` or `getUserTopology`. An id that the user has chosen stays the name. Pure. */
+export function nameComponents({ spouts, bolts }: Pick<StormTopology, "spouts" | "bolts">): ComponentNames {
+  const labelJava = (id: string, bytes: Uint8Array | undefined) => {
+    if (bytes === undefined) return undefined;
+    if (bolts.has("prepare-request") && /^bolt\d+$/.test(id)) return labelLinearBolt(bytes);
+    return /^(b-\d|spout[-\d])/.test(id) ? labelTridentComponent(bytes) : undefined;
+  };
+  return new ComponentNames(
+    [...spouts, ...bolts].map(([id, spec]) => {
+      const object = "bolt_object" in spec ? spec.bolt_object : spec.spout_object;
+      const conf = readJson(spec.common.json_conf || "{}") as Record<string, unknown>;
+      return { id, label: readComponentLabel(conf) ?? labelJava(id, object.serialized_java) };
+    }),
+  );
+}
+
+/** `id` is the topology's. Rejects with NotAliveException. */
+export async function fetchComponentNames(
+  calls: Pick<NimbusCalls, "getUserTopology">,
+  id: string,
+): Promise<ComponentNames> {
+  return nameComponents(await calls.getUserTopology({ id }));
+}
+
+const topologiesMax = 1000;
+
+/** Asks nimbus once for each topology, since the names never change while its id stays. */
+export class ComponentNameCache {
+  readonly #calls: Pick<NimbusCalls, "getUserTopology">;
+  readonly #entries = new Map<string, { readonly request: Promise<ComponentNames>; names?: ComponentNames }>();
+
+  constructor(calls: Pick<NimbusCalls, "getUserTopology">) {
+    this.#calls = calls;
+  }
+
+  /** Never rejects: if nimbus does not answer, the ids serve as names, and the next call asks again. */
+  async fetch(id: string): Promise<ComponentNames> {
+    if (this.#entries.size > topologiesMax) this.#entries.clear();
+    const entry = this.#entries.get(id) ?? { request: fetchComponentNames(this.#calls, id) };
+    this.#entries.set(id, entry);
+    try {
+      entry.names = await entry.request;
+    } catch {
+      this.#entries.delete(id);
+    }
+    return entry.names ?? new ComponentNames();
+  }
+
+  /** Returns what `fetch` has found so far, without waiting. */
+  get(id: string): ComponentNames {
+    return this.#entries.get(id)?.names ?? new ComponentNames();
+  }
+}
