@@ -76,7 +76,7 @@ export function listPartMistakes({ worlds, mistakes, file }: Part): Mistakes {
   return Object.fromEntries(Object.keys(worlds).map((world) => [world, list(world)]));
 }
 
-/** Checks come every two seconds, and the same files always get the same answer. */
+/** Checks come every two seconds, and the same files always get the same verdict. */
 function createCheck(part: Part, world: string, seeds: number): (context: FolderCheckContext) => Promise<Evidence> {
   let last: { readonly sources: string; readonly evidence: Promise<Evidence> } | null = null;
   return async ({ runtime, folder }) => {
@@ -86,6 +86,7 @@ function createCheck(part: Part, world: string, seeds: number): (context: Folder
     const file = names.find((name) => name === part.file.replace(/ts$/, "js")) ?? part.file;
     const judge = async () => {
       const verdict = await runInThread(runtime, { lab: part.lab, path: `${folder}/${file}`, world, seeds });
+      if (verdict === null) last = null;
       return toEvidence({ runtime, folder }, part, verdict, file, seeds);
     };
     if (last?.sources !== sources) last = { sources, evidence: judge() };
@@ -93,7 +94,8 @@ function createCheck(part: Part, world: string, seeds: number): (context: Folder
   };
 }
 
-async function runInThread(runtime: Runtime, order: CheckerRequest): Promise<Verdict> {
+/** Returns null if the runs do not end in time. */
+async function runInThread(runtime: Runtime, order: CheckerRequest): Promise<Verdict | null> {
   await using scope = new Scope(runtime);
   const { promise: answered, resolve: onVerdict } = Promise.withResolvers<Verdict>();
   const options = { name: "checker", heapMbMax, handlers: { onVerdict } };
@@ -114,20 +116,14 @@ async function runInThread(runtime: Runtime, order: CheckerRequest): Promise<Ver
           zh: `运行中断了（${reason}）：你的代码是不是退出了，或者在等一个 Promise？`,
         }),
   );
-  const secs = waitMs(order.seeds) / 1000;
-  const onTimeout = () =>
-    createHangVerdict({
-      en: `The runs did not end in ${secs} s. Save again.`,
-      zh: `运行在 ${secs} 秒内没有结束。请再保存一次。`,
-    });
   channel.notify.judge(order);
-  return await withTimeout(runtime.timers, waitMs(order.seeds), Promise.race([answered, ended]), onTimeout);
+  return await withTimeout(runtime.timers, waitMs(order.seeds), Promise.race([answered, ended]), () => null);
 }
 
 async function toEvidence(
   context: Pick<FolderCheckContext, "runtime" | "folder">,
   part: Part,
-  { broken, run, failed }: Verdict,
+  verdict: Verdict | null,
   file: string,
   seeds: number,
 ): Promise<Evidence> {
@@ -135,6 +131,12 @@ async function toEvidence(
     en: `${file} keeps every promise in ${pluralize(seeds, "run")}`,
     zh: `${file} 在 ${seeds} 次运行中满足所有保证`,
   };
+  if (verdict === null) {
+    const secs = waitMs(seeds) / 1000;
+    const seen = { en: `The runs did not end in ${secs} s.`, zh: `运行在 ${secs} 秒内没有结束。` };
+    return { met: false, isUnfinished: true, expected, seen, where: file };
+  }
+  const { broken, run, failed } = verdict;
   const promises: Part["promises"] = { ...codePromises, ...part.promises };
   const promise = promises[broken?.promise ?? ""] ?? expected;
   await keep(context, run, promise);

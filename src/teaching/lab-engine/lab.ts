@@ -153,6 +153,11 @@ export interface Evidence {
   readonly where: string;
   /** True means that the step is not done only because the check cannot tell. */
   readonly isUndecided?: boolean;
+  /**
+   * True means that the check did not finish: it reached a time limit, or got no answer. That says nothing about the
+   * student's work. `met` is false, and the next check tries again.
+   */
+  readonly isUnfinished?: boolean;
   /** The right answer of the predict step. */
   readonly reality?: string;
   /** The promise that the student's code breaks, by its name in the step's `promises`. */

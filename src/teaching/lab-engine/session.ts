@@ -207,7 +207,7 @@ function withError(evidence: Evidence, error: string | null): Evidence {
 }
 
 /** The cluster could not be asked; the error says why. */
-function toErrorEvidence({ needs }: Lab, { code, message, messages, hint }: StormLabError): Evidence {
+function toErrorEvidence({ needs }: Lab, { code, message, messages, hint, retriable }: StormLabError): Evidence {
   const expected =
     needs === null ? { en: "an answer", zh: "有应答" } : { en: "a cluster that answers", zh: "一个有应答的集群" };
   const seen =
@@ -217,5 +217,5 @@ function toErrorEvidence({ needs }: Lab, { code, message, messages, hint }: Stor
           zh: `集群没有应答，可能正在重启（${localize("zh", messages.what)}）`,
         }
       : { en: message, zh: localize("zh", messages.what) };
-  return { met: false, expected, seen, where: hint };
+  return { met: false, expected, seen, where: hint, ...(retriable && { isUnfinished: true }) };
 }

@@ -5,6 +5,7 @@ export const stepMessages = {
   expected: { en: "expected", zh: "期望" },
   seen: { en: "seen", zh: "实际" },
   look: { en: "look", zh: "查看" },
+  unfinished: { en: "the check did not finish", zh: "本次检查没有完成" },
   whyItMatters: { en: "Why it matters", zh: "为什么重要" },
   hintOf: { en: "Hint {hint} of {hints}", zh: "提示 {hint}/{hints}" },
   predicted: {

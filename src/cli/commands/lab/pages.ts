@@ -50,7 +50,7 @@ export function renderEvidence({ context, t }: Page, evidence: Evidence): string
   const { met, expected, seen, where } = evidence;
   const { stdout, globals } = context;
   const { language } = globals;
-  const mark = stdout.style(met ? "green" : "yellow", renderCheckMark({ context, t }, met));
+  const mark = stdout.style(met ? "green" : "yellow", renderCheckMark({ context, t }, evidence));
   const renderField = (name: string, value: string) =>
     wrapText(value, getPageWidth(stdout), { first: `  ${padEnd(name, 9)} ` }).join("\n");
   const lines = [renderField(t("expected"), expected[language]), renderField(t("seen"), seen[language])];
@@ -64,10 +64,10 @@ export function renderDiagram({ globals }: CommandContext, { diagram }: Evidence
 }
 
 /** Tells what a check has seen, while it is repeated. */
-export function renderEvidenceStatus({ context, t }: Page, { met, seen }: Evidence): string {
+export function renderEvidenceStatus({ context, t }: Page, evidence: Evidence): string {
   const { stdout, globals } = context;
-  const first = `${renderCheckMark({ context, t }, met)}: `;
-  return wrapText(seen[globals.language], getPageWidth(stdout) - 1, { first, indent: "  " }).join("\n");
+  const first = `${renderCheckMark({ context, t }, evidence)}: `;
+  return wrapText(evidence.seen[globals.language], getPageWidth(stdout) - 1, { first, indent: "  " }).join("\n");
 }
 
 export function renderExplanation(page: Page, session: LabSession): string {
@@ -84,7 +84,11 @@ export function renderHint({ context, t, text }: Page, session: LabSession, hint
   return `\n${context.stdout.style("cyan", t("hintOf", { hint, hints }))}\n${renderMarkdown(body, context.stdout)}\n`;
 }
 
-function renderCheckMark({ context: { globals }, t }: Pick<Page, "context" | "t">, met: boolean): string {
+function renderCheckMark(
+  { context: { globals }, t }: Pick<Page, "context" | "t">,
+  { met, isUnfinished }: Evidence,
+): string {
+  if (isUnfinished === true) return `? ${t("unfinished")}`;
   return met ? `${globals.ascii ? "ok" : "✓"} ${t("met")}` : `${globals.ascii ? "-" : "·"} ${t("notYet")}`;
 }
 
