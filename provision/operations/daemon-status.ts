@@ -13,7 +13,6 @@ import {
 } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ClusterSummary } from "../../src/platform/wire/thrift/index.ts";
-import { diskFullPrefix } from "../../src/runtime/index.ts";
 import { type ClusterLayout, listUiUrls } from "../cluster/layout.ts";
 import { describeServiceAddress, listServiceDaemons } from "../cluster/service-daemons.ts";
 import type { ProcessRow } from "../site/site.ts";
@@ -147,10 +146,10 @@ function describeSupervisorProcesses(desired: number, rows: readonly ProcessRow[
 }
 
 function listSupervisorProblems(summary: ClusterSummary | null): StatusPart[] {
-  return (summary?.supervisors ?? []).flatMap(({ host, problem }) => {
+  return (summary?.supervisors ?? []).flatMap(({ host, problem, problem_zh }) => {
     if (problem === undefined) return [];
     const why = escapeControls(problem);
-    const zh = why.replace(diskFullPrefix.en, diskFullPrefix.zh);
+    const zh = escapeControls(problem_zh ?? problem);
     const text = {
       en: `the supervisor on ${host} offers no slots: ${why}`,
       zh: `${host} 上的 supervisor 不提供 slot：${zh}`,

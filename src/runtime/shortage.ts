@@ -1,8 +1,8 @@
 /** A machine or a process can run out of disk or of open files. The code that meets the shortage is not at fault. */
 import { defineError, exitCodes, isWindows, type StormLabError } from "../platform/base/index.ts";
+import { fillText } from "../platform/i18n/index.ts";
 
-/** A path follows these words. Supervisors report the English ones to nimbus, and `status` recognizes them. */
-export const diskFullPrefix = { en: "the disk is full: ", zh: "磁盘已满：" } as const;
+export const diskFullText = { en: "the disk is full: {path}", zh: "磁盘已满：{path}" } as const;
 
 const diskCodes = ["ENOSPC", "EDQUOT"];
 const fileCodes = ["EMFILE", "ENFILE"];
@@ -32,7 +32,7 @@ const diskFullError = defineError({
   },
   exitCode: exitCodes.preflight,
   describe: (path: string, cause: Error) => ({
-    what: { en: `${diskFullPrefix.en}${path}`, zh: `${diskFullPrefix.zh}${path}` },
+    what: fillText(diskFullText, { path }),
     why: { en: "there is no space left, or your quota is used up", zh: "没有剩余空间，或你的配额已用完" },
     hint: isWindows
       ? {

@@ -20,7 +20,7 @@ export {
   savingFile,
   stormDistFiles,
 } from "./node-paths.ts";
-export { problemKey, readProblem } from "./node-problem.ts";
+export { readProblem, toProblemEntries } from "./node-problem.ts";
 export { listSystems, systemKey } from "./node-system.ts";
 export type { PersistentNode } from "./persistent-nodes.ts";
 export { readSavingMs, savingTimeoutMs } from "./saving-results.ts";

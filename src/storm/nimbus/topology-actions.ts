@@ -39,6 +39,8 @@ export class TopologyActions {
   readonly #state: ClusterState;
   readonly #options: TopologyActionsOptions;
   readonly #queue = new SerialQueue();
+  /** The monotonic time of the last rebalance, by topology id. */
+  readonly #rebalancedMs = new Map<string, number>();
   #delayed: { readonly term: Term; readonly delay: Delay } | null = null;
 
   constructor(runtime: Runtime, state: ClusterState, options: TopologyActionsOptions) {
@@ -76,6 +78,12 @@ export class TopologyActions {
    */
   runSerially<T>(work: () => Promise<T>): Promise<T> {
     return this.#queue.run(work);
+  }
+
+  /** Returns undefined if this nimbus has not rebalanced the topology. */
+  getRebalanceAgeSecs(id: string): number | undefined {
+    const atMs = this.#rebalancedMs.get(id);
+    return atMs === undefined ? undefined : Math.floor((this.#runtime.clock.monotonicMs() - atMs) / 1000);
   }
 
   #apply(term: Term, id: string, event: TopologyEvent, options: EventOptions, byUser: boolean): Promise<void> {
@@ -156,6 +164,7 @@ export class TopologyActions {
   async #remove(term: Term, id: string): Promise<void> {
     const before = await this.#state.getAssignment(id);
     await term.writes.removeStorm(id);
+    this.#rebalancedMs.delete(id);
     this.#options.removed(id, before);
   }
 
@@ -170,6 +179,7 @@ export class TopologyActions {
     };
     await replaceStormBase(term, id, renewed, version);
     await this.#options.rescheduleFromScratch(id);
+    this.#rebalancedMs.set(id, this.#runtime.clock.monotonicMs());
     const { topology_action_options: _, prev_status: status = "ACTIVE", ...rest } = renewed;
     await replaceStormBase(term, id, { ...rest, status }, version + 1);
   }

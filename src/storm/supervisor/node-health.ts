@@ -3,7 +3,8 @@
  * Otherwise it offers no slots.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
-import { diskFullPrefix, FsError, type Runtime, toShortageError } from "../../runtime/index.ts";
+import { fillText, type Text } from "../../platform/i18n/index.ts";
+import { diskFullText, FsError, type Runtime, toShortageError } from "../../runtime/index.ts";
 import { checkHealth } from "./health-check.ts";
 import type { SupervisorSettings } from "./settings.ts";
 
@@ -17,13 +18,18 @@ const probeBytes = 64 * 1024;
  */
 const failedWriteMs = 10_000;
 const diskCodes = ["ENOSPC", "EDQUOT", "EROFS", "EIO"];
+const failedCheckText = {
+  en: "the health check {script} failed: {why}",
+  zh: "健康检查 {script} 没有通过：{why}",
+} as const;
+const unwritableText = { en: "{path} cannot be written: {code}", zh: "无法写入 {path}：{code}" } as const;
 
 export class NodeHealth {
   readonly #runtime: Runtime;
   readonly #settings: HealthSettings;
   readonly #onChange: () => void;
-  #scriptProblem: string | null = null;
-  #diskProblem: string | null = null;
+  #scriptProblem: Text | null = null;
+  #diskProblem: Text | null = null;
   #failedWriteAtMs = Number.NEGATIVE_INFINITY;
 
   /** `onChange` is called when `problem` has changed. */
@@ -34,7 +40,7 @@ export class NodeHealth {
   }
 
   /** Why the node offers no slots, such as `the disk is full: /storm-local`. Null means that it offers them. */
-  get problem(): string | null {
+  get problem(): Text | null {
     return this.#diskProblem ?? this.#scriptProblem;
   }
 
@@ -54,8 +60,8 @@ export class NodeHealth {
     if (faults === null || signal.aborted) return;
     for (const { script, why } of faults)
       log.error(`The supervisor healthchecks failed: ${script}: ${why}; ending all workers`);
-    const problem = faults[0] === undefined ? null : `the health check ${faults[0].script} failed: ${faults[0].why}`;
-    if (problem === this.#scriptProblem) return;
+    const problem = faults[0] === undefined ? null : fillText(failedCheckText, faults[0]);
+    if (problem?.en === this.#scriptProblem?.en) return;
     this.#scriptProblem = problem;
     this.#onChange();
   }
@@ -91,15 +97,15 @@ export class NodeHealth {
     const { localDir, logDir } = this.#settings;
     const folder = directory ?? (cause.path.startsWith(logDir) ? logDir : localDir);
     const isFull = toShortageError(cause) !== null;
-    this.#setDiskProblem(isFull ? `${diskFullPrefix.en}${folder}` : `${folder} cannot be written: ${cause.code}`);
+    this.#setDiskProblem(fillText(isFull ? diskFullText : unwritableText, { path: folder, code: cause.code }));
     return true;
   }
 
-  #setDiskProblem(problem: string | null): void {
-    if (problem === this.#diskProblem) return;
+  #setDiskProblem(problem: Text | null): void {
+    if (problem?.en === this.#diskProblem?.en) return;
     this.#diskProblem = problem;
     if (problem === null) this.#runtime.log.info("The disk takes writes again: this supervisor offers its slots");
-    else this.#runtime.log.error(`This supervisor offers no slots: ${problem}`);
+    else this.#runtime.log.error(`This supervisor offers no slots: ${problem.en}`);
     this.#onChange();
   }
 }

@@ -24,7 +24,7 @@ import { canRunJava, explainNoJava, findOldestJava, listSystems } from "../../cl
 import { redactConf } from "../../conf/index.ts";
 import { parseJsonObject } from "../conf-values.ts";
 import { formatExecutor } from "../heartbeats.ts";
-import type { NimbusContext } from "../nimbus-context.ts";
+import { type NimbusContext, nowSecs } from "../nimbus-context.ts";
 import type { NimbusCalls } from "../readiness.ts";
 import { type ExecutorLocation, formatSlotName } from "../stats/executor-heartbeats.ts";
 import { buildSystemTopology, systemId, withCommon } from "../system-topology.ts";
@@ -141,6 +141,8 @@ async function buildTopologyInfo(
     }),
     errors: await readErrors(context, view, choice),
     ...(losses.length > 0 ? { losses } : {}),
+    now_secs: nowSecs(context),
+    ...optionalField("rebalance_age_secs", context.actions.getRebalanceAgeSecs(view.id)),
     replication_count: view.replication,
     ...optionalField("component_debug", base.component_debug),
     ...optionalField("storm_version", topology.storm_version),

@@ -77,7 +77,8 @@ export function buildSupervisorSummary(
     supervisor_id: id,
     version: info.version ?? "VERSION_NOT_PROVIDED",
     blacklisted: scheduler.isBlacklisted(id),
-    ...optionalField("problem", readProblem(info)),
+    ...optionalField("problem", readProblem(info)?.en),
+    ...optionalField("problem_zh", readProblem(info)?.zh),
     ...optionalField("total_resources", info.resources_map),
   };
 }

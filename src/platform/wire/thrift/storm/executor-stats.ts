@@ -50,6 +50,8 @@ export const ExecutorStats = struct("ExecutorStats", {
   thread: optional(1000, ExecutorThread),
   /** storm-lab only: for so many seconds, tuples of this spout have failed and none was acked. */
   failing_secs: optional(1001, i32),
+  /** storm-lab only: the seconds since a tuple of this spout has last failed. */
+  failure_age_secs: optional(1002, i32),
 });
 export type ExecutorStats = TypeOf<typeof ExecutorStats>;
 

@@ -37,6 +37,8 @@ export const SupervisorSummary = struct("SupervisorSummary", {
   used_generic_resources: optional(13, map(string, double)),
   /** Why the supervisor offers no slots. Storm has no such field, and skips it. */
   problem: optional(1000, string),
+  /** storm-lab only: the same in Chinese. */
+  problem_zh: optional(1001, string),
 });
 export type SupervisorSummary = TypeOf<typeof SupervisorSummary>;
 

@@ -10,6 +10,8 @@ export const ErrorInfo = struct("ErrorInfo", {
   error_time_secs: required(2, i32),
   host: optional(3, string),
   port: optional(4, i32),
+  /** storm-lab only. `batch`: the user's code has failed a batch of Trident. `lasting`: the error cannot heal. */
+  kind: optional(1000, enumeration({ batch: 1, lasting: 2 })),
 });
 export type ErrorInfo = TypeOf<typeof ErrorInfo>;
 
@@ -54,6 +56,10 @@ export const TopologyInfo = struct("TopologyInfo", {
   ...memoryAndCpu,
   /** storm-lab only: the total of each component and kind. Absent means that there is none. */
   losses: optional(1001, list(LossInfo)),
+  /** storm-lab only: the time on nimbus, since 1970. A laptop's clock may differ much from that of its virtual machines. */
+  now_secs: optional(1002, i32),
+  /** storm-lab only: the seconds since this nimbus has last rebalanced the topology. */
+  rebalance_age_secs: optional(1003, i32),
 });
 export type TopologyInfo = TypeOf<typeof TopologyInfo>;
 
