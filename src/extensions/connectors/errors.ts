@@ -29,6 +29,7 @@ export const missingAdditionalKeyError = defineError({
 /** `files`: those of a savepoint, with the bytes that were read of each. */
 export const unmatchedFilesError = defineError({
   code: "SL-FILES-UNMATCHED",
+  canHeal: false,
   meaning: {
     en: "A savepoint has a position in a file, but the restored spout finds no file with the same text up to there.",
     zh: "savepoint 里有某个文件的位置，但恢复后的 spout 找不到在这个位置之前内容相同的文件。",
@@ -55,6 +56,7 @@ export const unmatchedFilesError = defineError({
 
 export const noFilesError = defineError({
   code: "SL-FILES-NONE",
+  canHeal: true,
   meaning: {
     en: "A FileSpout or FileBatchSpout finds no file. It keeps looking, and reads a file that appears later.",
     zh: "FileSpout 或 FileBatchSpout 没有找到文件。它会继续查找：以后出现的文件也会读取。",

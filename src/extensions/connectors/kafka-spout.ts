@@ -119,7 +119,7 @@ export class KafkaSpout extends BaseRichSpout {
       isMine: (index) => index % tasks === thisTaskIndex,
       deleted: new DeletedRecords(this.context, null),
       onRecords: () => this.context.wakeUp(),
-      onError: (error) => collector.reportError(error),
+      context: this.context,
     });
     this.topics = consumer;
     this.context.savepoints.add({
@@ -186,7 +186,7 @@ export class KafkaSpout extends BaseRichSpout {
     const nowMs = this.context.runtime.clock.monotonicMs();
     if (nowMs < this.failureReportDueMs) return;
     this.failureReportDueMs = nowMs + failureReportMs;
-    this.collector.reportError(failingRecordError(source.topic, source.partition, record.offset));
+    this.context.reportError(failingRecordError(source.topic, source.partition, record.offset));
   }
 
   private emit(emitted: EmittedRecord): void {

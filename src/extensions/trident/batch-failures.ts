@@ -3,7 +3,13 @@
  * All of it runs only after an error.
  */
 import { inspect } from "node:util";
-import { escapeControls, isStormLabError, setFailedInput, truncateText } from "../../platform/base/index.ts";
+import {
+  escapeControls,
+  isStormLabError,
+  markRetried,
+  setFailedInput,
+  truncateText,
+} from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { withTimeout } from "../../runtime/index.ts";
 import { isFailedException, isLocalRun, type SystemContext } from "../../storm/topology/index.ts";
@@ -47,7 +53,7 @@ export class BatchFailures {
     // Sources and states report their outages in this way, and no record is to blame for those.
     const failures = !isReplayed || (isReported && tuple === null) ? 0 : this.#count(txid);
     if (failures < failuresMin) {
-      if (isReported) reportError(thrown);
+      if (isReported) reportError(markRetried(thrown));
       else runtime.log.debug(`batch ${txid} failed: ${thrown.message}`);
       return;
     }
@@ -55,7 +61,7 @@ export class BatchFailures {
     if (isLocalRun(this.#context) ? failures > failuresMin : nowMs < this.#reportDueMs) return;
     this.#reportDueMs = nowMs + reportMs;
     const batch = { en: `batch ${txid} keeps failing`, zh: `批次 ${txid} 一再失败` };
-    reportError(setFailedInput(thrown, await this.#describe(batch, txid, tuple)));
+    reportError(markRetried(setFailedInput(thrown, await this.#describe(batch, txid, tuple))));
   }
 
   #count(txid: number): number {

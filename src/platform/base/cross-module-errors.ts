@@ -119,6 +119,7 @@ export const workerDiedError = defineError({
 
 export const incompatibleStateError = defineError({
   code: "SL-STATE-MISMATCH",
+  canHeal: false,
   meaning: {
     en: "A state does not belong to the position of its sources, so the totals would be wrong. A submit that says so has changed nothing.",
     zh: "状态与数据源的位置不对应，统计结果会出错。报告这个错误的 submit 没有做任何改动。",

@@ -1,7 +1,7 @@
 /** Defines an error in one place: its code, its texts, and the types of its values. */
 import type { Text } from "../i18n/index.ts";
 import type { ErrorCode } from "./error-code.ts";
-import { type ErrorParts, isStormLabError, StormLabError } from "./errors.ts";
+import { type ErrorParts, isStormLabError, type ReportableError, StormLabError } from "./errors.ts";
 import type { Hint } from "./hint.ts";
 
 /**
@@ -22,20 +22,29 @@ interface ErrorDefinition extends Pick<ErrorParts, "exitCode" | "retriable"> {
 export type ErrorOccurrence = Pick<ErrorParts, "what"> & Partial<Omit<ErrorParts, "code" | "what">>;
 
 /** Makes the errors of one code. */
-export interface ErrorFactory<Values extends readonly unknown[] = [occurrence: ErrorOccurrence]> {
-  (...values: Values): StormLabError;
+export interface ErrorFactory<Values extends readonly unknown[] = [occurrence: ErrorOccurrence], Made = StormLabError> {
+  (...values: Values): Made;
   readonly code: ErrorCode;
   /** Returns whether an error has this code. It may come from another process. */
   is(error: unknown): error is StormLabError;
 }
 
+type Described<Values extends readonly unknown[]> = ErrorDefinition & {
+  readonly describe?: (...values: Values) => ErrorOccurrence;
+};
+
 /**
  * Returns the function that makes this error. It takes the parameters of `describe`.
  * A code that several places throw in different words has no `describe`, and its function takes an `ErrorOccurrence`.
+ * A task can report an error only if its definition has `canHeal`.
  */
 export function defineError<Values extends readonly unknown[] = [occurrence: ErrorOccurrence]>(
-  definition: ErrorDefinition & { readonly describe?: (...values: Values) => ErrorOccurrence },
-): ErrorFactory<Values> {
+  definition: Described<Values> & { readonly canHeal: boolean },
+): ErrorFactory<Values, StormLabError & ReportableError>;
+export function defineError<Values extends readonly unknown[] = [occurrence: ErrorOccurrence]>(
+  definition: Described<Values>,
+): ErrorFactory<Values>;
+export function defineError<Values extends readonly unknown[]>(definition: Described<Values>): ErrorFactory<Values> {
   // The published union gets a new code from `npm run docs`, and the definition must compile before that.
   const code = definition.code as ErrorCode;
   const create = (...values: Values) => {

@@ -39,6 +39,8 @@ export interface ErrorParts {
   readonly exitCode?: ExitCode;
   /** Whether the same call may succeed later without a change by the caller. Default: false. */
   readonly retriable?: boolean;
+  /** See `StormLabError.canHeal`. */
+  readonly canHeal?: boolean;
   /** Stack frames of the user's own code, shown under the three lines. Default: none. */
   readonly trace?: readonly string[];
   /** Values for code that handles the error. They cross threads and processes. Default: none. */
@@ -68,6 +70,12 @@ export class StormLabError extends Error {
   readonly exitCode: ExitCode;
   /** True means that the same call may succeed later without a change. Default: false. */
   readonly retriable: boolean;
+  /**
+   * For an error that a task reports while it goes on. True means that the results are right again once its cause has
+   * ended. False means that it may have changed them, so it stays visible until the user acknowledges it.
+   * Other errors have no such property.
+   */
+  declare readonly canHeal?: boolean;
   /** Values for code that handles the error. Default: none. */
   readonly details: Readonly<Record<string, string>>;
   /** The stack frames of the user's code that led to the error. Default: none. */
@@ -87,9 +95,19 @@ export class StormLabError extends Error {
     this.hint = hint.en;
     this.exitCode = parts.exitCode ?? exitCodes.bug;
     this.retriable = parts.retriable ?? false;
+    if (parts.canHeal !== undefined) this.canHeal = parts.canHeal;
     this.trace = parts.trace ?? [];
     this.details = parts.details ?? {};
   }
+}
+
+/** An error that storm-lab's own sources and states may report: it declares whether it can heal. */
+export type ReportableError = Error & { readonly canHeal: boolean };
+
+/** Declares that an error heals because the failed work is repeated, unless the error itself says otherwise. */
+export function markRetried(error: Error): ReportableError {
+  if (!("canHeal" in error)) Reflect.defineProperty(error, "canHeal", { value: true });
+  return error as ReportableError;
 }
 
 /** An error as plain data, for another process. `cause` keeps its message and stack only. */
@@ -112,6 +130,7 @@ export function toErrorData(error: StormLabError): ErrorData {
     ...error.messages,
     exitCode: error.exitCode,
     retriable: error.retriable,
+    ...(error.canHeal === undefined ? {} : { canHeal: error.canHeal }),
     trace: error.trace,
     ...(Object.keys(error.details).length === 0 ? {} : { details: error.details }),
     ...(cause === undefined ? {} : { cause: { message: cause.message, stack: cause.stack ?? cause.message } }),

@@ -38,6 +38,8 @@ export {
   fromErrorData,
   getErrorMessage,
   isStormLabError,
+  markRetried,
+  type ReportableError,
   StormLabError,
   toErrorData,
 } from "./errors.ts";

@@ -1,5 +1,5 @@
 /** Implements `TopologyContext` with a plan. */
-import { componentUnknownError, exitCodes, must } from "../../platform/base/index.ts";
+import { componentUnknownError, exitCodes, must, type ReportableError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { TaskAgent, takesPart } from "../savepoint/index.ts";
 import {
@@ -77,7 +77,7 @@ export class TaskContext implements SystemContext {
   readonly runtime: Runtime;
   readonly wakeUp: () => void;
   readonly fail: (thrown: unknown) => void;
-  readonly reportError: (error: unknown) => void;
+  readonly reportError: (error: ReportableError) => void;
   readonly host: string | null;
   readonly isBlocked: () => boolean;
   readonly addFailureCleanup: (end: () => Promise<unknown>) => void;

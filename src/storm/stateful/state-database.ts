@@ -45,6 +45,7 @@ export async function openStateDatabase(context: SystemContext, given: string): 
 
 const fileGoneError = defineError({
   code: "SL-STATEFUL-FILE-GONE",
+  canHeal: false,
   meaning: {
     en:
       "The SQLite file of a state was removed. A topology that has used the file does not go on. One that was submitted later begins " +

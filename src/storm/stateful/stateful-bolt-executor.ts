@@ -4,7 +4,7 @@
  * Source: StatefulBoltExecutor of Storm 2.8.
  */
 
-import { pushAll, readTaggedJson } from "../../platform/base/index.ts";
+import { pushAll, type ReportableError, readTaggedJson } from "../../platform/base/index.ts";
 import { WrappingBolt } from "../coordination/index.ts";
 import {
   type Conf,
@@ -43,7 +43,7 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
   /** The number of tuples and rollbacks so far, without ticks. */
   private changes = 0;
   /** Reported if this task has no state of its own. */
-  private foreignStateError: Error | null = null;
+  private foreignStateError: ReportableError | null = null;
   /** Tuples that came before the state was loaded. */
   private early: Tuple[] = [];
   /** Tuples that the bolt has acked: since the last checkpoint, and before it. */

@@ -2,7 +2,7 @@
  * Notices a state that Apache Storm's storm-redis has written. Source of the keys:
  * RedisKeyValueState of storm-redis 2.8.3.
  */
-import { defineError, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
+import { defineError, isStormLabError, type ReportableError } from "../../platform/base/index.ts";
 import type { Database } from "../../runtime/index.ts";
 import type { Conf } from "../topology/index.ts";
 import type { StateStore } from "./state-store.ts";
@@ -21,7 +21,7 @@ export async function checkStormRedisState(
   conf: Conf,
   store: StateStore & Partial<Pick<Database, "run">>,
   componentId: string,
-): Promise<StormLabError | null> {
+): Promise<ReportableError | null> {
   if (!/redis/i.test(String(conf["topology.state.provider"]))) return null;
   const keys = Array.from({ length: taskIdMax }, (_, index) => `${componentId}-${index + 1}$txid`);
   const replies = await store.run?.([["EXISTS", ...keys]]).catch((error: unknown) => {
@@ -34,6 +34,7 @@ export async function checkStormRedisState(
 
 const createError = defineError({
   code: "SL-STATEFUL-FOREIGN",
+  canHeal: false,
   meaning: {
     en: "A bolt starts with an empty state, although Apache Storm's storm-redis has saved one for a bolt of that name.",
     zh: "bolt 从空状态开始，但 Apache Storm 的 storm-redis 为同名的 bolt 保存过状态。",

@@ -93,6 +93,7 @@ export function readDataHost(thrown: unknown): string | null {
 
 const dataLeftError = defineError({
   code: "SL-DATA-LEFT",
+  canHeal: false,
   meaning: {
     en: "storm-lab.topology.host names another host than the one that has a task's files. The task goes on with what it finds there.",
     zh: "storm-lab.topology.host 指定的主机不是 task 的文件所在的主机。task 会用新主机上现有的内容继续运行。",

@@ -39,6 +39,7 @@ export function suggestLossRepair(kind: LossKind): Hint {
 
 export const lateTuplesError = defineError({
   code: "SL-WINDOW-LATE",
+  canHeal: false,
   meaning: {
     en:
       "A window in event time has dropped tuples, because they came after the watermark had passed their time. A windowed bolt keeps one " +

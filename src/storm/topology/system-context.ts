@@ -1,6 +1,6 @@
 /** The further methods that storm-lab's own components may use in their context. */
 
-import { must } from "../../platform/base/index.ts";
+import { must, type ReportableError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { TopologyContext } from "./context.ts";
 import type { LossStore } from "./loss-counter.ts";
@@ -18,7 +18,7 @@ export interface SystemContext extends TopologyContext {
   /** Ends the worker, as if a component had thrown. */
   fail(thrown: unknown): void;
   /** Shows an error in the UI and the log, like a collector's `reportError`. The task goes on. */
-  reportError(error: unknown): void;
+  readonly reportError: (error: ReportableError) => void;
   /** The name of the worker's host in its cluster. Null means a local run. */
   readonly host: string | null;
   /**

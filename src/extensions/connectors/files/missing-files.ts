@@ -1,17 +1,14 @@
 /** Reports a pattern that matches no file, for as long as it lasts: nothing else tells why no tuple flows. */
-import type { SystemContext } from "../../../storm/topology/index.ts";
 import { noFilesError } from "../errors.ts";
-
-/** `status` and the UI show an error for ten minutes. */
-const repeatMs = 300_000;
+import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
 
 export class MissingFiles {
-  private readonly context: Pick<SystemContext, "runtime" | "reportError">;
+  private readonly error: OngoingError;
   private readonly pattern: string;
-  private dueMs = Number.NEGATIVE_INFINITY;
+  private hasSeenFile = false;
 
-  constructor(context: Pick<SystemContext, "runtime" | "reportError">, pattern: string) {
-    this.context = context;
+  constructor(context: ErrorContext, pattern: string) {
+    this.error = new OngoingError(context);
     this.pattern = pattern;
   }
 
@@ -20,10 +17,7 @@ export class MissingFiles {
    * The first file ends the reports, since a rotation may leave none for a moment.
    */
   check(fileCount: number): void {
-    const nowMs = this.context.runtime.clock.monotonicMs();
-    if (fileCount > 0) this.dueMs = Number.POSITIVE_INFINITY;
-    if (nowMs < this.dueMs) return;
-    this.dueMs = nowMs + repeatMs;
-    this.context.reportError(noFilesError(this.pattern));
+    this.hasSeenFile ||= fileCount > 0;
+    if (!this.hasSeenFile) this.error.report(noFilesError(this.pattern));
   }
 }

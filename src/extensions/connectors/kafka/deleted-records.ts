@@ -31,7 +31,7 @@ export class DeletedRecords {
       return countRange(before, Math.max(range.from, emittedTo), range.to);
     });
     const error = offsetOutOfRangeError(formatPartition(range), range.from, range.to);
-    // `status` would call an error recovered after a while.
+    // The count already shows the loss.
     if (hasDurableLosses(context)) context.runtime.log.error(error.message);
     else context.reportError(error);
   }

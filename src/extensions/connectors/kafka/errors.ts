@@ -4,6 +4,7 @@ import { findRootCause } from "./kafka-reader.ts";
 
 export const kafkaUnreachableError = defineError({
   code: "SL-KAFKA-AWAY",
+  canHeal: true,
   meaning: {
     en: "A spout or a command cannot read topics: Kafka does not run, or cannot be reached.",
     zh: "spout 或命令无法读取 topic：Kafka 没有运行，或无法连接。",
@@ -41,6 +42,7 @@ export const invalidOptionError = defineError({
 
 export const missingTopicsError = defineError({
   code: "SL-KAFKA-TOPIC",
+  canHeal: true,
   meaning: {
     en: "A topic of a KafkaSpout does not exist. The spout reads its other topics; without any, it does not start.",
     zh: "KafkaSpout 的某个 topic 不存在。spout 会读取其余的 topic；一个都没有时，它不会启动。",
@@ -84,6 +86,7 @@ export const groupInUse = defineError({
 
 export const failingRecordError = defineError({
   code: "SL-KAFKA-RECORD-FAILS",
+  canHeal: true,
   meaning: {
     en: "A record of a KafkaSpout fails again and again. The spout replays it, and commits no offset beyond it.",
     zh: "KafkaSpout 的一条记录一再失败。spout 会继续重发它，并且不会提交它之后的 offset。",
@@ -104,6 +107,7 @@ export const failingRecordError = defineError({
 /** `partition`: its name. The spout wanted to read at `offset`, and continues at `earliest`. */
 export const offsetOutOfRangeError = defineError({
   code: "SL-KAFKA-OFFSET",
+  canHeal: false,
   meaning: {
     en: "Kafka no longer has the offset that a KafkaSpout wanted to read. The spout continues at the earliest record.",
     zh: "Kafka 里已经没有 KafkaSpout 要读取的 offset。spout 会从最早的记录继续。",
@@ -147,6 +151,7 @@ export const offsetOutOfRangeError = defineError({
 
 export const topicRecreatedError = defineError({
   code: "SL-KAFKA-NEW-TOPIC",
+  canHeal: false,
   meaning: {
     en: "A spout's position belongs to an earlier topic of the same name. The spout reads the new topic from its start.",
     zh: "spout 的位置属于之前的同名 topic。spout 会从头读取新的 topic。",

@@ -1,5 +1,6 @@
 /** Tells a missing topic from a broker that has just started, which calls every topic unknown for a moment. */
 import { pause, type Runtime, stretchTimeout } from "../../../runtime/index.ts";
+import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
 import { missingTopicsError } from "./errors.ts";
 import type { KafkaReader, PartitionInfo } from "./kafka-reader.ts";
 
@@ -12,16 +13,16 @@ const startRetryMs = 1000;
 export class KnownPartitions {
   readonly #runtime: Runtime;
   readonly #topics: readonly string[];
-  readonly #onMissing: (error: Error) => void;
+  readonly #missing: OngoingError | null;
   #known: readonly PartitionInfo[] = [];
   #reported: readonly string[] = [];
   readonly #unknownSinceMs = new Map<string, number>();
 
-  /** `onMissing` gets SL-KAFKA-TOPIC once for each topic that goes missing. */
-  constructor(runtime: Runtime, topics: readonly string[], onMissing: (error: Error) => void) {
-    this.#runtime = runtime;
+  /** `context` gets SL-KAFKA-TOPIC while a topic is missing. Of several tasks, only one `reports` it. */
+  constructor(context: ErrorContext, topics: readonly string[], reports = true) {
+    this.#runtime = context.runtime;
     this.#topics = [...new Set(topics)].sort();
-    this.#onMissing = onMissing;
+    this.#missing = reports ? new OngoingError(context) : null;
   }
 
   /** Like `fetch`, with several attempts. Throws SL-KAFKA-TOPIC if no topic exists. */
@@ -58,7 +59,8 @@ export class KnownPartitions {
       return this.#known.filter(({ topic }) => topic === name).map((each) => ({ ...each, leader: null }));
     });
     const missing = this.#topics.filter((name) => !this.#known.some(({ topic }) => topic === name));
-    if (missing.some((name) => !this.#reported.includes(name))) this.#onMissing(missingTopicsError(missing));
+    if (missing.some((name) => !this.#reported.includes(name))) this.#missing?.reset();
+    if (missing.length > 0) this.#missing?.report(missingTopicsError(missing));
     this.#reported = missing;
     return this.#known;
   }

@@ -2,10 +2,11 @@
  * Reads the partitions of one task: fetches records ahead, takes acks in any order, and commits up to the first
  * record that is not acked.
  */
-import { isStormLabError, must } from "../../../platform/base/index.ts";
+import { isStormLabError, markRetried, must } from "../../../platform/base/index.ts";
 import { pause, type Runtime, type Timer } from "../../../runtime/index.ts";
 import type { SavedContent } from "../../../storm/topology/index.ts";
 import { type AckedPosition, AckedRanges } from "../acked-ranges.ts";
+import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
 import type { DeletedRecords } from "./deleted-records.ts";
 import { offsetOutOfRangeError, topicRecreatedError } from "./errors.ts";
 import type { GroupPositions, KafkaPosition, KafkaPositions } from "./group-positions.ts";
@@ -69,8 +70,8 @@ interface TopicConsumerOptions {
   readonly deleted: DeletedRecords;
   /** Called when there are records. */
   readonly onRecords: () => void;
-  /** Called once for each trouble that the user must learn of. Reading goes on. */
-  readonly onError: (error: Error) => void;
+  /** Gets the errors that the user must learn of. Reading goes on. */
+  readonly context: ErrorContext;
 }
 
 export class TopicConsumer {
@@ -86,6 +87,7 @@ export class TopicConsumer {
   /** When each broker last answered a fetch, on the monotonic clock. */
   private readonly answeredMs = new Map<number, number>();
   private readonly known: KnownPartitions;
+  private readonly requestError: OngoingError;
   private timers: readonly Timer[] = [];
   private readonly closed = new AbortController();
   /** The kinds of requests that fail now, with the code of the error that was logged or reported. */
@@ -96,8 +98,8 @@ export class TopicConsumer {
 
   constructor(options: TopicConsumerOptions) {
     this.options = options;
-    // One task reports it for all.
-    this.known = new KnownPartitions(options.runtime, options.topics, options.isMine(0) ? options.onError : () => {});
+    this.known = new KnownPartitions(options.context, options.topics, options.isMine(0));
+    this.requestError = new OngoingError(options.context);
   }
 
   /** Throws SL-KAFKA-TOPIC if no topic exists, SL-KAFKA-GROUP, and the client's errors. */
@@ -224,7 +226,8 @@ export class TopicConsumer {
     for (const source of sources.filter((each) => this.isCurrent(each))) {
       const earliest = edges.get(formatPartition(source)) ?? 0;
       const isDeleted = earliest > source.next;
-      if (!isDeleted) this.options.onError(offsetOutOfRangeError(formatPartition(source), source.next, earliest));
+      if (!isDeleted)
+        this.options.context.reportError(offsetOutOfRangeError(formatPartition(source), source.next, earliest));
       const { acked, next } = source;
       for (const [from, to] of acked.listUnacked(next, earliest))
         await this.options.deleted.add({ ...source, from, to });
@@ -261,7 +264,7 @@ export class TopicConsumer {
 
   /** Partitions without a position begin as the strategy says, if they are there at the start. */
   private async startPartitions(partitions: readonly PartitionInfo[], positions: KafkaPositions): Promise<void> {
-    const { reader, strategy, restored, onError } = this.options;
+    const { reader, strategy, restored, context } = this.options;
     const recreated = partitions.filter((each) =>
       isOtherTopic(positions.get(formatPartition(each))?.topicId, each.topicId),
     );
@@ -278,7 +281,7 @@ export class TopicConsumer {
     // A slow refresh may be overtaken by the next one.
     for (const partition of partitions.filter((each) => !this.partitions.has(formatPartition(each)))) {
       const name = formatPartition(partition);
-      if (recreated.includes(partition)) onError(topicRecreatedError(name));
+      if (recreated.includes(partition)) context.reportError(topicRecreatedError(name));
       this.startPartition(partition, must(starts.get(name), "the partition's start"));
     }
   }
@@ -331,9 +334,10 @@ export class TopicConsumer {
     } catch (error) {
       const code = isStormLabError(error) ? error.code : "";
       if (!this.closed.signal.aborted && this.failing.get(what) !== code) {
-        if (isStormLabError(error)) this.options.onError(error);
+        if (isStormLabError(error)) this.requestError.reset();
         else this.options.runtime.log.warn(`Kafka does not answer (${what}), trying again: ${findRootCause(error)}`);
       }
+      if (!this.closed.signal.aborted && isStormLabError(error)) this.requestError.report(markRetried(error));
       this.failing.set(what, code);
       return false;
     } finally {

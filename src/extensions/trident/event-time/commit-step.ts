@@ -163,11 +163,11 @@ export class CommitStep extends Step {
 
   /** All tasks see the same times, so the first one reports for them. */
   private reportJump(times: readonly PartitionTime[]): void {
-    const { thisTaskIndex, runtime } = toSystemContext(this.step.context);
+    const { thisTaskIndex, runtime, reportError } = toSystemContext(this.step.context);
     const error = thisTaskIndex === 0 ? diagnoseJump(this.watermark, times, this.options) : null;
     if (error === null || runtime.clock.monotonicMs() - this.jumpReportedMs < jumpReportMs) return;
     this.jumpReportedMs = runtime.clock.monotonicMs();
-    this.step.report(error);
+    reportError(error);
   }
 
   private computeWatermark(times: readonly PartitionTime[], batch: Batch): Watermark {

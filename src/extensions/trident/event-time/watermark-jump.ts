@@ -1,5 +1,5 @@
 /** Recognizes a watermark that a wrong time has pushed into the future. This code is pure. */
-import { defineError, findMax, type StormLabError } from "../../../platform/base/index.ts";
+import { defineError, findMax, type ReportableError, type StormLabError } from "../../../platform/base/index.ts";
 import { findClosedMs, findFinalWatermarkMs, type TimeRule, type WatermarkRule } from "./options.ts";
 import { formatPartitionName, type PartitionTime, type Watermark } from "./watermark.ts";
 
@@ -11,7 +11,7 @@ export function diagnoseJump(
   { atMs, jump }: Watermark,
   times: readonly PartitionTime[],
   { rule, watermarkRule }: { readonly rule: TimeRule; readonly watermarkRule: WatermarkRule },
-): StormLabError | null {
+): (StormLabError & ReportableError) | null {
   if (atMs === null || jump === undefined) return null;
   const beforeMs = Math.min(jump.toMs - watermarkRule.jumpMs, findClosedMs(rule, atMs));
   const tuplesMs = findMax(times.map(([, , , latestMs]) => latestMs));
@@ -28,6 +28,7 @@ function formatDate(atMs: number): string {
 
 const watermarkAheadError = defineError({
   code: "SL-TRIDENT-WATERMARK",
+  canHeal: false,
   meaning: {
     en: "The watermark is far ahead of the new tuples, so they are late. A time was wrong, or an idle partition has old tuples.",
     zh: "水位线跳到了远远超前于当前 tuple 的位置，所以这些 tuple 都迟到了。可能是某个时间错了，也可能是空闲的分区又带来了旧的 tuple。",

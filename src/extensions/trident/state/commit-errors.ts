@@ -48,6 +48,7 @@ export const earlierRunError = defineError({
 
 export const missingBatchesError = defineError({
   code: "SL-TRIDENT-GAP",
+  canHeal: false,
   meaning: {
     en: "A state in a database lacks earlier batches of its stream. The topology goes on, and its results lack these tuples.",
     zh: "数据库里的状态缺少它的 stream 之前的 batch。topology 会继续运行，但结果里没有这些 tuple。",

@@ -6,7 +6,7 @@ import { getErrorMessage, type StormLabError } from "../../../platform/base/inde
 import { type ChildMessage, type Handshake, logLevels } from "../../../platform/wire/multilang/index.ts";
 import { type Runtime, stretchTimeout, type Timer } from "../../../runtime/index.ts";
 import { type ComponentFailure, Loop, type TaskEnvironment, type TaskMetrics } from "../../executor/index.ts";
-import type { AnyComponent, Published, StormTopology } from "../../topology/index.ts";
+import { type AnyComponent, keepIfLasting, type Published, type StormTopology } from "../../topology/index.ts";
 import { ChildBolt } from "./child-bolt.ts";
 import { ChildContext, type KnownWorker, type TaskDirectories } from "./child-context.ts";
 import type { ChildTuple } from "./child-outputs.ts";
@@ -78,7 +78,7 @@ export class ComponentProcess {
         // The worker decides when it asks a spout for tuples.
         wakeUp: () => {},
         fail: (thrown) => this.#onThrown(thrown),
-        reportError: (error) => runtime.log.error(getErrorMessage(error)),
+        reportError: (thrown) => this.#report(thrown),
         isBlocked: () => parent.isFull,
         // The process ends, and everything that it has started ends with it.
         addFailureCleanup: () => {},
@@ -219,6 +219,13 @@ export class ComponentProcess {
     });
   }
 
+  #report(thrown: unknown): void {
+    const { errors } = this.#options;
+    const { thisComponentId: componentId, thisTaskId: taskId } = this.#context;
+    void keepIfLasting(this.#context, componentId, thrown);
+    this.#send({ command: "error", msg: errors.format(errors.toReportedError({ componentId, taskId, thrown })) });
+  }
+
   #createEnvironment(): TaskEnvironment {
     const { runtime, parent, errors } = this.#options;
     let hasReportedTimeout = false;
@@ -244,8 +251,7 @@ export class ComponentProcess {
       },
       listener: {
         onFailure: () => {},
-        onReportedError: (failure) =>
-          this.#send({ command: "error", msg: errors.format(errors.toReportedError(failure)) }),
+        onReportedError: ({ thrown }) => this.#report(thrown),
         onPressure: (_taskIds, isFull) => (isFull ? parent.pause() : parent.resume()),
       },
       nowMs: () => runtime.clock.monotonicMs(),

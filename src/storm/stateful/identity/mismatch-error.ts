@@ -1,5 +1,10 @@
 /** The errors of a state that does not fit the positions of its sources. */
-import { exitCodes, incompatibleStateError, type StormLabError } from "../../../platform/base/index.ts";
+import {
+  exitCodes,
+  incompatibleStateError,
+  type ReportableError,
+  type StormLabError,
+} from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { hidePassword } from "../../topology/index.ts";
 import type { StateMismatch } from "./compare.ts";
@@ -125,7 +130,7 @@ export function clusterStateError({
   });
 }
 
-export function countedAgainError({ name, database }: StateSpec): StormLabError {
+export function countedAgainError({ name, database }: StateSpec): ReportableError {
   const place = formatDatabase(database);
   return incompatibleStateError({
     what: {

@@ -6,7 +6,7 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import { parseEntries, type SavepointFile } from "../../savepoint/index.ts";
 import { listSpoutsWithoutPosition, type StateSpec, toSqliteFileKey } from "../../stateful/identity/index.ts";
 import { type Conf, hidePassword, isSameMachine } from "../../topology/index.ts";
-import { isFileOfTopology } from "../../topology/states.ts";
+import { clearLastingErrors, isFileOfTopology, readLastingRecords } from "../../topology/states.ts";
 import type { StateAccess, SubmitContext } from "../context.ts";
 import { findMissingStates, type MissingState } from "../missing-state.ts";
 import { createEmptySavepoint } from "../savepoint/empty-savepoint.ts";
@@ -69,9 +69,13 @@ export async function submitWithStates(
     access,
     inspection,
   };
+  const { transactional } = access.savepoints;
+  const isReset = (submit.isFresh || submit.from !== undefined) && inspection.records !== null;
+  const lasting = isReset ? await readLastingRecords(transactional, name) : null;
   const outcome = submit.from === undefined ? await submitWithoutFile(submit) : await restoreFile(submit, submit.from);
+  if (lasting !== null) await clearLastingErrors(transactional, name, lasting);
   // Without its identity, a dropped state is refused if it comes back.
-  for (const { node } of listDroppedStates(inspection)) await access.savepoints.transactional.remove(node);
+  for (const { node } of listDroppedStates(inspection)) await transactional.remove(node);
   const kept = inspection.states
     .map(({ state }) => state)
     .filter((state) => outcome.states.some((each) => each.name === state.name));

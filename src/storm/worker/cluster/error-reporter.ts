@@ -35,15 +35,23 @@ const causesMax = 5;
  * Returns a function that reports. It never rejects, and resolves when the error is in ZooKeeper, after two seconds,
  * or at once when the error is not meant for ZooKeeper.
  */
-export function createErrorReporter(options: ErrorReporterOptions): (failure: ComponentFailure) => Promise<void> {
+export function createErrorReporter(
+  options: ErrorReporterOptions,
+): (failure: ComponentFailure, how: "reported" | "thrown") => Promise<void> {
   const { runtime, state, topologyId, host, port, getExecutorName, mapUserPaths } = options;
   const throttle = new ErrorThrottle(options.conf);
-  return async ({ componentId, taskId, thrown }) => {
+  return async ({ componentId, taskId, thrown }, how) => {
     const error = mapUserPaths(formatError(thrown));
     runtime.log.error(`Error in component "${componentId}" (task ${taskId}): ${error}`);
     if (!throttle.shouldReport(getExecutorName(taskId), runtime.clock.monotonicMs())) return;
-    await writeError(runtime, state, topologyId, componentId, { error, host, port });
+    await writeError(runtime, state, topologyId, componentId, { error, host, port, ...classify(thrown, how) });
   };
+}
+
+/** An error that was thrown has stopped the task before it could change a result. */
+function classify(thrown: unknown, how: "reported" | "thrown"): Pick<ErrorInfo, "kind"> {
+  if (isStormLabError(thrown)) return how === "reported" && thrown.canHeal === false ? { kind: "lasting" } : {};
+  return getFailedInput(thrown) === undefined ? {} : { kind: "batch" };
 }
 
 /** Never rejects; resolves when it is in ZooKeeper, or cannot be within two seconds. */

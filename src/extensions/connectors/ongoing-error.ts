@@ -1,0 +1,32 @@
+/** Reports an error again for as long as its cause lasts. The diagnosis takes an error that does not recur as resolved. */
+import type { ReportableError } from "../../platform/base/index.ts";
+import { isLocalRun, type SystemContext } from "../../storm/topology/index.ts";
+
+export type ErrorContext = Pick<SystemContext, "runtime" | "reportError" | "host" | "defersTaskIds">;
+
+/** Storm's `topology.error.throttle.interval.secs`. */
+const clusterRepeatMs = 10_000;
+/** A local run prints each report. */
+const localRepeatMs = 300_000;
+
+export class OngoingError {
+  readonly #context: ErrorContext;
+  #dueMs = Number.NEGATIVE_INFINITY;
+
+  constructor(context: ErrorContext) {
+    this.#context = context;
+  }
+
+  /** Call it each time that the cause is seen. */
+  report(error: ReportableError): void {
+    const nowMs = this.#context.runtime.clock.monotonicMs();
+    if (nowMs < this.#dueMs) return;
+    this.#dueMs = nowMs + (isLocalRun(this.#context) ? localRepeatMs : clusterRepeatMs);
+    this.#context.reportError(error);
+  }
+
+  /** Lets the next error be reported at once, because the cause has ended or changed. */
+  reset(): void {
+    this.#dueMs = Number.NEGATIVE_INFINITY;
+  }
+}

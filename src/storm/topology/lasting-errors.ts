@@ -1,0 +1,110 @@
+/**
+ * Keeps the errors that may have changed a topology's results. They belong to the topology's name, as its state does,
+ * and stay until the user acknowledges them or resets the state (docs/decisions/164).
+ */
+import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { type Runtime, waitFor } from "../../runtime/index.ts";
+import type { Loss, LossKind, LossStore } from "./loss-counter.ts";
+import { describeLoss, lossCodes } from "./loss-texts.ts";
+import type { TransactionalState } from "./transactional-state.ts";
+
+export interface LastingError {
+  /** The id of the topology that has reported it. A later submit of the same name has another. */
+  readonly topologyId: string;
+  readonly component: string;
+  readonly code: string;
+  readonly what: Text;
+  /** Present if it is a count of lost data, which nimbus adds up for as long as that topology runs. */
+  readonly loss?: { readonly kind: LossKind; readonly count: number };
+}
+
+/** What is stored under a topology's name. */
+export interface LastingRecords {
+  /** The errors by the names of their znodes. */
+  readonly errors: Readonly<Record<string, LastingError>>;
+  /** The counts that the user has last acknowledged. Null means none. */
+  readonly acknowledged: { readonly topologyId: string; readonly losses: readonly Loss[] } | null;
+}
+
+interface Reporter {
+  readonly runtime: Runtime;
+  readonly transactional: TransactionalState;
+  readonly topologyId: string;
+  readonly topologyName: string;
+}
+
+/** A write outlasts an outage of ZooKeeper of this length. */
+const writeTimeoutMs = 3_600_000;
+const retryMs = 1000;
+
+/** Stores a reported error if it cannot heal. A component keeps its first error of each code. Never rejects. */
+export async function keepIfLasting(
+  { runtime, transactional, topologyId, topologyName }: Reporter,
+  component: string,
+  thrown: unknown,
+  signal?: AbortSignal,
+): Promise<void> {
+  if (!isStormLabError(thrown) || thrown.canHeal !== false) return;
+  const error: LastingError = { topologyId, component, code: thrown.code, what: thrown.messages.what };
+  const path = getErrorPath(topologyName, `${topologyId}-${component}-${error.code}`);
+  const wait = { what: "ZooKeeper", intervalMs: retryMs, timeoutMs: writeTimeoutMs, signal };
+  await waitFor(runtime, wait, () =>
+    transactional.replace(path, null, JSON.stringify(error)).then(
+      () => true,
+      (cause: unknown) => runtime.log.warn(`${error.code} is not stored yet: ${getErrorMessage(cause)}`),
+    ),
+  );
+}
+
+/** Returns a store that also keeps each count as a lasting error, so that the next submit does not hide it. */
+export function withLastingLosses({ transactional, topologyId, topologyName }: Reporter, store: LossStore): LossStore {
+  return {
+    getLoss: (key) => store.getLoss(key),
+    setLoss: async (key, loss) => {
+      const { kind, count, component = "" } = loss;
+      const path = getErrorPath(topologyName, `${topologyId}-${key}`);
+      const what = describeLoss(loss);
+      const error: LastingError = { topologyId, component, code: lossCodes[kind], what, loss: { kind, count } };
+      // The replay of a batch may take its loss back.
+      await (count === 0 ? transactional.remove(path) : transactional.set(path, JSON.stringify(error)));
+      await store.setLoss(key, loss);
+    },
+  };
+}
+
+/** Rejects with ZooKeeper's errors. */
+export async function readLastingRecords(state: TransactionalState, topologyName: string): Promise<LastingRecords> {
+  const folder = getFolder(topologyName);
+  const [acknowledged, names] = await Promise.all([state.get(folder), state.list(folder)]);
+  const entries = names.map(async (name) => {
+    const text = await state.get(`${folder}/${name}`);
+    return text ? [[name, JSON.parse(text) as LastingError] as const] : [];
+  });
+  return {
+    errors: Object.fromEntries((await Promise.all(entries)).flat()),
+    acknowledged: acknowledged ? (JSON.parse(acknowledged) as LastingRecords["acknowledged"]) : null,
+  };
+}
+
+/**
+ * Removes the given errors, and stores the given counts as acknowledged. An error that was reported after the records
+ * were read stays. Rejects with ZooKeeper's errors.
+ */
+export async function clearLastingErrors(
+  state: TransactionalState,
+  topologyName: string,
+  { errors, acknowledged }: LastingRecords,
+): Promise<void> {
+  const folder = getFolder(topologyName);
+  if (acknowledged !== null) await state.set(folder, JSON.stringify(acknowledged));
+  for (const name of Object.keys(errors)) await state.remove(`${folder}/${name}`);
+}
+
+function getFolder(topologyName: string): string {
+  return `__lasting-errors/${topologyName}`;
+}
+
+function getErrorPath(topologyName: string, key: string): string {
+  return `${getFolder(topologyName)}/${encodeURIComponent(key)}`;
+}
