@@ -67,14 +67,23 @@ and the last lines that they have printed.
 View 7 lists the [labs](labs.md), or shows your current one. The wizard of \`storm-lab init\` goes on to it.
 It checks the step every two seconds. In other views, \`7✓\` shows that the step is done.
 The step's next command is marked: \`enter\` puts it on the command line, and a second \`enter\` runs it in the lab's folder. Its output
-appears below the step. Up to eight commands run at once. From 110 columns on, the lab's topology is drawn beside the step.
-\`h\` shows a hint, \`n\` goes on, and a digit makes a prediction. \`:lab start 6\` changes to another lab.
+appears below the step, until the step changes. \`+\` shows only the output, then hides it, and \`esc\` returns.
+\`h\` shows a hint, \`n\` goes on, and the letter of an answer makes a prediction. \`:lab start 6\` changes to another lab.
+From 110 columns on, the lab's topology is drawn beside the step, with its counts or your last DRPC calls. A narrower screen has
+these results in one line.
+
+\`e\` opens the step's file in the editor that VISUAL or EDITOR names. The default is nano, vim or vi, and Notepad on Windows.
+In vi, press \`i\` to type, and then \`esc\` and \`:wq\` to save and return.
 \`!\` opens a shell in the lab's folder; \`exit\` returns to the dashboard.
 
 View 8 shows the [class](class.md) that this machine serves. \`enter\` shows a student's progress through the lab. If you have joined a
 class, the view shows your own row.
 
-Each action runs a storm-lab command. The line above the keys and view 9 show the command, its result and its output. If it
+Up to eight commands run at once. Ctrl-C ends one, and a second Ctrl-C kills it. If several run, you choose which.
+If none runs, Ctrl-C quits.
+
+Each action on the cluster runs a storm-lab command.
+The line above the keys and view 9 show the command, its result and its output. If it
 fails, its error stays above the keys for a minute. To confirm \`kill\`,
 \`rebalance\`, \`activate\` or \`deactivate\`, type the name of the topology. \`:\` runs any command. The menu of \`f\` fills in a
 \`storm-lab fault\` command, which you can edit before it runs.

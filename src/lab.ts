@@ -31,6 +31,7 @@ export {
   type LabStep,
   type Mistake,
   type Mistakes,
+  parsePrintedCounts,
   pause,
   pluralize,
   pythonProgram,

@@ -12,6 +12,7 @@ import { parseArgs } from "node:util";
 import { TestTerminal } from "../../test/tui/terminal.ts";
 import { BenchCluster, measureIdleCost } from "../cluster/lab.ts";
 import { describeMachine, print } from "../kit.ts";
+import { measureResponseMs } from "./response-time.ts";
 
 const { values } = parseArgs({
   allowPositionals: true,
@@ -92,18 +93,4 @@ async function openDashboard(): Promise<TestTerminal> {
 function findShellNode(): string {
   const folders = (process.env.PATH ?? "").split(":").filter((folder) => !folder.includes("node_modules"));
   return folders.map((folder) => join(folder, "node")).find((path) => existsSync(path)) ?? process.execPath;
-}
-
-async function measureResponseMs(terminal: TestTerminal, key: string, shown: string): Promise<number> {
-  const { promise, resolve } = Promise.withResolvers<number>();
-  const startMs = performance.now();
-  let output = "";
-  const stop = terminal.onOutput((text) => {
-    output += text;
-    if (output.includes(shown)) resolve(performance.now() - startMs);
-  });
-  terminal.type(key);
-  const ms = await promise;
-  stop();
-  return ms;
 }

@@ -1,6 +1,6 @@
 /** Finds what a running word count has read and counted, in either language. */
 
-import type { LabCluster } from "storm-lab/lab";
+import { type LabCluster, parsePrintedCounts } from "storm-lab/lab";
 import type { UiTopology } from "../../src/storm/client/index.ts";
 
 export interface WordCounts {
@@ -81,12 +81,4 @@ async function readJavaCounts(cluster: LabCluster, running: UiTopology): Promise
 
 function hasBegun({ emitted, uptimeSeconds }: Readonly<Record<"emitted" | "uptimeSeconds", number>>): boolean {
   return emitted > 0 || uptimeSeconds > silentSecs;
-}
-
-/** Returns the last map that each task has printed, from lines such as `task 7: {the=2, cow=1}`. */
-function parsePrintedCounts(log: string): Record<string, number>[] {
-  const last = new Map([...log.matchAll(/task (\d+): \{(.*)\}$/gm)].map(([, task, map = ""]) => [task, map]));
-  return [...last.values()].map((map) =>
-    Object.fromEntries([...map.matchAll(/(\S+)=(\d+)/g)].map(([, word, count]) => [word, Number(count)])),
-  );
 }

@@ -37,6 +37,11 @@ export function applyTypedKey(text: string, key: string): string {
   return [...key].length === 1 || key > "\u007f" ? text + key : text;
 }
 
+/** Splits a command line like a shell: quotes keep words together. A backslash stays, as in a path on Windows. */
+export function splitWords(text: string): string[] {
+  return (text.match(/(?:"[^"]*"?|'[^']*'?|[^\s"'])+/g) ?? []).map((word) => word.replaceAll(/["']/g, ""));
+}
+
 export function renderMenu(title: string, items: readonly string[], chosen: number): Line[] {
   const lines = items.map((item, index): Line => {
     const isChosen = index === chosen;

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { labTable } from "../../labs/lab-table.ts";
 import { must } from "../../src/platform/base/index.ts";
+import { createTranslator, type Language } from "../../src/platform/i18n/index.ts";
 import {
   getLabFolderName,
   type LabLanguage,
@@ -10,6 +11,7 @@ import {
   parseLabText,
   selectLabText,
 } from "../../src/teaching/lab-engine/index.ts";
+import { dashboardMessages } from "../../src/tui/dashboard/index.ts";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
 import { acked, type Edit, firstTopology, readOnce, saveEdit, together } from "../tui/student-edits.ts";
 import type { TestTerminal } from "../tui/terminal.ts";
@@ -18,8 +20,12 @@ import type { Target } from "./student-machine.ts";
 export interface Student {
   readonly terminal: TestTerminal;
   readonly home: string;
-  readonly target: Target;
+  readonly target: Target | "processes";
   readonly language: LabLanguage;
+  /** The dashboard's language. Default: English. */
+  readonly reads?: Language;
+  /** Called at the beginning and at the end of each step. */
+  readonly onScreen?: () => Promise<void>;
 }
 
 const enter = "\r";
@@ -43,24 +49,28 @@ const typeScriptEdits: Readonly<Record<string, readonly Edit[]>> = {
 
 /** What the screen shows after the commands of a step: their output, or the graph. */
 const expectedScreens: Readonly<Record<string, RegExp>> = {
-  "1 up": /supervisor2 +node3 +running/,
-  "1 count": /sentences \(1\).*▼.*split \(2\).*▼.*count \(2\)/s,
+  "1 up": /supervisor2 +node3 +(running|运行)/,
+  "1 count": /▇.*sentences \(1\).*▼.*split \(2\).*▼.*count \(2\)/s,
+  "2 once": /counts.*59.*the +\d+ +▇/s,
+  "6 answer": /→ hello!/,
   "2 log": /\w+=\d+, \w+=\d+/,
-  "6 once": /│ 8340 /,
+  "6 once": /→ 8340 /,
   "24 send": /\w+,\d/,
   "24 chart": /(Wuhan|Chengdu) .*\d/,
 };
 
 /** These commands go on beside the next one, as soon as the screen shows this. */
 const lastingCommands: readonly (readonly [string, RegExp])[] = [
-  ["drpc call exclamation", /exclamation hello {2}running/],
+  ["drpc call exclamation", /\$ storm-lab drpc call exclamation hello/],
   ["drpc bench", /│ reach /],
   ["kafka send orders tuesday.txt --rate", /--rate 2 {2}running/],
+  ["results exact --watch", /--watch {2}running/],
 ];
 
 /** Begins in the list of labs, and ends there. */
 export async function doLab(student: Student, number: number): Promise<void> {
-  const { terminal, home, target, language } = student;
+  const { terminal, home, target, language, reads = "en", onScreen } = student;
+  const t = createTranslator(dashboardMessages, reads);
   const listed = must(
     labTable.find((each) => each.number === number),
     `lab ${number}`,
@@ -74,30 +84,37 @@ export async function doLab(student: Student, number: number): Promise<void> {
   for (const [index, step] of lab.steps.entries()) {
     const key = `${number} ${step.id}`;
     const { body, why } = must(texts.get(step.id), key);
-    await terminal.waitFor(new RegExp(`step ${index + 1} of ${lab.steps.length}`));
+    await terminal.waitFor(new RegExp(t("step", { step: index + 1, steps: lab.steps.length })));
+    await onScreen?.();
     for (const edit of lab.in === "java" ? listEdits(step) : (typeScriptEdits[key] ?? [])) await saveEdit(folder, edit);
-    await runCommands(terminal, body);
-    if (step.kind === "predict") await press(terminal, "2", "lab predict");
-    if (step.kind !== "read") await terminal.waitFor(/Done\. .*n goes on/, timeouts.largeCluster);
+    await runCommands(student, body);
+    if (step.kind === "predict") terminal.type("b");
+    if (step.kind !== "read")
+      await terminal.waitFor(new RegExp(`${t("stepDone")}|${t("stepDoneButCommand")}`), timeouts.largeCluster);
     const expected = expectedScreens[key];
     if (expected !== undefined) await terminal.waitFor(expected);
-    await runCommands(terminal, why);
+    await onScreen?.();
+    if (body.includes("--watch")) {
+      terminal.type("\u0003");
+      await terminal.waitFor(new RegExp(t("interrupted")));
+    }
+    await runCommands(student, why);
     terminal.type("n");
-    await terminal.waitFor(new RegExp(`step ${index + 2} of|Enter starts a lab`));
-    await waitForEnd(terminal, "lab next");
   }
-  await terminal.waitFor(new RegExp(` ${number}  .*✓ finished`));
+  await terminal.waitFor(new RegExp(` ${number}  .*✓ ${t("finished")}`));
 }
 
-async function chooseLab({ terminal, language }: Student, number: number): Promise<void> {
-  await terminal.waitFor(/Enter starts a lab/);
+async function chooseLab({ terminal, language, reads = "en" }: Student, number: number): Promise<void> {
+  const t = createTranslator(dashboardMessages, reads);
+  await terminal.waitFor(new RegExp(t("chooseLab")));
   terminal.type(down.repeat(number - Number(/▸ (\d+) /.exec(terminal.text)?.[1])));
   if (number === 2) {
     terminal.type(enter);
-    await terminal.waitFor(/In which language/);
+    await terminal.waitFor(/▸ Java/);
     if (language === "typescript") terminal.type(down);
   }
-  await press(terminal, enter, `lab start ${number}`);
+  terminal.type(enter);
+  await terminal.waitFor(new RegExp(`› ${number} `), timeouts.largeCluster);
 }
 
 export function listEdits({ proof }: LabStep): Edit[] {
@@ -107,23 +124,20 @@ export function listEdits({ proof }: LabStep): Edit[] {
 }
 
 /** The dashboard must mark each command of the text in its turn. */
-async function runCommands(terminal: TestTerminal, text: string): Promise<void> {
+async function runCommands(student: Student, text: string): Promise<void> {
+  const { terminal } = student;
   for (const [, command = ""] of text.matchAll(/^ {4}storm-lab (.*)$/gm)) {
     const [verb = "", name = ""] = command.split(" ");
     await terminal.waitFor(new RegExp(`▸ +storm-lab ${verb} *${name}`));
     terminal.type(enter + enter);
     const [, begun] = lastingCommands.find(([start]) => command.startsWith(start)) ?? [];
-    await (begun === undefined ? waitForEnd(terminal, `${verb} *${name}`) : terminal.waitFor(begun));
+    await (begun === undefined ? waitForEnd(student, `${verb} *${name}`) : terminal.waitFor(begun));
   }
 }
 
-async function press(terminal: TestTerminal, key: string, command: string): Promise<void> {
-  terminal.type(key);
-  await waitForEnd(terminal, command);
-}
-
-async function waitForEnd(terminal: TestTerminal, command: string): Promise<void> {
-  const end = new RegExp(`^\\$ storm-lab ${command}.* ended with (\\d+)`, "m");
+async function waitForEnd({ terminal, reads = "en" }: Student, command: string): Promise<void> {
+  const exited = createTranslator(dashboardMessages, reads)("exited", { code: "(\\d+)" });
+  const end = new RegExp(`^\\$ storm-lab ${command}.* ${exited}`, "m");
   await terminal.waitFor(end, timeouts.largeCluster);
   if (end.exec(terminal.text)?.[1] !== "0") throw new Error(`${command} has failed on\n${terminal.text}`);
 }

@@ -1,39 +1,41 @@
-/** Solves lab 1 only in the dashboard, in a real terminal with a real cluster. It also opens a shell and comes back. */
+/** Works on labs only in the dashboard, in a real terminal with a real cluster. */
+
 import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
 import { openDashboard } from "./dashboard-terminal.ts";
 import { tuiSkipped } from "./terminal.ts";
+
+const ctrlC = "\u0003";
 
 describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
   it("is started, done and checked without another terminal", async () => {
     await using lab = await createClusterHome();
     await lab.up();
     await using terminal = openDashboard(lab);
-    // The view may show what a command did before it has ended. Until then, the dashboard runs no other of a lab.
     const waitForEnd = (command: string) => terminal.waitFor(new RegExp(`\\$ storm-lab ${command}.* ended with 0`));
     await terminal.waitFor(/● live/);
     terminal.type("7");
     await terminal.waitFor(/▸ 1 {2}Five minutes +5 {2}○ not begun/);
     terminal.type("\r");
-    await waitForEnd("lab start");
     await terminal.waitFor(/step 1 of 6[\s\S]*Done\./);
+    terminal.type("nhh");
+    await terminal.waitFor(/▸ +storm-lab submit topology\.ts.*Hint 2 of 3.*no topology five-minutes runs/s);
     terminal.type("n");
-    await terminal.waitFor(/▸ {5}storm-lab submit topology\.ts[\s\S]*no topology five-minutes runs/);
-    await waitForEnd("lab next");
-    terminal.type("h");
-    await waitForEnd("lab hint");
-    await terminal.waitFor(/Hint 1 of 3/);
+    await terminal.waitFor(/step 2 of 6.*The check has not passed yet/s);
     terminal.type(":submit topology.ts\r1");
     await waitForEnd("submit");
     await terminal.waitFor(/ 7✓lab/);
     terminal.type("7");
     await terminal.waitFor(/✓ seen +2 workers, \d+ words counted/);
-    terminal.type("n");
-    await waitForEnd("lab next");
-    await terminal.waitFor(/Press 1 2 3/);
-    terminal.type("3");
-    await terminal.waitFor(/Your prediction: 3/);
+    await terminal.waitFor(/counts: \w+ \d+/);
+    terminal.type("nc");
+    await terminal.waitFor(/Your prediction: C/);
+    terminal.type(":results --watch\r");
+    await terminal.waitFor(/┌ output/);
+    terminal.type(ctrlC);
+    await terminal.waitFor(/--watch {2}stopped by Ctrl-C/);
     terminal.type("!");
     await terminal.waitFor(/Type exit to return/);
     assert.deepEqual([terminal.isAlternate, terminal.hasMouse], [false, false]);
@@ -42,6 +44,36 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
     terminal.type("exit\r");
     await terminal.waitFor(/step 3 of 6/);
     assert.deepEqual([terminal.isAlternate, terminal.hasMouse], [true, true]);
+    terminal.type("q");
+    assert.equal(await terminal.exit(), 0);
+  });
+
+  it("opens the editor, checks each new version, and outlives code that exits or never returns", async () => {
+    await using lab = await createClusterHome();
+    await lab.up();
+    const editor = lab.directory.join("my editor.sh");
+    await writeFile(editor, 'echo "editing $(basename "$1")"; read -r line; echo "$line" > "$1"');
+    await using terminal = openDashboard(lab, [], { env: { VISUAL: `sh "${editor}"` } });
+    const edit = async (file: string, code: string) => {
+      terminal.type("e");
+      await terminal.waitFor(new RegExp(`editing ${file}\\s*$`));
+      terminal.type(`${code}\r`);
+      await terminal.waitFor(/step 1 of/);
+    };
+    await terminal.waitFor(/● live/);
+    // This lab checks in a thread, and the next one in a process.
+    terminal.type("7:lab start 15\r");
+    await edit("acker.ts", "process.exit(3);");
+    terminal.type("n");
+    await terminal.waitFor(/seen .*exit/);
+    terminal.type(":lab start 6 --in typescript\r");
+    await edit("exclaim-bolt.ts", 'export class ExclaimBolt {}; console.log("loop" + "ing"); for (;;);');
+    terminal.type("\r\r");
+    await terminal.waitFor(/looping/);
+    terminal.type(ctrlC + ctrlC);
+    await terminal.waitFor(/stopped by Ctrl-C/);
+    terminal.type("h");
+    await terminal.waitFor(/Hint 1 of 3/);
     terminal.type("q");
     assert.equal(await terminal.exit(), 0);
   });

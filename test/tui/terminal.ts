@@ -87,7 +87,7 @@ export class TestTerminal implements AsyncDisposable {
     const { active } = this.#screen.buffer;
     const lines = Array.from(
       { length: this.#screen.rows },
-      (_, y) => active.getLine(active.baseY + y)?.translateToString(true) ?? "",
+      (_, y) => active.getLine(active.baseY + y)?.translateToString(true, 0, this.#screen.cols) ?? "",
     );
     return lines.join("\n");
   }

@@ -10,6 +10,8 @@ import type { TopologyResults } from "./types.ts";
 import type { Omissions, ResultValue } from "./values.ts";
 import { buildResultsView } from "./view.ts";
 
+export { tabulate };
+
 export interface FormatResultsOptions {
   readonly language: Language;
   /** The terminal's width. Bars fill a part of it, and long cells are cut. Default: no bars, and nothing is cut. */

@@ -1,6 +1,7 @@
 /** Finds a lab in the list of all labs. */
 import { defineError, exitCodes, suggestCommand } from "../../platform/base/index.ts";
 import type { Lab, LabLanguage } from "./lab.ts";
+import type { Progress } from "./progress.ts";
 
 /** `key` is the lab's id or its number. Throws SL-LAB-UNKNOWN. */
 export function findLab(labs: readonly Lab[], key: string): Lab {
@@ -19,6 +20,14 @@ export function findLab(labs: readonly Lab[], key: string): Lab {
 /** Returns the languages in which a student can do the lab. A lab without programs has none. */
 export function listLabLanguages(lab: Lab): LabLanguage[] {
   return [lab, lab.java].flatMap((form) => form?.in ?? []);
+}
+
+/** Returns the language in which a lab continues or begins. Null means that the student has to choose one. */
+export function findLabLanguage(lab: Lab, { labs, language }: Progress): LabLanguage | null {
+  if (lab.java === undefined) return lab.in ?? "typescript";
+  const begun = labs.get(lab.id);
+  if (begun === undefined || begun.finishedMs !== null) return language;
+  return begun.isJava ? "java" : "typescript";
 }
 
 /** Returns the Java version of a lab. Throws SL-LAB-UNKNOWN if it has none. */

@@ -4,7 +4,7 @@ export { formatCopyCommand, pluralize, pythonProgram, quoteTypedArg, textProgram
 export type { Text } from "../../platform/i18n/index.ts";
 export { describeScheduling } from "../../platform/i18n/storm-texts.ts";
 export { pause, type SystemFeatures, systemFeatures } from "../../runtime/index.ts";
-export { findJavaLab, findLab, listLabLanguages } from "./catalog.ts";
+export { findJavaLab, findLab, findLabLanguage, listLabLanguages } from "./catalog.ts";
 export { describeError } from "./error-text.ts";
 export { addJavaLines, type JavaParts, javaEdit, withJava } from "./java-lab.ts";
 export type {
@@ -31,11 +31,13 @@ export {
   findLastEditMs,
   installFiles,
   type LabTexts,
+  listStudentFiles,
   readLabFiles,
   readLabTexts,
 } from "./lab-files.ts";
 export { movePorts } from "./lab-ports.ts";
 export {
+  findNamedFiles,
   type LabEnvironment,
   type LabText,
   parseLabText,
@@ -45,6 +47,7 @@ export {
 } from "./lab-text.ts";
 export { LineFile } from "./line-file.ts";
 export { createLocalRun } from "./local-run.ts";
+export { parsePrintedCounts } from "./printed-counts.ts";
 export { isLabSupported } from "./programs.ts";
 export {
   applyEvent,

@@ -172,14 +172,25 @@ export async function requireEmpty(
   throw labFolderError(folder, number, language === "java" || java !== undefined ? language : undefined);
 }
 
-/** Returns when a file in the folder last changed; 0: there is none. Of the folders in it, only `src` counts. */
-export async function findLastChangeMs({ fs }: Runtime, folder: string, pattern = /./): Promise<number> {
-  if ((await fs.stat(folder))?.kind !== "directory") return 0;
+/** Returns the files of a student's folder, with relative paths. Of the folders in it, only `src` counts. */
+export async function listStudentFiles(
+  { fs }: Runtime,
+  folder: string,
+): Promise<{ readonly path: string; readonly modifiedMs: number }[]> {
+  if ((await fs.stat(folder))?.kind !== "directory") return [];
   const sources = (await listFiles(fs, `${folder}/src`)).map((name) => `src/${name}`);
-  const names = [...(await fs.list(folder)), ...sources].filter((name) => pattern.test(name));
-  const stats = await Promise.all(names.map((name) => fs.stat(`${folder}/${name}`)));
+  const files = [...sources, ...(await fs.list(folder))].map(async (path) => {
+    const stat = await fs.stat(`${folder}/${path}`);
+    return stat?.kind === "file" ? [{ path, modifiedMs: stat.modifiedMs }] : [];
+  });
+  return (await Promise.all(files)).flat();
+}
+
+/** Returns when a file in the folder last changed; 0: there is none. Of the folders in it, only `src` counts. */
+export async function findLastChangeMs(runtime: Runtime, folder: string, pattern = /./): Promise<number> {
+  const files = (await listStudentFiles(runtime, folder)).filter(({ path }) => pattern.test(path));
   return findMax(
-    stats.flatMap((stat) => (stat?.kind === "file" ? [stat.modifiedMs] : [])),
+    files.map(({ modifiedMs }) => modifiedMs),
     0,
   );
 }

@@ -97,6 +97,12 @@ function trimText(text: string): string {
   return text.replace(/^\n+/, "").trimEnd();
 }
 
+/** Returns those of `paths` that the text names in backticks, with or without their folders, in the text's order. */
+export function findNamedFiles(text: string, paths: readonly string[]): string[] {
+  const names = [...text.matchAll(/`([^`\s]+)`/g)].map(([, name]) => `/${name}`);
+  return [...new Set(names.flatMap((name) => paths.filter((path) => `/${path}`.endsWith(name))))];
+}
+
 export interface TextLine {
   readonly text: string;
   /** True for a command or a program, which must not be wrapped. */

@@ -67,6 +67,20 @@ export class LabSession {
     return this.progress?.finishedMs != null;
   }
 
+  get state(): "new" | "working" | "finished" {
+    if (this.progress === null) return "new";
+    return this.isFinished ? "finished" : "working";
+  }
+
+  /** True means that the step is done, or unlocked, or only has to be read. */
+  get canAdvance(): boolean {
+    return this.isDone || this.isUnlocked || this.#isOnlyRead;
+  }
+
+  get #isOnlyRead(): boolean {
+    return this.step.check === undefined && this.step.kind !== "predict";
+  }
+
   async start(
     begun: Pick<LabProgress, "folder" | "cluster" | "content" | "move"> & { readonly isChosen?: boolean },
   ): Promise<void> {
@@ -92,17 +106,15 @@ export class LabSession {
     return evidence;
   }
 
-  /** Goes to the next step, when this one is finished. Returns false when it was the last one. */
-  async next(): Promise<boolean> {
-    const next = this.lab.steps[this.number];
+  /** Begins the next step, or finishes the lab, or else says what this step still needs. It runs no check. */
+  async advance(): Promise<"moved" | "finished" | "needs-prediction" | "needs-check"> {
+    const { lab, step } = this;
+    if (!this.canAdvance) return step.kind === "predict" ? "needs-prediction" : "needs-check";
+    if (!this.isDone && this.#isOnlyRead) await this.#file.add({ lab: lab.id, event: "step-done", step: step.id });
+    const next = lab.steps[this.number];
     if (next !== undefined) await this.#begin(next);
-    else if (!this.isFinished) await this.#file.add({ lab: this.lab.id, event: "finished" });
-    return next !== undefined;
-  }
-
-  /** Finishes a step that only had to be read. */
-  async markRead(): Promise<void> {
-    await this.#file.add({ lab: this.lab.id, event: "step-done", step: this.step.id });
+    else if (!this.isFinished) await this.#file.add({ lab: lab.id, event: "finished" });
+    return next === undefined ? "finished" : "moved";
   }
 
   /** Returns false when `answer` is not one of the choices. */

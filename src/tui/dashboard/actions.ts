@@ -4,11 +4,9 @@
  */
 
 import { type KeyResult, withoutEffects } from "./key-result.ts";
-import type { LabSnapshot } from "./lab-poller.ts";
 import type { ClusterModel } from "./model.ts";
 import { getSelectedRow, type KeyContext } from "./navigation.ts";
 import type { UiState } from "./state.ts";
-import type { Row } from "./view.ts";
 
 /** The commands that change nothing on the cluster. A list names the permitted first arguments. */
 const readOnlyCommands: Readonly<Record<string, readonly string[] | "all">> = {
@@ -31,6 +29,9 @@ const readOnlyCommands: Readonly<Record<string, readonly string[] | "all">> = {
 };
 /** For these commands the person must type the first argument again. */
 const confirmed = new Set(["kill", "rebalance", "activate", "deactivate"]);
+
+/** A person often presses Ctrl-C once more than needed. So soon after a command's end, it does not quit. */
+const extraPressMs = 2000;
 
 /** Runs the command, asks for a confirmation, or refuses it. */
 export function requestCommand(state: UiState, args: readonly string[], around: KeyContext): KeyResult {
@@ -79,15 +80,20 @@ export function listFaultCommands(state: UiState, around: KeyContext): string[] 
   ];
 }
 
-/** Returns the command for a key in the lab view. Null means that the key has its normal meaning. */
-export function findLabCommand(key: string, row: Row | undefined, lab: LabSnapshot | null): readonly string[] | null {
-  const activeLab = lab?.activeLab ?? null;
-  const isEnter = key === "enter";
-  if (activeLab === null) {
-    const { target } = row ?? {};
-    return isEnter && target?.to === "lab" ? ["lab", "start", String(target.number), "--manual"] : null;
+/** Ctrl-C cancels what is being typed or chosen, or else ends a running command, or else quits. */
+export function handleInterruptKey(state: UiState, { model, t }: KeyContext): KeyResult {
+  if (state.prompt !== null || state.menu !== null) return withoutEffects({ ...state, prompt: null, menu: null });
+  const running = model.commands.filter(({ exitCode }) => exitCode === null);
+  const only = running.length === 1 ? running[0] : running.find(({ isInterrupted }) => isInterrupted);
+  if (only !== undefined) return { state, effects: [{ kind: "interrupt", id: only.id }] };
+  if (running.length > 0) {
+    const items = running.map(({ text }) => text);
+    return withoutEffects({
+      ...state,
+      isHelp: false,
+      menu: { kind: "interrupt", items, ids: running.map(({ id }) => id), chosen: 0 },
+    });
   }
-  if (key === "h") return ["lab", "hint"];
-  if (key === "n" || (isEnter && activeLab.isDone && row?.target === undefined)) return ["lab", "next"];
-  return activeLab.prediction === null && activeLab.choices.includes(key) ? ["lab", "predict", key] : null;
+  const isExtra = model.commands.some(({ endedMs = 0 }) => model.nowMs - endedMs < extraPressMs);
+  return isExtra ? withoutEffects({ ...state, message: t("nothingRuns") }) : { state, effects: [{ kind: "quit" }] };
 }

@@ -118,7 +118,7 @@ export class ClusterFeed {
    */
   async #pollResults({ view }: Focus): Promise<void> {
     const id = this.#model.topology?.id;
-    if (id === undefined || !["overview", "topologies", "graph"].includes(view)) return;
+    if (id === undefined || !["overview", "topologies", "graph", "lab"].includes(view)) return;
     const results = await this.#client.getResults(id).catch(() => null);
     if (this.#focus().view === view) this.patch({ results: results ?? undefined });
   }

@@ -1,59 +1,88 @@
-/** Runs storm-lab's commands for the dashboard, and stores their output. */
+/** Runs storm-lab's commands for the dashboard, stores their output, and interrupts them. */
 import { getErrorMessage, quoteTypedArg } from "../../platform/base/index.ts";
-import { pause, type Runtime } from "../../runtime/index.ts";
-import { type CommandRun, isLabCommand } from "./model.ts";
+import { type Child, type Runtime, withTimeout } from "../../runtime/index.ts";
+import type { CommandRun } from "./model.ts";
 
-const outputLinesMax = 200;
+/** The newest lines are kept. */
+const outputLinesMax = 300;
 const commandsMax = 100;
 /** A lab lets a call wait while the student submits, or kills workers during a benchmark. */
 const runningMax = 8;
-/** The first run of a Java program downloads Apache Storm. */
-const commandMs = 900_000;
+/** A command exits at once at its second SIGINT, unless the user's code never returns. */
+const killAfterMs = 1000;
 
-/**
- * `changed` gets the commands, newest first. `left` is aborted when the person leaves the dashboard.
- * A running command then ends in an orderly way.
- */
-export function createCommandRunner(
-  { processes, timers, clock }: Runtime,
-  env: Readonly<Record<string, string>>,
-  left: AbortSignal,
-  changed: (commands: readonly CommandRun[]) => void,
-) {
-  let commands: readonly CommandRun[] = [];
-  const runToExit = async (args: readonly string[], cwd: string, onLine: (line: string) => void): Promise<number> => {
-    const child = await processes.spawn({ program: "storm-lab", args, cwd, env, output: "pipe" });
-    child.onOutput((_, line) => onLine(line));
-    const ended = new AbortController();
-    const late = pause(timers, commandMs, AbortSignal.any([ended.signal, left])).then(() => {
-      if (!ended.signal.aborted) child.signal("SIGTERM");
-    });
-    const { code } = await child.exited;
-    ended.abort();
-    await late;
-    return code ?? 1;
-  };
-  return {
-    /** The commands of a lab change its progress, so they run one at a time. */
-    isBusy: ([verb]: readonly string[]): boolean => {
-      const running = commands.filter(({ exitCode }) => exitCode === null);
-      return verb === "lab" ? running.some(isLabCommand) : running.length >= runningMax;
-    },
-    /** `args` are the words after `storm-lab`. Resolves when the command has ended. */
-    run: async (args: readonly string[], cwd: string): Promise<void> => {
-      const output: string[] = [];
-      const text = `storm-lab ${args.map(quoteTypedArg).join(" ")}`;
-      const begun: CommandRun = { atMs: clock.nowMs(), text, exitCode: null, output };
-      commands = [begun, ...commands.slice(0, commandsMax - 1)];
-      changed(commands);
-      const exitCode = await runToExit(args, cwd, (line) => {
-        if (output.length < outputLinesMax) output.push(line);
-      }).catch((error: unknown) => {
-        output.push(getErrorMessage(error));
-        return 1;
+export class CommandRunner {
+  readonly #runtime: Runtime;
+  readonly #env: Readonly<Record<string, string>>;
+  readonly #changed: (commands: readonly CommandRun[]) => void;
+  /** The running commands, by id. Null means that the process could not start. */
+  readonly #children = new Map<number, Promise<Child | null>>();
+  #commands: readonly CommandRun[] = [];
+  #lastId = 0;
+
+  /** `changed` gets the commands, newest first. */
+  constructor(
+    runtime: Runtime,
+    env: Readonly<Record<string, string>>,
+    changed: (commands: readonly CommandRun[]) => void,
+  ) {
+    this.#runtime = runtime;
+    this.#env = env;
+    this.#changed = changed;
+  }
+
+  get isFull(): boolean {
+    return this.#children.size >= runningMax;
+  }
+
+  /** `args` are the words after `storm-lab`. Resolves with the exit code. */
+  async run(args: readonly string[], cwd: string): Promise<number> {
+    const { processes, clock } = this.#runtime;
+    const id = ++this.#lastId;
+    const output: CommandRun["output"][number][] = [];
+    const addLine = (text: string): void => {
+      if (output.push({ text, atMs: clock.nowMs() }) > outputLinesMax) output.shift();
+      this.#changed(this.#commands);
+    };
+    const text = `storm-lab ${args.map(quoteTypedArg).join(" ")}`;
+    const older = this.#commands.filter(({ exitCode }, index) => exitCode === null || index < commandsMax);
+    this.#commands = [{ id, atMs: clock.nowMs(), text, exitCode: null, output }, ...older];
+    this.#changed(this.#commands);
+    const starting = processes
+      .spawn({ program: "storm-lab", args, cwd, env: this.#env, output: "pipe" })
+      .catch((error: unknown) => {
+        addLine(getErrorMessage(error));
+        return null;
       });
-      commands = commands.map((each) => (each === begun ? { ...begun, exitCode, endedMs: clock.nowMs() } : each));
-      changed(commands);
-    },
-  };
+    this.#children.set(id, starting);
+    const child = await starting;
+    child?.onOutput((_, line) => addLine(line));
+    const exitCode = (await child?.exited)?.code ?? 1;
+    this.#children.delete(id);
+    this.#update(id, { exitCode, endedMs: clock.nowMs() });
+    return exitCode;
+  }
+
+  /** Acts like Ctrl-C in the command's own terminal. The second time, the command is killed if it does not exit. */
+  async interrupt(id: number): Promise<void> {
+    const child = await this.#children.get(id);
+    if (child == null) return;
+    const isRepeated = this.#commands.some((each) => each.id === id && each.isInterrupted === true);
+    this.#update(id, { isInterrupted: true });
+    child.signal("SIGINT");
+    if (isRepeated)
+      await withTimeout<unknown>(this.#runtime.timers, killAfterMs, child.exited, () => child.signal("SIGKILL"));
+  }
+
+  /** Asks all commands to end, and gives them a moment for it. The end of this process kills the rest. */
+  async stop(): Promise<void> {
+    const children = (await Promise.all(this.#children.values())).filter((child) => child !== null);
+    for (const child of children) child.signal("SIGTERM");
+    await withTimeout(this.#runtime.timers, killAfterMs, Promise.all(children.map(({ exited }) => exited)), () => []);
+  }
+
+  #update(id: number, change: Partial<CommandRun>): void {
+    this.#commands = this.#commands.map((each) => (each.id === id ? { ...each, ...change } : each));
+    this.#changed(this.#commands);
+  }
 }

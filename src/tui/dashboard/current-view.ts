@@ -5,7 +5,7 @@
 import { compareText } from "../../platform/base/index.ts";
 import { type Span, span, toPlainText } from "../cells.ts";
 import { buildEventsView } from "./events-view.ts";
-import { buildLabView } from "./lab-view.ts";
+import { buildLabView } from "./lab/lab-view.ts";
 import { buildLogsView } from "./logs-view.ts";
 import type { ClusterModel } from "./model.ts";
 import { buildOverviewView } from "./overview-view.ts";

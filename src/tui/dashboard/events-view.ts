@@ -3,7 +3,7 @@ import { escapeControls } from "../../platform/base/index.ts";
 import type { UiClusterEvent } from "../../storm/client/index.ts";
 import { formatClockTime, formatClusterEvent } from "../../storm/client/ui-snapshot.ts";
 import { type Span, span } from "../cells.ts";
-import { type ClusterModel, formatAddress } from "./model.ts";
+import { type ClusterModel, describeRunState, formatAddress } from "./model.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 
 /** The events and the commands, newest first. */
@@ -17,11 +17,12 @@ export function buildEventsView(model: ClusterModel, t: DashboardTranslator): Vi
       } as Row,
     ],
   }));
-  const run = model.commands.map(({ atMs, text, exitCode, output }) => {
-    const end = exitCode === null ? t("running") : t("exited", { code: exitCode });
+  const run = model.commands.map((command) => {
+    const { atMs, text, exitCode, output } = command;
+    const end = describeRunState(command, t);
     const style = getExitStyle(exitCode);
     const outputRows = output.map(
-      (line): Row => ({ isWrapped: true, cells: [cell(""), cell(`  ${escapeControls(line)}`)] }),
+      (line): Row => ({ isWrapped: true, cells: [cell(""), cell(`  ${escapeControls(line.text)}`)] }),
     );
     return {
       atMs,

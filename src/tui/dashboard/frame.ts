@@ -8,9 +8,9 @@ import { fit, fitLine, type Line, type Span, span, toPlainText } from "../cells.
 import { renderKeyHints, renderMenu } from "../keys.ts";
 import { buildCurrentView } from "./current-view.ts";
 import { dashboardKeys } from "./messages.ts";
-import { type ClusterModel, isLabCommand } from "./model.ts";
+import { type ClusterModel, describeRunState, hasFailed, isLabCommand, listErrorLines } from "./model.ts";
 import { arrangePanes } from "./panes/arrange.ts";
-import { createPane, type Pane, wrapLine } from "./panes/pane.ts";
+import { createPane, measure, type Pane, wrapLine } from "./panes/pane.ts";
 import { type Menu, resultsKey, type UiState, viewKeys } from "./state.ts";
 import type { DashboardTranslator, View } from "./view.ts";
 
@@ -100,35 +100,39 @@ function renderTabs({ lab }: ClusterModel, state: UiState, width: number, t: Das
  * An error takes the lines that it needs for its cause.
  */
 function renderStatus(model: ClusterModel, state: UiState, width: number, t: DashboardTranslator): Line[] {
-  const [last] = model.commands;
   if (state.message !== "") return wrapLine([span(state.message, "warn")], width);
   if (model.failure !== null) return wrapLine([span(`✗ ${escapeControls(model.failure[t.language])}`, "bad")], width);
-  if (last === undefined) return [[]];
+  const lab = state.view === "lab" ? model.lab : null;
+  const sinceMs = lab?.activeLab?.stepBegunMs ?? lab?.lastFinishedMs ?? 0;
+  const last = model.commands.find(
+    (run) => run.exitCode === null || (run.atMs >= sinceMs && (lab === null || !isLabCommand(run) || hasFailed(run))),
+  );
+  if (last === undefined)
+    return [lab?.activeLab == null ? [] : [span(` ${t("labFolder", { folder: lab.activeLab.folder })}`, "dim")]];
   const { text, exitCode, output, endedMs = last.atMs } = last;
-  const command = span(`$ ${text}`, "accent");
-  if (exitCode === null) return [[command, span(`  ${t("running")}  ${escapeControls(output[0] ?? "")}`)]];
-  const end = `  ${t("exited", { code: exitCode })}`;
-  if (exitCode !== 0) {
-    const start = Math.max(
-      0,
-      output.findIndex((line) => /\bSL-[A-Z]/.test(line)),
-    );
-    const lines = output.slice(start).flatMap((line) => wrapLine([span(escapeControls(line), "bad")], width));
-    // View 9 has the output itself.
-    const isOpen = state.view !== "events" && model.nowMs - endedMs < errorShownMs;
-    return [[command, span(end, "bad")], ...(isOpen ? lines : [])];
-  }
-  // The lab view already shows the output of a lab's command.
-  const isShown = state.view === "lab" && isLabCommand(last);
-  return [[command, span(`${end}  ${isShown ? "" : escapeControls(output.at(-1) ?? "")}`)]];
+  const end = `  ${describeRunState(last, t)}`;
+  const command = fit(`$ ${text}`, Math.min(displayWidth(text) + 2, width - displayWidth(end)));
+  const line = [span(command, "accent"), span(end, hasFailed(last) ? "bad" : "plain")];
+  // The lab view and view 9 have the output itself.
+  if (lab !== null) return [line];
+  if (!hasFailed(last))
+    return [[...line, span(`  ${escapeControls(output.at(exitCode === null ? 0 : -1)?.text ?? "")}`)]];
+  const isOpen = state.view !== "events" && model.nowMs - endedMs < errorShownMs;
+  return [line, ...(isOpen ? listErrorLines(last) : []).flatMap((each) => wrapLine([span(each, "bad")], width))];
 }
 
-const menuTitles = { fault: "faults", export: "exports", language: "chooseLanguage" } as const;
+const menuTitles = {
+  fault: "faults",
+  export: "exports",
+  language: "chooseLanguage",
+  file: "chooseFile",
+  interrupt: "chooseCommand",
+} as const;
 
 function createMenuPane({ kind, items, chosen }: Menu, t: DashboardTranslator): Pane {
   const texts = items.map((item) => (kind === "fault" ? `storm-lab ${item}` : item));
   const [title = [], ...lines] = renderMenu(t(menuTitles[kind]), texts, chosen);
-  return createPane({ title: toPlainText(title).trim() }, () => lines);
+  return createPane({ title: toPlainText(title).trim() }, (_, rows) => lines.slice(Math.max(0, chosen + 1 - rows)));
 }
 
 function renderPrompt(prompt: NonNullable<UiState["prompt"]>, t: DashboardTranslator): Line {
@@ -139,12 +143,20 @@ function renderPrompt(prompt: NonNullable<UiState["prompt"]>, t: DashboardTransl
 }
 
 /**
- * Shows the keys of this view. If there is not enough room, the key for the command line is left out,
- * and only the help tells it.
+ * Shows the keys of this view. If there is not enough room, the least important ones are left out,
+ * and only the help tells them.
  */
-function renderKeyBar({ lab }: ClusterModel, { filter, view }: UiState, width: number, t: DashboardTranslator): Line {
+function renderKeyBar(
+  { lab, commands }: ClusterModel,
+  { filter, view }: UiState,
+  width: number,
+  t: DashboardTranslator,
+): Line {
   const isOfTopology = view === "topologies" || view === "graph" || view === "component";
+  const isInLab = view === "lab" && lab?.activeLab != null;
+  const isRunning = commands.some(({ exitCode }) => exitCode === null);
   const keys: (readonly [string, string, Span["style"]?])[] = [
+    ...(isRunning ? ([["C-c", t("interrupt"), "warn"]] as const) : []),
     ...(view === "graph" ? ([[resultsKey, t("results")]] as const) : []),
     ...(isOfTopology
       ? ([
@@ -154,9 +166,10 @@ function renderKeyBar({ lab }: ClusterModel, { filter, view }: UiState, width: n
           ["a", "activate"],
         ] as const)
       : []),
-    ...(view === "lab" && lab?.activeLab != null
+    ...(isInLab
       ? ([
           ["enter", t("runCommand")],
+          ["e", t("edit")],
           ["h", t("hint")],
           ["n", t("next")],
           ["!", t("shell")],
@@ -168,10 +181,18 @@ function renderKeyBar({ lab }: ClusterModel, { filter, view }: UiState, width: n
     ["?", t("help")],
     ["q", t("quit")],
   ];
-  const needed = keys.reduce((sum, [key, text]) => sum + displayWidth(key + text) + 2, 0);
-  // A graph has too few rows to need a filter.
-  const spare = view === "graph" && filter === "" ? [":", "/"] : [":"];
-  return renderKeyHints(needed > width ? keys.filter(([key]) => !spare.includes(key)) : keys, width);
+  const render = (hidden: readonly string[]) =>
+    renderKeyHints(
+      keys.filter(([key]) => !hidden.includes(key)),
+      width,
+      { "C-c": "ctrl-c" },
+    );
+  // A graph and a step have too few rows to need a filter.
+  const idleFilter = filter === "" ? ["/"] : [];
+  const spare = isInLab ? ["f", ...idleFilter] : [":", ...(view === "graph" ? idleFilter : [])];
+  return (
+    [[], spare].map(render).find((line) => measure(line) <= width) ?? render([...spare, ...idleFilter, "!", "f", "a"])
+  );
 }
 
 function createHelpPane(t: DashboardTranslator): Pane {

@@ -1,9 +1,10 @@
 /** Decides what a key or a click does. It returns the new state and the effects to carry out. This code is pure. */
 import { type Theme, toPlainText } from "../cells.ts";
 import { getScrollStep, parseClickedRow } from "../keys.ts";
-import { findLabCommand, handleActionKey, listFaultCommands, requestCommand } from "./actions.ts";
+import { handleActionKey, handleInterruptKey, listFaultCommands } from "./actions.ts";
 import { buildCurrentView, getSelectedRowIndex } from "./current-view.ts";
 import { type KeyResult, withoutEffects } from "./key-result.ts";
+import { handleLabKey, labLanguages, requestLabStart } from "./lab/lab-keys.ts";
 import {
   changeZoom,
   cycleSort,
@@ -16,19 +17,17 @@ import {
   next,
   openResults,
   openView,
-  releaseLabRow,
   selectRow,
 } from "./navigation.ts";
 import { handlePromptKey } from "./prompt.ts";
 import { type Menu, resultsKey, type UiState, viewKeys } from "./state.ts";
 
 const themes: readonly Theme[] = ["dark", "light", "plain"];
-/** In the order in which `lab start` offers them. */
-const labLanguages = ["java", "typescript"] as const;
 
 export function handleKey(state: UiState, key: string, around: KeyContext): KeyResult {
   const calm = state.message === "" ? state : { ...state, message: "" };
-  if (key === "C-c") return { state: calm, effects: [{ kind: "quit" }] };
+  if (key === "C-c")
+    return calm.menu?.kind === "interrupt" ? applyMenuChoice(calm, calm.menu) : handleInterruptKey(calm, around);
   if (key === "C-l") return { state: calm, effects: [{ kind: "redraw" }] };
   if (calm.prompt !== null) return handlePromptKey(calm, calm.prompt, key, around);
   if (calm.menu !== null) return handleMenuKey(calm, calm.menu, key);
@@ -42,19 +41,12 @@ export function handleClick(state: UiState, key: string, around: KeyContext): Ke
 }
 
 function handleViewKey(state: UiState, key: string, around: KeyContext): KeyResult {
-  if (state.view === "lab") {
-    const selected = getSelectedRow(state, around);
-    if (key === "enter" && selected?.target?.to === "lab" && selected.target.asksLanguage && !state.isReadOnly) {
-      const items = labLanguages.map((language) => around.t(language));
-      return withoutEffects({ ...state, menu: { kind: "language", lab: selected.target.number, items, chosen: 0 } });
-    }
-    const args = findLabCommand(key, selected, around.model.lab);
-    if (args !== null) return requestCommand(releaseLabRow(state), args, around);
-  }
+  const ofLab = state.view === "lab" ? handleLabKey(state, key, around) : null;
+  if (ofLab !== null) return ofLab;
   const name = viewKeys[key];
   if (name !== undefined) return withoutEffects(openView(state, name));
   const row = parseClickedRow(key);
-  if (row !== null) return withoutEffects(handleRowClick(state, row, around));
+  if (row !== null) return handleRowClick(state, row, around);
   const there = moveSelection(state, key, around);
   if (there !== null) return withoutEffects(there);
   switch (key) {
@@ -126,11 +118,11 @@ function handleDisplayKey(state: UiState, key: string, around: KeyContext): UiSt
 }
 
 /** The first click chooses a row, and the next one opens it. */
-function handleRowClick(state: UiState, row: number, around: KeyContext): UiState {
+function handleRowClick(state: UiState, row: number, around: KeyContext): KeyResult {
   const view = buildCurrentView(around.model, state, around.t);
-  return getSelectedRowIndex(view, state) === row
-    ? enterTarget(state, view.rows[row]?.target)
-    : selectRow(state, around, row);
+  return getSelectedRowIndex(view, state) === row && view.rows[row]?.target !== undefined
+    ? handleViewKey(state, "enter", around)
+    : withoutEffects(selectRow(state, around, row));
 }
 
 function listExportChoices({ isRecording }: UiState, { t }: KeyContext): string[] {
@@ -150,12 +142,9 @@ function handleMenuKey(state: UiState, menu: Menu, key: string): KeyResult {
 function applyMenuChoice(state: UiState, menu: Menu): KeyResult {
   const { kind, items, chosen: index } = menu;
   const closed = { ...state, menu: null };
-  if (menu.kind === "language") {
-    const args = ["lab", "start", String(menu.lab), "--manual", "--in", labLanguages[index] ?? ""];
-    // The dashboard's commands cannot ask, so the menu has announced the download.
-    if (labLanguages[index] === "java") args.push("--fetch-jdk");
-    return { state: releaseLabRow(closed), effects: [{ kind: "run", args }] };
-  }
+  if (menu.kind === "language") return requestLabStart(closed, menu.lab, labLanguages[index] ?? "java", true);
+  if (menu.kind === "interrupt") return { state: closed, effects: [{ kind: "interrupt", id: menu.ids[index] ?? 0 }] };
+  if (kind === "file") return { state: closed, effects: [{ kind: "edit", file: items[index] ?? "" }] };
   if (kind === "fault") return withoutEffects({ ...closed, prompt: { kind: "command", text: items[index] ?? "" } });
   if (index === 2) return { state: closed, effects: [{ kind: "record" }] };
   return { state: closed, effects: [{ kind: "export", format: index === 0 ? "text" : "json" }] };

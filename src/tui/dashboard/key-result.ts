@@ -1,6 +1,11 @@
 /** The result of a key: the new state, and the effects to carry out. */
 import type { UiState } from "./state.ts";
 
+export type LabAction =
+  | { readonly name: "next" }
+  | { readonly name: "hint" }
+  | { readonly name: "predict"; readonly answer: string };
+
 export type Effect =
   | { readonly kind: "quit" }
   | { readonly kind: "redraw" }
@@ -10,6 +15,11 @@ export type Effect =
   | { readonly kind: "record" }
   /** Gives the terminal to a shell until the shell ends. */
   | { readonly kind: "shell" }
+  /** Opens a file of the lab's folder in the person's editor. */
+  | { readonly kind: "edit"; readonly file: string }
+  | { readonly kind: "lab"; readonly action: LabAction }
+  /** Ends the running command with this id. */
+  | { readonly kind: "interrupt"; readonly id: number }
   /** The words after `storm-lab`. */
   | { readonly kind: "run"; readonly args: readonly string[] };
 

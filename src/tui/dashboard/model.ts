@@ -1,4 +1,5 @@
 /** What the dashboard knows about a cluster: the ui daemon's answers, and the commands that were run from here. */
+import { escapeControls } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import {
   emptyUiSnapshot,
@@ -24,17 +25,35 @@ import {
 } from "../../storm/client/index.ts";
 import type { Style } from "../cells.ts";
 import type { ClassViews } from "../class/class-views.ts";
-import type { LabSnapshot } from "./lab-poller.ts";
+import type { LabSnapshot } from "./lab/snapshot.ts";
 import type { DashboardTranslator } from "./view.ts";
 
 /** A command that was run from here. */
 export interface CommandRun {
+  readonly id: number;
   readonly atMs: number;
   readonly text: string;
   /** Null means that it is still running. */
   readonly exitCode: number | null;
   readonly endedMs?: number;
-  readonly output: readonly string[];
+  /** True means that the person has pressed Ctrl-C for it. */
+  readonly isInterrupted?: boolean;
+  readonly output: readonly { readonly text: string; readonly atMs: number }[];
+}
+
+export function hasFailed({ exitCode, isInterrupted }: CommandRun): boolean {
+  return exitCode !== null && exitCode !== 0 && isInterrupted !== true;
+}
+
+/** Returns the output of a failed command from its error code on, or else all of it. */
+export function listErrorLines({ output }: CommandRun): string[] {
+  const start = output.findIndex(({ text }) => /\bSL-[A-Z]/.test(text));
+  return output.slice(Math.max(0, start)).map(({ text }) => escapeControls(text));
+}
+
+export function describeRunState({ exitCode, isInterrupted }: CommandRun, t: DashboardTranslator): string {
+  if (isInterrupted === true) return t(exitCode === null ? "interrupting" : "interrupted");
+  return exitCode === null ? t("running") : t("exited", { code: exitCode });
 }
 
 /** True for a command that leads through a lab. The lab view shows what it has done. */

@@ -69,6 +69,7 @@ export function enterTarget(state: UiState, target: Target | undefined): UiState
     case "student":
       return { ...state, student: target.id, rows: { ...state.rows, class: 0 }, filter: "" };
     case "lab":
+    case "answer":
     case undefined:
       return state;
   }
@@ -77,12 +78,12 @@ export function enterTarget(state: UiState, target: Target | undefined): UiState
 /** Lets the lab view choose its row again: the next command, or the newest text. */
 export function releaseLabRow(state: UiState): UiState {
   const { lab: _, ...rows } = state.rows;
-  return { ...state, rows };
+  return { ...state, rows, isHintNew: false };
 }
 
 export function goBack(state: UiState, around: KeyContext): UiState {
   if (state.filter !== "") return clearFilter(state, around);
-  if (state.zoom !== "all") return { ...state, zoom: "all", rows: { ...state.rows, [state.view]: 0 } };
+  if (state.zoom !== "all") return setZoom(state, "all");
   if (state.view === "zookeeper" && state.znode !== "/")
     return { ...state, znode: state.znode.replace(/\/[^/]*$/, "") || "/", rows: { ...state.rows, zookeeper: 0 } };
   if (state.view === "class" && state.student !== null) return { ...state, student: null };
@@ -108,7 +109,13 @@ export function getAdjacentView(view: ViewName, step: number): ViewName {
 }
 
 export function changeZoom(state: UiState, step: number): UiState {
-  return { ...state, zoom: next(zooms, state.zoom, step), rows: { ...state.rows, [state.view]: 0 } };
+  // In a lab, the output is what needs room most often, so it comes first.
+  return setZoom(state, next(zooms, state.zoom, state.view === "lab" ? -step : step));
+}
+
+/** A lab's rows are the same at each zoom, so its marked command stays. */
+function setZoom(state: UiState, zoom: UiState["zoom"]): UiState {
+  return { ...state, zoom, rows: state.view === "lab" ? state.rows : { ...state.rows, [state.view]: 0 } };
 }
 
 /** Sorts by the next column. After the last column, the rows have their original order again. */

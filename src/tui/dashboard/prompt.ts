@@ -1,5 +1,5 @@
 /** Handles keys while the person types a command, a filter, or a name as a confirmation. This code is pure. */
-import { applyTypedKey } from "../keys.ts";
+import { applyTypedKey, splitWords } from "../keys.ts";
 import { requestCommand } from "./actions.ts";
 import { type KeyResult, withoutEffects } from "./key-result.ts";
 import { clearFilter, type KeyContext, openView, releaseLabRow } from "./navigation.ts";
@@ -34,12 +34,9 @@ function submitCommand(state: UiState, args: readonly string[], around: KeyConte
   return requestCommand(releaseLabRow(state), args, around);
 }
 
-/**
- * Splits the text like a shell, since people copy commands from labs and help.
- * Quotes keep words together, and a `storm-lab` at the start is dropped.
- */
+/** People copy commands from labs and help, so a `storm-lab` at the start is dropped. */
 function splitArgs(text: string): string[] {
-  const args = (text.match(/(?:"[^"]*"?|'[^']*'?|[^\s"'])+/g) ?? []).map((arg) => arg.replaceAll(/["']/g, ""));
+  const args = splitWords(text);
   return args[0] === "storm-lab" ? args.slice(1) : args;
 }
 

@@ -1,7 +1,7 @@
 /** Connects the dashboard's parts: the feed, the keys, the screen, and the commands that it runs. */
 
 import { createTranslator, type Language } from "../../platform/i18n/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { type Runtime, systemFeatures } from "../../runtime/index.ts";
 import { UiClient } from "../../storm/client/index.ts";
 import { findKeyAt, paintLine, type Theme } from "../cells.ts";
 import { buildClassViews } from "../class/class-views.ts";
@@ -9,15 +9,19 @@ import { getBoardTranslator } from "../class/messages.ts";
 import type { ClassSnapshot } from "../class/state.ts";
 import { openScreen, type Screen } from "../screen.ts";
 import { ClusterFeed } from "./cluster-feed.ts";
-import { createCommandRunner } from "./command-runner.ts";
+import { CommandRunner } from "./command-runner.ts";
 import { getFocus } from "./current-view.ts";
+import { findEditor } from "./editor.ts";
 import { formatFailure } from "./error-line.ts";
 import { exportViewAsJson, exportViewAsText } from "./export-view.ts";
 import { createFileExporter } from "./file-exporter.ts";
 import { type Frame, renderFrame } from "./frame.ts";
 import { handleClick, handleKey } from "./handle-key.ts";
 import type { Effect, KeyResult } from "./key-result.ts";
-import { createLabPoller, type LabPoller, type LabSource } from "./lab-poller.ts";
+import { LabController } from "./lab/controller.ts";
+import { dependsOnLab } from "./lab/lab-keys.ts";
+import type { LabSource } from "./lab/snapshot.ts";
+import { TypeAhead } from "./lab/type-ahead.ts";
 import { dashboardMessages } from "./messages.ts";
 import { type ClusterModel, createEmptyModel } from "./model.ts";
 import { type KeyContext, releaseLabRow } from "./navigation.ts";
@@ -60,8 +64,6 @@ export interface DashboardOptions {
 /** Changes within this time are painted together. */
 const paintMs = 30;
 const clockMs = 1000;
-/** The interval is that of `storm-lab lab start`. */
-const labMs = 2000;
 const classMs = 1000;
 /** The rows of the screen that do not belong to a view's table. */
 const reservedPageRows = 8;
@@ -79,15 +81,13 @@ class Dashboard implements Disposable {
   readonly #feed: ClusterFeed;
   readonly #files;
   readonly #labs;
-  readonly #checks;
+  readonly #keys = new TypeAhead((key) => this.#handleKey(key));
   readonly #classPoller;
   readonly #commands;
   readonly #left = new AbortController();
   #state;
   #frame: Frame = { lines: [], cursor: null };
   #screen: Screen;
-  /** Null means that the labs were not opened yet. */
-  #labPoller: LabPoller | null = null;
   #isPaintDue = false;
 
   constructor(options: DashboardOptions) {
@@ -107,12 +107,21 @@ class Dashboard implements Disposable {
       STORM_LAB_LANG: language,
       ...(!options.isOnlyCluster && { STORM_LAB_CLUSTER: cluster }),
     };
-    this.#commands = createCommandRunner(runtime, environment, this.#left.signal, (commands) =>
-      this.#feed.patch({ commands }),
-    );
+    this.#commands = new CommandRunner(runtime, environment, (commands) => this.#feed.patch({ commands }));
     this.#files = createFileExporter(runtime, options.folder, this.#t, (change) => this.#updateState(change));
-    this.#labs = startPolling(runtime.timers, labMs, () => this.#pollLab());
-    this.#checks = startPolling(runtime.timers, labMs, () => this.#checkLab());
+    this.#labs = new LabController({
+      runtime,
+      t: this.#t,
+      openLabs: options.openLabs,
+      onSnapshot: (lab) => {
+        const before = this.#feed.model.lab?.activeLab;
+        if (before?.stepBegunMs !== lab.activeLab?.stepBegunMs) this.#state = releaseLabRow(this.#state);
+        if (lab.activeLab?.isDone === true && this.#state.message === this.#t("stepOpen"))
+          this.#updateState({ message: "" });
+        this.#feed.patch({ lab });
+      },
+      onMessage: (message) => this.#updateState({ message }),
+    });
     this.#classPoller = startPolling(runtime.timers, classMs, () => this.#pollClass());
     this.#screen = this.#open();
     options.onOpen(() => this.#screen.close());
@@ -120,10 +129,16 @@ class Dashboard implements Disposable {
 
   #open(): Screen {
     const screen = openScreen({
-      onKey: (key) => this.#dispatch((state, around) => handleKey(state, key, around)),
+      onKey: (key) => {
+        // As in a terminal, Ctrl-C discards what was typed ahead.
+        if (key === "C-c") this.#keys.clear();
+        this.#keys.press(key, dependsOnLab(this.#state, key));
+      },
       onClick: (x, y) => {
         const key = findKeyAt(this.#frame.lines, x, y);
-        if (key !== null) this.#dispatch((state, around) => handleClick(state, key, around));
+        // A click means what is on the screen now, so it cannot wait for the next step.
+        if (key !== null && !(this.#keys.isWaiting && dependsOnLab(this.#state, key)))
+          this.#dispatch((state, around) => handleClick(state, key, around));
       },
       onResize: () => this.#paint(),
     });
@@ -145,9 +160,9 @@ class Dashboard implements Disposable {
     const dots = runtime.timers.every(dotStepMs, () => {
       if (hasMovingDots(this.#feed.model, this.#state)) this.#paint();
     });
-    await Promise.all(
-      [this.#feed, this.#labs, this.#checks, this.#classPoller].map((each) => each.run(this.#left.signal)),
-    );
+    if (this.#state.view === "lab") this.#changeLab(this.#labs.refresh());
+    await Promise.all([this.#feed, this.#labs, this.#classPoller].map((each) => each.run(this.#left.signal)));
+    await this.#commands.stop();
     clock.cancel();
     dots.cancel();
     signal.removeEventListener("abort", quit);
@@ -172,6 +187,15 @@ class Dashboard implements Disposable {
     );
   }
 
+  #handleKey(key: string): void {
+    this.#dispatch((state, around) => handleKey(state, key, around));
+  }
+
+  /** The lab's keys wait until the screen shows the change. */
+  #changeLab(change: Promise<void>): void {
+    void this.#keys.holdDuring(change.then(() => this.#paint()));
+  }
+
   #dispatch(reduce: (state: UiState, around: KeyContext) => KeyResult): void {
     const before = this.#state;
     const { model } = this.#feed;
@@ -192,7 +216,7 @@ class Dashboard implements Disposable {
     if (before.log !== log) this.#feed.patch({ logLines: [] });
     if (before.isMouse !== state.isMouse) this.#screen.useMouse(state.isMouse);
     if (!isSame) this.#feed.refresh();
-    if (before.view !== view && view === "lab") this.#labs.now();
+    if (before.view !== view && view === "lab") this.#changeLab(this.#labs.refresh());
     if (before.view !== view && view === "class") this.#classPoller.now();
     this.#paint();
   }
@@ -216,25 +240,31 @@ class Dashboard implements Disposable {
         void this.#files.record(this.#screen);
         break;
       case "shell":
-        void this.#openShell();
+        this.#changeLab(this.#openShell());
+        break;
+      case "edit":
+        this.#changeLab(this.#openEditor(effect.file));
+        break;
+      case "lab":
+        this.#changeLab(this.#labs.act(effect.action));
+        break;
+      case "interrupt":
+        void this.#commands.interrupt(effect.id);
         break;
       case "run":
-        void this.#runCommand(effect.args);
+        if (this.#commands.isFull) this.#updateState({ message: this.#t("busy") });
+        else if (effect.args[0] === "lab") this.#changeLab(this.#runCommand(effect.args));
+        else void this.#runCommand(effect.args);
         break;
     }
   }
 
   async #runCommand(args: readonly string[]): Promise<void> {
-    if (this.#commands.isBusy(args)) {
-      this.#updateState({ message: this.#t("busy") });
-      return;
-    }
-    await this.#commands.run(args, this.#getWorkingFolder(args[0] ?? ""));
-    if (args[0] === "lab") this.#state = releaseLabRow(this.#state);
-    if (this.#state.message === this.#t("busy")) this.#updateState({ message: "" });
+    const exitCode = await this.#commands.run(args, this.#getWorkingFolder(args[0] ?? ""));
+    // These keys were meant for a lab that has not begun.
+    if (args[0] === "lab" && args[1] === "start" && exitCode !== 0) this.#keys.clear();
     this.#feed.refresh();
-    this.#labs.now();
-    this.#checks.now();
+    if (this.#feed.model.lab !== null) await this.#labs.refresh();
   }
 
   #exportView(format: "text" | "json"): void {
@@ -245,26 +275,53 @@ class Dashboard implements Disposable {
     else void this.#files.save(`${view}.json`, exportViewAsJson(model, this.#state, english));
   }
 
-  /** The terminal belongs to the shell until it ends. */
-  async #openShell(): Promise<void> {
-    const { runtime, shell, cluster, alias } = this.#options;
-    const folder = this.#getWorkingFolder("");
+  #openShell(): Promise<void> {
+    const { shell, cluster, alias } = this.#options;
+    const greeting = this.#t("inShell", { cluster }) + (alias === null ? "" : `\n${this.#t("aliasFirst", { alias })}`);
+    return this.#lendTerminal(shell, [], greeting);
+  }
+
+  async #openEditor(file: string): Promise<void> {
+    const { runtime, language } = this.#options;
+    const editor = await findEditor(runtime);
+    if (editor === null) return this.#updateState({ message: this.#t("noEditor") });
+    const { program } = editor;
+    const path = `${this.#getWorkingFolder("")}/${file}`;
+    const args = [...editor.args, systemFeatures.hasDrives ? path.replaceAll("/", "\\") : path];
+    const message = this.#t("inEditor", { file, editor: program });
+    if (!editor.hasWindow) return this.#lendTerminal(program, args, message);
+    // The window may have unsaved text when the dashboard ends. With another `output`, Windows would hide it.
+    await runtime.processes.spawn({ program, args, output: "terminal", detached: true }).then(
+      () => this.#updateState({ message }),
+      (error: unknown) => this.#updateState({ message: formatFailure(error, language) }),
+    );
+  }
+
+  /** The terminal belongs to the program until it ends. */
+  async #lendTerminal(program: string, args: readonly string[], greeting: string): Promise<void> {
+    const { runtime, cluster } = this.#options;
     if (this.#state.isRecording) await this.#files.endRecording("");
     this.#screen.close();
-    this.#screen.print(
-      this.#t("inShell", { cluster }) + (alias === null ? "" : `\n${this.#t("aliasFirst", { alias })}`),
-    );
+    // These keys were meant for the program, and must not act on the cluster afterwards.
+    this.#keys.clear();
+    this.#screen.print(greeting);
     try {
       const env = { STORM_LAB_CLUSTER: cluster };
-      const child = await runtime.processes.spawn({ program: shell, args: [], cwd: folder, env, output: "terminal" });
+      const child = await runtime.processes.spawn({
+        program,
+        args,
+        cwd: this.#getWorkingFolder(""),
+        env,
+        output: "terminal",
+      });
       await child.exited;
     } catch (error) {
       this.#state = { ...this.#state, message: formatFailure(error, this.#options.language) };
     }
     if (this.#left.signal.aborted) return;
     this.#screen = this.#open();
-    this.#labs.now();
-    this.#paint();
+    this.#state = releaseLabRow(this.#state);
+    if (this.#feed.model.lab !== null) await this.#labs.refresh();
   }
 
   /**
@@ -281,29 +338,6 @@ class Dashboard implements Disposable {
     try {
       const snapshot = await this.#options.readClass();
       this.#feed.patch({ classViews: buildClassViews(snapshot, getBoardTranslator(this.#options.language)) });
-    } catch (error) {
-      this.#updateState({ message: formatFailure(error, this.#options.language) });
-    }
-  }
-
-  /**
-   * Nothing is read before the person has opened the lab view.
-   * After that, the lab is also checked while another view is open.
-   */
-  async #pollLab(): Promise<void> {
-    if (this.#state.view !== "lab" && this.#labPoller === null) return;
-    try {
-      this.#labPoller ??= createLabPoller(await this.#options.openLabs(), this.#options.language);
-      this.#feed.patch({ lab: await this.#labPoller.read() });
-    } catch (error) {
-      this.#updateState({ message: formatFailure(error, this.#options.language) });
-    }
-  }
-
-  async #checkLab(): Promise<void> {
-    try {
-      await this.#labPoller?.check();
-      this.#labs.now();
     } catch (error) {
       this.#updateState({ message: formatFailure(error, this.#options.language) });
     }

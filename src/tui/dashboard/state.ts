@@ -49,9 +49,10 @@ export interface Focus {
   readonly student: string | null;
 }
 
-/** A list to choose from: faults, ways to export the view, or the programming languages of the lab with this number. */
+/** A list to choose from: faults, exports, files, commands to end, or the languages of the lab with this number. */
 export type Menu = { readonly items: readonly string[]; readonly chosen: number } & (
-  | { readonly kind: "fault" | "export" }
+  | { readonly kind: "fault" | "export" | "file" }
+  | { readonly kind: "interrupt"; readonly ids: readonly number[] }
   | { readonly kind: "language"; readonly lab: number }
 );
 
@@ -78,6 +79,8 @@ export interface UiState extends Focus {
   /** True means that the screen is being recorded as an asciicast. */
   readonly isRecording: boolean;
   readonly isHelp: boolean;
+  /** True means that the lab's text is scrolled to the hint that the student has just asked for. */
+  readonly isHintNew: boolean;
   /** An older model that is shown instead of the newest. */
   readonly frozen: ClusterModel | null;
   readonly theme: Theme;
@@ -104,6 +107,7 @@ export function createInitialState(given: Pick<UiState, "theme" | "isReadOnly">)
     isMouse: true,
     isRecording: false,
     isHelp: false,
+    isHintNew: false,
     frozen: null,
     message: "",
   };

@@ -2,6 +2,7 @@
 import { findMax } from "../../platform/base/index.ts";
 import type { Translator } from "../../platform/i18n/index.ts";
 import { displayWidth } from "../../platform/i18n/index.ts";
+import type { LabLanguage } from "../../teaching/lab-engine/index.ts";
 import { fit, type Line, type Span, type Style, span } from "../cells.ts";
 import type { dashboardMessages } from "./messages.ts";
 import type { OpenLog } from "./state.ts";
@@ -21,13 +22,16 @@ export type Target =
   | { readonly to: "component"; readonly topology: string; readonly component: string }
   | { readonly to: "znode"; readonly path: string }
   | { readonly to: "log"; readonly log: OpenLog }
-  | { readonly to: "lab"; readonly number: number; readonly asksLanguage: boolean }
+  | { readonly to: "lab"; readonly number: number; readonly language: LabLanguage | null }
+  | { readonly to: "answer"; readonly answer: string }
   | { readonly to: "student"; readonly id: string }
   /** The words after `storm-lab`. The person can change them before the command runs. */
   | { readonly to: "command"; readonly text: string };
 
 export interface Row {
   readonly cells: readonly Span[];
+  /** The text of a lab's row, with several styles. */
+  readonly line?: Line;
   readonly target?: Target;
   /** The topology for actions on this row. */
   readonly topology?: string;

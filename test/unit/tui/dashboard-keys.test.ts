@@ -76,7 +76,8 @@ describe("the dashboard's keys", () => {
     const { state } = pressKeys(["down", "f", "down", "down", "down", "enter"]);
     assert.deepEqual(state.prompt, { kind: "command", text: "fault pause node2" });
     assert.deepEqual(pressKeys(["q"]).effects, [{ kind: "quit" }]);
-    assert.deepEqual(pressKeys([":", "C-c"]).effects, [{ kind: "quit" }]);
+    assert.deepEqual(pressKeys([":", "C-c"]), { state: first, effects: [] });
+    assert.deepEqual(pressKeys(["C-c"]).effects, [{ kind: "quit" }]);
     assert.equal(pressKeys(["t", "t"]).state.theme, "plain");
   });
 

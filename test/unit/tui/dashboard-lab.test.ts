@@ -1,9 +1,9 @@
 /** Tests the lab in the dashboard: its step, the result of the check, and the keys that run commands. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { ActiveLab, LabSnapshot } from "../../../src/tui/dashboard/lab-poller.ts";
-import type { ClusterModel } from "../../../src/tui/dashboard/model.ts";
-import { first, pressKeys, renderScreen, toKeys } from "./dashboard-driver.ts";
+import type { ActiveLab, LabSnapshot } from "../../../src/tui/dashboard/lab/snapshot.ts";
+import type { ClusterModel, CommandRun } from "../../../src/tui/dashboard/model.ts";
+import { first, pressKeys, projector, renderScreen, toKeys } from "./dashboard-driver.ts";
 import { recordedModel } from "./recorded-model.ts";
 
 const recorded = recordedModel.lab as LabSnapshot;
@@ -17,11 +17,17 @@ function withStep(change: Partial<ActiveLab>): ClusterModel {
 }
 
 const run = (...args: string[]) => [{ kind: "run", args }];
+const act = (action: object) => [{ kind: "lab", action }];
+
+function createRun(args: string, atMs: number, lines: readonly string[], exitCode: number | null = 0): CommandRun {
+  return { id: atMs, text: `storm-lab ${args}`, atMs, exitCode, output: lines.map((text) => ({ text, atMs })) };
+}
+
 const opened = pressKeys(["7"]).state;
 
 describe("the lab view", () => {
   it("proposes the step's command, which can be changed before it runs", () => {
-    assert.match(renderScreen(recordedModel, opened), /▸ {5}storm-lab submit topology\.ts/);
+    assert.match(renderScreen(recordedModel, opened), /▸ +storm-lab submit topology\.ts/);
     const { state } = pressKeys(["enter"], opened);
     assert.deepEqual(state.prompt, { kind: "command", text: "submit topology.ts" });
     assert.deepEqual(pressKeys(["enter"], state).effects, run("submit", "topology.ts"));
@@ -29,20 +35,24 @@ describe("the lab view", () => {
 
   it("shows changes of the lab's step, hints, evidence and prediction", () => {
     const changes: readonly (readonly [RegExp, Partial<ActiveLab>])[] = [
-      [/✓ ✓ ▸ · · · {3}step 3 of 6/, { steps: [true, true, false, false, false, false], step: 3 }],
+      [/✓✓▸··· step 3 of 6/, { steps: [true, true, false, false, false, false], step: 3 }],
       [/Count them again/, { stepTitle: "Count them again" }],
       [/other text/, { body: "other text" }],
       [/Hint 1 of 3\n {2}Look at the top\./, { hints: ["Look at the top."] }],
-      [/Why it matters\n▸ nimbus took your code/, { isDone: true, body: "" }],
+      [/Why it matters\n {2}nimbus took your code/, { isDone: true, body: "" }],
       [/Done\. n goes on/, { isDone: true, body: "" }],
       [/Done\. Run the marked command/, { isDone: true }],
+      [/did not finish/, { evidence: { met: false, isUnfinished: true, expected: "", seen: "", where: "" } }],
       [/Checking/, { isWatched: true, evidence: null }],
       [/✓ seen +2 workers/, { isDone: true, evidence: { met: true, expected: "", seen: "2 workers", where: "" } }],
       [/expected +3 workers/, { evidence: { met: false, expected: "3 workers", seen: "", where: "" } }],
       [/look +storm-lab ps/, { evidence: { met: false, expected: "", seen: "", where: "storm-lab ps" } }],
-      [/Press 1 2 3/, { choices: ["1", "2", "3"] }],
-      [/Your prediction: 2/, { choices: ["1", "2", "3"], prediction: "2" }],
-      [/You predicted 2\. The right answer is 3/, { compared: { answer: "2", reality: "3" } }],
+      [/A\) yes\n +B\) no\n +C\) 3.*Press the letter/s, { body: "1. yes\n2. no", choices: ["1", "2", "3"] }],
+      [/Your prediction: B/, { choices: ["1", "2", "3"], prediction: "2" }],
+      [
+        /You predicted B\. The right answer is C/,
+        { compared: { answer: "2", reality: "3", choices: ["1", "2", "3"] } },
+      ],
     ];
     for (const [seen, change] of changes) {
       assert.doesNotMatch(renderScreen(recordedModel, opened), seen);
@@ -50,14 +60,17 @@ describe("the lab view", () => {
     }
   });
 
-  it("maps its keys to lab commands", () => {
-    assert.deepEqual(pressKeys(["h"], opened).effects, run("lab", "hint"));
-    assert.deepEqual(pressKeys(["n"], opened).effects, run("lab", "next"));
+  it("maps its keys to actions of the lab", () => {
+    assert.deepEqual(pressKeys(["h"], opened).effects, act({ name: "hint" }));
+    assert.deepEqual(pressKeys(["n"], opened).effects, act({ name: "next" }));
     const asks = withStep({ choices: ["1", "2"] });
-    assert.deepEqual(pressKeys(["2"], opened, asks).effects, run("lab", "predict", "2"));
-    assert.equal(pressKeys(["3"], opened, asks).state.view, "graph", "a digit that is no answer opens a view");
-    assert.equal(pressKeys(["2"], opened).state.view, "topologies", "nor is one where nothing is asked");
-    assert.deepEqual(pressKeys(["enter"], opened, withStep({ isDone: true, body: "" })).effects, run("lab", "next"));
+    for (const keys of [["b"], ["B"], ["G", "enter"]])
+      assert.deepEqual(pressKeys(keys, opened, asks).effects, act({ name: "predict", answer: "2" }));
+    assert.deepEqual(pressKeys(["2"], opened, asks), { state: { ...opened, view: "topologies" }, effects: [] });
+    assert.deepEqual(
+      pressKeys(["enter"], opened, withStep({ canAdvance: true, body: "" })).effects,
+      act({ name: "next" }),
+    );
     assert.deepEqual(pressKeys(["!"], opened).effects, [{ kind: "shell" }]);
     assert.deepEqual(pressKeys(["!"], { ...opened, isReadOnly: true }).effects, []);
   });
@@ -69,8 +82,8 @@ describe("the lab view", () => {
   });
 
   it("asks for the programming language if the student has chosen none", () => {
-    const labs = recorded.labs.map((lab) => ({ ...lab, asksLanguage: lab.number === 2 }));
-    const model = { ...recordedModel, lab: { labs, activeLab: null } };
+    const labs = recorded.labs.map((lab) => ({ ...lab, language: null }));
+    const model = { ...recordedModel, lab: { ...recorded, labs, activeLab: null } };
     const { state, effects } = pressKeys(["down", "enter"], opened, model);
     assert.deepEqual(effects, []);
     assert.match(renderScreen(model, state), /In which language.*Java.*TypeScript/s);
@@ -80,13 +93,65 @@ describe("the lab view", () => {
     );
   });
 
-  it("shows the output of this step's commands, and proposes the next command or a new hint", () => {
-    const step = withStep({ body: "    storm-lab list\n    storm-lab ps", hints: ["Look at the top."] });
-    const renderAfter = (text: string, atMs: number) =>
-      renderScreen({ ...step, commands: [{ text, atMs, endedMs: atMs, exitCode: 0, output: ["uno", "due"] }] }, opened);
-    assert.match(renderAfter("storm-lab list --cluster c", 1000), /▸ +storm-lab ps.*uno/s);
-    assert.match(renderAfter("storm-lab list", 999), /▸ +storm-lab list(?!.*uno)/s);
-    assert.match(renderAfter("storm-lab lab hint", 1000), /▸ Look at the top(?!.*uno)/s);
+  it("announces and permits the JDK's download for each later lab in Java", () => {
+    const labs = recorded.labs.map((lab) => ({ ...lab, language: "java" as const }));
+    const model = { ...recordedModel, lab: { ...recorded, labs, activeLab: null } };
+    assert.match(renderScreen(model, opened), /installs JDK 17/);
+    assert.deepEqual(pressKeys(["enter"], opened, model).effects, run("lab", "start", "1", "--manual", "--fetch-jdk"));
+  });
+});
+
+describe("a step in the lab view", () => {
+  it("shows only its own output, and proposes the next command, or the first after an edit", () => {
+    const render = (atMs: number, editedMs = 0) => {
+      const step = withStep({ body: "    storm-lab list\n    storm-lab ps", editedMs });
+      return renderScreen({ ...step, commands: [createRun("list --cluster c", atMs, ["uno"])] }, opened);
+    };
+    assert.match(render(1000), /▸ +storm-lab ps.*uno/s);
+    assert.match(render(999), /▸ +storm-lab list(?!.*uno)/s);
+    assert.match(render(1000, 1001), /▸ +storm-lab list.*uno/s);
+  });
+
+  it("keeps the task and its file in sight above a long output, without backticks", () => {
+    const model = { ...withStep({}), commands: [createRun("logs", 1000, Array(200).fill("a line"))] };
+    const screen = renderScreen(model, opened);
+    assert.match(screen, /Count words on it.*A topology is.*submit topology\.ts.*e edit topology\.ts.*a line/s);
+    assert.doesNotMatch(screen, /`/);
+  });
+
+  it("scrolls to a new hint", () => {
+    const model = withStep({ body: "long\n\n".repeat(30), hints: ["Look at the top."] });
+    assert.doesNotMatch(renderScreen(model, opened), /Look at the top/);
+    assert.match(renderScreen(model, pressKeys(["h"], opened, model).state), /Look at the top/);
+  });
+
+  it("opens its file, and offers all files if it names none", () => {
+    assert.deepEqual(pressKeys(["e"], opened).effects, [{ kind: "edit", file: "topology.ts" }]);
+    assert.deepEqual(pressKeys(["e", "enter"], opened, withStep({ stepFiles: [] })).effects, [
+      { kind: "edit", file: "count-bolt.ts" },
+    ]);
+  });
+
+  it("shows the last DRPC calls, also those of earlier steps", () => {
+    const commands = [createRun("drpc call reach b", 2, [], null), createRun("drpc call reach a", 1, ["8340"])];
+    assert.match(renderScreen({ ...withStep({}), commands }, opened, projector), /reach b.*waiting.*reach a.*→ 8340/s);
+    assert.match(renderScreen({ ...withStep({}), commands }, opened), /reach b → waiting/);
+  });
+
+  it("adds up the counts that Java prints, unless one is cut or a prediction is open", () => {
+    const render = (second: string, choices: readonly string[] = []) => {
+      const printed = ["task 1: {the=2, cow=1}", second].map((line) => ({ task: "count", lines: [line] }));
+      const results = { id: recordedModel.topology?.id ?? "", tables: [], notes: [], printed };
+      return renderScreen({ ...withStep({ topologies: ["word-count"], choices }), results }, opened);
+    };
+    assert.match(render("task 2: {the=3}"), /counts: the 5 · cow 1/);
+    assert.doesNotMatch(render("task 2: {the=3, …") + render("task 2: {the=3}", ["1"]), /counts:/);
+  });
+
+  it("asks which of several commands Ctrl-C ends", () => {
+    const model = { ...recordedModel, commands: [createRun("open", 2, [], null), createRun("logs -f", 1, [], null)] };
+    assert.deepEqual(pressKeys(["C-c", "C-c"], opened, model).effects, [{ kind: "interrupt", id: 2 }]);
+    assert.deepEqual(pressKeys(["C-c", "down", "enter"], opened, model).effects, [{ kind: "interrupt", id: 1 }]);
   });
 
   it("kills only the lab's own topology without a question", () => {

@@ -181,7 +181,16 @@ describe("an error", () => {
     const { nowMs } = recordedModel;
     const model = {
       ...recordedModel,
-      commands: [{ atMs: 0, endedMs: nowMs, text: "storm-lab submit", exitCode: 1, output }],
+      commands: [
+        {
+          id: 1,
+          atMs: 0,
+          endedMs: nowMs,
+          text: "storm-lab submit",
+          exitCode: 1,
+          output: output.map((text) => ({ text, atMs: 0 })),
+        },
+      ],
     };
     assert.ok(
       toWords(renderScreen(model, first, smallest)).includes(

@@ -212,7 +212,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   [
     "9",
     /\$ storm-lab list {3}\(ended with 4\)/,
-    (model) => ({ ...model, commands: [{ atMs: 1, text: "storm-lab list", exitCode: 4, output: [] }] }),
+    (model) => ({ ...model, commands: [{ id: 1, atMs: 1, text: "storm-lab list", exitCode: 4, output: [] }] }),
   ],
   ["1", /✗ ui daemon away for 7 s/, (model) => ({ ...model, connection: "away", nowMs: model.lastReceivedMs + 7000 })],
   ["1", /data 9 s old/, (model) => ({ ...model, nowMs: model.lastReceivedMs + 9000 })],

@@ -58,7 +58,7 @@ export const recordedModel = {
       place: null,
     },
   ],
-  commands: [{ atMs, text: "storm-lab fault list", exitCode: 0, output: ["no faults"] }],
+  commands: [{ id: 1, atMs, text: "storm-lab fault list", exitCode: 0, output: [{ text: "no faults", atMs }] }],
   nimbuses: [{ host: "127.0.0.1", port: 6627, status: "Leader", nimbusUpTime: "5m 3s", version: "2.8.8" }],
   supervisors: [2, 3].map((n) => ({
     id: `s${n}`,
@@ -240,8 +240,8 @@ export const recordedModel = {
   classViews: buildClassViews(createClass(30), getBoardTranslator("en")),
   lab: {
     labs: [
-      { number: 1, title: "Five minutes", minutes: 5, state: "working" },
-      { number: 2, title: "The word count and its traps", minutes: 25, state: "new" },
+      { number: 1, title: "Five minutes", minutes: 5, state: "working", language: "typescript" },
+      { number: 2, title: "The word count and its traps", minutes: 25, state: "new", language: "typescript" },
     ],
     activeLab: {
       number: 1,
@@ -249,6 +249,10 @@ export const recordedModel = {
       folder: "lab-1-five-minutes",
       steps: [true, false, false, false, false, false],
       step: 2,
+      startedMs: 0,
+      editedMs: 0,
+      files: ["count-bolt.ts", "topology.ts"],
+      stepFiles: ["topology.ts"],
       stepBegunMs: 1000,
       topologies: ["five-minutes"],
       stepTitle: "Count words on it",

@@ -1,9 +1,9 @@
 /** Decides in which programming language a lab begins. A student is asked once, and later labs follow the answer. */
 
-import { findJavaLab, type Lab, type LabLanguage } from "../../../teaching/lab-engine/index.ts";
+import { findJavaLab, findLabLanguage, type Lab, type LabLanguage } from "../../../teaching/lab-engine/index.ts";
 import { canPromptAtKeyboard, promptLine } from "../cluster/confirm.ts";
 import { badOptionError } from "../option-values.ts";
-import { createSession, type LabContext } from "./lab-context.ts";
+import type { LabContext } from "./lab-context.ts";
 
 export interface LanguageChoice {
   /** The lab in that language. */
@@ -31,9 +31,8 @@ export async function chooseLanguage(
   const getForm = (language: LabLanguage) => (language === "java" ? findJavaLab(catalog.labs, lab) : lab);
   if (lab.java === undefined) return { lab: getForm(named ?? "typescript"), how: "known" };
   if (named !== undefined) return { lab: getForm(named), how: "chosen" };
-  const session = createSession(labContext, lab);
-  if (session.progress !== null && !session.isFinished) return { lab: session.lab, how: "known" };
-  if (file.progress.language !== null) return { lab: getForm(file.progress.language), how: "known" };
+  const known = findLabLanguage(lab, file.progress);
+  if (known !== null) return { lab: getForm(known), how: "known" };
   if (!canPromptAtKeyboard(context)) return { lab, how: "default" };
   const language = await askForLanguage(labContext);
   return language === null ? null : { lab: getForm(language), how: "chosen" };

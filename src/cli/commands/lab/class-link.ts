@@ -25,17 +25,21 @@ const faultAgeMs = 60_000;
 const minuteMs = 60_000;
 
 /**
- * Runs after a command has done its work. The teacher's messages go to standard error, so they do not mix with
- * the command's output.
+ * Sends the progress once, and shows the teacher's messages. By default they go to standard error, so they do not mix
+ * with a command's output.
  */
-export async function syncWithClass(labContext: LabContext): Promise<void> {
+export async function syncWithClass(labContext: LabContext, show = createNotePrinter(labContext)): Promise<void> {
   await using member = await ClassMember.open(createMemberContext(labContext.runtime));
   if (member === null) return;
-  for (const received of await receiveNotes(labContext, member)) {
+  for (const received of await receiveNotes(labContext, member, show)) {
     const text = await handleNote(labContext, member, received);
-    if (text !== null) labContext.context.stderr.write(`\n${text}\n`);
+    if (text !== null) show(text);
   }
   await member.keepNotes();
+}
+
+function createNotePrinter({ context }: LabContext): (text: string) => void {
+  return (text) => context.stderr.write(`\n${text}\n`);
 }
 
 /** Runs while a lab is on the screen. */
@@ -71,14 +75,19 @@ export class ClassLink implements AsyncDisposable {
     const { signal } = this.#closed;
     while (!signal.aborted) {
       this.#member ??= await ClassMember.open(createMemberContext(this.#labContext.runtime));
-      if (this.#member !== null) pushAll(this.#notes, await receiveNotes(this.#labContext, this.#member));
+      if (this.#member !== null)
+        pushAll(this.#notes, await receiveNotes(this.#labContext, this.#member, createNotePrinter(this.#labContext)));
       await pause(this.#labContext.runtime.timers, syncEveryMs, signal);
     }
   }
 }
 
 /** A lab goes on even if the class cannot be reached. */
-async function receiveNotes({ context, runtime, t }: LabContext, member: ClassMember): Promise<readonly SentNote[]> {
+async function receiveNotes(
+  { runtime, t }: LabContext,
+  member: ClassMember,
+  show: (text: string) => void,
+): Promise<readonly SentNote[]> {
   const response = await member.sync(timeoutMs).catch((error: unknown) => {
     if (!isStormLabError(error)) throw error;
     runtime.log.debug(`your progress was not sent to the class: ${error.message}`);
@@ -86,7 +95,7 @@ async function receiveNotes({ context, runtime, t }: LabContext, member: ClassMe
   });
   if (response?.kind === "refused" && response.why === "unknown") {
     await member.end();
-    context.stderr.write(`\n${t("classOver")}\n`);
+    show(t("classOver"));
   }
   return response?.kind === "heard" ? response.notes : [];
 }

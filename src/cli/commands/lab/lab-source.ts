@@ -1,23 +1,40 @@
 /** Provides the labs to the dashboard, which has its own screen. */
 
+import { stripVTControlCharacters } from "node:util";
 import { type LabText, ProgressFile } from "../../../teaching/lab-engine/index.ts";
 import type { LabSource } from "../../../tui/dashboard/index.ts";
 import type { CommandContext } from "../../command.ts";
+import { syncWithClass } from "./class-link.ts";
 import { createSession, loadLabTexts, openLabContext } from "./lab-context.ts";
+import { getLabsHome, openLabCatalog } from "./open-catalog.ts";
 
 export async function openLabSource(context: CommandContext, cluster: string): Promise<LabSource> {
   const labContext = await openLabContext(context, cluster);
   const texts = new Map<string, Promise<LabText>>();
+  let { catalog } = labContext;
+  let catalogFor = labContext.file.progress.current;
+  // Commands in other processes change the progress, too, and a start may add a teacher's lab.
+  const reopen = async () => {
+    const file = await ProgressFile.open(labContext.runtime, getLabsHome());
+    if (file.progress.current !== catalogFor) catalog = await openLabCatalog(labContext.runtime);
+    catalogFor = file.progress.current;
+    return { ...labContext, file, catalog };
+  };
   return {
-    labs: labContext.catalog.labs,
+    syncWithClass: async () => {
+      const notes: string[] = [];
+      await syncWithClass(await reopen(), (text) => notes.push(stripVTControlCharacters(text)));
+      return notes;
+    },
     read: async () => {
-      const file = await ProgressFile.open(labContext.runtime, `${labContext.provisionContext.home}/labs`);
-      const fresh = { ...labContext, file };
-      const { current, language, labs } = file.progress;
-      const lab = labContext.catalog.labs.find(({ id }) => id === current);
+      const fresh = await reopen();
+      const { progress } = fresh.file;
+      const { current, labs } = progress;
+      const lab = catalog.labs.find(({ id }) => id === current && labs.get(id)?.finishedMs === null);
       return {
+        labs: catalog.labs,
+        progress,
         current: lab === undefined ? null : createSession(fresh, lab),
-        hasLanguage: language !== null,
         getSession: (each) => createSession(fresh, each),
         loadText: (each) => {
           // A text gets its ports and addresses when the lab begins.

@@ -38,11 +38,8 @@ export async function runList(labContext: LabContext): Promise<void> {
   const rows = await Promise.all(
     labContext.catalog.labs.map(async (lab) => {
       const { title } = (await loadLabTexts(labContext, lab))[context.globals.language];
-      const { isFinished, number, progress } = createSession(labContext, lab);
-      const steps = lab.steps.length;
-      let state: "new" | "working" | "finished" = progress === null ? "new" : "working";
-      if (isFinished) state = "finished";
-      return { lab, title, step: number, steps, state };
+      const { state, number } = createSession(labContext, lab);
+      return { lab, title, step: number, steps: lab.steps.length, state };
     }),
   );
   const stateLabels = { finished: t("stateDone"), new: t("stateNew"), working: "" } as const;

@@ -44,19 +44,16 @@ export async function runCheck(labContext: LabContext): Promise<number> {
 export async function runNext(labContext: LabContext): Promise<number> {
   const session = getCurrentSession(labContext);
   const page = await loadPage(labContext, session.lab);
-  if (!session.isDone) {
-    const { step, isUnlocked } = session;
-    if (step.kind === "predict" && !isUnlocked) throw invalidAnswerError("", session);
-    const evidence = await session.check();
-    if (evidence !== null && !evidence.met && !isUnlocked) return printEvidence(labContext, page, session, evidence);
-    if (step.kind === "read") await session.markRead();
-    else if (evidence !== null && labContext.context.globals.output === "text")
-      printEvidence(labContext, page, session, evidence);
-  }
-  const goesOn = await session.next();
-  const text = goesOn
-    ? `${stepPage(page, session)}\n${describeNextAction(page, session)}\n`
-    : `${endText(labContext, session)}\n`;
+  const evidence = session.isDone ? null : await session.check();
+  if (evidence !== null && !session.canAdvance) return printEvidence(labContext, page, session, evidence);
+  if (evidence !== null && labContext.context.globals.output === "text")
+    printEvidence(labContext, page, session, evidence);
+  const result = await session.advance();
+  if (result === "needs-prediction") throw invalidAnswerError("", session);
+  const text =
+    result === "moved"
+      ? `${stepPage(page, session)}\n${describeNextAction(page, session)}\n`
+      : `${endText(labContext, session)}\n`;
   printLabResult(labContext, text, stepData(page, session));
   return exitCodes.done;
 }

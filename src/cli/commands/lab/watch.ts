@@ -53,7 +53,7 @@ export async function watchLab(labContext: LabContext, page: Page, session: LabS
   for (;;) {
     const goesOn = await watchStep(watching);
     if (!goesOn) break;
-    if (!(await session.next())) {
+    if ((await session.advance()) === "finished") {
       stdout.write(`${clearLine}${endText(labContext, session)}\n`);
       return;
     }
@@ -85,9 +85,7 @@ async function watchStep({ labContext, page, session, keys, classLink }: WatchCo
       const hint = await session.takeHint();
       print(`${renderHint(page, session, hint, hintsPerStep)}\n`);
     }
-    const isRead = session.step.check === undefined && session.step.kind !== "predict";
-    if (key === "next" && (session.isDone || isRead || session.isUnlocked)) {
-      if (!session.isDone && isRead) await session.markRead();
+    if (key === "next" && session.canAdvance) {
       print("");
       return true;
     }

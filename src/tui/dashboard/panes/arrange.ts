@@ -1,6 +1,7 @@
 /** Decides which panes a view has, and where they stand. A small screen shows fewer panes. This code is pure. */
 import { fitLine, type Line, span } from "../../cells.ts";
 import { getTableSelection } from "../current-view.ts";
+import { arrangeLab } from "../lab/arrange-lab.ts";
 import { type ClusterModel, formatSlotUse } from "../model.ts";
 import { renderTopologies } from "../overview-view.ts";
 import type { UiState } from "../state.ts";
@@ -11,7 +12,6 @@ import type { DashboardTranslator, View } from "../view.ts";
 import { createCurvePane, curveRowsMin, type Measure } from "./curve-pane.ts";
 import { createGraphPane } from "./graph-pane.ts";
 import { createNodePanes } from "./node-panes.ts";
-import { createOutputPane } from "./output-pane.ts";
 import {
   createTextPane,
   frameSize,
@@ -24,7 +24,6 @@ import {
   stack,
 } from "./pane.ts";
 import { createEventsPane, createProblemsPane, createResultsPane, createTablePane } from "./text-panes.ts";
-import { createVerticalGraphPane } from "./vertical-graph-pane.ts";
 
 export interface ArrangeContext {
   readonly model: ClusterModel;
@@ -35,15 +34,13 @@ export interface ArrangeContext {
   readonly t: DashboardTranslator;
 }
 
-/** Tables and the texts of labs are made for this width. */
+/** Tables are made for this width. */
 const tableWidth = 80;
 /** From this width on, a pane fits beside a table. */
 const wideMin = tableWidth + 30;
 const eventRowsMin = 5;
 const graphRowsMin = 5;
 const tableRowsMin = 6;
-/** The output of commands leaves so many rows to a step and its check. */
-const stepRowsMin = 15;
 const problemRowsMax = 8;
 
 export function arrangePanes(context: ArrangeContext): Line[] {
@@ -68,7 +65,7 @@ function choosePanes(context: ArrangeContext): Pane {
     case "zookeeper":
       return arrangeZooKeeper(context);
     case "lab":
-      return arrangeLab(context, topology);
+      return arrangeLab(context, topology, createTable(context));
     case "class":
       return arrangeClass(context);
     default:
@@ -227,26 +224,6 @@ function arrangeZooKeeper(context: ArrangeContext): Pane {
     return placeSideBySide([tree.pane, stack(servers, sessions)], [width - sessionsWidth, sessionsWidth]);
   const rest = height - servers.rows;
   return stack(servers, tree.pane, limitRows(sessions, Math.max(rest - tree.rows, Math.floor(rest / 3))));
-}
-
-/** The lab's topology and the events stand beside the step, and the output below, to show what a command does. */
-function arrangeLab(context: ArrangeContext, topology: TopologySummary | null): Pane {
-  const { model, view, width, t } = context;
-  const { bottom = [] } = view;
-  const table = createTable(context);
-  const check = createTextPane({ title: t("check") }, bottom, Math.min(width, tableWidth));
-  const spareRows = context.height - table.rows - check.rows;
-  const outputRowsMax = Math.max(spareRows, Math.min(context.height - stepRowsMin, Math.floor(context.height * 0.4)));
-  const wholeOutput = outputRowsMax > frameSize ? createOutputPane(model, width, t) : null;
-  const output = wholeOutput && limitRows(wholeOutput, outputRowsMax);
-  const height = context.height - (output?.rows ?? 0);
-  const step = stack(
-    table.pane,
-    bottom.length === 0 ? null : limitRows(check, Math.max(height - table.rows, Math.floor(height / 2))),
-  );
-  const isOwn = topology !== null && model.lab?.activeLab?.topologies.includes(topology.name) === true;
-  const side = stack(isOwn ? createVerticalGraphPane(topology, height) : null, createEventsPane(model, t));
-  return stack(width >= wideMin ? placeSideBySide([step, side], [tableWidth, width - tableWidth]) : step, output);
 }
 
 /** The board has a column for each step, so on a small screen it needs the cells of the frame. */

@@ -78,7 +78,7 @@ function widenSelection(line: Line, width: number): Line {
 }
 
 /** Only titles begin at the margin. The bars are lower than a cell, so that they do not merge. */
-function renderResultLine(line: string): Line {
+export function renderResultLine(line: string): Line {
   if (/^\S/.test(line)) return [span(line, "bold")];
   const bar = /█*$/.exec(line)?.[0] ?? "";
   return bar === "" ? [span(line)] : [span(line.slice(0, -bar.length)), span("▇".repeat(bar.length), "accent")];

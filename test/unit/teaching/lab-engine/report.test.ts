@@ -35,7 +35,7 @@ async function finishLab() {
     await session.start({ folder: "/student", cluster: null, content: "0", move: 0 });
     await pause(runtime.timers, 65_000);
     await session.check();
-    await session.next();
+    await session.advance();
     return session.progress ?? assert.fail("the lab has begun");
   };
   return world.finish(runLab(), { what: "the lab", deadlineMs: 100_000 });

@@ -53,8 +53,8 @@ describe("a lab's session", () => {
   it("stays at the next step if the student goes on while a check takes its baseline", async () => {
     await using folder = await createTemporaryDirectory();
     let looks = 0;
-    const baseline = async (): Promise<boolean> =>
-      ++looks === 1 ? assert.fail("the cluster is away") : session.next();
+    const baseline = async (): Promise<string> =>
+      ++looks === 1 ? assert.fail("the cluster is away") : session.advance();
     const seen = { en: "", zh: "" };
     const check = async () => ({ met: false, expected: seen, seen, where: "" });
     const lab: FolderLab = {
@@ -64,7 +64,10 @@ describe("a lab's session", () => {
         { id: "two", kind: "do", check },
       ],
     };
-    const session = await start(await ProgressFile.open(runtime, folder.path), lab, folder.path);
+    const file = await ProgressFile.open(runtime, folder.path);
+    const session = await start(file, lab, folder.path);
+    assert.equal(await session.advance(), "needs-check");
+    await file.add({ lab: lab.id, event: "unlocked", step: "one" });
     await session.check();
     assert.equal(session.step.id, "two");
   });

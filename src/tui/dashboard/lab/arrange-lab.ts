@@ -1,0 +1,57 @@
+/** Divides the lab view among its panes. The step's text gets its rows first. This code is pure. */
+import { fitLine } from "../../cells.ts";
+import type { ArrangeContext } from "../panes/arrange.ts";
+import {
+  createTextPane,
+  frameSize,
+  limitRows,
+  measure,
+  type Pane,
+  placeSideBySide,
+  type SizedPane,
+  stack,
+} from "../panes/pane.ts";
+import { createEventsPane } from "../panes/text-panes.ts";
+import { createVerticalGraphPane } from "../panes/vertical-graph-pane.ts";
+import type { TopologySummary } from "../topology-summary.ts";
+import { findLabResults } from "./lab-results.ts";
+import { createOutputPane } from "./output-pane.ts";
+import { createStepPane } from "./step-pane.ts";
+import { textWidth } from "./text-rows.ts";
+
+const stepWidth = textWidth + 2 * frameSize;
+const sideWidthMin = 30;
+/** Beside a long text, the check and the output still get these rows, with their frames. */
+const checkRowsMin = 4;
+const outputRowsMin = 4;
+const eventRowsMin = 6;
+
+/** `list` is the pane of all labs, which is shown while none is under way. */
+export function arrangeLab(context: ArrangeContext, topology: TopologySummary | null, list: SizedPane): Pane {
+  const { model, state, view, width, height, t } = context;
+  const lab = model.lab?.activeLab ?? null;
+  const output = createOutputPane(model, width, t);
+  if (state.zoom === "below" && output !== null) return output.pane;
+  if (lab === null) return stack(list.pane, output && limitRows(output, Math.floor(height / 2)));
+  const sideWidth = width - stepWidth >= sideWidthMin ? width - stepWidth : 0;
+  const step = createStepPane(context, lab, width - sideWidth);
+  const results = findLabResults(model, lab, sideWidth - frameSize, t);
+  const summary = sideWidth === 0 ? (results?.summary ?? []) : [];
+  const footer = fitLine(summary, Math.min(measure(summary), width - 2 * frameSize));
+  const [title = [], ...evidence] = view.bottom ?? [];
+  const check = createTextPane({ title, footer }, evidence, width - sideWidth);
+  const outputRows = state.zoom === "rows" ? 0 : (output?.rows ?? 0);
+  const spare = height - step.rowsMin;
+  const checkRows = Math.min(check.rows, Math.max(checkRowsMin, spare - Math.min(outputRows, outputRowsMin)));
+  // The panes at the side need half of the screen.
+  const outputRowsMax = Math.min(spare - checkRows, sideWidth > 0 ? Math.floor(height * 0.45) : height);
+  const below = output && limitRows(output, Math.min(outputRows, Math.max(outputRowsMin, outputRowsMax)));
+  const main = stack(step.pane, limitRows(check, checkRows));
+  if (sideWidth === 0) return stack(main, below);
+  const values = results && createTextPane({ title: results.title }, results.lines, sideWidth);
+  const room = height - (below?.rows ?? 0) - (values?.rows ?? 0);
+  const graph =
+    topology !== null && lab.topologies.includes(topology.name) ? createVerticalGraphPane(topology, room) : null;
+  const side = stack(values, graph, room - (graph?.rows ?? 0) < eventRowsMin ? null : createEventsPane(model, t));
+  return stack(placeSideBySide([main, side], [stepWidth, sideWidth]), below);
+}

@@ -1,0 +1,139 @@
+/**
+ * Calls the lab engine for the lab view: it reads the progress, checks the step, and carries out the student's actions.
+ * Checks run the student's code only in other processes or threads, so that code cannot end or block the dashboard.
+ */
+import { SerialQueue } from "../../../platform/base/index.ts";
+import { type Runtime, waitForAbort, withTimeout } from "../../../runtime/index.ts";
+import type { Evidence, LabSession } from "../../../teaching/lab-engine/index.ts";
+import { formatFailure } from "../error-line.ts";
+import type { LabAction } from "../key-result.ts";
+import { startPolling } from "../polling.ts";
+import type { DashboardTranslator } from "../view.ts";
+import { type LabSnapshot, type LabSource, readLabSnapshot } from "./snapshot.ts";
+
+export interface LabControllerOptions {
+  readonly runtime: Runtime;
+  readonly t: DashboardTranslator;
+  readonly openLabs: () => Promise<LabSource>;
+  readonly onSnapshot: (snapshot: LabSnapshot) => void;
+  /** Gets one line for the student. */
+  readonly onMessage: (message: string) => void;
+}
+
+/** The interval is that of `storm-lab lab start`. */
+const pollMs = 2000;
+const classMs = 5000;
+/** `next` waits this long for the check of an open step. A check may take minutes, and later keys wait meanwhile. */
+const checkWaitMs = 2000;
+/** The next step may ask a host that is away. */
+const lastActionMs = 3000;
+const teacherNotesMax = 2;
+
+export class LabController {
+  readonly #options: LabControllerOptions;
+  /** An older snapshot must not replace a newer one. */
+  readonly #reads = new SerialQueue();
+  readonly #pollers;
+  /** Null until the first refresh. From then on, the step is also checked while another view is open. */
+  #source: LabSource | null = null;
+  #acting = Promise.resolve();
+  #checking: Promise<void> | null = null;
+  #newest: { readonly stepId: string; readonly evidence: Evidence | null } | null = null;
+  #teacherNotes: readonly string[] = [];
+
+  constructor(options: LabControllerOptions) {
+    this.#options = options;
+    const poll = (everyMs: number, work: (source: LabSource) => Promise<void>) =>
+      startPolling(options.runtime.timers, everyMs, async () => {
+        if (this.#source !== null) await work(this.#source).catch((error: unknown) => this.#report(error));
+      });
+    this.#pollers = [
+      poll(pollMs, () => this.#read()),
+      poll(pollMs, (source) => this.#check(source)),
+      poll(classMs, async (source) => {
+        const notes = await source.syncWithClass();
+        this.#teacherNotes = [...this.#teacherNotes, ...notes].slice(-teacherNotesMax);
+      }),
+    ];
+  }
+
+  /** Runs until `signal` is aborted and the last action is saved. It does not wait for a check. */
+  async run(signal: AbortSignal): Promise<void> {
+    for (const poller of this.#pollers) void poller.run(signal);
+    await waitForAbort(signal);
+    await withTimeout(this.#options.runtime.timers, lastActionMs, this.#acting, () => {});
+  }
+
+  /** Resolves when the view has the present progress. A check follows at once. */
+  async refresh(): Promise<void> {
+    await this.#read().catch((error: unknown) => this.#report(error));
+    for (const poller of this.#pollers) poller.now();
+  }
+
+  /** Resolves when the view shows the result. An error becomes a message. */
+  async act(action: LabAction): Promise<void> {
+    if (this.#source === null) return;
+    this.#acting = this.#act(this.#source, action).catch((error: unknown) => this.#report(error));
+    await this.#acting;
+    await this.refresh();
+  }
+
+  async #act(source: LabSource, action: LabAction): Promise<void> {
+    const { current } = await source.read();
+    if (current === null) return;
+    if (action.name === "hint") await current.takeHint();
+    else if (action.name === "predict") await current.predict(action.answer);
+    else await this.#advance(source, current);
+  }
+
+  async #advance(source: LabSource, session: LabSession): Promise<void> {
+    const { runtime, t, onMessage } = this.#options;
+    let result = await session.advance();
+    if (result === "needs-check") {
+      await withTimeout(runtime.timers, checkWaitMs, this.#check(source), () => {});
+      result = await (await source.read()).getSession(session.lab).advance();
+    }
+    if (result === "needs-check") onMessage(t("stepOpen"));
+    else if (result === "needs-prediction") onMessage(t("predictFirst"));
+    else this.#teacherNotes = [];
+    if (result === "finished") onMessage(t("labFinished", { number: session.lab.number }));
+  }
+
+  /** Joins the check that is under way, if there is one. */
+  #check(source: LabSource): Promise<void> {
+    const check = async (): Promise<void> => {
+      const { current } = await source.read();
+      if (current === null || !current.isWatched) return;
+      this.#newest = { stepId: getStepId(current), evidence: await current.check() };
+      await this.#read();
+    };
+    this.#checking ??= check().finally(() => {
+      this.#checking = null;
+    });
+    return this.#checking;
+  }
+
+  #read(): Promise<void> {
+    const { runtime, t, openLabs, onSnapshot } = this.#options;
+    return this.#reads.run(async () => {
+      this.#source ??= await openLabs();
+      const labs = await this.#source.read();
+      const evidence = labs.current === null ? null : this.#findEvidence(labs.current);
+      onSnapshot({ ...(await readLabSnapshot(runtime, labs, evidence, t.language)), teacherNotes: this.#teacherNotes });
+    });
+  }
+
+  #findEvidence(session: LabSession): Evidence | null {
+    const evidence = this.#newest?.stepId === getStepId(session) ? this.#newest.evidence : null;
+    // A command may have finished the step since the last check.
+    return session.isWatched || evidence?.met === true ? evidence : null;
+  }
+
+  #report(error: unknown): void {
+    this.#options.onMessage(formatFailure(error, this.#options.t.language));
+  }
+}
+
+function getStepId({ lab, step, stepProgress }: LabSession): string {
+  return `${lab.id} ${step.id} ${stepProgress?.begunMs}`;
+}

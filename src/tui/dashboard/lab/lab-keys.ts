@@ -1,0 +1,63 @@
+/** Handles the keys that have their own meaning in the lab view. This code is pure. */
+import type { LabLanguage } from "../../../teaching/lab-engine/index.ts";
+import { type KeyResult, type LabAction, withoutEffects } from "../key-result.ts";
+import { getSelectedRow, type KeyContext, releaseLabRow } from "../navigation.ts";
+import { type UiState, viewKeys } from "../state.ts";
+import type { Target } from "../view.ts";
+import type { ActiveLab } from "./snapshot.ts";
+
+/** In the order in which `lab start` offers them. */
+export const labLanguages = ["java", "typescript"] as const;
+/** The next letters have other meanings. Further answers are chosen with the arrow keys. */
+const answerKeys = ["a", "b", "c", "d"];
+
+/** Null means that the key has its usual meaning. */
+export function handleLabKey(state: UiState, key: string, around: KeyContext): KeyResult | null {
+  const lab = around.model.lab?.activeLab ?? null;
+  const target = key === "enter" ? getSelectedRow(state, around)?.target : undefined;
+  if (target?.to === "lab") return chooseLab(state, target, around);
+  if (lab === null) return null;
+  const act = (action: LabAction): KeyResult => ({
+    state: { ...releaseLabRow(state), zoom: "all", filter: "", frozen: null, isHintNew: action.name === "hint" },
+    effects: [{ kind: "lab", action }],
+  });
+  if (key === "h") return act({ name: "hint" });
+  if (key === "e") return chooseFile(state, lab, around);
+  if (target?.to === "answer") return act({ name: "predict", answer: target.answer });
+  if (key === "n" || (key === "enter" && lab.canAdvance && target === undefined)) return act({ name: "next" });
+  const index = answerKeys.indexOf(key.toLowerCase());
+  if (index < 0) return null;
+  const answer = lab.choices[index];
+  return answer === undefined ? withoutEffects(state) : act({ name: "predict", answer });
+}
+
+/** False for Ctrl-C and the keys that leave the lab view. They also work while a lab starts. */
+export function dependsOnLab({ view, prompt }: UiState, key: string): boolean {
+  return view === "lab" && key !== "C-c" && (prompt !== null || !(key in viewKeys || key === "tab" || key === "q"));
+}
+
+/**
+ * A start may download for minutes, so it is a command with output, which Ctrl-C ends. A command cannot ask here,
+ * so the list and the menu have announced the JDK. `isChosen`: the student has named the language just now.
+ */
+export function requestLabStart(state: UiState, number: number, language: LabLanguage, isChosen: boolean): KeyResult {
+  const options = [...(isChosen ? ["--in", language] : []), ...(language === "java" ? ["--fetch-jdk"] : [])];
+  return { state, effects: [{ kind: "run", args: ["lab", "start", String(number), "--manual", ...options] }] };
+}
+
+function chooseLab(state: UiState, { number, language }: Target & { to: "lab" }, { t }: KeyContext): KeyResult {
+  if (state.isReadOnly) return withoutEffects({ ...state, message: t("refusedReadOnly", { command: "lab start" }) });
+  if (language !== null) return requestLabStart(state, number, language, false);
+  const items = labLanguages.map((each) => t(each));
+  return withoutEffects({ ...state, menu: { kind: "language", lab: number, items, chosen: 0 } });
+}
+
+function chooseFile(state: UiState, { stepFiles, files }: ActiveLab, { t }: KeyContext): KeyResult {
+  // An editor can start a shell.
+  if (state.isReadOnly) return withoutEffects({ ...state, message: t("refusedReadOnly", { command: "e" }) });
+  const items = stepFiles.length > 0 ? stepFiles : files;
+  const [file] = items;
+  if (file === undefined) return withoutEffects({ ...state, message: t("noFiles") });
+  if (items.length === 1) return { state, effects: [{ kind: "edit", file }] };
+  return withoutEffects({ ...state, menu: { kind: "file", items, chosen: 0 } });
+}

@@ -1,0 +1,68 @@
+/** Finds what the lab's topology has computed: the answers to DRPC calls, or its counts. This code is pure. */
+import { escapeControls } from "../../../platform/base/index.ts";
+import type { UiResults, UiResultTable } from "../../../storm/client/index.ts";
+import { formatResultsView, tabulate } from "../../../storm/results/format.ts";
+import { parsePrintedCounts } from "../../../teaching/lab-engine/index.ts";
+import { type Line, type Span, span } from "../../cells.ts";
+import { type ClusterModel, type CommandRun, describeRunState } from "../model.ts";
+import { renderResultLine } from "../panes/text-panes.ts";
+import type { DashboardTranslator } from "../view.ts";
+import type { ActiveLab } from "./snapshot.ts";
+
+export interface LabResults {
+  readonly title: string;
+  readonly lines: readonly Line[];
+  /** The same in one line, for a narrow screen. */
+  readonly summary: Line;
+}
+
+const callsMax = 3;
+const countsMax = 6;
+const callPrefix = "storm-lab drpc call ";
+
+/** `columns` is the width of `lines`. Returns null if there are none, and while they could give a prediction away. */
+export function findLabResults(
+  model: ClusterModel,
+  lab: ActiveLab,
+  columns: number,
+  t: DashboardTranslator,
+): LabResults | null {
+  if (lab.choices.length > 0 && lab.prediction === null) return null;
+  const calls = model.commands
+    .filter(({ text, atMs }) => text.startsWith(callPrefix) && atMs >= lab.startedMs)
+    .slice(0, callsMax)
+    .map((run) => [span(run.text.slice(callPrefix.length)), renderAnswer(run, t)]);
+  if (calls[0] !== undefined)
+    return { title: t("lastCalls"), lines: calls.flat().map((each) => [each]), summary: calls[0] };
+  const { results, topology } = model;
+  if (results == null || results.id !== topology?.id || !lab.topologies.includes(topology.name)) return null;
+  const table = [...results.tables, ...tabulatePrintedCounts(results)].find(({ rows }) => rows.length > 0);
+  if (table === undefined) return null;
+  const rows = table.rows.slice(0, countsMax);
+  const lines = formatResultsView(
+    { ...results, tables: [{ ...table, rows }], printed: [], notes: [] },
+    { language: t.language, columns },
+  );
+  const summary = `${table.name}: ${rows.map(({ cells }) => cells.join(" ")).join(" · ")}`;
+  return {
+    title: t("results"),
+    lines: lines.map(renderResultLine),
+    summary: [span(escapeControls(summary), "accent")],
+  };
+}
+
+function renderAnswer(run: CommandRun, t: DashboardTranslator): Span {
+  if (run.exitCode === 0) return span(` → ${escapeControls(run.output.at(-1)?.text ?? "")}`, "good");
+  return span(` → ${run.exitCode === null ? t("callWaits") : describeRunState(run, t)}`, "warn");
+}
+
+/** A long line arrives cut, and the sums of the other tasks would be wrong. So each task's last line must be a map. */
+function tabulatePrintedCounts({ printed }: UiResults): UiResultTable[] {
+  const lastLines = printed.flatMap(({ lines }) => lines.findLast((line) => line.includes(": {")) ?? []);
+  const maps = parsePrintedCounts(lastLines.join("\n"));
+  if (maps.length < lastLines.length) return [];
+  const counts = new Map<string, number>();
+  for (const [word, count] of maps.flatMap((map) => Object.entries(map)))
+    counts.set(word, (counts.get(word) ?? 0) + count);
+  return tabulate({ values: { counts: Object.fromEntries(counts) }, omitted: {} }, countsMax);
+}

@@ -1,0 +1,53 @@
+/** Shows what commands have printed during a lab's step, as a terminal would. This code is pure. */
+import { escapeControls } from "../../../platform/base/index.ts";
+import { type Line, span } from "../../cells.ts";
+import { type ClusterModel, type CommandRun, hasFailed, isLabCommand, listErrorLines } from "../model.ts";
+import { createPane, frameSize, type Pane, type SizedPane, wrapLine } from "../panes/pane.ts";
+import type { DashboardTranslator } from "../view.ts";
+
+/** This fills a tall screen. Older lines are not wrapped at each painting. */
+const linesMax = 80;
+
+/** The command that has printed last stands last. Returns null if none has printed during this step. */
+export function createOutputPane(model: ClusterModel, width: number, t: DashboardTranslator): SizedPane | null {
+  const wrap = (lines: readonly Line[]) =>
+    lines.flatMap((line) => wrapLine(line, width - frameSize - 1)).map((line) => [span(" "), ...line]);
+  const runs = listShownRuns(model);
+  const last = runs.at(-1);
+  if (last === undefined) return null;
+  const lines = wrap(runs.flatMap(renderRun).slice(-linesMax));
+  // An error names its cause in its first lines.
+  const error = wrap(
+    hasFailed(last)
+      ? listErrorLines(last)
+          .slice(0, linesMax)
+          .map((text) => [span(text, "bad")])
+      : [],
+  );
+  const rows = lines.length + frameSize;
+  const pane: Pane = (columns, height) => {
+    const footer = height < rows ? [span(t("wholeOutput"))] : [];
+    return createPane({ title: t("output"), footer }, (_, room) => (error.length > room ? error : lines.slice(-room)))(
+      columns,
+      height,
+    );
+  };
+  return { pane, rows };
+}
+
+/** The list of labs shows only the last command. The view itself shows the result of a lab's command. */
+function listShownRuns({ lab, commands }: ClusterModel): CommandRun[] {
+  const sinceMs = lab?.activeLab?.stepBegunMs ?? Math.max(commands[0]?.atMs ?? 0, lab?.lastFinishedMs ?? 0);
+  const getLastMs = ({ output }: CommandRun) => output.at(-1)?.atMs ?? 0;
+  return commands
+    .filter((run) => !isLabCommand(run) || run.exitCode !== 0)
+    .map((run) => ({ ...run, output: run.output.filter(({ atMs, text }) => atMs >= sinceMs && text !== "") }))
+    .filter(({ output }) => output.length > 0)
+    .sort((a, b) => getLastMs(a) - getLastMs(b));
+}
+
+function renderRun(run: CommandRun): Line[] {
+  const errorAt = run.output.length - (hasFailed(run) ? listErrorLines(run).length : 0);
+  const lines = run.output.map(({ text }, index) => [span(escapeControls(text), index < errorAt ? "plain" : "bad")]);
+  return [[span(`$ ${run.text}`, "accent")], ...lines];
+}

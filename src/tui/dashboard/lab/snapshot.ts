@@ -1,0 +1,158 @@
+/** Reads what the lab view shows of the student's labs. It does not ask the cluster. */
+
+import { findMax } from "../../../platform/base/index.ts";
+import type { Language } from "../../../platform/i18n/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import {
+  type Evidence,
+  findLabLanguage,
+  findNamedFiles,
+  hintsPerStep,
+  type Lab,
+  type LabLanguage,
+  type LabSession,
+  type LabText,
+  listStudentFiles,
+  type Progress,
+} from "../../../teaching/lab-engine/index.ts";
+
+export interface LabSource {
+  read(): Promise<StudentLabs>;
+  /** Sends the progress to the student's class, if there is one. Resolves with the teacher's new messages. */
+  syncWithClass(): Promise<readonly string[]>;
+}
+
+/** The labs with the student's progress at one moment. */
+interface StudentLabs {
+  readonly labs: readonly Lab[];
+  readonly progress: Progress;
+  /** Null means that no lab is under way. */
+  readonly current: LabSession | null;
+  readonly getSession: (lab: Lab) => LabSession;
+  readonly loadText: (lab: Lab) => Promise<LabText>;
+}
+
+export interface LabSnapshot {
+  readonly teacherNotes?: readonly string[];
+  /** When the lab that was started last was finished. Null means that it was not. */
+  readonly lastFinishedMs: number | null;
+  /** Null means that no lab has been started. */
+  readonly activeLab: ActiveLab | null;
+  readonly labs: readonly {
+    readonly number: number;
+    readonly title: string;
+    readonly minutes: number;
+    readonly state: LabSession["state"];
+    /** Null means that the student must choose a programming language before this lab begins. */
+    readonly language: LabLanguage | null;
+  }[];
+}
+
+export interface ActiveLab {
+  readonly number: number;
+  readonly title: string;
+  readonly startedMs: number;
+  readonly folder: string;
+  /** The student's files, relative to `folder`. */
+  readonly files: readonly string[];
+  /** Those that the step's text names. */
+  readonly stepFiles: readonly string[];
+  /** When one of the step's files was last saved. It is 0 if there is none. */
+  readonly editedMs: number;
+  /** The names of the topologies that the lab submits. */
+  readonly topologies: readonly string[];
+  /** For each step of the lab: true if it is done. */
+  readonly steps: readonly boolean[];
+  /** The number of the current step, from 1. */
+  readonly step: number;
+  readonly stepTitle: string;
+  readonly stepBegunMs: number;
+  readonly body: string;
+  /** The hints that the student has asked for. */
+  readonly hints: readonly string[];
+  readonly hintsMax: number;
+  /** The explanation after the step is done. */
+  readonly why: string;
+  readonly isDone: boolean;
+  readonly canAdvance: boolean;
+  /** True means that the step is being checked. */
+  readonly isWatched: boolean;
+  /** The choices of a prediction. Other steps have none. */
+  readonly choices: readonly string[];
+  readonly prediction: string | null;
+  /** An earlier prediction, and what this step has shown. */
+  readonly compared: { readonly answer: string; readonly reality: string; readonly choices: readonly string[] } | null;
+  readonly evidence: {
+    readonly met: boolean;
+    readonly isUnfinished?: boolean;
+    readonly expected: string;
+    readonly seen: string;
+    readonly where: string;
+  } | null;
+}
+
+/** `evidence` is the newest of the current step. */
+export async function readLabSnapshot(
+  runtime: Runtime,
+  student: StudentLabs,
+  evidence: Evidence | null,
+  language: Language,
+): Promise<LabSnapshot> {
+  const { current, progress, getSession, loadText } = student;
+  const labs = student.labs.map(async (lab) => ({
+    number: lab.number,
+    title: (await loadText(lab)).title,
+    minutes: lab.minutes,
+    state: getSession(lab).state,
+    language: findLabLanguage(lab, progress),
+  }));
+  return {
+    labs: await Promise.all(labs),
+    lastFinishedMs: progress.labs.get(progress.current ?? "")?.finishedMs ?? null,
+    activeLab: current && (await readActiveLab(runtime, current, await loadText(current.lab), evidence, language)),
+  };
+}
+
+async function readActiveLab(
+  runtime: Runtime,
+  session: LabSession,
+  text: LabText,
+  evidence: Evidence | null,
+  language: Language,
+): Promise<ActiveLab> {
+  const { lab, step, progress, stepProgress, isDone, number, prediction } = session;
+  const stepText = text.steps.get(step.id);
+  const { folder = "", startedMs = 0 } = progress ?? {};
+  const found = await listStudentFiles(runtime, folder);
+  const files = found.map(({ path }) => path).filter((path) => !/(^|\/)\./.test(path));
+  const stepFiles = findNamedFiles(stepText?.body ?? "", files);
+  return {
+    number: lab.number,
+    title: text.title,
+    startedMs,
+    folder,
+    files,
+    stepFiles,
+    editedMs: findMax(
+      found.flatMap(({ path, modifiedMs }) => (stepFiles.includes(path) ? modifiedMs : [])),
+      0,
+    ),
+    steps: lab.steps.map((each) => progress?.steps.get(each.id)?.doneMs != null),
+    step: number,
+    stepBegunMs: stepProgress?.begunMs ?? 0,
+    topologies: lab.needs === null ? [] : lab.topologies,
+    stepTitle: stepText?.title ?? step.id,
+    body: stepText?.body ?? "",
+    hints: stepText?.hints.slice(0, stepProgress?.hints ?? 0) ?? [],
+    hintsMax: hintsPerStep,
+    why: stepText?.why ?? "",
+    isDone,
+    canAdvance: session.canAdvance,
+    isWatched: session.isWatched,
+    choices: step.kind === "predict" ? (step.choices ?? []) : [],
+    prediction: stepProgress?.prediction ?? null,
+    compared: prediction && { ...prediction, choices: lab.steps.find(({ id }) => id === step.reveals)?.choices ?? [] },
+    evidence:
+      evidence === null ? null : { ...evidence, expected: evidence.expected[language], seen: evidence.seen[language] },
+  };
+}
