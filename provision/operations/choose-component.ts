@@ -2,24 +2,27 @@
 
 import { escapeControls } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
+import { fetchComponentNames } from "../../src/storm/client/index.ts";
 import { isSystemId } from "../../src/storm/topology/topology-id.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { toNodeName } from "../cluster/node-part.ts";
-import { fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
+import { callAnyNimbus, fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
 import type { ProcessRow } from "../site/site.ts";
 import { chooseProcesses, matchProcesses, unknownNameError } from "./choose.ts";
 import { findSlotWorker, listInnerHosts } from "./slot-workers.ts";
 
 interface PlacedComponent {
-  readonly id: string;
+  readonly name: string;
+  /** Its name and its id, each also after the topology's name. */
+  readonly selectors: readonly string[];
   /** Such as `word-count/split`. */
   readonly fullName: string;
   readonly workers: readonly ProcessRow[];
 }
 
 /**
- * Works like `chooseProcesses`. A `selector` that names no process may be a component's id, or `TOPOLOGY/ID`: then all
- * workers with one of its executors are returned. Throws SL-CLUSTER-TARGET.
+ * Works like `chooseProcesses`. A `selector` that names no process may be a component's name or id, also after
+ * `TOPOLOGY/`: then all workers with one of its executors are returned. Throws SL-CLUSTER-TARGET.
  */
 export async function chooseProcessesOrComponent(
   runtime: Runtime,
@@ -30,9 +33,9 @@ export async function chooseProcessesOrComponent(
   const processes = matchProcesses(rows, toNodeName(layout.spec, selector));
   if (processes.length > 0) return processes;
   const components = await fetchComponents(runtime, layout, rows);
-  const [first, ...others] = components.filter(({ id, fullName }) => selector === id || selector === fullName);
-  const ownIds = components.map(({ id }) => escapeControls(id)).filter((id) => !isSystemId(id));
-  if (first === undefined) return chooseProcesses(rows, selector, ownIds);
+  const [first, ...others] = components.filter(({ selectors }) => selectors.includes(selector));
+  const ownNames = components.map(({ name }) => escapeControls(name)).filter((name) => !isSystemId(name));
+  if (first === undefined) return chooseProcesses(rows, selector, ownNames);
   if (others.length === 0) return first.workers;
   const names = escapeControls(
     [first, ...others]
@@ -54,16 +57,15 @@ async function fetchComponents(
 ): Promise<PlacedComponent[]> {
   const hosts = listInnerHosts(layout);
   const topologies = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
-  const infos = await Promise.all(topologies.map(({ id }) => fetchTopologyInfo(runtime, layout, id)));
-  return infos
-    .filter((info) => info !== null)
-    .flatMap((info) =>
-      Array.from(
-        Map.groupBy(info.executors, ({ component_id }) => component_id),
-        ([id, executors]) => {
-          const workers = new Set(executors.map((executor) => findSlotWorker(hosts, rows, info.id, executor)));
-          return { id, fullName: `${info.name}/${id}`, workers: rows.filter((row) => workers.has(row)) };
-        },
-      ),
-    );
+  const placed = topologies.map(async ({ id: topologyId, name: topology }) => {
+    const info = await fetchTopologyInfo(runtime, layout, topologyId);
+    const names = await callAnyNimbus(runtime, layout, (calls) => fetchComponentNames(calls, topologyId));
+    return [...Map.groupBy(info?.executors ?? [], ({ component_id }) => component_id)].map(([id, executors]) => {
+      const workers = new Set(executors.map((executor) => findSlotWorker(hosts, rows, topologyId, executor)));
+      const name = names?.getName(id) ?? id;
+      const selectors = [name, id].flatMap((each) => [each, `${topology}/${each}`]);
+      return { name, selectors, fullName: `${topology}/${name}`, workers: rows.filter((row) => workers.has(row)) };
+    });
+  });
+  return (await Promise.all(placed)).flat();
 }

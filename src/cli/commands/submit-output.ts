@@ -5,6 +5,7 @@ import { createTranslator } from "../../platform/i18n/index.ts";
 import { describeScheduling } from "../../platform/i18n/storm-texts.ts";
 import type { ExecutorSummary } from "../../platform/wire/thrift/index.ts";
 import type { SubmitEvent, SubmittedTopology, TupleFlow } from "../../storm/submit/index.ts";
+import type { ComponentNames } from "../../storm/topology/index.ts";
 import type { ForeignAddon } from "../../storm/user-code/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { ConfInput } from "./storm-conf.ts";
@@ -75,7 +76,7 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
       printDryRun(context, event.topology);
       break;
     case "submitted":
-      printSubmitted(context, cluster, event.topology);
+      printSubmitted(context, cluster, event.topology, event.names);
       break;
     default:
       printStateEvent(context, event);
@@ -94,9 +95,11 @@ function printSubmitted(
   context: CommandContext,
   cluster: string,
   { name, codeBytes: bytes, info }: SubmittedTopology,
+  names: ComponentNames,
 ): void {
   const { globals, stdout } = context;
-  const workers = info === null ? [] : groupByWorker(info.executors);
+  const workers =
+    info === null ? [] : groupByWorker(info.executors, (id) => (globals.output === "text" ? names.getName(id) : id));
   if (globals.output !== "text") {
     const { id = null, status = null, sched_status: scheduling = null } = info ?? {};
     stdout.write(`${JSON.stringify({ name, cluster, id, status, scheduling, codeBytes: bytes, workers })}\n`);
@@ -118,10 +121,11 @@ function printSubmitted(
 
 function groupByWorker(
   executors: readonly ExecutorSummary[],
+  getName: (id: string) => string,
 ): { readonly place: string; readonly executors: string[] }[] {
   const sorted = executors.toSorted((a, b) => a.executor_info.task_start - b.executor_info.task_start);
   const formatExecutor = ({ component_id, executor_info: { task_start, task_end } }: ExecutorSummary) =>
-    `${component_id}[${task_start}-${task_end}]`;
+    `${getName(component_id)}[${task_start}-${task_end}]`;
   const byAddress = [...Map.groupBy(sorted, ({ host, port }) => `${host}:${port}`)];
   return byAddress
     .sort(([a], [b]) => (a < b ? -1 : 1))

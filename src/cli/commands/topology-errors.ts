@@ -40,8 +40,15 @@ export const getErrorsCommand = defineCommand({
     } else if (isForPerson) {
       const { formatComponentErrors, formatLosses } = await import("./component-errors.ts");
       const none = getCommandTranslator(context)("noComponentErrors", { name: escapeControls(name) });
-      const errors = formatComponentErrors(context, info.errors, Date.now());
-      stdout.write(`${errors}${formatLosses(context, info.losses ?? [])}` || `${none}\n`);
+      const { fetchComponentNames } = await import("../../storm/client/index.ts");
+      const names = await withNimbus(context, input, "get-errors", (calls) => fetchComponentNames(calls, info.id));
+      const byName = new Map([...info.errors].map(([id, own]) => [names.getName(id), own]));
+      const losses = (info.losses ?? []).map((loss) => ({
+        ...loss,
+        component: loss.component && names.getName(loss.component),
+      }));
+      const errors = formatComponentErrors(context, byName, Date.now());
+      stdout.write(`${errors}${formatLosses(context, losses)}` || `${none}\n`);
     } else {
       const errors = [...info.errors].flatMap(([id, [newest]]) => (newest === undefined ? [] : [[id, newest.error]]));
       const answer = { "Comp-Errors": Object.fromEntries(errors), "Topology Name": info.name, Losses: info.losses };

@@ -1,8 +1,9 @@
 /** `storm-lab monitor NAME` prints how much a component emits, line by line, in the format of Storm's Monitor. */
 
-import { defineError, exitCodes, quoteTypedArg, suggest } from "../../platform/base/index.ts";
+import { defineError, escapeControls, exitCodes, quoteTypedArg, suggest } from "../../platform/base/index.ts";
 import type { ExecutorStats, ExecutorSummary } from "../../platform/wire/thrift/index.ts";
 import { pause } from "../../runtime/index.ts";
+import type { ComponentNames } from "../../storm/topology/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
 import { integer } from "./option-values.ts";
@@ -52,9 +53,11 @@ export const monitorCommand = defineCommand({
     const isText = context.globals.output === "text";
     const write = (text: string) => context.stdout.write(`${text}\n`);
     await withNimbus(context, input, "monitor", async (calls, { timers }) => {
+      const { fetchComponentNamesByName } = await import("../../storm/client/index.ts");
+      const names = await fetchComponentNamesByName(calls, name);
       const fetchExecutors = async () =>
         (await calls.getTopologyInfoByNameWithOpts({ name, options: { num_err_choice: "NONE" } })).executors;
-      if (component === undefined) return write(formatComponents(name, await fetchExecutors(), isText));
+      if (component === undefined) return write(formatComponents(name, await fetchExecutors(), names, isText));
       if (isText)
         write(
           ["topology", "component", "parallelism", "stream", "time-diff ms", watch, "throughput (Kt/s)"].join("\t"),
@@ -64,7 +67,7 @@ export const monitorCommand = defineCommand({
       let nowMs = startMs;
       let last = 0;
       for (let nextMs = startMs; !context.interrupted.aborted; ) {
-        const own = (await fetchExecutors()).filter(({ component_id }) => component_id === component);
+        const own = (await fetchExecutors()).filter(({ component_id }) => component_id === names.getId(component));
         if (own.length === 0) throw unknownComponentError(name, component);
         const count = own.reduce((sum, { stats }) => sum + getCount(stats, watch, stream), 0);
         const elapsed = Math.round(nowMs - lastMs);
@@ -101,13 +104,22 @@ function getCount(stats: ExecutorStats | undefined, watch: WatchedMetric, stream
   return streams.reduce((sum, [{ streamId }, count]) => sum + (streamId === stream ? count : 0), 0);
 }
 
-function formatComponents(name: string, executors: readonly ExecutorSummary[], isText: boolean): string {
+function formatComponents(
+  name: string,
+  executors: readonly ExecutorSummary[],
+  names: ComponentNames,
+  isText: boolean,
+): string {
   const ids = [...new Set(executors.map(({ component_id }) => component_id))].sort();
   if (!isText) return JSON.stringify({ topology: name, components: ids });
   const rule = "------------------";
-  return [`Available components for ${name} :`, rule, ...ids, rule, "Please use -m to specify one component"].join(
-    "\n",
-  );
+  return [
+    `Available components for ${name} :`,
+    rule,
+    ...ids.map((id) => escapeControls(names.getName(id))),
+    rule,
+    "Please use -m to specify one component",
+  ].join("\n");
 }
 
 const unknownComponentError = defineError({

@@ -5,6 +5,7 @@
 
 import { getErrorMessage, isRecord, readJson, verbatim, writeJson } from "../../platform/base/index.ts";
 import type { RebalanceOptions } from "../../platform/wire/thrift/index.ts";
+import type { NimbusCalls } from "../../storm/client/index.ts";
 import { type CommandInput, defineCommand } from "../define-command.ts";
 import { acceptStateLossOption } from "./cluster/provision-context.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
@@ -65,13 +66,28 @@ export const rebalanceCommand = defineCommand({
       const { checkRebalance, describeStateLoss } = await import("../../storm/submit/index.ts");
       const conf = parseJsonObject(options.topology_conf_overrides ?? "{}", "--topology-conf");
       const losses = await checkRebalance(calls, name, conf, input.options.acceptStateLoss);
-      await calls.rebalance({ name, options });
+      await calls.rebalance({ name, options: await resolveComponentNames(calls, name, options) });
       for (const loss of losses) warn(context, describeStateLoss(loss));
     });
     const text = { en: `Topology ${name} is rebalancing\n`, zh: `topology ${name} 正在 rebalance\n` };
     printResult(context, { rebalance: name }, text[context.globals.language]);
   },
 });
+
+/** The user may type a component's readable name, but nimbus knows only ids. */
+async function resolveComponentNames(
+  calls: NimbusCalls,
+  name: string,
+  options: RebalanceOptions,
+): Promise<RebalanceOptions> {
+  const { num_executors: executors, topology_resources_overrides: resources } = options;
+  if (executors === undefined && resources === undefined) return options;
+  const { fetchComponentNamesByName } = await import("../../storm/client/index.ts");
+  const names = await fetchComponentNamesByName(calls, name);
+  const toIds = <T>(byName?: ReadonlyMap<string, T>) =>
+    byName && new Map([...byName].map(([typed, value]) => [names.getId(typed), value]));
+  return { ...options, num_executors: toIds(executors), topology_resources_overrides: toIds(resources) };
+}
 
 async function parseRebalanceOptions({ options }: CommandInput<typeof rebalanceCommand>): Promise<RebalanceOptions> {
   const { parseOverrides } = await import("../../storm/conf/index.ts");

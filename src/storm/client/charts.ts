@@ -85,7 +85,11 @@ export function buildLegend(
 ): LegendEntry[] {
   const kinds = [...new Set(marks.map(({ kind }) => kind))];
   return [
-    ...components.map(({ id }, index) => ({ text: id, colour: getSeriesColour(index), isDashed: false })),
+    ...components.map(({ id, label = id }, index) => ({
+      text: label,
+      colour: getSeriesColour(index),
+      isDashed: false,
+    })),
     ...kinds.map((kind) => ({ text: t(`${kind}-mark`), colour: markColours[kind], isDashed: true })),
   ];
 }

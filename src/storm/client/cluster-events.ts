@@ -48,7 +48,7 @@ export function formatClusterEvent(
     slots,
     from,
     status,
-    component,
+    component: clusterEvent.componentName ?? component,
     error,
     values,
     given: given.length,

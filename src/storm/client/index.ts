@@ -25,7 +25,12 @@ export { type UploadProgress, uploadFile } from "./file-upload.ts";
 export { exchangeHttp } from "./http-exchange.ts";
 export { listTridentNodes } from "./java-labels.ts";
 export { getField, type JavaValue, listItems, listReachable, listStrings, parseJavaObject } from "./java-objects.ts";
-export { ComponentNameCache, fetchComponentNames, nameComponents } from "./name-components.ts";
+export {
+  ComponentNameCache,
+  fetchComponentNames,
+  fetchComponentNamesByName,
+  nameComponents,
+} from "./name-components.ts";
 export { type LeaderAddress, type NimbusCalls, NimbusClient, type NimbusClientOptions } from "./nimbus-client.ts";
 export { requireOnlyTopology } from "./only-topology.ts";
 export { formatShortNumber, getEdgeKey, Rates } from "./rates.ts";

@@ -1,6 +1,6 @@
 /** Turns Storm's graph of a topology into the user's, for the page and the dashboard. This code is pure. */
 import type { Language } from "../../platform/i18n/index.ts";
-import { isSystemId } from "../topology/topology-id.ts";
+import { isBatchCoordinatorId, isSystemId } from "../topology/topology-id.ts";
 import { formatShortNumber, getEdgeKey, type Rates } from "./rates.ts";
 import type { UiGraph, UiPipeline, UiTopologyMetrics } from "./ui-responses.ts";
 import { describeWatermark, formatDateTime } from "./watermark-text.ts";
@@ -15,13 +15,24 @@ export function isCoordinationId(id: string): boolean {
   return /^\$(mastercoord|spoutcoord|batch|commit|success|coord|chunks)(-|$)|CoordinatedBolt\/coord-stream$/.test(id);
 }
 
+/**
+ * True for the components and streams that tables and charts leave out by default.
+ * Trident's batch coordinator stays, since only it counts the batches that complete or fail.
+ */
+export function isHiddenId(id: string): boolean {
+  return isSystemId(id) || (isCoordinationId(id) && !isBatchCoordinatorId(id));
+}
+
 /** Leaves out the system's components and streams. Trident runs a source in a bolt, which becomes a spout here. */
 export function toUserGraph(graph: UiGraph): UiGraph {
   const isOwn = (id: string) => !isSystemId(id) && !isCoordinationId(id);
+  // LinearDRPCTopologyBuilder announces each request to its last bolt, so that this answers even without a tuple.
+  const isData = (from: string, stream: string) =>
+    isOwn(from) && isOwn(stream) && !(from === "prepare-request" && stream === "id");
   const nodes = Object.entries(graph)
     .filter(([id]) => isOwn(id))
     .map(([id, node]) => {
-      const inputs = node[":inputs"].filter((input) => isOwn(input[":component"]) && isOwn(input[":stream"]));
+      const inputs = node[":inputs"].filter((input) => isData(input[":component"], input[":stream"]));
       const isSource = inputs.length === 0 && node[":inputs"].some((input) => isCoordinationId(input[":stream"]));
       return [id, { ...node, ":type": isSource ? "spout" : node[":type"], ":inputs": inputs }] as const;
     });

@@ -21,6 +21,7 @@ import type {
   UiComponent,
   UiCurves,
   UiGraph,
+  UiNames,
   UiPipeline,
   UiResponses,
   UiResults,
@@ -107,6 +108,11 @@ export class UiClient {
 
   getPipeline(id: string, options?: UiRequestOptions): Promise<UiPipeline> {
     return this.getPath(buildUiPath("storm-lab", "topology", id, "pipeline"), options) as Promise<UiPipeline>;
+  }
+
+  /** The readable names of a topology's components. Rejects like `get`. */
+  getNames(id: string, options?: UiRequestOptions): Promise<UiNames> {
+    return this.getPath(buildUiPath("storm-lab", "topology", id, "names"), options) as Promise<UiNames>;
   }
 
   getGraph(id: string, options?: UiRequestOptions): Promise<UiGraph> {

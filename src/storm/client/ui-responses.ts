@@ -8,6 +8,7 @@ import type {
   curvesShape,
   ensembleShape,
   logsShape,
+  namesShape,
   nimbusSummaryShape,
   nodesShape,
   pipelineShape,
@@ -51,6 +52,7 @@ export type UiLog = UiResponses["storm-lab/logs"]["logs"][number];
 export type UiZnode = NonNullable<UiResponses["storm-lab/znode"]["znode"]>;
 
 export type UiTopology = ShapeType<typeof topologyPageShape>;
+export type UiNames = ShapeType<typeof namesShape>;
 export type UiPipeline = ShapeType<typeof pipelineShape>;
 export type UiSpoutNumbers = UiTopology["spouts"][number];
 export type UiBoltNumbers = UiTopology["bolts"][number];
@@ -114,6 +116,8 @@ export type UiClusterEvent = {
   readonly status?: string;
   readonly from?: string;
   readonly component?: string;
+  /** The readable name of `component`, if it differs from that id. */
+  readonly componentName?: string;
   readonly error?: string;
   readonly messageId?: string;
   readonly values?: string;

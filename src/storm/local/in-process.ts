@@ -3,8 +3,8 @@
  */
 import { must, type StormLabError } from "../../platform/base/index.ts";
 import { type Runtime, Scope, type Timer } from "../../runtime/index.ts";
-import { type ComponentFailure, planTopology, type TaskScope } from "../executor/index.ts";
-import { type Conf, mergeConf, type StormTopology, type TaskHook } from "../topology/index.ts";
+import { planTopology, type TaskScope } from "../executor/index.ts";
+import { type Conf, mergeConf, nameComponentSpecs, type StormTopology, type TaskHook } from "../topology/index.ts";
 import { InprocessHub } from "../transport/index.ts";
 import {
   componentError,
@@ -72,6 +72,7 @@ export class InProcessTopology {
     // Callers need not wait for completion.
     promise.catch(() => {});
     this.#startedMs = runtime.clock.monotonicMs();
+    const names = nameComponentSpecs(topology.description.components);
     this.#workers = [...assignment.keys()].map(
       (worker) =>
         new Worker({
@@ -88,8 +89,8 @@ export class InProcessTopology {
           ...(hooks === undefined ? {} : { hooks }),
           ...(options.threads === undefined ? {} : { threads: options.threads }),
           listener: {
-            onFailure: (failure) => this.#onFailure(failure),
-            onReportedError: (failure) => options.onError?.(reportedError(failure)),
+            onFailure: (failure) => this.#end(componentError(failure, names)),
+            onReportedError: (failure) => options.onError?.(reportedError(failure, names)),
             onProblem: (error) => options.onError?.(error),
           },
         }),
@@ -198,10 +199,6 @@ export class InProcessTopology {
     } catch (thrown) {
       throw this.#failure ?? thrown;
     }
-  }
-
-  #onFailure(failure: ComponentFailure): void {
-    this.#end(componentError(failure));
   }
 
   #end(error: StormLabError): void {

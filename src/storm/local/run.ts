@@ -6,10 +6,12 @@ import type { Text } from "../../platform/i18n/index.ts";
 import { type Runtime, Scope } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";
 import {
+  type ComponentNames,
   type Conf,
   type KafkaSource,
   listKafkaSources,
   mergeConf,
+  nameComponentSpecs,
   stateKeys,
   validateConf,
 } from "../topology/index.ts";
@@ -58,6 +60,8 @@ export interface LocalRun {
   readonly stays?: boolean;
   /** Component ids, each after those that feed it. */
   readonly flow: readonly string[];
+  /** The readable names of the components. Default: their ids. */
+  readonly names?: ComponentNames;
   /** Resolves when the topology is complete; rejects when it failed. */
   readonly completed: Promise<void>;
   /** Opens the components and lets the spouts emit. Also resolves when user code fails; then `completed` rejects. */
@@ -99,6 +103,7 @@ export async function loadLocalRun(options: LocalRunOptions): Promise<LocalRun> 
     workers,
     warnings,
     flow: sortByFlow(components),
+    names: nameComponentSpecs(components),
   };
   const memoryLimitMb = readMemoryLimitMb(described.conf);
   if (workers === 1)

@@ -5,7 +5,7 @@
 import { must, toErrorData } from "../../platform/base/index.ts";
 import { Channel, type ParentChannel, type Runtime, type Timer } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";
-import { mergeConf } from "../topology/index.ts";
+import { mergeConf, nameComponentSpecs } from "../topology/index.ts";
 import { createFrameTransport } from "../transport/index.ts";
 import { loadTopology } from "../user-code/index.ts";
 import {
@@ -111,6 +111,7 @@ async function loadWorker(
     loadTopology(runtime, order.file, order.args),
   );
   const plan = planTopology(topology.description, mergeConf(conf, order.conf));
+  const names = nameComponentSpecs(topology.description.components);
   const listen = "tcp://127.0.0.1:0";
   return new Worker({
     runtime,
@@ -130,8 +131,8 @@ async function loadWorker(
       onHang,
     },
     listener: {
-      onFailure: (failure) => listener.onFailure(toErrorData(componentError(failure))),
-      onReportedError: (failure) => listener.onError(toErrorData(reportedError(failure))),
+      onFailure: (failure) => listener.onFailure(toErrorData(componentError(failure, names))),
+      onReportedError: (failure) => listener.onError(toErrorData(reportedError(failure, names))),
       onProblem: (error) => listener.onError(toErrorData(error)),
     },
   });

@@ -6,7 +6,8 @@
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { isApplicationError, NotAliveException, type TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
-import { detectEngine, type Engine, type NimbusCalls } from "../client/index.ts";
+import { ComponentNameCache, detectEngine, type Engine, type NimbusCalls } from "../client/index.ts";
+import type { ComponentNames } from "../client/ui-snapshot.ts";
 import { completeValues } from "./fetch-listings.ts";
 import { type ClusterServices, deferStoredReader } from "./open-stored.ts";
 import { joinOutputs } from "./printed-lines.ts";
@@ -50,6 +51,7 @@ const timeoutMs = 20_000;
 export class ResultsClient {
   readonly #options: ResultsClientOptions;
   readonly #openStored: ReturnType<typeof deferStoredReader>;
+  readonly #names: ComponentNameCache;
   readonly #reader: WorkerResultsReader;
   /** Null means that nimbus has not refused to collect results so far. */
   #engineWithoutResults: Engine | null = null;
@@ -62,6 +64,7 @@ export class ResultsClient {
       conf: JSON.parse(await calls.getTopologyConf({ id })) as Record<string, unknown>,
     });
     this.#openStored = deferStoredReader({ runtime, services, loadTopology });
+    this.#names = new ComponentNameCache(calls);
     this.#reader = new WorkerResultsReader(runtime, this.#openStored);
   }
 
@@ -118,7 +121,7 @@ export class ResultsClient {
       requireListable(info.name, answers);
       answers = await completeValues(runtime, answers, (listing) => ask({ entriesMax, listing }));
     }
-    const results = this.#assemble(info, answers);
+    const results = applyNames(this.#assemble(info, answers), await this.#names.fetch(info.id));
     return stored.length === 0 ? results : { ...results, stored };
   }
 
@@ -169,6 +172,21 @@ export class ResultsClient {
     }
     return answers;
   }
+}
+
+/** Results are for people, so their components have readable names in place of generated ids. */
+function applyNames(results: TopologyResults, names: ComponentNames): TopologyResults {
+  const rename = <T extends { readonly component: string | null }>(item: T): T => ({
+    ...item,
+    component: item.component && names.getName(item.component),
+  });
+  const { printed, errors, watermarks } = results;
+  return {
+    ...results,
+    printed: printed.map(rename),
+    errors: errors.map(rename),
+    ...(watermarks && { watermarks: watermarks.map(rename) }),
+  };
 }
 
 function groupBySlot({ executors }: TopologyInfo): Executors[] {

@@ -4,7 +4,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
-import type { Conf, DataProbe, TopologyDescription } from "../topology/index.ts";
+import type { ComponentNames, Conf, DataProbe, TopologyDescription } from "../topology/index.ts";
 import type { ForeignAddon } from "../user-code/index.ts";
 import type { SavepointContext } from "./savepoint/context.ts";
 import type { StateNotice } from "./state-notice.ts";
@@ -69,7 +69,7 @@ export type SubmitEvent =
   | { readonly type: "dryRun"; readonly topology: DryRun }
   | { readonly type: "waitingForTuples"; readonly name: string }
   | { readonly type: "tupleFlow"; readonly name: string; readonly flow: TupleFlow }
-  | { readonly type: "submitted"; readonly topology: SubmittedTopology };
+  | { readonly type: "submitted"; readonly topology: SubmittedTopology; readonly names: ComponentNames };
 
 export type StateEvent =
   /** The topology names no place for a state, so it gets these keys from its last run. */

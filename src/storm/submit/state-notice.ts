@@ -1,7 +1,7 @@
 /** Finds out which components of a submitted topology go on where an earlier topology stopped (docs/decisions/077). */
 import type { NimbusCalls } from "../client/index.ts";
 import { getStreamName } from "../stateful/identity/index.ts";
-import { type Conf, getStateKind, stateKeys, type TopologyDescription } from "../topology/index.ts";
+import { type Conf, getStateKind, nameComponentSpecs, stateKeys, type TopologyDescription } from "../topology/index.ts";
 import type { SubmitContext } from "./context.ts";
 import type { MissingState } from "./missing-state.ts";
 import type { StateOutcome } from "./states/submit-states.ts";
@@ -63,7 +63,7 @@ function describeState(
     components
       .filter(({ conf }) => kinds.includes(getStateKind({ ...topologyConf, ...conf })))
       .filter(({ id }) => includesNew || earlier.includes(id))
-      .map((component) => getStreamName(component) ?? component.id);
+      .map((component) => getStreamName(component) ?? nameComponentSpecs(components).getName(component.id));
   return {
     resumed: listNames(["position", "keyed"], false),
     kafka: listNames(["kafka"], false),

@@ -10,6 +10,7 @@ import {
   type ConfLike,
   type KafkaSource,
   listKafkaSources,
+  nameComponentSpecs,
   type StormTopology,
   toConf,
   validateConf,
@@ -198,7 +199,11 @@ async function submitTopology(
     upload,
   });
   const info = options.wait === false ? null : await waitForAssignment(context, name);
-  onEvent({ type: "submitted", topology: { name, codeBytes, info } });
+  onEvent({
+    type: "submitted",
+    topology: { name, codeBytes, info },
+    names: nameComponentSpecs(description.components),
+  });
   await reportState(context, name, description, { ...outcome, isFresh });
   const hasSlots = info !== null && info.executors.length > 0;
   if (isApache && hasSlots && !isInactive) {

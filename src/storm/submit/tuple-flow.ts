@@ -6,6 +6,7 @@
 import { defineError, exitCodes, quoteTypedArg, suggestCommand, verbatim } from "../../platform/base/index.ts";
 import type { ErrorInfo, ExecutorSummary, TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { waitFor } from "../../runtime/index.ts";
+import { ComponentNameCache, type NimbusCalls } from "../client/index.ts";
 import { isSystemId } from "../topology/index.ts";
 import type { SubmitContext } from "./context.ts";
 import { reportedPrefix } from "./task-errors.ts";
@@ -33,7 +34,7 @@ export async function waitForTuples(
   let flowingMs: number | null = null;
   const flow = await waitFor<TupleFlow>(runtime, wait, async () => {
     const info = await client.calls.getTopologyInfoByName({ name });
-    checkStarted(info);
+    await checkStarted(info, client.calls);
     const nowMs = runtime.clock.monotonicMs();
     const executors = info.executors.filter(({ component_id }) => !isSystemId(component_id));
     const haveReported = executors.length > 0 && executors.every(({ stats }) => stats !== undefined);
@@ -52,7 +53,7 @@ function hasExecuted({ stats }: ExecutorSummary): boolean {
   return inputs.some(([{ streamId }, count]) => count > 0 && !isSystemId(streamId) && streamId !== "$checkpoint");
 }
 
-function checkStarted({ name, errors }: TopologyInfo): void {
+async function checkStarted({ id: topologyId, name, errors }: TopologyInfo, calls: NimbusCalls): Promise<void> {
   const all = [...errors].flatMap(([id, own]) => own.map((error) => ({ id, ...error })));
   const isReported = ({ error }: ErrorInfo) => error.startsWith(reportedPrefix);
   const [fatal] = all.filter((each) => !isReported(each)).sort((a, b) => a.error_time_secs - b.error_time_secs);
@@ -60,7 +61,8 @@ function checkStarted({ name, errors }: TopologyInfo): void {
   // A process says why it ends. Storm's own error then only says that the pipe is broken.
   const last = all.find((each) => each.id === fatal.id && isReported(each));
   const lines = (last?.error.slice(reportedPrefix.length) ?? fatal.error).split("\n");
-  throw topologyStartError({ name, id: fatal.id, host: fatal.host, lines });
+  const names = await new ComponentNameCache(calls).fetch(topologyId);
+  throw topologyStartError({ name, id: names.getName(fatal.id), host: fatal.host, lines });
 }
 
 const topologyStartError = defineError({

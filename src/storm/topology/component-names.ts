@@ -31,6 +31,11 @@ export class ComponentNames {
     }
   }
 
+  /** Lists the components whose names differ from their ids. The constructor makes the same names of this list. */
+  listLabels(): { id: string; label: string }[] {
+    return [...this.#names].map(([id, label]) => ({ id, label }));
+  }
+
   /** Returns the name to show. A component without a label, or an unknown one, is shown by its id. */
   getName(id: string): string {
     return this.#names.get(id) ?? id;

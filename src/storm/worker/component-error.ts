@@ -17,13 +17,17 @@ import {
 import type { Text } from "../../platform/i18n/index.ts";
 import { toShortageError } from "../../runtime/index.ts";
 import { type ComponentFailure, getUserCodeScope, type UserCodeScope } from "../executor/index.ts";
+import type { ComponentNames } from "../topology/index.ts";
 import { findErrorOrigin, findMistakeHint, listUserFrames } from "../user-code/index.ts";
 
-/** Returns the error that ended the run. */
-export function componentError({ componentId, taskId, thrown }: ComponentFailure): StormLabError {
+/** Returns the error that ended the run. Without `names`, it calls the component by its id. */
+export function componentError(
+  { componentId, taskId, thrown }: ComponentFailure,
+  names?: ComponentNames,
+): StormLabError {
   return userCodeError(
     componentFailedError,
-    { componentId, taskIds: [taskId] },
+    { componentId: names?.getName(componentId) ?? componentId, taskIds: [taskId] },
     thrown,
     (where, kind, message, trace) => ({
       ...describeFailure(where, kind, message, trace),
@@ -76,10 +80,13 @@ export function toWorkerError(thrown: unknown): StormLabError {
 }
 
 /** Returns the error that a component gave to `reportError`; the run goes on. */
-export function reportedError({ componentId, taskId, thrown }: ComponentFailure): StormLabError {
+export function reportedError(
+  { componentId, taskId, thrown }: ComponentFailure,
+  names?: ComponentNames,
+): StormLabError {
   return userCodeError(
     componentReportedError,
-    { componentId, taskIds: [taskId] },
+    { componentId: names?.getName(componentId) ?? componentId, taskIds: [taskId] },
     thrown,
     (where, kind, message, trace) => ({
       what: { en: `${where.en} reported ${kind}: ${message}`, zh: `${where.zh}报告了 ${kind}：${message}` },

@@ -7,10 +7,11 @@ import {
   Rates,
   type UiClient,
   type UiClusterEvent,
+  type UiNames,
   type UiSnapshot,
   type UiTopology,
 } from "../../storm/client/index.ts";
-import { computeEdgeRates } from "../../storm/client/ui-snapshot.ts";
+import { ComponentNames, computeEdgeRates } from "../../storm/client/ui-snapshot.ts";
 import { describeFailedRequest } from "./error-line.ts";
 import { type ClusterModel, findPipeline, sortByUrgency, type TopologyLoad, topologiesShown } from "./model.ts";
 import { startPolling } from "./polling.ts";
@@ -125,8 +126,8 @@ export class ClusterFeed {
 
   /** A Kafka that is away makes this request slow. Without an answer, the graph has Storm's names. */
   async #pollPipeline({ view }: Focus): Promise<void> {
-    const id = this.#model.topology?.id;
-    if (id === undefined || !["overview", "topologies", "graph", "results", "lab"].includes(view)) return;
+    const id = view === "component" ? this.#model.component?.topologyId : this.#model.topology?.id;
+    if (id === undefined || !["overview", "topologies", "graph", "component", "results", "lab"].includes(view)) return;
     this.patch({ pipeline: await this.#client.getPipeline(id).catch(() => null) });
   }
 
@@ -211,17 +212,20 @@ export class ClusterFeed {
     if (nowMs - this.#loadsMs < loadsMs) return this.#model.loads;
     this.#loadsMs = nowMs;
     const shown = sortByUrgency(this.#model.snapshot).slice(0, topologiesShown);
+    const fetchLoad = async (id: string) =>
+      computeLoad(await this.#client.getTopology(id), await this.#client.getNames(id));
     const loads = await Promise.all(
       // If the topology was killed meanwhile, it has no load.
-      shown.map(async ({ id }) => [id, await this.#client.getTopology(id).then(computeLoad, () => null)] as const),
+      shown.map(async ({ id }) => [id, await fetchLoad(id).catch(() => null)] as const),
     );
     return new Map(loads.flatMap(([id, load]) => (load === null ? [] : [[id, load]])));
   }
 }
 
-function computeLoad({ topologyStats: [lately], bolts }: UiTopology): TopologyLoad {
+function computeLoad({ topologyStats: [lately], bolts }: UiTopology, { components }: UiNames): TopologyLoad {
+  const names = new ComponentNames(components);
   const [busiest] = bolts
-    .map(({ boltId, capacity }) => ({ bolt: boltId, capacity: Number(capacity) }))
+    .map(({ boltId, capacity }) => ({ bolt: names.getName(boltId), capacity: Number(capacity) }))
     .sort((a, b) => b.capacity - a.capacity);
   const latencyMs = lately === undefined || lately.acked === 0 ? null : lately.completeLatency;
   return { latencyMs, busiest: busiest ?? null };

@@ -23,6 +23,7 @@ import {
   type UiTopologySummary,
   type UiZnode,
 } from "../../storm/client/index.ts";
+import { ComponentNames, isCoordinationId } from "../../storm/client/ui-snapshot.ts";
 import type { Style } from "../cells.ts";
 import type { ClassViews } from "../class/class-views.ts";
 import type { LabSnapshot } from "./lab/snapshot.ts";
@@ -159,6 +160,15 @@ export function createEmptyModel(given: Pick<ClusterModel, "cluster" | "url" | "
 
 export function findPipeline({ pipeline }: ClusterModel, topologyId: string): UiPipeline | null {
   return pipeline?.id === topologyId ? pipeline : null;
+}
+
+/** Returns the readable names of a topology's components. Until its pipeline has come, these are the ids. */
+export function findNames(model: ClusterModel, topologyId: string): ComponentNames {
+  const coordinators = Object.keys(model.graph ?? {}).filter(isCoordinationId);
+  return new ComponentNames([
+    ...(findPipeline(model, topologyId)?.components ?? []),
+    ...coordinators.map((id) => ({ id })),
+  ]);
 }
 
 /** Shows the exact number as long as it is easy to read. */

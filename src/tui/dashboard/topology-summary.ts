@@ -3,15 +3,17 @@ import { escapeControls } from "../../platform/base/index.ts";
 import { describeAge, freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import { formatShortNumber, getEdgeKey, type UiGraph, type UiTopology } from "../../storm/client/index.ts";
 import {
+  type ComponentNames,
   describeGrouping,
   describeNode,
   isCoordinationId,
+  isHiddenId,
   isSystemId,
   listWatermarkLines,
   toUserGraph,
 } from "../../storm/client/ui-snapshot.ts";
 import { type Line, type Style, span } from "../cells.ts";
-import { type ClusterModel, findPipeline, formatAddress, formatUptime, getStatusMark } from "./model.ts";
+import { type ClusterModel, findNames, findPipeline, formatAddress, formatUptime, getStatusMark } from "./model.ts";
 import { type DashboardTranslator, formatCountWithNoun } from "./view.ts";
 
 export interface ComponentSummary {
@@ -66,11 +68,15 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
   if (topology === null || whole === null) return null;
   const graph = toUserGraph(whole);
   const pipeline = findPipeline(model, topology.id);
+  const names = findNames(model, topology.id);
   const summarize = (id: string): ComponentSummary => ({
     ...summarizeComponent(id, (graph[id] ?? whole[id])?.[":type"] ?? "bolt", topology),
     ...describeNode(pipeline, id, t.language),
+    label: names.getName(id),
   });
-  const coordinators = Object.keys(whole).filter(isCoordinationId).map(summarize);
+  const coordinators = Object.keys(whole)
+    .filter((id) => isCoordinationId(id) && !isHiddenId(id))
+    .map(summarize);
   const labelInput: InputLabeller = (from, stream, grouping) =>
     // Trident makes up the names of its streams.
     stream === "default" || coordinators.length > 0
@@ -101,7 +107,7 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
     components: ids.map(summarize),
     coordinators,
     watermarks: listWatermarkLines(pipeline, t.language).map(escapeControls),
-    streams: ids.flatMap((to) => summarizeInputs(to, graph, model.rates, labelInput, t)),
+    streams: ids.flatMap((to) => summarizeInputs(to, graph, model.rates, { labelInput, names }, t)),
     problems: renderProblems(model, topology.id, t),
   };
 }
@@ -149,14 +155,14 @@ function summarizeInputs(
   to: string,
   graph: UiGraph,
   rates: ClusterModel["rates"],
-  labelInput: InputLabeller,
+  { labelInput, names }: { readonly labelInput: InputLabeller; readonly names: ComponentNames },
   t: DashboardTranslator,
 ): StreamSummary[] {
   return (graph[to]?.[":inputs"] ?? []).map(({ ":component": from, ":stream": stream, ":grouping": grouping }) => {
     const label = escapeControls(labelInput(from, stream, grouping));
     const rate = rates.get(getEdgeKey(from, stream, to)) ?? null;
     const rateText = t("perSecond", { rate: rate === null ? "–" : formatShortNumber(rate) });
-    const text = `${escapeControls(from)} ── ${label} ── ${rateText} ──▶ ${escapeControls(to)}`;
+    const text = `${escapeControls(names.getName(from))} ── ${label} ── ${rateText} ──▶ ${escapeControls(names.getName(to))}`;
     return { from, to, label, rate, rateText, text };
   });
 }

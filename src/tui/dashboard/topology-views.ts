@@ -2,7 +2,7 @@
 import { escapeControls, getErrorHeadline, splitLines } from "../../platform/base/index.ts";
 import type { UiComponent } from "../../storm/client/index.ts";
 import { type Line, span } from "../cells.ts";
-import { type ClusterModel, countText, formatAddress, formatUptime } from "./model.ts";
+import { type ClusterModel, countText, findNames, formatAddress, formatUptime } from "./model.ts";
 import { summarizeTopology } from "./topology-summary.ts";
 import { cell, type DashboardTranslator, formatCountWithNoun, type Row, renderNumbers, type View } from "./view.ts";
 
@@ -29,7 +29,7 @@ export function buildGraphView(model: ClusterModel, t: DashboardTranslator): Vie
       target: { to: "component", topology: topology.id, component: id },
       topology: topology.name,
       cells: [
-        cell(`${mark} ${escapeControls(label === id ? id : `${label} (${id})`)}`, style),
+        cell(`${mark} ${escapeControls(label)}`, style),
         cell(executors),
         cell(countText(emitted)),
         cell(capacity ?? ""),
@@ -115,9 +115,11 @@ export function buildComponentView(model: ClusterModel, t: DashboardTranslator):
     ]),
   );
   const sizes = (["executors", "tasks"] as const).map((noun) => formatCountWithNoun(component[noun], noun, t));
+  const label = findNames(model, component.topologyId).getName(component.id);
+  if (label !== component.id) sizes.push(`id ${escapeControls(component.id)}`);
   const name = topologies?.find(({ id }) => id === component.topologyId)?.name ?? component.name;
   return {
-    crumbs: [escapeControls(name), `${escapeControls(component.id)} ${component.componentType}`],
+    crumbs: [escapeControls(name), `${escapeControls(label)} ${component.componentType}`],
     top: [...top, [span(sizes.join("   "))]],
     columns,
     rows: component.executorStats.map(

@@ -6,7 +6,7 @@
 import { type HttpHandler, serveHttp } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";
 import { type RunningDaemon, type Runtime, Scope } from "../../runtime/index.ts";
-import { NimbusClient, type UiMember } from "../../storm/client/index.ts";
+import { ComponentNameCache, NimbusClient, type UiMember } from "../../storm/client/index.ts";
 import { createUuid, openClusterState, TransactionalZnodes } from "../../storm/cluster-state/index.ts";
 import { getTransactionalSettings, getZooKeeperSettings, type StormConf } from "../../storm/conf/index.ts";
 import { buildResultsView, ResultsClient } from "../../storm/results/index.ts";
@@ -111,7 +111,8 @@ function openServices(
   const memory = getZooKeeperSettings(conf);
   const state = scope.use(openClusterState(runtime, memory));
   const nimbus = scope.use(new NimbusClient({ runtime, conf, retryTimes: 0 }));
-  const watch = scope.own(new ClusterWatcher(runtime, state), (watcher) => watcher.stop());
+  const names = new ComponentNameCache(nimbus.calls);
+  const watch = scope.own(new ClusterWatcher(runtime, state, names), (watcher) => watcher.stop());
   const { servers } = memory;
   const servesAllNodes = settings.clusterFolder !== null;
   const links = logLinks({
@@ -132,7 +133,7 @@ function openServices(
   });
   const tuples = watchTuples(runtime, watch, (topologyId) => readTrees(logs, topologyId));
   scope.defer(() => tuples.cancel());
-  const curves = scope.own(new CurveWatcher(runtime, nimbus.calls, watch), (watcher) => watcher.stop());
+  const curves = scope.own(new CurveWatcher(runtime, nimbus.calls, watch, names), (watcher) => watcher.stop());
   const znodes = scope.use(new Znodes(runtime, memory));
   const drpc = scope.use(createDrpcCaller(runtime, conf));
   const store = scope.own(new TransactionalZnodes(runtime, getTransactionalSettings(conf)), (own) => own.close());
@@ -152,6 +153,7 @@ function openServices(
     listNodes: () => listNodeNames(runtime, settings),
     listLogs: () => logs.listAll(),
     readTupleTrees: (topologyId) => readTrees(logs, topologyId),
+    names,
     findCurves: (topology) => curves.find(topology),
     // The graph shows the watermarks.
     fetchResults: async (topologyId) =>

@@ -24,6 +24,7 @@ import type { CommandTranslator } from "../texts.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
 import { waitForNodeDebugger } from "./local-debugger.ts";
 import { warnOfLoss } from "./losses.ts";
+import { toNamedRun } from "./named-run.ts";
 import { renderProgress, renderWatermarks } from "./report-text.ts";
 import { endRun, Screen } from "./screen.ts";
 import { UserCodeGuard } from "./user-code-guard.ts";
@@ -100,8 +101,9 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
     run.completed.catch(() => {
       userCodeGuard.hasFailed = true;
     });
-    screen.begin(run);
-    await runToItsEnd(context, { runtime, run, screen, localArgs });
+    const shown = context.globals.output === "text" ? toNamedRun(run) : run;
+    screen.begin(shown);
+    await runToItsEnd(context, { runtime, run: shown, screen, localArgs });
   } catch (error) {
     // The program has already run its topology itself.
     if (isStormLabError(error, "SL-PROGRAM-RAN-ITSELF")) return;

@@ -33,3 +33,8 @@ export const pipelineShape = z.strictObject({
   /** Lost data, and why a lag is unknown. */
   problems: z.array(z.strictObject({ en: z.string(), zh: z.string() })),
 });
+
+/** The readable names of the components whose ids a builder has generated. */
+export const namesShape = z.strictObject({
+  components: z.array(z.strictObject({ id: z.string(), label: z.string() })),
+});

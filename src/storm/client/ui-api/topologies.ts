@@ -261,6 +261,8 @@ export const curvesShape = z.strictObject({
       components: z.array(
         z.strictObject({
           id: z.string(),
+          /** Its readable name. Default: the id. */
+          label: z.string().optional(),
           type: z.enum(["spout", "bolt"]),
           /** A spout emits them, and a bolt executes them. */
           tuplesPerSecond: curve,

@@ -37,9 +37,9 @@ export function listLastBoltWarnings(
   });
 }
 
-export function describeMissingGrouping(functionName: string, boltId: string): Warning {
+export function describeMissingGrouping(functionName: string, boltName: string): Warning {
   return {
-    en: `${boltId} of "${functionName}" has no grouping, so in Java it would get no tuples: give it one, such as shuffleGrouping()`,
-    zh: `“${functionName}”的 ${boltId} 没有 grouping，在 Java 里它会收不到 tuple：请给它指定一个，例如 shuffleGrouping()`,
+    en: `${boltName} of "${functionName}" has no grouping, so in Java it would get no tuples: give it one, such as shuffleGrouping()`,
+    zh: `“${functionName}”的 ${boltName} 没有 grouping，在 Java 里它会收不到 tuple：请给它指定一个，例如 shuffleGrouping()`,
   };
 }

@@ -26,6 +26,7 @@ import {
   type IRichBolt,
   type IRichSpout,
   locateDeclaration,
+  nameComponentSpecs,
   type StormTopology,
   type StreamFields,
   TopologyBuilder,
@@ -134,11 +135,12 @@ export class LinearDRPCTopologyBuilder {
       .addConfiguration(componentLabelKey, "ReturnResults")
       .noneGrouping(formatBoltId(count));
     const topology = builder.createTopology();
+    const names = nameComponentSpecs(topology.description.components);
     const ungrouped = this.drafts.flatMap(({ groupings }, index) =>
       index > 0 && groupings.length === 0 ? [formatBoltId(index)] : [],
     );
     return withWarnings(topology, [
-      ...ungrouped.map((id) => describeMissingGrouping(this.functionName, id)),
+      ...ungrouped.map((id) => describeMissingGrouping(this.functionName, names.getName(id))),
       ...listLastBoltWarnings(this.functionName, topology.description, formatBoltId(count - 1), prepareId),
     ]);
   }

@@ -16,6 +16,7 @@ import {
 } from "../../../runtime/index.ts";
 import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../tools/index.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
+import { nameComponents } from "../../client/index.ts";
 import { breakpointSecsMax } from "../../conf/index.ts";
 import { closeTimeoutError, type LocalRun, sortByFlow } from "../../local/index.ts";
 import { parseTopologyName } from "../../topology/index.ts";
@@ -148,6 +149,7 @@ export class JavaProgram {
       warnings: [],
       conf: code.conf,
       flow: listFlow(code),
+      names: nameComponents(code.topology),
       completed: this.#waitForCompletion(),
       open: async () => {},
       describePending: () => ({ en: "the Java program", zh: "Java 程序" }),

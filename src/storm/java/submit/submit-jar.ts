@@ -10,7 +10,8 @@ import {
   apacheStormVersion,
   getArtifacts,
 } from "../../../tools/index.ts";
-import type { NimbusClient } from "../../client/index.ts";
+import { ComponentNameCache, type NimbusClient } from "../../client/index.ts";
+import { ComponentNames } from "../../client/ui-snapshot.ts";
 import { findIgnoredKeys, hasDebugger } from "../../conf/index.ts";
 import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts";
 import type { Conf } from "../../topology/index.ts";
@@ -145,7 +146,11 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
     for (const key of engine === "storm-lab" ? findIgnoredKeys(conf) : []) onEvent({ type: "keyIgnored", key, name });
     if (engine === "storm-lab" && hasDebugger(conf)) onEvent({ type: "jarWarning", text: longTimeouts });
     const topology = { name, codeBytes, info: options.wait === false ? null : await waitForAssignment(context, name) };
-    onEvent({ type: "submitted", topology });
+    const names =
+      topology.info === null
+        ? new ComponentNames()
+        : await new ComponentNameCache(client.calls).fetch(topology.info.id);
+    onEvent({ type: "submitted", topology, names });
     topologies.push(topology);
   }
   return { status: "finished", mainClass, topologies };

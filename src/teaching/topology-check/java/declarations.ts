@@ -20,9 +20,7 @@ export function addDeclarations(nodes: readonly ComponentNode[], calls: readonly
     before = [];
     if (name === "setSpout" || name === "setBolt" || name === "addBolt") {
       const node = found.get(name === "addBolt" ? `bolt${linearBolts++}` : (ids[0] ?? ""));
-      const made = nearest.find((each) => each.name === "<init>" && !/^(java|org\/apache\/storm)\//.test(each.owner));
-      const label = name === "addBolt" ? /[/$]?(\p{L}[^/$]*)$/u.exec(made?.owner ?? "")?.[1] : undefined;
-      current = node && { ...node, site, label };
+      current = node && { ...node, site };
     } else if (name.endsWith("Grouping") && current !== undefined) {
       const isMeant = (source: string) => owner.includes("/drpc/") || source === ids[0];
       current = {
@@ -32,13 +30,5 @@ export function addDeclarations(nodes: readonly ComponentNode[], calls: readonly
     }
     if (current !== undefined) found.set(current.id, current);
   }
-  const labels = new Map(
-    linearBolts === 0
-      ? []
-      : [
-          [`bolt${linearBolts}`, "JoinResult"],
-          [`bolt${linearBolts + 1}`, "ReturnResults"],
-        ],
-  );
-  return [...found.values()].map((node) => ({ ...node, label: node.label ?? labels.get(node.id) }));
+  return [...found.values()];
 }

@@ -2,6 +2,7 @@
 
 import { escapeControls } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
+import { StormTopology } from "../../../platform/wire/thrift/index.ts";
 import {
   createTemporaryFolder,
   Scope,
@@ -10,6 +11,7 @@ import {
   waitForAbort,
   withTimeout,
 } from "../../../runtime/index.ts";
+import { nameComponents } from "../../../storm/client/index.ts";
 import {
   type BuildEvent,
   type CallRedirects,
@@ -53,7 +55,7 @@ import {
 } from "./outside-calls.ts";
 import { type PrivateServers, readServers, type ServerOptions, startPrivateServers } from "./private-servers.ts";
 import { TridentInput } from "./trident-batches.ts";
-import { nameTridentComponent } from "./trident-names.ts";
+import { locateTridentComponent } from "./trident-sites.ts";
 import { addStates, isBookkeeping } from "./trident-states.ts";
 import { ProcessChoice, readsClock, usesProcessState } from "./warm-processes.ts";
 import { type PoolOptions, type ProcessKind, WorkerPool } from "./worker-pool.ts";
@@ -231,7 +233,7 @@ function describeComponents(
   const calls = code.listLocatedCalls();
   const nodes = all.map(({ functionName, trident, kafka, ...node }) => ({
     ...node,
-    ...(trident && nameTridentComponent(trident, calls)),
+    ...(trident && locateTridentComponent(trident, calls)),
   }));
   return {
     components: addDeclarations(nodes, calls),
@@ -263,7 +265,16 @@ async function captureTopology(
 ): Promise<CapturedTopology> {
   const java = await pool.startCapture();
   const captured = Promise.withResolvers<CapturedTopology>();
-  java.listen({ onTopology: (name, components, conf) => captured.resolve({ name, components, conf }) });
+  java.listen({
+    onTopology: (name, components, conf, thriftBase64) => {
+      const names = nameComponents(StormTopology.decode(Buffer.from(thriftBase64, "base64")));
+      captured.resolve({
+        name,
+        components: components.map((node) => ({ ...node, label: names.getName(node.id) })),
+        conf,
+      });
+    },
+  });
   const ended = Promise.race([captured.promise, java.exited, waitForAbort(signal).then(() => null)]);
   const topology = await withTimeout<Awaited<typeof ended> | "late">(
     context.runtime.timers,

@@ -24,7 +24,12 @@ export interface CheckWorker {
 
 /** The events of a JVM. Capture.java sends only the first, and a worker all others. */
 export interface CheckListener {
-  onTopology(name: string, components: CapturedTopology["components"], conf: CapturedTopology["conf"]): void;
+  onTopology(
+    name: string,
+    components: CapturedTopology["components"],
+    conf: CapturedTopology["conf"],
+    thriftBase64: string,
+  ): void;
   onReady(tasks: RunRecord["tasks"]): void;
   onStatus(status: WorkerStatus): void;
   onEvent(event: TaskEvent): void;
@@ -132,8 +137,6 @@ export interface TridentOutline {
   /** True for Storm's FixedBatchSpout. */
   readonly isFixed?: boolean;
   readonly operations: readonly {
-    /** What the user has given to `Stream.name`. */
-    readonly name: string | null;
     /** Null means that the operation is one of Storm. */
     readonly className: string | null;
     readonly isFilter: boolean;

@@ -29,7 +29,8 @@ export function createCurvePane(
   measure: Measure,
   t: DashboardTranslator,
 ): Pane {
-  const values = curves?.components.find(({ id }) => id === component)?.[measure] ?? [];
+  const own = curves?.components.find(({ id }) => id === component);
+  const values = own?.[measure] ?? [];
   const { timesMs = [], marks: allMarks = [] } = curves ?? {};
   const endMs = Math.max(timesMs.at(-1) ?? 0, allMarks.at(-1)?.atMs ?? 0);
   // The curve of a young topology fills the pane sooner.
@@ -43,7 +44,7 @@ export function createCurvePane(
     (kind) => `${markLetters[kind]}: ${t(`${kind}-mark`)}`,
   );
   const options = {
-    title: `${escapeControls(component)} · ${name}`,
+    title: `${escapeControls(own?.label ?? component)} · ${name}`,
     note: latest === null ? [] : [span(formatValue(latest), "bold")],
     footer: legend.length === 0 ? [] : [span(legend.join("  "), "bad")],
   };

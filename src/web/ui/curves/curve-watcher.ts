@@ -3,7 +3,7 @@
  * It also keeps those of topologies that have ended.
  */
 import type { Runtime, Timer } from "../../../runtime/index.ts";
-import type { NimbusCalls, UiClusterEvent, UiCurves } from "../../../storm/client/index.ts";
+import type { ComponentNameCache, NimbusCalls, UiClusterEvent, UiCurves } from "../../../storm/client/index.ts";
 import type { ClusterWatcher } from "../events/cluster-watcher.ts";
 import { TopologyCurves } from "./topology-curves.ts";
 
@@ -26,6 +26,7 @@ export class CurveWatcher {
   readonly #cluster: Pick<ClusterWatcher, "snapshot" | "log">;
   /** The topologies by id, oldest first. */
   readonly #topologies = new Map<string, WatchedTopology>();
+  readonly #names: Pick<ComponentNameCache, "get">;
   readonly #timer: Timer;
   readonly #forget: () => void;
   #isPolling = false;
@@ -34,7 +35,9 @@ export class CurveWatcher {
     runtime: Runtime,
     nimbus: Pick<NimbusCalls, "getTopologyInfoWithOpts">,
     cluster: Pick<ClusterWatcher, "snapshot" | "log">,
+    names: Pick<ComponentNameCache, "get">,
   ) {
+    this.#names = names;
     this.#runtime = runtime;
     this.#nimbus = nimbus;
     this.#cluster = cluster;
@@ -48,7 +51,16 @@ export class CurveWatcher {
     const found = [...this.#topologies].findLast(([id, { name }]) => id === idOrName || name === idOrName);
     if (found === undefined) return null;
     const [id, { name, curves, marks }] = found;
-    return { id, name, stepMs, ...curves.points, marks };
+    const names = this.#names.get(id);
+    const { timesMs, components } = curves.points;
+    return {
+      id,
+      name,
+      stepMs,
+      timesMs,
+      components: components.map((each) => ({ ...each, label: names.getName(each.id) })),
+      marks,
+    };
   }
 
   stop(): void {
@@ -92,9 +104,17 @@ export class CurveWatcher {
   }
 }
 
-function toMark({ atMs, event, status, place, component, error }: UiClusterEvent): Mark | null {
+function toMark({
+  atMs,
+  event,
+  status,
+  place,
+  component,
+  componentName = component,
+  error,
+}: UiClusterEvent): Mark | null {
   if (event === "worker-ended") return { atMs, kind: "worker-ended", text: `${place?.host}:${place?.port}` };
-  if (event === "error") return { atMs, kind: "error", text: `${component}: ${error}` };
+  if (event === "error") return { atMs, kind: "error", text: `${componentName}: ${error}` };
   if (event !== "topology-status") return null;
   if (status === "REBALANCING") return { atMs, kind: "rebalance", text: "" };
   return status === "KILLED" ? { atMs, kind: "kill", text: "" } : null;

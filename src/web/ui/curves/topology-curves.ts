@@ -7,7 +7,7 @@
 import { findMax } from "../../../platform/base/index.ts";
 import type { ExecutorSummary } from "../../../platform/wire/thrift/index.ts";
 import type { UiCurves } from "../../../storm/client/index.ts";
-import { isSystemId } from "../../../storm/client/ui-snapshot.ts";
+import { isHiddenId, isSystemId } from "../../../storm/client/ui-snapshot.ts";
 import { allTime } from "../rest/format.ts";
 import { type InputNumber, streamNumbers } from "../rest/responses/stream-numbers.ts";
 
@@ -52,7 +52,7 @@ export class TopologyCurves {
   /** Adds a point to each curve. Null means that nimbus did not answer, so the curves get a gap. */
   add(nowMs: number, executors: readonly ExecutorSummary[] | null): void {
     const own = (executors ?? [])
-      .filter(({ component_id }) => !isSystemId(component_id))
+      .filter(({ component_id }) => !isHiddenId(component_id))
       .sort((a, b) => a.executor_info.task_start - b.executor_info.task_start);
     const beats = new Map<number, ExecutorSample>();
     const work = new Map<string, Work[]>();

@@ -3,6 +3,7 @@
  * It records the differences as events. If something appears and disappears between two pictures, there is no event.
  */
 import type { Runtime } from "../../../runtime/index.ts";
+import type { ComponentNameCache } from "../../../storm/client/index.ts";
 import { type ClusterState, watchZnodes, type ZnodeWatcher } from "../../../storm/cluster-state/index.ts";
 import { type ClusterSnapshot, emptySnapshot, takeSnapshot } from "./cluster-snapshot.ts";
 import { diffSnapshots } from "./diff-snapshots.ts";
@@ -16,13 +17,18 @@ export class ClusterWatcher {
   #isFirst = true;
   readonly #watcher: ZnodeWatcher;
 
-  constructor(runtime: Runtime, state: ClusterState) {
-    this.log = new EventLog(runtime.clock);
+  /** Without `names`, events have only the ids of components. */
+  constructor(runtime: Runtime, state: ClusterState, names?: ComponentNameCache) {
+    this.log = new EventLog(runtime.clock, undefined, names);
     this.#watcher = watchZnodes(runtime, {
       name: "cluster",
       pollMs: pollIntervalMs,
       read: (watch) => takeSnapshot(state, watch),
-      onValue: (snapshot) => this.#onSnapshot(snapshot),
+      onValue: (snapshot) => {
+        // An event cannot wait for nimbus, so the names are fetched ahead.
+        if (snapshot.leader !== null) for (const id of snapshot.topologies.keys()) void names?.fetch(id);
+        this.#onSnapshot(snapshot);
+      },
     });
   }
 

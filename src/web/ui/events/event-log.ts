@@ -3,7 +3,7 @@
  * what they have missed.
  */
 import type { Clock } from "../../../runtime/index.ts";
-import type { UiClusterEvent } from "../../../storm/client/index.ts";
+import type { ComponentNameCache, UiClusterEvent } from "../../../storm/client/index.ts";
 
 export type NewEvent = Omit<UiClusterEvent, "seq" | "atMs">;
 
@@ -13,11 +13,13 @@ const keptMax = 10_000;
 export class EventLog {
   readonly #clock: Clock;
   readonly #keptMax: number;
+  readonly #names: ComponentNameCache | undefined;
   #events: UiClusterEvent[] = [];
   #lastSeq = 0;
   readonly #listeners = new Set<(event: UiClusterEvent) => void>();
 
-  constructor(clock: Clock, kept = keptMax) {
+  constructor(clock: Clock, kept = keptMax, names?: ComponentNameCache) {
+    this.#names = names;
     this.#clock = clock;
     this.#keptMax = kept;
   }
@@ -30,7 +32,10 @@ export class EventLog {
   add(events: readonly NewEvent[]): void {
     const atMs = this.#clock.nowMs();
     for (const clusterEvent of events) {
-      const event: UiClusterEvent = { seq: ++this.#lastSeq, atMs, ...clusterEvent };
+      const { id = "", component } = clusterEvent;
+      const componentName = component && this.#names?.get(id).getName(component);
+      const named = componentName && componentName !== component ? { componentName } : {};
+      const event: UiClusterEvent = { seq: ++this.#lastSeq, atMs, ...clusterEvent, ...named };
       this.#events.push(event);
       for (const listener of this.#listeners) listener(event);
     }

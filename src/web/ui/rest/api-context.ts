@@ -2,6 +2,7 @@
 
 import type { KafkaLag } from "../../../extensions/connectors/index.ts";
 import type {
+  ComponentNameCache,
   NimbusCalls,
   UiClusterEvent,
   UiCurves,
@@ -19,6 +20,7 @@ import type { LogListing } from "../../logviewer/index.ts";
 import type { LogLinks } from "./links.ts";
 
 export interface ApiContext {
+  readonly names: ComponentNameCache;
   readonly nimbus: NimbusCalls;
   readonly conf: StormConf;
   readonly links: LogLinks;

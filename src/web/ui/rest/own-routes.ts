@@ -7,6 +7,7 @@ import {
   ensembleShape,
   happeningsShape,
   logsShape,
+  namesShape,
   nodesShape,
   pipelineShape,
   resultShape,
@@ -69,6 +70,12 @@ export const ownRoutes: readonly Route[] = [
     "the user's names of its components, with their services, lags and watermarks",
     pipelineShape,
     ({ fetchPipeline }, { params: { id = "" } }) => fetchPipeline(id),
+  ),
+  get(
+    "storm-lab/topology/{id}/names",
+    "the readable names of the components whose ids are generated",
+    namesShape,
+    async ({ names }, { params: { id = "" } }) => ({ components: (await names.fetch(id)).listLabels() }),
   ),
   get("storm-lab/services", "the cluster's Kafka, Redis and MySQL", servicesShape, async ({ listServices }) => ({
     services: await listServices(),

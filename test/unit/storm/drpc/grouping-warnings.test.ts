@@ -43,7 +43,7 @@ describe("the groupings of a linear DRPC function", () => {
   it("get a warning if a later bolt has none", () => {
     assert.match(
       getWarnings((builder) => builder.addBolt(new Batch())),
-      /^bolt1 of "sum" has no grouping/,
+      /^Batch-2 of "sum" has no grouping/,
     );
   });
 

@@ -4,6 +4,7 @@ import { describe, it } from "node:test";
 import type { ExecutorSummary, TopologyInfo } from "../../../../src/platform/wire/thrift/index.ts";
 import { pause } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
+import { ComponentNames } from "../../../../src/storm/topology/index.ts";
 import { CurveWatcher } from "../../../../src/web/ui/curves/curve-watcher.ts";
 import { TopologyCurves } from "../../../../src/web/ui/curves/topology-curves.ts";
 import { emptySnapshot, type TopologySnapshot } from "../../../../src/web/ui/events/cluster-snapshot.ts";
@@ -79,7 +80,8 @@ describe("the curves of a topology", () => {
       log: new EventLog(runtime.clock),
     };
     const info = { executors: [bolt(1, 4, 40, 1)] } as unknown as TopologyInfo;
-    const watch = new CurveWatcher(runtime, { getTopologyInfoWithOpts: () => Promise.resolve(info) }, cluster);
+    const names = { get: () => new ComponentNames([{ id: "count", label: "WordCount" }]) };
+    const watch = new CurveWatcher(runtime, { getTopologyInfoWithOpts: () => Promise.resolve(info) }, cluster, names);
     const passTime = (minutes: number) =>
       world.finish(pause(runtime.timers, minutes * 60_000 + 1), { what: "time", deadlineMs: 2 * 3_600_000 });
     cluster.log.add([{ event: "error", id: "wc-1-1", component: "count", error: "old" }]);
@@ -89,6 +91,7 @@ describe("the curves of a topology", () => {
     await passTime(30);
     const { timesMs, marks, components } = watch.find("wc") ?? assert.fail("forgotten too early");
     assert.deepEqual([timesMs.length, components[0]?.capacity.length], [361, 361]);
+    assert.equal(components[0]?.label, "WordCount");
     assert.deepEqual(
       marks.map(({ kind }) => kind),
       ["kill"],

@@ -28,6 +28,7 @@ import org.apache.storm.utils.ObjectReader;
 import org.apache.storm.utils.Utils;
 import stormlab.channel.Channel;
 import stormlab.channel.Json;
+import stormlab.channel.TopologyText;
 import stormlab.launcher.Launcher;
 import stormlab.reflect.Reflection;
 import stormlab.standins.NimbusStandIn;
@@ -69,7 +70,7 @@ public final class Capture extends NimbusStandIn {
             for (Map.Entry<String, Object> entry : new TreeMap<>(StormCommon.allComponents(topology)).entrySet()) {
                 components.add(describe(entry.getKey(), entry.getValue(), conf));
             }
-            Channel.send("onTopology", name, components, conf);
+            Channel.send("onTopology", name, components, conf, TopologyText.encode(topology));
             // storm-lab kills this JVM.
             Thread.sleep(Long.MAX_VALUE);
         } catch (Throwable thrown) {

@@ -41,8 +41,6 @@ final class TridentOutline {
             String className = own == null ? null : own.getClass().getName();
             List<String> fields = Trident.isAnswering(node) ? Arrays.asList("answer") : node.allOutputFields.toList();
             operations.add(Json.object(
-                    "name",
-                    node.name,
                     "className",
                     className,
                     "isFilter",

@@ -14,13 +14,12 @@ import org.apache.storm.daemon.worker.Worker;
 import org.apache.storm.daemon.worker.WorkerState;
 import org.apache.storm.executor.Executor;
 import org.apache.storm.executor.spout.SpoutExecutor;
-import org.apache.storm.generated.ComponentObject;
-import org.apache.storm.generated.StormTopology;
 import org.apache.storm.thrift.TBase;
 import org.apache.storm.utils.MutableLong;
 import org.apache.storm.utils.Utils;
 import stormlab.channel.Channel;
 import stormlab.channel.Json;
+import stormlab.channel.TopologyText;
 import stormlab.launcher.Launcher;
 import stormlab.reflect.Reflection;
 import stormlab.watermarks.Watermarks;
@@ -174,12 +173,7 @@ public final class Monitor {
     }
 
     private static void addTopology(WorkerState state) {
-        // storm-lab needs only the graph, and the serialized components may be large.
-        StormTopology graph = state.getTopology().deepCopy();
-        ComponentObject empty = ComponentObject.serialized_java(new byte[0]);
-        graph.get_spouts().values().forEach(spout -> spout.set_spout_object(empty));
-        graph.get_bolts().values().forEach(bolt -> bolt.set_bolt_object(empty));
-        Channel.send("onTopology", encode(graph), state.getTopologyConf());
+        Channel.send("onTopology", TopologyText.encode(state.getTopology()), state.getTopologyConf());
         TOPOLOGIES.put(state.getTopologyId(), new Topology());
     }
 
