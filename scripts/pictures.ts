@@ -18,7 +18,7 @@ const afterFaultMs = 60_000;
 async function takePagePictures(url: string): Promise<void> {
   await using browser = await TestBrowser.launch();
   for (const [name, locale] of Object.entries({ topology: "en-US", "topology-zh": "zh-CN" })) {
-    const page = await browser.open(url, { locale, reducedMotion: "reduce", viewport: { width: 1280, height: 860 } });
+    const page = await browser.open(url, { locale, reducedMotion: "reduce", viewport: { width: 1366, height: 768 } });
     await page.locator("td a", { hasText: "word-count" }).click();
     await page.locator(".edge.moving").first().waitFor();
     await page.screenshot({ path: toPicturePath(name) });

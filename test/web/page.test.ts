@@ -35,6 +35,10 @@ async function mark(page: Page): Promise<() => Promise<void>> {
     assert.equal(await page.evaluate(() => "isSameLoad" in globalThis), true, "the page was loaded again");
 }
 
+function openTab(page: Page, name: string): Promise<void> {
+  return page.getByRole("tab", { name }).click();
+}
+
 describe("the page", { skip: webSkipped }, () => {
   let lab: ClusterHome;
   let url = "";
@@ -73,7 +77,16 @@ describe("the page", { skip: webSkipped }, () => {
     await assertChinese("td .badge");
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
     await page.locator(".edge.moving").first().waitFor();
-    await assertChinese("td button");
+    await assertChinese(".results");
+    for (const [tab, ready] of [
+      ["曲线", ".curves"],
+      ["worker", "td code"],
+      ["跟踪", ".followed"],
+      ["组件", "td button"],
+    ] as const) {
+      await openTab(page, tab);
+      await assertChinese(ready);
+    }
     await page.locator("td a", { hasText: "split" }).click();
     await assertChinese(".bars meter");
     const open = (name: string) => page.locator("nav").getByRole("link", { name }).click();
@@ -111,10 +124,12 @@ describe("the page", { skip: webSkipped }, () => {
     const started = await page.locator(".happening", { hasText: "a worker started" }).count();
     // A start is known only to the second. The second worker must still be recognized as another one.
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
+    await openTab(page, "Workers");
     await page
       .locator("td", { hasText: /^(?:[2-9]|\d\d)s$|^\d+m / })
       .nth(2)
       .waitFor();
+    await page.goBack();
     await page.goBack();
     const worker = (await lab.listProcesses()).find(({ role }) => role === "worker");
     process.kill(worker?.pid ?? 0, "SIGKILL");
@@ -132,18 +147,26 @@ describe("the page", { skip: webSkipped }, () => {
     await page.locator(".edge.moving").nth(1).waitFor();
     const rate = page.getByRole("img", { name: /^spout to split, shuffle: [1-9][\d.k]* tuples a second$/ });
     await rate.waitFor();
-    await page.locator(".graph").getByText("3 executors, 3 tasks", { exact: true }).first().waitFor();
+    await page
+      .locator(".graph")
+      .getByText(/^3 executors, 3 tasks · /)
+      .first()
+      .waitFor();
     await page.getByRole("list", { name: "Legend" }).getByText("below 0.5").waitFor();
+    await assertAccessible(page);
+    await openTab(page, "Workers");
     await page
       .getByRole("region", { name: "Workers" })
       .getByText(/^node\d:\d+$/)
       .nth(2)
       .waitFor();
+    await openTab(page, "Components");
     const cutOff = await page
       .getByRole("region", { name: "Bolts" })
       .evaluate((table) => table.scrollWidth - table.clientWidth);
     assert.equal(cutOff, 0, "the table of bolts fits into 1280 pixels");
     await assertAccessible(page);
+    await openTab(page, "Overview");
     await page.getByRole("link", { name: /^bolt split, 3 executors, 3 tasks, capacity/ }).press("Enter");
     await page.getByRole("heading", { name: "recorded-word-count › split bolt" }).waitFor();
     await page.locator(".bars li").nth(2).waitFor();
@@ -164,6 +187,7 @@ describe("the page", { skip: webSkipped }, () => {
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, still);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
+    await openTab(page, "Follow a tuple");
     await page.getByRole("button", { name: "Start" }).click();
     const done = page.locator(".followed li", { hasText: "Acked" }).first();
     await done.waitFor();
@@ -205,6 +229,7 @@ describe("the page", { skip: webSkipped }, () => {
       [true, true, true],
       "the graph shows every component",
     );
+    await openTab(phone, "worker");
     await phone
       .getByRole("cell", { name: /^第 1 个，共 \d+ 个$/ })
       .first()
@@ -282,6 +307,38 @@ describe("the page", { skip: webSkipped }, () => {
     await assertAccessible(page);
   });
 
+  it("shows reach under its classes' names on a laptop's first screen, and keeps the tab in the address", async () => {
+    await lab.run([
+      "submit",
+      join(repositoryRoot, "labs", "06-drpc", "solution", "reach-topology.ts"),
+      "--name",
+      "reach",
+    ]);
+    await using browser = await TestBrowser.launch();
+    const page = await browser.open(url, { ...still, viewport: { width: 1366, height: 768 } });
+    await page.locator("td a", { hasText: "reach" }).click();
+    await page.locator(".graph text", { hasText: "PartialUniquer" }).waitFor();
+    assert.equal(await page.locator(".edge .grouping", { hasText: "direct" }).count(), 0, "no coordination stream");
+    for (const part of [".graph svg", ".results"]) {
+      const { y, height } = (await page.locator(part).boundingBox()) ?? assert.fail(part);
+      assert.ok(y + height <= 768, `${part} ends at ${y + height}`);
+    }
+    const scale = await page.evaluate<number>("document.querySelector('.graph svg').getScreenCTM().a");
+    assert.ok(scale >= 0.9, `the letters have ${scale} of their size`);
+    await page.getByRole("tab", { name: "Overview" }).press("ArrowRight");
+    await page.waitForURL(/\/components$/);
+    await page.reload();
+    await page.locator("td a", { hasText: "PartialUniquer" }).click();
+    await page.getByText("Id in Storm: bolt2").waitFor();
+    await page.goBack();
+    await openTab(page, "Charts");
+    await page.locator(".curves .legend", { hasText: "PartialUniquer" }).waitFor();
+    await lab.run(["rebalance", "reach", "-w", "0", "-e", "PartialUniquer=2"]);
+    await openTab(page, "Overview");
+    await page.getByRole("link", { name: /^bolt PartialUniquer, 2 executors/ }).waitFor();
+    await lab.run(["kill", "reach", "-w", "0"]);
+  });
+
   it("shows HTML and scripts from a cluster as text, and never runs them", async () => {
     await lab.run(["submit", hostile]);
     await using browser = await TestBrowser.launch();
@@ -291,13 +348,12 @@ describe("the page", { skip: webSkipped }, () => {
     await page.locator("td a", { hasText: "hostile" }).click();
     await page.locator(".graph svg").waitFor();
     await trouble.first().waitFor();
-    const component = page.locator("td a", { hasText: "<img" });
-    await component.waitFor();
     await page.getByText("<script>hacked").first().waitFor();
     await page.locator(".results tr", { hasText: "<script>hacked" }).locator("rect[width='1']").waitFor();
     await page.locator(".results tr", { hasText: "other" }).locator("rect[width='0.25']").waitFor();
     await page.locator(".results pre", { hasText: "<script>hacked" }).waitFor();
-    await component.click();
+    await openTab(page, "Components");
+    await page.locator("td a", { hasText: "<img" }).click();
     await page.locator(".errors pre", { hasText: "<script>hacked" }).first().waitFor();
     await page.getByRole("link", { name: "Events" }).click();
     await page.locator(".happening.bad", { hasText: "<script>hacked" }).first().waitFor();

@@ -20,16 +20,37 @@ export interface LayoutEdge {
 }
 
 export interface GraphLayout {
+  readonly isVertical: boolean;
   readonly width: number;
   readonly height: number;
   readonly nodes: readonly LayoutNode[];
   readonly edges: readonly LayoutEdge[];
 }
 
-export const nodeWidth = 170;
-export const nodeHeight = 76;
-/** An edge has its rate above it, and its grouping below. */
-const edgeLabel = { width: 90, height: 40, labelpos: "c" } as const;
+export const nodeWidth = 290;
+export const nodeHeight = 42;
+/** The rate and the grouping stand on both sides of a vertical edge, and above and below a horizontal one. */
+const vertical = { graph: { rankdir: "TB", marginy: 8 }, label: { width: 130, height: 14 } } as const;
+const horizontal = { graph: { rankdir: "LR", marginy: 24 }, label: { width: 90, height: 40 } } as const;
+/** Pixels between two ranks, besides the label. Long edges show moving tuples best, but a long chain has no room. */
+const gaps = { wide: 56, narrow: 8 };
+/** The pixels that the graph has beside the results, on a screen of 1366 × 768. */
+const room = { width: 780, height: 510 };
+
+/** Returns the factor by which a layout fills its room on a laptop's first screen. */
+export function computeScale({ width, height }: GraphLayout): number {
+  return Math.min(room.width / width, room.height / height);
+}
+
+/** Chooses the direction in which the graph is larger: downwards for a chain, and to the right for a wide fan. */
+export function fitGraph(whole: UiGraph, withSystem: boolean, boxHeight: number): GraphLayout {
+  const wide = layoutGraph(whole, withSystem, true, boxHeight);
+  if (computeScale(wide) >= 1) return wide;
+  const down = layoutGraph(whole, withSystem, true, boxHeight, gaps.narrow);
+  if (computeScale(down) >= 1) return down;
+  const right = layoutGraph(whole, withSystem, false, boxHeight);
+  return computeScale(right) > computeScale(down) ? right : down;
+}
 
 /** With `withSystem`, system streams and components are placed too. With `isVertical`, tuples flow downwards. */
 export function layoutGraph(
@@ -37,11 +58,12 @@ export function layoutGraph(
   withSystem: boolean,
   isVertical = false,
   boxHeight = nodeHeight,
+  gap = gaps.wide,
 ): GraphLayout {
   const shape = withSystem ? whole : toUserGraph(whole);
   const graph = new Graph({ multigraph: true });
-  const direction = isVertical ? ({ rankdir: "TB", ranksep: 56 } as const) : ({ rankdir: "LR", ranksep: 130 } as const);
-  graph.setGraph({ ...direction, nodesep: 36, marginx: 12, marginy: 24 });
+  const direction = isVertical ? vertical : horizontal;
+  graph.setGraph({ ...direction.graph, ranksep: gap, nodesep: 16, marginx: 12 });
   graph.setDefaultEdgeLabel(() => ({}));
   const ids = Object.keys(shape);
   for (const id of ids) graph.setNode(id, { width: nodeWidth, height: boxHeight });
@@ -50,10 +72,20 @@ export function layoutGraph(
       .filter((input) => ids.includes(input[":component"]))
       .map((input) => ({ to, from: input[":component"], stream: input[":stream"], grouping: input[":grouping"] })),
   );
-  for (const { from, to, stream } of inputs) graph.setEdge(from, to, { ...edgeLabel }, stream);
+  for (const { from, to, stream } of inputs) graph.setEdge(from, to, { ...direction.label, labelpos: "c" }, stream);
   layout(graph);
+  // Dagre aims at a box's centre. In a narrow gap, such a slanted end would cross the edge's texts.
+  const straighten = (points: LayoutEdge["points"], from: string, to: string) =>
+    points.map((point, index) => {
+      if (!isVertical || from === to || (index > 0 && index < points.length - 1)) return point;
+      const { x = 0, y = 0 } = graph.node(index === 0 ? from : to);
+      const next = points.at(index === 0 ? 1 : -2) ?? point;
+      const reach = (nodeWidth - nodeHeight) / 2;
+      return { x: Math.min(x + reach, Math.max(x - reach, next.x)), y: y + (Math.sign(next.y - y) * boxHeight) / 2 };
+    });
   const { width = 0, height = 0 } = graph.graph();
   return {
+    isVertical,
     width,
     height,
     nodes: ids.map((id) => {
@@ -66,7 +98,7 @@ export function layoutGraph(
       to,
       stream,
       grouping,
-      points: graph.edge({ v: from, w: to, name: stream }).points ?? [],
+      points: straighten(graph.edge({ v: from, w: to, name: stream }).points ?? [], from, to),
     })),
   };
 }

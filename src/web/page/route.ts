@@ -1,5 +1,9 @@
 /** Reads from the address which view it names: `#/topology/ID/component/NAME`. This code is pure. */
 
+/** The tabs of a topology's page, as in `#/topology/ID/workers`. The first is the default. */
+export const topologyTabs = ["overview", "components", "charts", "workers", "tuples", "configuration"] as const;
+export type TopologyTab = (typeof topologyTabs)[number];
+
 export type Route =
   | { readonly view: "cluster" }
   | { readonly view: "events" }
@@ -8,7 +12,7 @@ export type Route =
   | { readonly view: "drpc" }
   | { readonly view: "zookeeper"; readonly path: string }
   | { readonly view: "log"; readonly host: string; readonly kind: "daemon" | "worker"; readonly name: string }
-  | { readonly view: "topology"; readonly id: string }
+  | { readonly view: "topology"; readonly id: string; readonly tab?: TopologyTab }
   | { readonly view: "component"; readonly id: string; readonly component: string };
 
 export function parseRoute(hash: string): Route {
@@ -18,7 +22,8 @@ export function parseRoute(hash: string): Route {
     return { view: "log", host: id, kind: segment, name: component };
   if (view === "topology" && id !== "" && segment === "component" && component !== "")
     return { view: "component", id, component };
-  if (view === "topology" && id !== "") return { view: "topology", id };
+  const tab = topologyTabs.find((each) => each === segment);
+  if (view === "topology" && id !== "") return { view: "topology", id, ...(tab && { tab }) };
   if (view === "zookeeper") return { view, path: id === "" ? "/" : id };
   if (view === "drpc") return { view };
   if (view === "events" || view === "configuration" || view === "logs") return { view };
@@ -31,6 +36,7 @@ export function formatRoute(route: Route): string {
   if (route.view === "zookeeper") return `#/zookeeper/${encodeURIComponent(route.path)}`;
   const id = "id" in route ? `/${encodeURIComponent(route.id)}` : "";
   if (route.view === "component") return `#/topology${id}/component/${encodeURIComponent(route.component)}`;
+  if (route.view === "topology" && route.tab !== undefined) return `#/topology${id}/${route.tab}`;
   return `#/${route.view}${id}`;
 }
 

@@ -28,6 +28,15 @@ export function renderHeading(text: string): View {
   return h("h2", null, text);
 }
 
+export function renderCheckbox(text: string, checked: boolean, set: (checked: boolean) => void): View {
+  return h(
+    "label",
+    { class: "check" },
+    h("input", { type: "checkbox", checked, onChange: () => set(!checked) }),
+    ` ${text}`,
+  );
+}
+
 export interface SearchProps {
   /** A description of what can be found here. */
   readonly description?: string;

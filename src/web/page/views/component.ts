@@ -2,12 +2,14 @@
 
 import { describeUptime, describeWindow } from "../../../platform/i18n/storm-texts.ts";
 import type { UiComponent, UiExecutor } from "../../../storm/client/index.ts";
+import { type ComponentNames, isHiddenId } from "../../../storm/client/ui-snapshot.ts";
 import { encodePathPart, useQuery } from "../client.ts";
+import { useComponentNames } from "../component-names.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
 import { createNumberColumns, renderTable } from "../table.ts";
-import { h, type View } from "../view.ts";
-import { renderHeading, renderLoading } from "../widgets.ts";
+import { h, useState, type View } from "../view.ts";
+import { renderCheckbox, renderHeading, renderLoading } from "../widgets.ts";
 
 const everyMs = 2000;
 
@@ -20,9 +22,13 @@ export function ComponentView({
   readonly id: string;
   readonly component: string;
 }): View {
-  const path = `topology/${encodePathPart(id)}/component/${encodePathPart(component)}?sys=true`;
-  const { value: page, failure } = useQuery<UiComponent>(path, everyMs);
-  if (page === null) return renderLoading(t, failure);
+  const [withSystem, setWithSystem] = useState(false);
+  const names = useComponentNames(id);
+  const path = `topology/${encodePathPart(id)}/component/${encodePathPart(names?.getId(component) ?? component)}?sys=true`;
+  const { value: page, failure } = useQuery<UiComponent>(names === null ? null : path, everyMs);
+  if (page === null || names === null) return renderLoading(t, failure);
+  const name = names.getName(page.id);
+  const isShown = ({ stream }: { readonly stream: string }) => withSystem || !isHiddenId(stream);
   return h(
     "div",
     null,
@@ -31,13 +37,20 @@ export function ComponentView({
       "h2",
       { class: "title" },
       h("a", { href: formatRoute({ view: "topology", id }) }, page.name),
-      ` › ${page.id} `,
+      ` › ${name} `,
       h("span", { class: "note" }, page.componentType),
     ),
+    name === page.id ? null : h("p", { class: "note" }, t("stormId"), " ", h("code", null, page.id)),
     h("section", null, renderWindowTable(t, page)),
     h("section", null, renderHeading(t("latencies")), renderLatencyBars(t, page.executorStats)),
     h("section", null, renderExecutorTable(t, page.executorStats)),
-    h("div", { class: "columns" }, renderInputTable(t, page), renderOutputTable(t, page)),
+    renderCheckbox(t("systemStreamsToo"), withSystem, setWithSystem),
+    h(
+      "div",
+      { class: "columns" },
+      renderInputTable(t, page.inputStats?.filter(isShown), names),
+      renderOutputTable(t, page.outputStats.filter(isShown)),
+    ),
     h("section", null, renderHeading(t("errors")), renderErrorList(t, page)),
   );
 }
@@ -100,7 +113,7 @@ function renderExecutorTable(t: Translate, executors: readonly UiExecutor[]): Vi
   );
 }
 
-function renderInputTable(t: Translate, { inputStats }: UiComponent): View {
+function renderInputTable(t: Translate, inputStats: UiComponent["inputStats"], names: ComponentNames): View {
   if (inputStats === undefined) return null;
   return h(
     "section",
@@ -108,7 +121,7 @@ function renderInputTable(t: Translate, { inputStats }: UiComponent): View {
     renderTable(
       t("inputs"),
       [
-        { title: t("component"), cell: ({ component }) => component },
+        { title: t("component"), cell: ({ component }) => names.getName(component) },
         { title: t("stream"), cell: ({ stream }) => stream },
         ...createNumberColumns(t, ["executed", "executeLatency", "acked", "failed"]),
       ],
@@ -118,7 +131,7 @@ function renderInputTable(t: Translate, { inputStats }: UiComponent): View {
   );
 }
 
-function renderOutputTable(t: Translate, { outputStats }: UiComponent): View {
+function renderOutputTable(t: Translate, outputStats: UiComponent["outputStats"]): View {
   return h(
     "section",
     null,

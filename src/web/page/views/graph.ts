@@ -1,60 +1,55 @@
 /**
  * The graph of a topology. Tuples move along its edges at their real rate, and components are marked by their capacity.
  */
-import type {
-  UiBoltNumbers,
-  UiGraph,
-  UiPipeline,
-  UiSpoutNumbers,
-  UiTopology,
-  UiTopologyMetrics,
-} from "../../../storm/client/index.ts";
+import type { UiBoltNumbers, UiGraph, UiPipeline, UiSpoutNumbers, UiTopology } from "../../../storm/client/index.ts";
 import {
-  computeEdgeRates,
+  type ComponentNames,
   describeGrouping,
   describeNode,
   formatShortNumber,
-  Rates,
 } from "../../../storm/client/ui-snapshot.ts";
-import { type LayoutEdge, type LayoutNode, layoutGraph, nodeHeight, nodeWidth } from "../graph-layout.ts";
+import {
+  computeScale,
+  fitGraph,
+  type GraphLayout,
+  type LayoutEdge,
+  type LayoutNode,
+  nodeHeight,
+  nodeWidth,
+} from "../graph-layout.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
-import { h, useMemo, useRef, type View } from "../view.ts";
+import { h, useMemo, type View } from "../view.ts";
 
 interface GraphProps {
   readonly t: Translate;
   readonly page: UiTopology;
+  readonly names: ComponentNames;
   readonly shape: UiGraph;
-  readonly metrics: UiTopologyMetrics;
-  /** Null means that the graph has Storm's names, and counts tuples. */
+  /** Tuples a second, by `getEdgeKey`. */
+  readonly rates: ReadonlyMap<string, number>;
+  /** Null means that the graph shows no services. */
   readonly pipeline: UiPipeline | null;
   readonly withSystem: boolean;
 }
 
-export function GraphView({ t, page, shape, metrics, pipeline, withSystem }: GraphProps): View {
+export function GraphView({ t, page, names, shape, rates, pipeline, withSystem }: GraphProps): View {
   const form = JSON.stringify(Object.entries(shape).map(([id, each]) => [id, each[":inputs"]]));
-  // A phone has no room for three components side by side. page.css has the same width.
-  const isVertical = matchMedia("(max-width: 40rem)").matches;
   const detailRows = Math.max(
     0,
     ...Object.keys(shape).map((id) => describeNode(pipeline, id, t.language).details.length),
   );
   const height = nodeHeight + detailRows * detailHeight;
-  const graph = useMemo(
-    () => layoutGraph(shape, withSystem, isVertical, height),
-    [form, withSystem, isVertical, height],
-  );
-  const rates = useRef(new Rates()).current;
-  const rateOf = computeEdgeRates(rates, { id: page.id, metrics, pipeline }, shape, performance.now());
+  const graph = useMemo(() => fitGraph(shape, withSystem, height), [form, withSystem, height]);
   const label = t("graphLabel", { name: page.name, nodes: graph.nodes.length, edges: graph.edges.length });
   return h(
     "div",
-    { class: "graph", tabindex: 0, role: "group", "aria-label": label },
+    { class: graph.isVertical ? "graph vertical" : "graph", tabindex: 0, role: "group", "aria-label": label },
     h(
       "svg",
       {
         viewBox: `0 0 ${graph.width} ${graph.height}`,
-        style: { maxWidth: `${graph.width * (isVertical ? 1.1 : 1.4)}px` },
+        style: computeWidths(graph),
       },
       h(
         "defs",
@@ -76,13 +71,27 @@ export function GraphView({ t, page, shape, metrics, pipeline, withSystem }: Gra
       ),
       graph.edges.map((edge) => {
         const grouping = describeGrouping(pipeline, edge.from, edge.grouping, t.language);
-        return renderEdge(t, { ...edge, grouping }, rateOf.get(edge.key) ?? 0);
+        return renderEdge(
+          t,
+          { ...edge, from: names.getName(edge.from), to: names.getName(edge.to), grouping },
+          rates.get(edge.key) ?? 0,
+          graph.isVertical,
+        );
       }),
-      graph.nodes.map((node) => renderNode(t, node, height, { page, pipeline })),
+      graph.nodes.map((node) => renderNode(t, node, height, { page, names, pipeline })),
     ),
     renderLegend(t),
   );
 }
+
+/** A graph scrolls rather than get letters below 11 pixels. The widths are in rem, so they grow for a projector. */
+function computeWidths(graph: GraphLayout): { minWidth: string; maxWidth: string } {
+  const toRem = (scale: number) => `${(graph.width * scale) / 16}rem`;
+  return { minWidth: toRem(scaleMin), maxWidth: toRem(Math.min(scaleMax, computeScale(graph))) };
+}
+
+const scaleMin = 0.92;
+const scaleMax = 1.25;
 
 function renderLegend(t: Translate): View {
   const renderMark = (level: Level, mark: string, text: string) =>
@@ -105,7 +114,12 @@ function renderLegend(t: Translate): View {
   );
 }
 
-function renderEdge(t: Translate, { key, from, to, grouping, points }: LayoutEdge, rate: number): View {
+function renderEdge(
+  t: Translate,
+  { key, from, to, grouping, points }: LayoutEdge,
+  rate: number,
+  isVertical: boolean,
+): View {
   const path = points.map(({ x, y }, index) => `${index === 0 ? "M" : "L"}${x} ${y}`).join(" ");
   const middle = points[Math.floor(points.length / 2)] ?? { x: 0, y: 0 };
   const text = t("perSecond", { rate: formatShortNumber(rate) });
@@ -118,8 +132,8 @@ function renderEdge(t: Translate, { key, from, to, grouping, points }: LayoutEdg
     rate > 0
       ? h("path", { d: path, class: "tuples", style: { animationDuration: `${computeDashSecs(rate)}s` } })
       : null,
-    h("text", { x: middle.x, y: middle.y - 8, class: "rate" }, text),
-    h("text", { x: middle.x, y: middle.y + 16, class: "grouping" }, grouping),
+    h("text", { ...middle, ...(isVertical ? { dx: -12, dy: 4 } : { dy: -8 }), class: "rate" }, text),
+    h("text", { ...middle, ...(isVertical ? { dx: 12, dy: 4 } : { dy: 16 }), class: "grouping" }, grouping),
   );
 }
 
@@ -132,9 +146,10 @@ function renderNode(
   t: Translate,
   { id, type, x, y }: LayoutNode,
   height: number,
-  { page, pipeline }: Pick<GraphProps, "page" | "pipeline">,
+  { page, names, pipeline }: Pick<GraphProps, "page" | "names" | "pipeline">,
 ): View {
-  const { label: title, details } = describeNode(pipeline, id, t.language);
+  const title = names.getName(id);
+  const { details } = describeNode(pipeline, id, t.language);
   const bolt = page.bolts.find(({ boltId }) => boltId === id);
   const numbers: UiSpoutNumbers | UiBoltNumbers | undefined = bolt ?? page.spouts.find(({ spoutId }) => spoutId === id);
   const capacity = Number(bolt?.capacity ?? 0);
@@ -146,14 +161,14 @@ function renderNode(
   else if (numbers !== undefined)
     below = t("nodeLatency", { ms: Number((numbers as UiSpoutNumbers).completeLatency).toFixed(1) });
   const name = numbers?.lastError ? `${errorMark} ${title}` : title;
-  const label = t("nodeLabel", { type, id, executors, tasks, capacity: capacity.toFixed(2) });
+  const label = t("nodeLabel", { type, id: title, executors, tasks, capacity: capacity.toFixed(2) });
   const renderLine = (dy: number, kind: string, text: string) =>
     h("text", { x, y: y + dy - (details.length * detailHeight) / 2, class: kind, "aria-hidden": "true" }, text);
   return h(
     "a",
     {
       key: id,
-      href: formatRoute({ view: "component", id: page.id, component: id }),
+      href: formatRoute({ view: "component", id: page.id, component: title }),
       class: `component ${type} ${level}`,
     },
     h("title", null, [label, ...details].join("; ")),
@@ -164,15 +179,14 @@ function renderNode(
       height,
       rx: type === "spout" ? nodeHeight / 2 : 10,
     }),
-    renderLine(-12, "id", name.length > nameMax ? `${name.slice(0, nameMax - 1)}…` : name),
-    renderLine(8, "small", t("nodeSize", { executors, tasks })),
-    renderLine(27, "small", below),
-    details.map((text, index) => renderLine(27 + (index + 1) * detailHeight, "detail", text)),
+    renderLine(-3, "id", name.length > nameMax ? `${name.slice(0, nameMax - 1)}…` : name),
+    renderLine(14, "small", [t("nodeSize", { executors, tasks }), below].filter(Boolean).join(" · ")),
+    details.map((text, index) => renderLine(14 + (index + 1) * detailHeight, "detail", text)),
   );
 }
 
-const detailHeight = 19;
-const nameMax = 18;
+const detailHeight = 17;
+const nameMax = 27;
 const errorMark = "✗";
 
 type Level = "good" | "warn" | "bad";

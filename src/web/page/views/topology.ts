@@ -1,29 +1,28 @@
-/** The view of one topology: its graph, its numbers and its actions. */
+/** The view of one topology: its actions and problems, and tabs. The first tab has its graph and its results. */
 
-import { describeScheduling, describeUptime, describeWindow } from "../../../platform/i18n/storm-texts.ts";
-import type {
-  UiBoltNumbers,
-  UiGraph,
-  UiPipeline,
-  UiSnapshot,
-  UiSpoutNumbers,
-  UiTopology,
-  UiTopologyMetrics,
-} from "../../../storm/client/index.ts";
-import { listWatermarkLines } from "../../../storm/client/ui-snapshot.ts";
+import { describeScheduling, describeUptime } from "../../../platform/i18n/storm-texts.ts";
+import type { UiGraph, UiPipeline, UiSnapshot, UiTopology, UiTopologyMetrics } from "../../../storm/client/index.ts";
+import { computeEdgeRates, listWatermarkLines, Rates } from "../../../storm/client/ui-snapshot.ts";
 import { encodePathPart, useQuery } from "../client.ts";
+import { useComponentNames } from "../component-names.ts";
 import type { Translate } from "../messages.ts";
-import { formatRoute } from "../route.ts";
-import { createNumberColumns, renderTable } from "../table.ts";
-import { h, mount, useState, type View } from "../view.ts";
-import { count, renderHeading, renderLoading, renderStatusBadge } from "../widgets.ts";
+import { formatRoute, type TopologyTab, topologyTabs } from "../route.ts";
+import { renderTabs } from "../tabs.ts";
+import { h, mount, useRef, useState, type View } from "../view.ts";
+import { count, renderCheckbox, renderHeading, renderLoading, renderStatusBadge } from "../widgets.ts";
 import { ActionBar } from "./actions.ts";
 import { renderConfigurationTable } from "./configuration.ts";
 import { CurvesView } from "./curves.ts";
 import { GraphView } from "./graph.ts";
-import { toLogRoute } from "./logs.ts";
 import { renderProblems } from "./problems.ts";
 import { ResultsView } from "./results.ts";
+import {
+  renderBoltTable,
+  renderSpoutTable,
+  renderThreadTable,
+  renderWindowTable,
+  renderWorkerTable,
+} from "./topology-tables.ts";
 import { TuplesView } from "./tuples.ts";
 
 const everyMs = 1000;
@@ -34,10 +33,11 @@ const allTime = ":all-time";
 interface TopologyProps {
   readonly t: Translate;
   readonly id: string;
+  readonly tab: TopologyTab;
   readonly snapshot: UiSnapshot;
 }
 
-export function TopologyView({ t, id, snapshot }: TopologyProps): View {
+export function TopologyView({ t, id, tab, snapshot }: TopologyProps): View {
   const [window, setWindow] = useState(allTime);
   const [withSystem, setWithSystem] = useState(false);
   const sys = withSystem ? "&sys=true" : "";
@@ -46,34 +46,70 @@ export function TopologyView({ t, id, snapshot }: TopologyProps): View {
   const metrics = useQuery<UiTopologyMetrics>(`storm-lab/${path}/streams?sys=true`, everyMs).value;
   const shape = useQuery<UiGraph>(`${path}/visualization?sys=true`, shapeEveryMs).value;
   const pipeline = useQuery<UiPipeline>(`storm-lab/${path}/pipeline`, pipelineEveryMs).value;
-  if (page === null) return renderLoading(t, failure);
+  const counts = useRef(new Rates()).current;
+  const names = useComponentNames(id);
+  if (page === null || names === null) return renderLoading(t, failure);
+  const drawn = withSystem ? null : pipeline;
+  // A rate takes seconds to measure, so this goes on while another tab is open.
+  const rates =
+    shape && metrics && computeEdgeRates(counts, { id, metrics, pipeline: drawn }, shape, performance.now());
+  const systemBox = renderCheckbox(t("systemToo"), withSystem, setWithSystem);
+  const renderGraph = () =>
+    h(
+      "section",
+      null,
+      h("div", { class: "heading-row" }, renderHeading(t("graph")), systemBox),
+      shape === null || rates === null
+        ? renderLoading(t, null)
+        : mount(GraphView, { t, page, names, shape, rates, pipeline: drawn, withSystem }),
+      listWatermarkLines(pipeline, t.language).map((line) => h("p", null, line)),
+    );
+  const panels: Record<TopologyTab, () => View> = {
+    overview: () => [
+      h("div", { class: "overview" }, renderGraph(), mount(ResultsView, { t, id })),
+      renderFacts(t, page),
+    ],
+    components: () => [
+      systemBox,
+      renderSpoutTable(t, page, names),
+      renderBoltTable(t, page, names, withSystem),
+      renderWindowTable(t, page, window, setWindow),
+    ],
+    charts: () => mount(CurvesView, { t, id }),
+    workers: () => [
+      renderWorkerTable(t, page, names),
+      metrics?.threads.length ? renderThreadTable(t, metrics, names) : null,
+    ],
+    tuples: () => mount(TuplesView, { t, page, names }),
+    configuration: () => renderConfigurationTable(t, page.configuration),
+  };
+  // Storm's own worker does not tell the trees of tuples.
+  const offered = topologyTabs.filter((each) => each !== "tuples" || !page.isJava);
+  const chosen = offered.includes(tab) ? tab : "overview";
+  const tabs = offered.map((each) => ({
+    title: t(each === "tuples" ? "followTuple" : each),
+    href: formatRoute({ view: "topology", id, tab: each }),
+    isChosen: each === chosen,
+  }));
   return h(
     "div",
     null,
     failure === null ? null : renderLoading(t, failure),
-    h("h2", { class: "title" }, page.name, " ", renderStatusBadge(page.status)),
-    renderFacts(t, page),
-    mount(ActionBar, { t, page }),
+    h(
+      "div",
+      { class: "heading-row" },
+      h("h2", { class: "title" }, page.name, " ", renderStatusBadge(page.status)),
+      mount(ActionBar, { t, page }),
+    ),
     h(
       "section",
       null,
-      renderHeading(t("graph")),
-      h(
-        "label",
-        { class: "check" },
-        h("input", { type: "checkbox", checked: withSystem, onChange: () => setWithSystem(!withSystem) }),
-        ` ${t("systemToo")}`,
-      ),
-      shape === null || metrics === null
-        ? renderLoading(t, null)
-        : mount(GraphView, { t, page, shape, metrics, pipeline: withSystem ? null : pipeline, withSystem }),
-      listWatermarkLines(pipeline, t.language).map((line) => h("p", null, line)),
       pipeline?.problems.map((problem) => h("p", { class: "failure" }, problem[t.language])),
       metrics?.heldBack.map(({ component, command }) =>
         h(
           "p",
           { class: "note" },
-          t(command === null ? "needsTasks" : "heldBack", { component }),
+          t(command === null ? "needsTasks" : "heldBack", { component: names.getName(component) }),
           " ",
           h("code", null, command),
         ),
@@ -83,16 +119,7 @@ export function TopologyView({ t, id, snapshot }: TopologyProps): View {
         snapshot.topologies.filter((each) => each.id === id),
       ),
     ),
-    mount(ResultsView, { t, id }),
-    mount(CurvesView, { t, id }),
-    // Storm's own worker does not tell the trees of tuples.
-    page.isJava ? null : mount(TuplesView, { t, page }),
-    h("section", null, renderWindowTable(t, page, window, setWindow)),
-    h("section", null, renderSpoutTable(t, page)),
-    h("section", null, renderBoltTable(t, page)),
-    h("section", null, renderWorkerTable(t, page)),
-    metrics === null || metrics.threads.length === 0 ? null : h("section", null, renderThreadTable(t, metrics)),
-    h("details", null, h("summary", null, t("configuration")), renderConfigurationTable(t, page.configuration)),
+    renderTabs(page.name, tabs, panels[chosen]()),
   );
 }
 
@@ -108,114 +135,4 @@ function renderFacts(t: Translate, page: UiTopology): View {
     renderFact(t("tasks"), count(page.tasksTotal)),
     renderFact(t("scheduling"), describeScheduling(page.schedulerInfo, page.schedulerDetail)[t.language]),
   );
-}
-
-function renderWindowTable(t: Translate, page: UiTopology, chosen: string, choose: (window: string) => void): View {
-  return renderTable(
-    t("window"),
-    [
-      {
-        title: t("window"),
-        cell: ({ window }) =>
-          h(
-            "button",
-            { type: "button", class: "link", "aria-pressed": `${window === chosen}`, onClick: () => choose(window) },
-            describeWindow(window)[t.language],
-          ),
-      },
-      ...createNumberColumns(t, ["emitted", "transferred", "completeLatency", "acked", "failed"]),
-    ],
-    page.topologyStats,
-    ({ window }) => window,
-  );
-}
-
-function renderSpoutTable(t: Translate, { id, spouts }: UiTopology): View {
-  return renderTable<UiSpoutNumbers>(
-    t("spouts"),
-    [
-      { title: t("name"), cell: ({ spoutId }) => renderComponentLink(id, spoutId) },
-      ...createNumberColumns(t, ["executors", "emitted", "acked", "failed", "completeLatency"]),
-    ],
-    spouts,
-    ({ spoutId }) => spoutId,
-  );
-}
-
-function renderBoltTable(t: Translate, { id, bolts }: UiTopology): View {
-  return renderTable<UiBoltNumbers>(
-    t("bolts"),
-    [
-      { title: t("name"), cell: ({ boltId }) => renderComponentLink(id, boltId) },
-      ...createNumberColumns(t, [
-        "executors",
-        "executed",
-        "acked",
-        "failed",
-        "capacity",
-        "executeLatency",
-        "processLatency",
-      ]),
-    ],
-    bolts,
-    ({ boltId }) => boltId,
-  );
-}
-
-function renderWorkerTable(t: Translate, { id, workers, isJava }: UiTopology): View {
-  const log = (host: string, port: number) =>
-    formatRoute(toLogRoute({ host, name: `${id}/${port}/worker.log`, isDaemon: false }));
-  return renderTable(
-    t("workers"),
-    [
-      {
-        title: t("worker"),
-        cell: ({ host, port }) => h("code", null, `${t.formatAddress(host, port)}${isJava ? " (Java)" : ""}`),
-      },
-      { title: t("logs"), cell: ({ host, port }) => h("a", { href: log(host, port) }, "worker.log") },
-      { title: t("uptime"), cell: ({ uptimeSeconds }) => describeUptime(uptimeSeconds)[t.language] },
-      { title: t("executors"), cell: ({ executorsTotal }) => count(executorsTotal), isNumber: true },
-      {
-        title: t("tasks"),
-        cell: ({ componentNumTasks }) =>
-          Object.entries(componentNumTasks)
-            .map(([component, tasks]) => `${component} ${tasks}`)
-            .join(" · "),
-      },
-    ],
-    workers,
-    ({ host, port }) => `${host}:${port}`,
-  );
-}
-
-function renderThreadTable(t: Translate, { threads }: UiTopologyMetrics): View {
-  return renderTable(
-    t("threads"),
-    [
-      { title: t("worker"), cell: ({ host, port }) => h("code", null, t.formatAddress(host, port)) },
-      {
-        title: t("thread"),
-        // The API counts from 0, and a 0 in this column would read as "no threads".
-        cell: ({ host, port, thread }) =>
-          t("threadNumber", {
-            number: thread + 1,
-            count: threads.filter((each) => each.host === host && each.port === port).length,
-          }),
-      },
-      { title: t("busy"), cell: ({ busyPercent }) => `${busyPercent}%`, isNumber: true },
-      {
-        title: t("executors"),
-        cell: ({ executors }) =>
-          Object.entries(executors)
-            .map(([id, count]) => `${id} ${count}`)
-            .join(" · "),
-      },
-    ],
-    threads,
-    ({ host, port, thread }) => `${host}:${port} ${thread}`,
-  );
-}
-
-function renderComponentLink(id: string, component: string): View {
-  return h("a", { href: formatRoute({ view: "component", id, component }) }, component);
 }

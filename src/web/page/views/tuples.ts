@@ -1,5 +1,6 @@
 /** Follows a tuple: the person picks one that a spout has emitted, and sees how its tree grows and is acked. */
 import type { UiTopology, UiTupleTree } from "../../../storm/client/index.ts";
+import type { ComponentNames } from "../../../storm/client/ui-snapshot.ts";
 import { encodePathPart, getErrorMessage, postAction, useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
 import { renderTable } from "../table.ts";
@@ -11,7 +12,13 @@ const everyMs = 1000;
 /** The maximum number of tuples in the list. */
 const listedMax = 12;
 
-export function TuplesView({ t, page }: { readonly t: Translate; readonly page: UiTopology }): View {
+interface TuplesProps {
+  readonly t: Translate;
+  readonly page: UiTopology;
+  readonly names: ComponentNames;
+}
+
+export function TuplesView({ t, page, names }: TuplesProps): View {
   const [chosen, setChosen] = useState<UiTupleTree | null>(null);
   const [message, setMessage] = useState("");
   const path = `topology/${encodePathPart(page.id)}`;
@@ -41,7 +48,7 @@ export function TuplesView({ t, page }: { readonly t: Translate; readonly page: 
       ),
     ),
     trees.length === 0 ? null : renderPicker(t, trees, shown, setChosen),
-    shown === null ? null : renderTree(t, shown),
+    shown === null ? null : renderTree(t, shown, names),
   );
 }
 
@@ -81,14 +88,14 @@ function renderState(t: Translate, tree: UiTupleTree): View {
   return renderBadge("idle", t("underWay"));
 }
 
-function renderTree(t: Translate, tree: UiTupleTree): View {
+function renderTree(t: Translate, tree: UiTupleTree, names: ComponentNames): View {
   return h(
     "div",
     { "aria-live": "polite" },
     h(
       "p",
       null,
-      h("strong", null, tree.component),
+      h("strong", null, names.getName(tree.component)),
       ` ${t("task", { task: tree.task })} · `,
       h("code", null, formatWorker(t, tree.worker)),
       ` · ${t("messageId")} `,
@@ -102,7 +109,7 @@ function renderTree(t: Translate, tree: UiTupleTree): View {
       t("tupleTree"),
       [
         { title: t("tuple"), cell: (row) => renderTupleCell(t, row) },
-        { title: t("goesTo"), cell: ({ tuple }) => `${tuple.toComponent} ${tuple.toTask}` },
+        { title: t("goesTo"), cell: ({ tuple }) => `${names.getName(tuple.toComponent)} ${tuple.toTask}` },
         {
           title: t("worker"),
           cell: ({ tuple }) => h("code", null, tuple.worker === null ? "–" : formatWorker(t, tuple.worker)),

@@ -100,6 +100,8 @@ describe("a URL of the page", () => {
     const route = { view: "component", id: "a/b-1", component: "c%d #é" } as const;
     assert.deepEqual(parseRoute(formatRoute(route)), route);
     assert.deepEqual(parseRoute("#/topology/x"), { view: "topology", id: "x" });
+    assert.equal(formatRoute(parseRoute("#/topology/x/workers")), "#/topology/x/workers");
+    assert.deepEqual(parseRoute("#/topology/x/no-such-tab"), { view: "topology", id: "x" });
     for (const hash of ["", "#", "#/", "#/nothing", "#/topology", "#/%ff"])
       assert.deepEqual(parseRoute(hash), { view: "cluster" });
   });
