@@ -92,6 +92,7 @@ describe("the ui daemon", () => {
       `storm-lab/topology/${id}/curves`,
       `storm-lab/topology/${id}/results`,
       `storm-lab/topology/${id}/pipeline`,
+      `storm-lab/topology/${id}/names`,
     ];
     for (const path of own) {
       const answer = await ui.get(path);

@@ -53,11 +53,18 @@ export const monitorCommand = defineCommand({
     const isText = context.globals.output === "text";
     const write = (text: string) => context.stdout.write(`${text}\n`);
     await withNimbus(context, input, "monitor", async (calls, { timers }) => {
-      const { fetchComponentNamesByName } = await import("../../storm/client/index.ts");
-      const names = await fetchComponentNamesByName(calls, name);
-      const fetchExecutors = async () =>
-        (await calls.getTopologyInfoByNameWithOpts({ name, options: { num_err_choice: "NONE" } })).executors;
-      if (component === undefined) return write(formatComponents(name, await fetchExecutors(), names, isText));
+      const cache = new (await import("../../storm/client/index.ts")).ComponentNameCache(calls);
+      const fetchExecutors = async () => {
+        const { id, executors } = await calls.getTopologyInfoByNameWithOpts({
+          name,
+          options: { num_err_choice: "NONE" },
+        });
+        return { executors, names: await cache.fetch(id) };
+      };
+      if (component === undefined) {
+        const { executors, names } = await fetchExecutors();
+        return write(formatComponents(name, executors, names, isText));
+      }
       if (isText)
         write(
           ["topology", "component", "parallelism", "stream", "time-diff ms", watch, "throughput (Kt/s)"].join("\t"),
@@ -67,7 +74,8 @@ export const monitorCommand = defineCommand({
       let nowMs = startMs;
       let last = 0;
       for (let nextMs = startMs; !context.interrupted.aborted; ) {
-        const own = (await fetchExecutors()).filter(({ component_id }) => component_id === names.getId(component));
+        const { executors, names } = await fetchExecutors();
+        const own = executors.filter(({ component_id }) => component_id === names.getId(component));
         if (own.length === 0) throw unknownComponentError(name, component);
         const count = own.reduce((sum, { stats }) => sum + getCount(stats, watch, stream), 0);
         const elapsed = Math.round(nowMs - lastMs);

@@ -82,8 +82,9 @@ async function resolveComponentNames(
 ): Promise<RebalanceOptions> {
   const { num_executors: executors, topology_resources_overrides: resources } = options;
   if (executors === undefined && resources === undefined) return options;
-  const { fetchComponentNamesByName } = await import("../../storm/client/index.ts");
-  const names = await fetchComponentNamesByName(calls, name);
+  const { fetchComponentNames } = await import("../../storm/client/index.ts");
+  const { id } = await calls.getTopologyInfoByNameWithOpts({ name, options: { num_err_choice: "NONE" } });
+  const names = await fetchComponentNames(calls, id);
   const toIds = <T>(byName?: ReadonlyMap<string, T>) =>
     byName && new Map([...byName].map(([typed, value]) => [names.getId(typed), value]));
   return { ...options, num_executors: toIds(executors), topology_resources_overrides: toIds(resources) };

@@ -28,7 +28,6 @@ export { getField, type JavaValue, listItems, listReachable, listStrings, parseJ
 export {
   ComponentNameCache,
   fetchComponentNames,
-  fetchComponentNamesByName,
   nameComponents,
 } from "./name-components.ts";
 export { type LeaderAddress, type NimbusCalls, NimbusClient, type NimbusClientOptions } from "./nimbus-client.ts";

@@ -29,12 +29,6 @@ export async function fetchComponentNames(
   return nameComponents(await calls.getUserTopology({ id }));
 }
 
-/** Like `fetchComponentNames`, for a topology's name. */
-export async function fetchComponentNamesByName(calls: NimbusCalls, name: string): Promise<ComponentNames> {
-  const { id } = await calls.getTopologyInfoByNameWithOpts({ name, options: { num_err_choice: "NONE" } });
-  return fetchComponentNames(calls, id);
-}
-
 const topologiesMax = 1000;
 
 /** Asks nimbus once for each topology, since the names never change while its id stays. */

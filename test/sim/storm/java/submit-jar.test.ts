@@ -9,6 +9,7 @@ import { NimbusClient } from "../../../../src/storm/client/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import { type JavaEvent, submitJar } from "../../../../src/storm/java/index.ts";
 import type { SubmitJarContext, SubmitJarOptions } from "../../../../src/storm/java/submit/submit-jar.ts";
+import { ComponentNames } from "../../../../src/storm/topology/index.ts";
 import { posixOnly } from "../../../kit/index.ts";
 import { createMachine, failingJava, type Java, jarOptions, readProperty } from "./machine.ts";
 
@@ -94,7 +95,7 @@ describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
       result.topologies.map(({ name, info }) => [name, info?.executors]),
       [["mine", []]],
     );
-    assert.deepEqual(events, [{ type: "submitted", topology: result.topologies[0] }]);
+    assert.deepEqual(events, [{ type: "submitted", topology: result.topologies[0], names: new ComponentNames() }]);
     assert.equal(Math.floor((world.nowMs - startMs) / 1000), 30);
   });
 
