@@ -2,7 +2,6 @@
 
 import { escapeControls } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
-import { fetchComponentNames } from "../../src/storm/client/index.ts";
 import { isSystemId } from "../../src/storm/topology/topology-id.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { toNodeName } from "../cluster/node-part.ts";
@@ -55,6 +54,8 @@ async function fetchComponents(
   layout: ClusterLayout,
   rows: readonly ProcessRow[],
 ): Promise<PlacedComponent[]> {
+  // Most commands that load this module never need the client.
+  const { fetchComponentNames } = await import("../../src/storm/client/index.ts");
   const hosts = listInnerHosts(layout);
   const topologies = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
   const placed = topologies.map(async ({ id: topologyId, name: topology }) => {

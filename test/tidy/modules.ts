@@ -77,7 +77,7 @@ export const modules: readonly Module[] = [
     path: "src/storm/topology",
     job: "what a user writes: fields, tuples, streams, groupings, spouts, bolts, builder, conf, validation",
     mayImport: ["base", "runtime", "i18n"],
-    entryPoints: ["index.ts", "topology-id.ts", "states.ts", "watermark-status.ts"],
+    entryPoints: ["index.ts", "topology-id.ts", "component-names.ts", "states.ts", "watermark-status.ts"],
   },
   {
     path: "src/storm/conf",
@@ -319,7 +319,7 @@ export const modules: readonly Module[] = [
     job: "clusters on machines: their folders, their processes, and the plan from one to the other",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "tools", "stateful",
-      "connectors", "services",
+      "client", "connectors", "services",
     ],
     entryPoints: ["index.ts", "access/service-proxy.ts", "machine/managed-process.ts", "processes/probe-data.ts"],
   },
@@ -363,7 +363,7 @@ export const modules: readonly Module[] = [
       " and `java/`), and names the cause of each difference (`analysis/`)",
     mayImport: [
       "stateful", "base", "runtime", "i18n", "topology", "results", "user-code", "transport", "executor", "worker", "drpc", "local",
-      "java", "tools", "checker", "trident", "connectors", "zookeeper", "services",
+      "java", "tools", "checker", "trident", "connectors", "zookeeper", "services", "wire", "client",
     ],
     entryPoints: ["index.ts", "published.ts", "node/check-process.ts", "java/index.ts"],
   },

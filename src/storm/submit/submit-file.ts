@@ -162,14 +162,9 @@ async function submitTopology(
   const isFresh = options.fresh === true;
   const isInactive = options.inactive === true;
   const upload = async (ownConf: Conf): Promise<Send> => {
-    const { executable } = options;
+    const parts = { description, packed, conf: ownConf, executable: options.executable };
     const sent = isApache
-      ? await (await import("./apache.ts")).prepareForApacheStorm(context, {
-          description,
-          packed,
-          conf: ownConf,
-          executable,
-        })
+      ? await (await import("./apache.ts")).prepareForApacheStorm(context, parts)
       : { topology: thrift, jsonConf: confToJson(ownConf, confTitle) };
     const uploadedJarLocation = await uploadFile(client, archive, (sentBytes, totalBytes) =>
       onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
@@ -199,11 +194,8 @@ async function submitTopology(
     upload,
   });
   const info = options.wait === false ? null : await waitForAssignment(context, name);
-  onEvent({
-    type: "submitted",
-    topology: { name, codeBytes, info },
-    names: nameComponentSpecs(description.components),
-  });
+  const names = nameComponentSpecs(description.components);
+  onEvent({ type: "submitted", topology: { name, codeBytes, info }, names });
   await reportState(context, name, description, { ...outcome, isFresh });
   const hasSlots = info !== null && info.executors.length > 0;
   if (isApache && hasSlots && !isInactive) {

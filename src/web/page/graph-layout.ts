@@ -43,7 +43,7 @@ export function computeScale({ width, height }: GraphLayout): number {
 }
 
 /** Chooses the direction in which the graph is larger: downwards for a chain, and to the right for a wide fan. */
-export function fitGraph(whole: UiGraph, withSystem: boolean, boxHeight: number): GraphLayout {
+export function fitGraph(whole: UiGraph, withSystem: boolean, boxHeight = nodeHeight): GraphLayout {
   const wide = layoutGraph(whole, withSystem, true, boxHeight);
   if (computeScale(wide) >= 1) return wide;
   const down = layoutGraph(whole, withSystem, true, boxHeight, gaps.narrow);
@@ -53,11 +53,11 @@ export function fitGraph(whole: UiGraph, withSystem: boolean, boxHeight: number)
 }
 
 /** With `withSystem`, system streams and components are placed too. With `isVertical`, tuples flow downwards. */
-export function layoutGraph(
+function layoutGraph(
   whole: UiGraph,
   withSystem: boolean,
-  isVertical = false,
-  boxHeight = nodeHeight,
+  isVertical: boolean,
+  boxHeight: number,
   gap = gaps.wide,
 ): GraphLayout {
   const shape = withSystem ? whole : toUserGraph(whole);

@@ -83,14 +83,6 @@ export function TopologyView({ t, id, tab, snapshot }: TopologyProps): View {
     tuples: () => mount(TuplesView, { t, page, names }),
     configuration: () => renderConfigurationTable(t, page.configuration),
   };
-  // Storm's own worker does not tell the trees of tuples.
-  const offered = topologyTabs.filter((each) => each !== "tuples" || !page.isJava);
-  const chosen = offered.includes(tab) ? tab : "overview";
-  const tabs = offered.map((each) => ({
-    title: t(each === "tuples" ? "followTuple" : each),
-    href: formatRoute({ view: "topology", id, tab: each }),
-    isChosen: each === chosen,
-  }));
   return h(
     "div",
     null,
@@ -119,8 +111,25 @@ export function TopologyView({ t, id, tab, snapshot }: TopologyProps): View {
         snapshot.topologies.filter((each) => each.id === id),
       ),
     ),
-    renderTabs(page.name, tabs, panels[chosen]()),
+    renderTopologyTabs(t, page, tab, panels),
   );
+}
+
+function renderTopologyTabs(
+  t: Translate,
+  page: UiTopology,
+  tab: TopologyTab,
+  panels: Record<TopologyTab, () => View>,
+): View {
+  // Storm's own worker does not tell the trees of tuples.
+  const offered = topologyTabs.filter((each) => each !== "tuples" || !page.isJava);
+  const chosen = offered.includes(tab) ? tab : "overview";
+  const tabs = offered.map((each) => ({
+    title: t(each === "tuples" ? "followTuple" : each),
+    href: formatRoute({ view: "topology", id: page.id, tab: each }),
+    isChosen: each === chosen,
+  }));
+  return renderTabs(page.name, tabs, panels[chosen]());
 }
 
 function renderFacts(t: Translate, page: UiTopology): View {

@@ -5,7 +5,7 @@ import { describe, it } from "node:test";
 import type { UiGraph } from "../../../../src/storm/client/index.ts";
 import { formatShortNumber, Rates } from "../../../../src/storm/client/index.ts";
 import { applyClusterEvent, emptyUiSnapshot } from "../../../../src/storm/client/ui-snapshot.ts";
-import { layoutGraph } from "../../../../src/web/page/graph-layout.ts";
+import { fitGraph } from "../../../../src/web/page/graph-layout.ts";
 import { createPageTranslator } from "../../../../src/web/page/messages.ts";
 import { formatRoute, parseRoute } from "../../../../src/web/page/route.ts";
 import { assertEvery } from "../../../kit/index.ts";
@@ -120,17 +120,17 @@ describe("the graph of the page", () => {
     __acker: { ":type": "bolt" as const, ":inputs": [input("spout", "__ack_init")] },
   } as unknown as UiGraph;
 
-  it("is laid out from left to right, with an edge for every stream, also with a cycle", () => {
-    const { nodes, edges } = layoutGraph(shape, false);
-    const x = Object.fromEntries(nodes.map((node) => [node.id, node.x]));
-    assert.deepEqual(Object.keys(x), ["spout", "split", "count"]);
-    assert.ok((x.spout ?? 0) < (x.split ?? 0) && (x.split ?? 0) < (x.count ?? 0));
+  it("is laid out downwards, with an edge for every stream, also with a cycle", () => {
+    const { nodes, edges } = fitGraph(shape, false);
+    const y = Object.fromEntries(nodes.map((node) => [node.id, node.y]));
+    assert.deepEqual(Object.keys(y), ["spout", "split", "count"]);
+    assert.ok((y.spout ?? 0) < (y.split ?? 0) && (y.split ?? 0) < (y.count ?? 0));
     assert.deepEqual(
       edges.map(({ from, stream, to }) => `${from} ${stream} ${to}`),
       ["spout default split", "count again split", "split default count", "split odd count"],
     );
     assertEvery(edges, ({ points }) => points.length >= 2);
-    assert.equal(layoutGraph(shape, true).nodes.length, 4);
+    assert.equal(fitGraph(shape, true).nodes.length, 4);
   });
 
   it("has room for the texts of an edge that passes other components", () => {
@@ -139,9 +139,17 @@ describe("the graph of the page", () => {
       split: { ":type": "bolt", ":inputs": [input("spout")] },
       count: { ":type": "bolt", ":inputs": [input("spout", "a"), input("spout", "b"), input("split")] },
     } as unknown as UiGraph;
-    const { edges, height } = layoutGraph(passing, false);
+    const { edges, width } = fitGraph(passing, false);
     const points = edges.flatMap((edge) => edge.points);
-    assertEvery(points, ({ y }) => y >= 24 && y <= height - 24);
+    assertEvery(points, ({ x }) => x >= 24 && x <= width - 24);
+  });
+
+  it("is laid out from left to right if many bolts read one spout", () => {
+    const bolts = [..."abcdef"].map((id) => [id, { ":type": "bolt", ":inputs": [input("spout")] }]);
+    const {
+      nodes: [spout, ...others],
+    } = fitGraph({ spout: shape.spout, ...Object.fromEntries(bolts) }, false);
+    assertEvery(others, ({ x }) => x > (spout?.x ?? x));
   });
 });
 
