@@ -74,6 +74,7 @@ export const carriedPackages: readonly string[] = [
   "marked",
   "minisearch",
   "mvn-artifact-url",
+  "mysql2",
   "sugar-high",
   "tar",
   "unbzip2-stream",

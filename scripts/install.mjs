@@ -27,6 +27,7 @@ export const buildPackages = [
   "marked",
   "minisearch",
   "mvn-artifact-url",
+  "mysql2",
   "path-browserify",
   "preact",
   "sugar-high",
