@@ -2,9 +2,9 @@
 import { appendFile, cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
-import { loadSql, readSqlFiles, startPrivateServer } from "../../provision/services/index.ts";
 import type { CheckReport } from "../../src/index.ts";
 import { createRealRuntime, getSelfCommand, Scope } from "../../src/runtime/index.ts";
+import { loadSql, readSqlFiles, startPrivateServer } from "../../src/services/servers.ts";
 import { repositoryRoot } from "../../test/kit/index.ts";
 
 /** In seconds. */

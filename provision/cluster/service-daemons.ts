@@ -14,8 +14,8 @@ import {
   verbatim,
 } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import { formatKafkaConfig, kafkaConfigName } from "../../src/services/kafka/config.ts";
 import type { DesiredFile } from "../../src/tools/index.ts";
-import { formatKafkaConfig, kafkaConfigName } from "../services/kafka-config.ts";
 import type { ClusterLayout, Daemon, Node, PlannedPort } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 

@@ -1,10 +1,10 @@
 /** Calls `storm-lab node` on a host. */
 
 import { fromErrorData, readJson, type StormLabError, suggest, writeJson } from "../../src/platform/base/index.ts";
+import type { TopicRecord } from "../../src/services/servers.ts";
 import { executableFormat } from "../../src/tools/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";
-import type { TopicRecord } from "../services/index.ts";
 import type { Host } from "../site/host.ts";
 import { hostProgramError } from "./errors.ts";
 import type { NodeLine, NodeRequest, NodeResponses } from "./node-messages.ts";

@@ -3,9 +3,9 @@
  * machine needs no open port there, and no client of MariaDB.
  */
 import { PassThrough, pipeline, Readable } from "node:stream";
+import type { Lines, ServiceCalls, ServiceClient } from "../../src/services/servers.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { extractNodeLayout } from "../cluster/node-part.ts";
-import type { Lines, ServiceCalls, ServiceClient } from "../services/index.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { callNode } from "./call-node.ts";
 

@@ -5,6 +5,7 @@
 
 import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
+import type { ServiceClient } from "../../src/services/servers.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
@@ -14,7 +15,6 @@ import { type ClusterPart, getHostName, listClusterParts } from "../cluster/node
 import { getTraits } from "../cluster/target-traits.ts";
 import type { Plan } from "../plan/actions.ts";
 import { formatFaultFile, readNetworkFaults, writeFaults } from "../processes/fault-file.ts";
-import type { ServiceClient } from "../services/index.ts";
 import type { Host, RunOptions } from "../site/host.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type {

@@ -1,12 +1,12 @@
 /** Gives a JDK to the nodes of a cluster that exists already, without restarting anything. */
 import { isStormLabError } from "../../src/platform/base/index.ts";
+import type { Inventory } from "../../src/services/programs/inventory.ts";
 import { hasNeededJava } from "../../src/tools/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { type HostPart, listSteps, type Plan } from "../plan/actions.ts";
 import { listPackageSets, planDownloads } from "../plan/downloads.ts";
 import { applyPlan } from "../processes/apply.ts";
-import type { Inventory } from "../services/inventory.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type { ApplyUpOptions } from "../site/site.ts";
 import { applyOnHosts, StepReporter } from "./apply-on-hosts.ts";

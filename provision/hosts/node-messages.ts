@@ -6,13 +6,13 @@
 
 import type { ErrorData } from "../../src/platform/base/index.ts";
 import type { Signal } from "../../src/runtime/index.ts";
+import type { ServiceCalls, TopicRecord } from "../../src/services/servers.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { DesiredFile } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
 import type { Observed } from "../plan/make-plan.ts";
-import type { ServiceCalls, TopicRecord } from "../services/index.ts";
 import type { ProcessRow, WorkerReport } from "../site/site.ts";
 
 /** `layout`: the node's part of the cluster; for `verify`, the whole cluster. */

@@ -3,6 +3,7 @@
  * with the last cluster. The node's own programs and its profile are not changed.
  */
 import { basename, dirname } from "../../src/platform/base/paths.ts";
+import { buildInventoryScript, type Inventory, parseInventory } from "../../src/services/programs/inventory.ts";
 import { findJdkSet, installMark, packageInstallError } from "../../src/tools/conda/index.ts";
 import {
   chooseJdkArchive,
@@ -14,7 +15,6 @@ import {
 } from "../../src/tools/index.ts";
 import type { ClusterPart } from "../cluster/node-part.ts";
 import type { Action } from "../plan/actions.ts";
-import { buildInventoryScript, type Inventory, parseInventory } from "../services/inventory.ts";
 import type { Host, UploadOptions } from "../site/host.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { noResponseError } from "./call-node.ts";

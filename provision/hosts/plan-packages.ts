@@ -1,14 +1,14 @@
 /** Adds to the plan of `up` the JDK and the servers that each node lacks. */
 import { isService, type Service } from "../../src/platform/base/index.ts";
+import type { Inventory } from "../../src/services/programs/inventory.ts";
+import { missingOnHostError } from "../../src/services/programs/programs.ts";
+import { getServerFolder } from "../../src/services/programs/user-packages.ts";
 import { findPackageSet } from "../../src/tools/conda/index.ts";
 import { formatStormNames, getJdksFolder, hasNeededJava, parseJavaFacts } from "../../src/tools/index.ts";
 import { getNodeArch } from "../cluster/image-system.ts";
 import { getHostName } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { type Action, type HostPart, listStartedDaemons } from "../plan/actions.ts";
-import type { Inventory } from "../services/inventory.ts";
-import { missingOnHostError } from "../services/programs.ts";
-import { getServerFolder } from "../services/user-packages.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { runsWorkers } from "./java-on-nodes.ts";
 import { fetchInventory, planJdk } from "./packages-on-hosts.ts";

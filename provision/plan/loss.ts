@@ -9,7 +9,7 @@ import {
   wouldLoseStateError,
 } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import type { ServiceContents } from "../services/index.ts";
+import type { ServiceContents } from "../../src/services/servers.ts";
 
 export type Loss =
   | { readonly kind: "topology"; readonly topology: string }

@@ -3,6 +3,7 @@
 import { buildShellArgv, defineError, exitCodes, isStormLabError } from "../../src/platform/base/index.ts";
 import { delimiter } from "../../src/platform/base/paths.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
+import type { ServiceClient } from "../../src/services/servers.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
 import { updateFirewall } from "../access/firewall.ts";
@@ -17,7 +18,6 @@ import type { ManagedProcess } from "../machine/managed-process.ts";
 import { listStartedDaemons, type Plan } from "../plan/actions.ts";
 import { deferNewServers } from "../plan/ensemble-growth.ts";
 import { planDown, planUp, planUpgrade, stopOrder } from "../plan/make-plan.ts";
-import type { ServiceClient } from "../services/index.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type {
   ApplyDownOptions,
@@ -201,7 +201,7 @@ export class LocalSite implements Site {
   }
 
   async openServices(): Promise<ServiceClient> {
-    return (await import("../services/index.ts")).createServiceClient(this.#context.runtime);
+    return (await import("../../src/services/servers.ts")).createServiceClient(this.#context.runtime);
   }
 
   examineNodes(): Promise<never[]> {
@@ -273,7 +273,7 @@ export class LocalSite implements Site {
     const { runtime } = this.#context;
     const { processes } = runtime;
     // The clients of the services, such as redis-cli, may be there.
-    const folders = await (await import("../services/index.ts")).listUserProgramFolders(runtime);
+    const folders = await (await import("../../src/services/servers.ts")).listUserProgramFolders(runtime);
     const path = [...folders, processes.environment.PATH].filter(Boolean).join(delimiter);
     const env = { STORM_LAB_CLUSTER: this.#layout.spec.name, PATH: path };
     const [program, ...args] = buildShellArgv(line, processes.environment);

@@ -9,7 +9,7 @@ import { listPackageSets, planDownloads } from "../plan/downloads.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { daemonExitedError } from "./start-errors.ts";
 
-const loadServices = () => import("../services/index.ts");
+const loadServices = () => import("../../src/services/servers.ts");
 const startTimeoutMs = 60_000;
 const connectTimeoutMs = 2000;
 const pollMs = 100;

@@ -11,6 +11,7 @@ export {
   isSoftwareInstalled,
   softwareMissingError,
 } from "./apache/get-software.ts";
+export { installIfMissing, type StormInstallEvent } from "./apache/install-if-missing.ts";
 export { describeJdkInstall } from "./apache/install-java.ts";
 export {
   buildJavaProbeScript,
@@ -60,6 +61,7 @@ export {
   type Poms,
   readArtifact,
 } from "./apache/pom.ts";
+export { apacheJavaError, requireJava } from "./apache/require-java.ts";
 export {
   type ApacheSoftware,
   apacheStormVersion,

@@ -74,6 +74,13 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts"],
   },
   {
+    path: "src/services",
+    job: "Kafka, Redis and MySQL, each defined in one folder; finds their programs (`programs/`), starts them (`start/`) and " +
+      "reads them (`tables/`)",
+    mayImport: ["base", "runtime", "i18n", "tools", "zookeeper"],
+    entryPoints: ["index.ts", "servers.ts", "programs/index.ts", "tables/index.ts", "kafka/client/index.ts"],
+  },
+  {
     path: "src/storm/topology",
     job: "what a user writes: fields, tuples, streams, groupings, spouts, bolts, builder, conf, validation",
     mayImport: ["base", "runtime", "i18n"],
@@ -107,8 +114,8 @@ export const modules: readonly Module[] = [
     path: "src/storm/results",
     job: "what the tasks of a running topology publish and print: from its workers to a client, and as tables;" +
       " reads states, Redis and MySQL (`stored/`)",
-    mayImport: ["base", "runtime", "i18n", "wire", "rpc", "client", "topology", "stateful"],
-    entryPoints: ["index.ts", "format.ts", "values.ts", "open-stored.ts", "stored/index.ts"],
+    mayImport: ["base", "runtime", "i18n", "wire", "rpc", "client", "topology", "stateful", "services"],
+    entryPoints: ["index.ts", "format.ts", "values.ts", "open-stored.ts"],
   },
   {
     path: "src/storm/multilang",
@@ -194,7 +201,7 @@ export const modules: readonly Module[] = [
       "(`sources/`), makes the commands of Java workers (`worker/`) and of Apache's daemons (`daemon/`)",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "nimbus", "local", "submit",
-      "user-code", "tools",
+      "user-code", "tools", "services",
     ],
     entryPoints: [
       "index.ts", "local/index.ts", "program/index.ts", "sources/index.ts", "worker/index.ts", "daemon/index.ts", "java-exception.ts",
@@ -224,7 +231,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/extensions/connectors",
     job: "spouts and bolts for files, Kafka, Redis and SQLite",
-    mayImport: ["base", "runtime", "i18n", "topology"],
+    mayImport: ["base", "runtime", "i18n", "topology", "services"],
     entryPoints: ["index.ts"],
   },
   {
@@ -261,7 +268,7 @@ export const modules: readonly Module[] = [
     job: "what shows a cluster: Storm's REST API and the event stream",
     mayImport: [
       "base", "runtime", "i18n", "conf", "wire", "http", "logviewer", "metrics", "zookeeper", "cluster-state", "client", "results",
-      "rpc", "connectors", "topology",
+      "rpc", "connectors", "topology", "services",
     ],
     entryPoints: ["index.ts", "log-service.ts"],
   },
@@ -289,21 +296,15 @@ export const modules: readonly Module[] = [
     job: "moves a cluster to the other engine: saves its topologies, changes the daemons, and submits again",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "cluster-state", "client", "user-code", "nimbus", "savepoint", "submit",
-      "java", "tools", "provision", "doctor", "stateful",
+      "java", "tools", "provision", "doctor", "stateful", "services",
     ],
     entryPoints: ["index.ts"],
   },
   {
     path: "provision/bundle",
     job: "carries storm-lab to machines without a network: writes one archive, checks and unpacks it",
-    mayImport: ["base", "runtime", "i18n", "tools", "provision"],
+    mayImport: ["base", "runtime", "i18n", "tools", "provision", "services"],
     entryPoints: ["index.ts"],
-  },
-  {
-    path: "provision/services",
-    job: "Kafka, Redis and MySQL on this machine: starts them for a run or as daemons of a cluster, and reads and writes topics",
-    mayImport: ["base", "runtime", "i18n", "tools", "zookeeper", "java", "connectors", "results"],
-    entryPoints: ["index.ts", "inventory.ts", "kafka-config.ts", "programs.ts", "user-packages.ts"],
   },
   {
     path: "provision/doctor",
@@ -342,7 +343,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/teaching/lab-engine",
     job: "what a lab is, a student's progress in it, and its checks on the live cluster; starts, resets and verifies labs",
-    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "user-code", "tools", "provision"],
+    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "user-code", "tools", "provision", "services"],
     entryPoints: ["index.ts", "new-project.ts"],
   },
   {
@@ -389,7 +390,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/tui",
     job: "what needs a terminal: the wizard that plans a cluster, the dashboard that shows one, the board of a class",
-    mayImport: ["base", "runtime", "conf", "i18n", "client", "results", "tools", "provision", "doctor", "lab-engine", "classroom"],
+    mayImport: ["base", "runtime", "conf", "i18n", "client", "results", "tools", "provision", "doctor", "lab-engine", "classroom", "services"],
     entryPoints: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
   },
   {

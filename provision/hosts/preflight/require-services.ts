@@ -1,10 +1,10 @@
 /** Checks, before anything changes, that the ports of the services are free on each node. */
 import { type Service, servicePorts, serviceTitles } from "../../../src/platform/base/index.ts";
+import { serviceRunsError } from "../../../src/services/servers.ts";
 import type { ClusterLayout } from "../../cluster/layout.ts";
 import { getHostName } from "../../cluster/node-part.ts";
 import { getClusterServices } from "../../cluster/service-daemons.ts";
 import type { HostPart } from "../../plan/actions.ts";
-import { serviceRunsError } from "../../services/index.ts";
 import type { ProvisionContext } from "../../site/provision-context.ts";
 import { openPartHost } from "../cluster-parts.ts";
 

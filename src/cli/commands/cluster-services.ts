@@ -19,6 +19,6 @@ export function openNodeServices(runtime: Runtime, conf: StormConf): ClusterServ
 export function openServices(runtime: Runtime, list: () => Promise<readonly unknown[]>): ClusterServices {
   return {
     has: async (service) => (await list()).includes(service),
-    queryMysql: async (sql) => (await import("../../../provision/services/index.ts")).createMysqlQuery(runtime)(sql),
+    queryMysql: async (sql) => (await import("../../services/servers.ts")).createMysqlQuery(runtime)(sql),
   };
 }

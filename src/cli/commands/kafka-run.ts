@@ -1,10 +1,10 @@
 /** Runs the subcommands of `storm-lab kafka`. Standard output has only records and results. */
 import { addAbortSignal } from "node:stream";
 import { openKafkaServices } from "../../../provision/index.ts";
-import { isTopicName, type TopicRecord } from "../../../provision/services/index.ts";
 import { decodeText, escapeControls, splitLines } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
 import { type Runtime, readBytesIfExists } from "../../runtime/index.ts";
+import { isTopicName, type TopicRecord } from "../../services/servers.ts";
 import type { CommandContext } from "../command.ts";
 import type { SubcommandInput } from "../define-command.ts";
 import { openProvisionContext, resolveClusterName } from "./cluster/provision-context.ts";

@@ -1,4 +1,8 @@
 /** Starts the services of `--with` for `local` and `dev`, and says what becomes of them. */
+
+import { escapeControls, getServiceAddress, serviceTitles } from "../../platform/base/index.ts";
+import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
+import { getLabHome, type Runtime, Scope } from "../../runtime/index.ts";
 import {
   chooseDatabase,
   createServiceClient,
@@ -7,10 +11,7 @@ import {
   type ServiceEvent,
   type SqlFile,
   startServices,
-} from "../../../provision/services/index.ts";
-import { escapeControls, getServiceAddress, serviceTitles } from "../../platform/base/index.ts";
-import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
-import { getLabHome, type Runtime, Scope } from "../../runtime/index.ts";
+} from "../../services/servers.ts";
 import type { CommandContext } from "../command.ts";
 import { printBuildEvent } from "./java-output.ts";
 import type { ServiceRequest } from "./service-options.ts";

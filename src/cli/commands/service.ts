@@ -44,7 +44,7 @@ export const serviceCommand = defineCommand({
     const runtime = context.openRuntime({ name: "service", keepsFilesPrivate: true });
     const { writePidFile } = await import("../../../provision/machine/managed-process.ts");
     if (options.pidFile !== undefined) await writePidFile(runtime, resolve(options.pidFile));
-    const { prepareServiceDaemon } = await import("../../../provision/services/index.ts");
+    const { prepareServiceDaemon } = await import("../../services/servers.ts");
     const command = await prepareServiceDaemon(runtime, service, {
       folder: resolve("."),
       kafkaHome: options.home,

@@ -157,7 +157,7 @@ async function loadFiles(
   paths: readonly string[],
   databases: readonly string[],
 ): Promise<void> {
-  const { readSqlFiles } = await import("../../../provision/services/index.ts");
+  const { readSqlFiles } = await import("../../services/servers.ts");
   const { prepareDatabases } = await import("./run-services.ts");
   await prepareDatabases(context, await site.openServices(), await readSqlFiles(runtime, paths), databases);
 }

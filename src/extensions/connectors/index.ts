@@ -1,4 +1,17 @@
 /** These spouts and bolts connect a topology to files, databases and Kafka. */
+
+export {
+  findRootCause,
+  formatPartition,
+  type IsolationLevel,
+  type KafkaReader,
+  type KafkaReaderOptions,
+  type KafkaRecord,
+  kafkaUnreachableError,
+  loadKafkaReader,
+  type Partition,
+  type ProducerRecord,
+} from "../../services/kafka/client/index.ts";
 export type { BatchDescription, BatchLimit, SourcePartition } from "./batch-description.ts";
 export { sinkAddressKey } from "./batch-writer-bolt.ts";
 export { FileSpout } from "./file-spout.ts";
@@ -11,23 +24,12 @@ export { reopenFile } from "./files/reopen-file.ts";
 export { restoreFiles, saveFiles } from "./files/saved-files.ts";
 export { getKafkaClients, type KafkaClients, replaceKafkaClients } from "./kafka/clients.ts";
 export { DeletedRecords } from "./kafka/deleted-records.ts";
-export { invalidOptionError, kafkaUnreachableError, notWrittenError } from "./kafka/errors.ts";
-export { type KafkaAdmin, loadKafkaAdmin } from "./kafka/kafka-admin.ts";
-export {
-  findRootCause,
-  formatPartition,
-  type IsolationLevel,
-  type KafkaReader,
-  type KafkaReaderOptions,
-  type KafkaRecord,
-  type Partition,
-} from "./kafka/kafka-reader.ts";
-export { loadKafkaWriter, type ProducerRecord } from "./kafka/kafka-writer.ts";
+export { invalidOptionError } from "./kafka/errors.ts";
 export { fetchKafkaLag, type KafkaLag, type LagSource, type OffsetReader, readLagConf } from "./kafka/offset-lag.ts";
 export type { BatchRanges } from "./kafka/offset-range.ts";
 export { RangePlanner } from "./kafka/range-planner.ts";
 export { RangeReader } from "./kafka/range-reader.ts";
-export { checkSourceConfig, type KafkaSourceConfig, loadKafkaReader } from "./kafka/source-config.ts";
+export { checkSourceConfig, type KafkaSourceConfig } from "./kafka/source-config.ts";
 export type { FirstPollOffsetStrategy } from "./kafka/topic-consumer.ts";
 export { KafkaBolt, type KafkaBoltConfig } from "./kafka-bolt.ts";
 export { KafkaSpout, type KafkaSpoutConfig } from "./kafka-spout.ts";

@@ -1,9 +1,10 @@
 /** Writes tuples to Kafka. Source: KafkaBolt and FieldNameBasedTupleToKafkaMapper of storm-kafka-client 2.8. */
+
+import type { KafkaWriter, ProducerRecord } from "../../services/kafka/client/index.ts";
+import { notWrittenError } from "../../services/kafka/client/index.ts";
 import type { Conf, SystemContext, Tuple } from "../../storm/topology/index.ts";
 import { BatchWriterBolt, type Entry, sinkAddressKey } from "./batch-writer-bolt.ts";
 import { getKafkaClients } from "./kafka/clients.ts";
-import { notWrittenError } from "./kafka/errors.ts";
-import type { KafkaWriter, ProducerRecord } from "./kafka/kafka-writer.ts";
 
 /** Where a KafkaBolt writes, and which fields. */
 export interface KafkaBoltConfig {

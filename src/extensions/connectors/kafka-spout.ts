@@ -1,6 +1,7 @@
 /** Emits records of Kafka, each at least once. Source: KafkaSpout of storm-kafka-client 2.8. */
 
 import { isStormLabError } from "../../platform/base/index.ts";
+import { formatPartition, kafkaUnreachableError } from "../../services/kafka/client/index.ts";
 import {
   BaseRichSpout,
   type Conf,
@@ -16,9 +17,8 @@ import {
 } from "../../storm/topology/index.ts";
 import { getKafkaClients } from "./kafka/clients.ts";
 import { DeletedRecords } from "./kafka/deleted-records.ts";
-import { failingRecordError, kafkaUnreachableError } from "./kafka/errors.ts";
+import { failingRecordError } from "./kafka/errors.ts";
 import { GroupPositions, type KafkaPosition, type KafkaPositions } from "./kafka/group-positions.ts";
-import { formatPartition } from "./kafka/kafka-reader.ts";
 import { createLagConf } from "./kafka/offset-lag.ts";
 import { checkSourceConfig, type KafkaSourceConfig } from "./kafka/source-config.ts";
 import { type FetchedRecord, TopicConsumer } from "./kafka/topic-consumer.ts";

@@ -6,9 +6,8 @@
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { type ApacheSoftware, getSoftwareKind, javaMin, readLocalJavaFacts } from "../../tools/index.ts";
+import { type ApacheSoftware, getSoftwareKind, javaMin, readLocalJavaFacts, requireJava } from "../../tools/index.ts";
 import type { JarClasses } from "./jar-classes.ts";
-import { requireJava } from "./jvm.ts";
 
 /**
  * Returns the path of `java`. `jars`: the classes of each jar, by its path. `onNodes`: the oldest Java that may run a

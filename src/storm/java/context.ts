@@ -2,7 +2,7 @@
 
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import type { ApacheSoftware, Artifact, MissingArtifact } from "../../tools/index.ts";
+import type { Artifact, MissingArtifact, StormInstallEvent } from "../../tools/index.ts";
 import type { SubmitEvent } from "../submit/index.ts";
 
 export interface JavaContext<Event = JavaEvent> {
@@ -30,14 +30,6 @@ export interface JarOptions {
   /** Further options of `java`, as Storm's STORM_JAR_JVM_OPTS has them. Default: none. */
   readonly jvmOptions?: readonly string[];
 }
-
-export type StormInstallEvent =
-  /** Apache Storm is missing on this machine, and is downloaded or unpacked now. */
-  | { readonly type: "stormInstallStarted"; readonly software: ApacheSoftware }
-  /** The same for Redis or MySQL. */
-  | { readonly type: "serverInstallStarted"; readonly title: string; readonly path: string }
-  | { readonly type: "stormInstallProgress"; readonly receivedBytes: number; readonly totalBytes?: number | undefined }
-  | { readonly type: "stormInstallFinished" };
 
 /** What happens while a program's jars are made to fit the running Storm. */
 export type LinkEvent =

@@ -33,7 +33,7 @@
  */
 export { requireBytecode } from "./bytecode.ts";
 export { openClassArchive } from "./class-archive.ts";
-export type { BuildEvent, JavaEvent, StormInstallEvent } from "./context.ts";
+export type { BuildEvent, JavaEvent } from "./context.ts";
 export { listJarClasses } from "./jar-classes.ts";
 export { parseJavaOptions } from "./jvm.ts";
 export { linkJars } from "./link/link-jars.ts";

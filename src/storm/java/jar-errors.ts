@@ -12,6 +12,7 @@ import {
   suggestCommand,
 } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
+import { apacheJavaError } from "../../tools/index.ts";
 import { fluxMainClass } from "./link/flux.ts";
 
 export type JarCommand = "submit" | "local" | "check" | "run";
@@ -122,19 +123,6 @@ export function submissionBrokenError(callBytesMax: number): StormLabError {
     ),
   });
 }
-
-export const apacheJavaError = defineError({
-  code: "SL-APACHE-JAVA",
-  meaning: {
-    en: "Apache's servers and topologies in a jar need Java, but this machine or the cluster has no suitable Java.",
-    zh: "Apache 自己的服务器和 jar 里的程序需要 Java，而这台机器或集群上没有可用的 Java。",
-  },
-  hint: {
-    en: "Install JDK 17 with the command that the error shows, or set JAVA_HOME.",
-    zh: "用错误里给出的命令安装 JDK 17，或设置 JAVA_HOME。",
-  },
-  exitCode: exitCodes.preflight,
-});
 
 /** Whose Java the nodes run: this machine's, a copy of that in a container's image, or each host's own. */
 export type JavaSource = "local" | "image" | "host";

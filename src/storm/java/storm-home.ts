@@ -2,19 +2,19 @@
 
 import { dirname, resolve } from "../../platform/base/paths.ts";
 import { type FileSystem, listFolderIfExists, type Runtime } from "../../runtime/index.ts";
+import type { StormInstallEvent } from "../../tools/index.ts";
 import {
   type ApacheSoftware,
-  getSoftware,
   getSoftwareKind,
   getStormBlobKey,
-  isSoftwareInstalled,
+  installIfMissing,
   packSoftware,
   parseStormMajorFromName,
   resolveSoftware,
   storm1Version,
 } from "../../tools/index.ts";
 import { keepBlob, type NimbusClient } from "../client/index.ts";
-import type { JavaContext, StormInstallEvent } from "./context.ts";
+import type { JavaContext } from "./context.ts";
 import { stormTooOldError } from "./jar-errors.ts";
 
 /** Apache Storm on this machine. */
@@ -63,18 +63,6 @@ export async function findStormJars(fs: FileSystem, home: string): Promise<strin
     for (const name of await listFolderIfExists(fs, `${home}/${folder}`))
       if (name.endsWith(".jar")) jars.push(`${home}/${folder}/${name}`);
   return jars;
-}
-
-export async function installIfMissing(
-  { runtime, onEvent }: JavaContext<StormInstallEvent>,
-  software: ApacheSoftware,
-): Promise<void> {
-  if (await isSoftwareInstalled(runtime, software)) return;
-  onEvent({ type: "stormInstallStarted", software });
-  await getSoftware(runtime, software, (receivedBytes, totalBytes) =>
-    onEvent({ type: "stormInstallProgress", receivedBytes, totalBytes }),
-  );
-  onEvent({ type: "stormInstallFinished" });
 }
 
 /**

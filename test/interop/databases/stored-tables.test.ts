@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { createMysqlQuery, startPrivateServer } from "../../../provision/services/index.ts";
 import { Scope } from "../../../src/runtime/index.ts";
-import { readMysqlTables, readRedisTables, type StoredTables } from "../../../src/storm/results/stored/index.ts";
+import { createMysqlQuery, startPrivateServer } from "../../../src/services/servers.ts";
+import { readMysqlTables, readRedisTables, type StoredTables } from "../../../src/services/tables/index.ts";
 import { createRealHarness } from "../../contract/runtime/harness.ts";
 import { interopSkipped } from "../interop.ts";
 

@@ -91,7 +91,7 @@ async function run(context: CommandContext, input: CommandInput<typeof upCommand
   const { runtime } = provisionContext;
   const { sql } = input.options;
   const sqlFiles =
-    sql.length === 0 ? [] : await (await import("../../../../provision/services/index.ts")).readSqlFiles(runtime, sql);
+    sql.length === 0 ? [] : await (await import("../../../services/servers.ts")).readSqlFiles(runtime, sql);
   const result = await up(
     provisionContext,
     await parseRequest(runtime, input),

@@ -122,7 +122,6 @@ function printDevEvent(context: CommandContext, event: DevEvent): void {
 
 /** Only this process has the keyboard, so only its error can lead to the offer of a JDK. */
 async function requireJdk(runtime: Runtime): Promise<void> {
-  const { requireJava } = await import("../../../storm/java/daemon/index.ts");
-  const { readLocalJavaFacts } = await import("../../../tools/index.ts");
+  const { readLocalJavaFacts, requireJava } = await import("../../../tools/index.ts");
   await requireJava(runtime, await readLocalJavaFacts(runtime, []));
 }

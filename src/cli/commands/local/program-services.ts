@@ -133,7 +133,7 @@ export class ProgramServices implements AsyncDisposable {
 
 /** Most programs use no service. */
 function loadServices() {
-  return import("../../../../provision/services/index.ts");
+  return import("../../../services/servers.ts");
 }
 
 /** Returns those that listen on this machine. */

@@ -1,8 +1,7 @@
 /** Gives spouts and bolts their clients of Kafka. A check puts others in their place, which reach no broker. */
 import type { Runtime } from "../../../runtime/index.ts";
-import type { KafkaReader, KafkaReaderOptions } from "./kafka-reader.ts";
-import { type KafkaWriter, loadKafkaWriter } from "./kafka-writer.ts";
-import { loadKafkaReader } from "./source-config.ts";
+import type { KafkaReader, KafkaReaderOptions } from "../../../services/kafka/client/index.ts";
+import { type KafkaWriter, loadKafkaReader, loadKafkaWriter } from "../../../services/kafka/client/index.ts";
 
 export interface KafkaClients {
   openReader(options: KafkaReaderOptions): Promise<KafkaReader>;

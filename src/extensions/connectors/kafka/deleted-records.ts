@@ -1,8 +1,8 @@
 /** Counts the records that Kafka has deleted before a spout read them. Each offset counts once. */
 
+import { formatPartition } from "../../../services/kafka/client/index.ts";
 import { hasDurableLosses, type LossCount, LossCounter, type SystemContext } from "../../../storm/topology/index.ts";
 import { offsetOutOfRangeError } from "./errors.ts";
-import { formatPartition } from "./kafka-reader.ts";
 import type { OffsetRange } from "./offset-range.ts";
 
 /** A replay goes back only over the batches under way, so it meets no older range. */

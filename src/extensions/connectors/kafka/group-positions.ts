@@ -2,6 +2,14 @@
  * Stores the positions of a KafkaSpout, and finds where it goes on. Its consumer group has the first unacked offset.
  * ZooKeeper has the rest: the topic's id, and what is acked after that offset (docs/decisions/144).
  */
+
+import {
+  formatPartition,
+  isOtherTopic,
+  type KafkaReader,
+  type Partition,
+  type PartitionInfo,
+} from "../../../services/kafka/client/index.ts";
 import {
   getKafkaPositionsPath,
   getStateGeneration,
@@ -10,7 +18,6 @@ import {
   stateKeys,
 } from "../../../storm/topology/index.ts";
 import { type AckedPosition, findFirstUnacked } from "../acked-ranges.ts";
-import { formatPartition, isOtherTopic, type KafkaReader, type Partition, type PartitionInfo } from "./kafka-reader.ts";
 
 export interface KafkaPosition extends AckedPosition {
   /** Absent if the broker has no ids. */

@@ -1,8 +1,8 @@
 /** Tells a missing topic from a broker that has just started, which calls every topic unknown for a moment. */
 import { pause, type Runtime, stretchTimeout } from "../../../runtime/index.ts";
+import type { KafkaReader, PartitionInfo } from "../../../services/kafka/client/index.ts";
 import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
 import { missingTopicsError } from "./errors.ts";
-import type { KafkaReader, PartitionInfo } from "./kafka-reader.ts";
 
 /** A topic that was there counts as deleted when Kafka has called it unknown for this long. */
 const deletedMs = 30_000;

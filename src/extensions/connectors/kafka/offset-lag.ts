@@ -3,10 +3,15 @@
  * storm-kafka-monitor and TopologySpoutLag, 2.8.
  */
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
+import {
+  findRootCause,
+  formatPartition,
+  type KafkaReader,
+  type KafkaReaderOptions,
+  loadKafkaReader,
+} from "../../../services/kafka/client/index.ts";
 import type { Conf, KafkaSource } from "../../../storm/topology/index.ts";
 import { missingTopicsError } from "./errors.ts";
-import { findRootCause, formatPartition, type KafkaReader, type KafkaReaderOptions } from "./kafka-reader.ts";
-import { loadKafkaReader } from "./source-config.ts";
 
 interface PartitionLag {
   /** −1: the group has committed nothing yet. */

@@ -1,5 +1,5 @@
 /** The offsets of a batch, and how a backlog is cut to the size of one. This code is pure. */
-import type { Partition } from "./kafka-reader.ts";
+import type { Partition } from "../../../services/kafka/client/index.ts";
 
 /** The offsets of one partition in a batch. */
 export interface OffsetRange extends Partition {

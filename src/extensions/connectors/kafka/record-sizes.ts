@@ -1,6 +1,6 @@
 /** Estimates the bytes of a range from a sample of its topic. Kafka tells only offsets without a fetch. */
 import type { Clock } from "../../../runtime/index.ts";
-import { formatPartition, type KafkaReader, type PartitionInfo } from "./kafka-reader.ts";
+import { formatPartition, type KafkaReader, type PartitionInfo } from "../../../services/kafka/client/index.ts";
 import type { OffsetRange } from "./offset-range.ts";
 
 const sampleRecords = 200;

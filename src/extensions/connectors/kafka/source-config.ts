@@ -1,6 +1,7 @@
 /** What both spouts for Kafka are given. */
+
+import type { IsolationLevel } from "../../../services/kafka/client/index.ts";
 import { invalidOptionError } from "./errors.ts";
-import type { IsolationLevel, KafkaReader, KafkaReaderOptions } from "./kafka-reader.ts";
 import type { FirstPollOffsetStrategy } from "./topic-consumer.ts";
 
 /** Which records of Kafka a spout reads. */
@@ -22,12 +23,6 @@ export interface KafkaSourceConfig {
 export function checkSourceConfig({ isolationLevel, firstPollOffsetStrategy }: KafkaSourceConfig): void {
   checkOption("isolationLevel", isolationLevel, ["read_uncommitted", "read_committed"]);
   checkOption("firstPollOffsetStrategy", firstPollOffsetStrategy, ["UNCOMMITTED_EARLIEST", "UNCOMMITTED_LATEST"]);
-}
-
-/** The client is large, so it is loaded only when it is needed. */
-export async function loadKafkaReader(options: KafkaReaderOptions): Promise<KafkaReader> {
-  const { openKafka } = await import("./platformatic-client.ts");
-  return openKafka(options);
 }
 
 function checkOption(name: string, value: string | undefined, allowed: readonly string[]): void {

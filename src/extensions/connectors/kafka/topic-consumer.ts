@@ -4,12 +4,6 @@
  */
 import { isStormLabError, markRetried, must } from "../../../platform/base/index.ts";
 import { pause, type Runtime, type Timer } from "../../../runtime/index.ts";
-import type { SavedContent } from "../../../storm/topology/index.ts";
-import { type AckedPosition, AckedRanges } from "../acked-ranges.ts";
-import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
-import type { DeletedRecords } from "./deleted-records.ts";
-import { offsetOutOfRangeError, topicRecreatedError } from "./errors.ts";
-import type { GroupPositions, KafkaPosition, KafkaPositions } from "./group-positions.ts";
 import {
   type Fetched,
   findRootCause,
@@ -20,7 +14,13 @@ import {
   type PartitionInfo,
   type PartitionOffset,
   type RecordsResult,
-} from "./kafka-reader.ts";
+} from "../../../services/kafka/client/index.ts";
+import type { SavedContent } from "../../../storm/topology/index.ts";
+import { type AckedPosition, AckedRanges } from "../acked-ranges.ts";
+import { type ErrorContext, OngoingError } from "../ongoing-error.ts";
+import type { DeletedRecords } from "./deleted-records.ts";
+import { offsetOutOfRangeError, topicRecreatedError } from "./errors.ts";
+import type { GroupPositions, KafkaPosition, KafkaPositions } from "./group-positions.ts";
 import { KnownPartitions } from "./known-partitions.ts";
 
 /** How often new partitions are looked for: Storm's `partition.refresh.period.ms`. */

@@ -7,9 +7,10 @@ import {
   buildZooKeeperProcess,
   describeStormProcess,
   readLocalJavaFacts,
+  requireJava,
 } from "../../../tools/index.ts";
 import { readStormConf } from "../../conf/index.ts";
-import { parseJavaOptions, requireJava } from "../jvm.ts";
+import { parseJavaOptions } from "../jvm.ts";
 
 /** `home` is Apache's folder, and `config` the daemon's zoo.cfg or storm.yaml. Both are absolute paths. */
 export type ApacheDaemonOptions = { readonly home: string; readonly config: string } & (

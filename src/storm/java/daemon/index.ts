@@ -2,7 +2,6 @@
  * Gives daemons what they need of Java: a supervisor gets Java and Storm for its node, and Apache's own
  * daemons get their commands.
  */
-export { parseJavaOptions, requireJava } from "../jvm.ts";
-export { installIfMissing } from "../storm-home.ts";
+export { parseJavaOptions } from "../jvm.ts";
 export { buildApacheDaemonCommand } from "./apache-daemon.ts";
 export { createNodeJava } from "./node-java.ts";

@@ -8,10 +8,10 @@ import {
   apacheStormVersion,
   buildPom,
   readLocalJavaFacts,
+  requireJava,
 } from "../../../tools/index.ts";
 import { zipFiles } from "../../user-code/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
-import { requireJava } from "../jvm.ts";
 import { builtForFile } from "../link/built-for.ts";
 import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
 import { compileFailedError, formatCompileErrors, isMissingCode, mainClassError } from "./build-errors.ts";

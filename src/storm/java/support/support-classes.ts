@@ -7,8 +7,9 @@ import { getErrorMessage, isStormLabError, must } from "../../../platform/base/i
 import { basename, dirname } from "../../../platform/base/paths.ts";
 import { listZipEntries } from "../../../platform/base/zip-archive.ts";
 import { type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
+import type { StormInstallEvent } from "../../../tools/index.ts";
 import { type ApacheSoftware, apacheStormVersion, readLocalJavaFacts } from "../../../tools/index.ts";
-import type { JavaContext, StormInstallEvent } from "../context.ts";
+import type { JavaContext } from "../context.ts";
 import { JarFile } from "../link/jar-file.ts";
 import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
 import { compileSupportJar } from "./compile-support.ts";

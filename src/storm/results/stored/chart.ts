@@ -1,10 +1,8 @@
 /** Chooses how a stored table is shown: numbers by key as bars, and rows with a time as a curve. This code is pure. */
 import { findMax } from "../../../platform/base/index.ts";
+import type { StoredColumn, StoredTable } from "../../../services/tables/index.ts";
+import { type ChartInput, formatTime, parseTime } from "../../../services/tables/index.ts";
 import type { UiResultCurve, UiResultTable } from "../../client/index.ts";
-import type { StoredColumn, StoredTable } from "./table.ts";
-import { formatTime, parseTime } from "./times.ts";
-
-export type ChartInput = Pick<StoredTable, "name" | "columns" | "rows" | "isTruncated">;
 
 type Row = StoredTable["rows"][number];
 type Column = StoredColumn & { readonly at: number };

@@ -1,11 +1,16 @@
 /** Reads a state that has a row for each key, from Redis or from SQLite. */
 import { type Database, parseDatabaseAddress, type Runtime } from "../../../runtime/index.ts";
+import type { ChartInput } from "../../../services/tables/index.ts";
+import {
+  type Entry,
+  limitRows,
+  type ReadLimits,
+  readRedisTables,
+  splitStateKey,
+  tabulateEntries,
+} from "../../../services/tables/index.ts";
 import { resolveHome } from "../../stateful/identity/index.ts";
-import type { ChartInput } from "./chart.ts";
-import { type Entry, splitStateKey, tabulateEntries } from "./entries.ts";
-import { readRedisTables } from "./redis-tables.ts";
 import type { StateSource } from "./sources.ts";
-import { limitRows, type ReadLimits } from "./table.ts";
 
 /** The keys under which storm-lab keeps states, and what belongs to them. */
 export const stateKeyPattern =

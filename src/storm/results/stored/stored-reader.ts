@@ -7,15 +7,19 @@ import {
   serviceTitles,
 } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
+import {
+  type ChartInput,
+  groupRedisKeys,
+  limitRows,
+  type MysqlQuery,
+  readMysqlTables,
+  readRedisTables,
+} from "../../../services/tables/index.ts";
 import type { StoredResult } from "../types.ts";
-import { type ChartInput, chartTable } from "./chart.ts";
-import { groupRedisKeys } from "./entries.ts";
-import { type MysqlQuery, readMysqlTables } from "./mysql-tables.ts";
-import { readRedisTables } from "./redis-tables.ts";
+import { chartTable } from "./chart.ts";
 import { describeProblem, type Reading, shareRead } from "./shared-read.ts";
 import { findSources, type StoredSources, type SubmittedTopology } from "./sources.ts";
 import { readStateTable, stateKeyPattern } from "./state-table.ts";
-import { limitRows } from "./table.ts";
 
 /** The services of a cluster, as one of its nodes reaches them. */
 export interface ClusterServices {

@@ -1,8 +1,11 @@
 /** Starts a Redis and a MySQL for a Java program that needs them, and leads its clients there. */
-import { installMissingServers, readSqlFiles, type SqlFile } from "../../../../provision/services/index.ts";
+
 import { relative } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Runtime, Scope } from "../../../runtime/index.ts";
+import { PrivateMysql } from "../../../services/mysql/private-server.ts";
+import { PrivateRedis } from "../../../services/redis/private-server.ts";
+import { installMissingServers, readSqlFiles, type SqlFile } from "../../../services/servers.ts";
 import type { BuildEvent, JavaContext } from "../../../storm/java/program/index.ts";
 import {
   type CallRedirects,
@@ -15,8 +18,6 @@ import type { ResultObject } from "../../../storm/results/values.ts";
 import { noteNoSqlFile } from "../reasons.ts";
 import type { RunRecord } from "../runner.ts";
 import { hasDatabase, jdbc, redis, usesJdbcBatches, usesOnlyJedis } from "./outside-calls.ts";
-import { PrivateMysql } from "./private-mysql.ts";
-import { PrivateRedis } from "./private-redis.ts";
 
 export interface ServerOptions extends Pick<JarOptions, "workingFolder"> {
   /** Ends the wait for the servers, and for the program's `main`. */

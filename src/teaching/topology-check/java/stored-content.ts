@@ -1,5 +1,5 @@
 /** Turns what Redis and MySQL hold into a result. This code is pure. */
-import type { StoredColumn, StoredTable, StoredTables } from "../../../storm/results/stored/index.ts";
+import type { StoredColumn, StoredTable, StoredTables } from "../../../services/tables/index.ts";
 import type { ResultObject, ResultValue } from "../../../storm/results/values.ts";
 import { toRedisValue } from "../redis-value.ts";
 

@@ -1,6 +1,8 @@
 /** Imitates a topic of Kafka for the spout. */
 
 import { getKafkaClients, replaceKafkaClients } from "../../../../src/extensions/connectors/index.ts";
+import { KafkaSpout, type KafkaSpoutConfig } from "../../../../src/index.ts";
+import { pause, type Runtime } from "../../../../src/runtime/index.ts";
 import {
   type Fetched,
   formatPartition,
@@ -8,9 +10,7 @@ import {
   type KafkaRecord,
   type PartitionInfo,
   type PartitionOffset,
-} from "../../../../src/extensions/connectors/kafka/kafka-reader.ts";
-import { KafkaSpout, type KafkaSpoutConfig } from "../../../../src/index.ts";
-import { pause, type Runtime } from "../../../../src/runtime/index.ts";
+} from "../../../../src/services/kafka/client/index.ts";
 
 /** A broker without records answers after this time. */
 export const idleFetchMs = 500;

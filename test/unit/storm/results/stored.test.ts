@@ -2,13 +2,12 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createRealRuntime, getSelfCommand } from "../../../../src/runtime/index.ts";
+import type { StoredTable } from "../../../../src/services/tables/index.ts";
+import { groupRedisKeys, splitAtTime } from "../../../../src/services/tables/index.ts";
 import { formatResults } from "../../../../src/storm/results/index.ts";
 import { chartTable } from "../../../../src/storm/results/stored/chart.ts";
-import { groupRedisKeys } from "../../../../src/storm/results/stored/entries.ts";
-import type { StoredTable } from "../../../../src/storm/results/stored/index.ts";
 import { type Reading, shareRead } from "../../../../src/storm/results/stored/shared-read.ts";
 import { StoredReader } from "../../../../src/storm/results/stored/stored-reader.ts";
-import { splitAtTime } from "../../../../src/storm/results/stored/times.ts";
 import type { StoredResult } from "../../../../src/storm/results/types.ts";
 
 /** Cells have commas between them, and the columns of the key have a star. */

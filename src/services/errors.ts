@@ -1,0 +1,212 @@
+/** Says why a service cannot be started or used. */
+import { defineError, exitCodes, listPortsCommand, suggest, verbatim } from "../platform/base/index.ts";
+import type { Text } from "../platform/i18n/index.ts";
+
+export const serviceMissingError = defineError({
+  code: "SL-SERVICE-MISSING",
+  meaning: {
+    en: "A machine lacks the Redis, MySQL or Java that a service needs. storm-lab downloads the servers only for Linux on x64.",
+    zh: "某台机器缺少服务所需的 Redis、MySQL 或 Java。storm-lab 只能为 x64 上的 Linux 下载这些服务器。",
+  },
+  hint: { en: "Install it with the command that the error shows.", zh: "用错误里给出的命令安装它。" },
+  exitCode: exitCodes.preflight,
+  /** `host`: the machine. Default: this one. */
+  describe: (products: readonly string[], programs: readonly string[], hint: Text, host?: string) => ({
+    what: {
+      en: `${products.join(", ")} ${products.length > 1 ? "are" : "is"} not installed on ${host ?? "this machine"}`,
+      zh: `${host === undefined ? "本机" : `${host} 上`}没有安装 ${products.join("、")}`,
+    },
+    why: {
+      en: `storm-lab needs ${programs.join(", ")}, which neither PATH nor the usual folders have`,
+      zh: `storm-lab 需要程序 ${programs.join("、")}，而 PATH 和常见的安装位置都没有`,
+    },
+    hint,
+  }),
+});
+
+export const mysqlDataError = defineError({
+  code: "SL-SERVICE-DATA",
+  meaning: {
+    en: "The server that has written the cluster's MySQL data is no longer installed. MariaDB and MySQL cannot read each other's files.",
+    zh: "写入集群 MySQL 数据的那个服务器已经不在了。MariaDB 和 MySQL 无法读取对方的文件。",
+  },
+  hint: {
+    en: "Install that server again. Or move the data folder away, to start with an empty database.",
+    zh: "重新安装那个服务器。或者把数据文件夹移走，从空数据库开始。",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (folder: string, product: string) => ({
+    what: {
+      en: `the data in ${folder} need ${product}, which is missing`,
+      zh: `${folder} 里的数据需要 ${product}，但找不到它`,
+    },
+    why: { en: "MariaDB and MySQL cannot read each other's files", zh: "MariaDB 和 MySQL 无法读取对方的文件" },
+  }),
+});
+
+export const servicePortError = defineError({
+  code: "SL-SERVICE-PORT",
+  meaning: {
+    en: "The port of Kafka, its ZooKeeper, Redis or MySQL is taken by a program that does not answer like that server.",
+    zh: "Kafka、它的 ZooKeeper、Redis 或 MySQL 的端口被别的程序占用，而那个程序的应答不像这种服务器。",
+  },
+  hint: { en: "End that program, or repair that server.", zh: "结束那个程序，或修好那台服务器。" },
+  exitCode: exitCodes.conflict,
+  describe: (title: string, address: string) => ({
+    what: {
+      en: `a program listens at ${address}, but does not answer like a working ${title}`,
+      zh: `有程序在监听 ${address}，但它的应答不像正常工作的 ${title}`,
+    },
+    why: {
+      en: `programs expect ${title} at this port, so storm-lab takes no other`,
+      zh: `程序都到这个端口找 ${title}，所以 storm-lab 不会改用别的端口`,
+    },
+    hint: suggest(
+      { en: "{0}   shows which program it is; end it, or repair it", zh: "{0}   显示是哪个程序；结束它，或修好它" },
+      listPortsCommand,
+    ),
+  }),
+});
+
+const stopSystemRedis = "sudo systemctl disable --now redis-server";
+
+export const serviceRunsError = defineError({
+  code: "SL-SERVICE-RUNS",
+  meaning: {
+    en: "A cluster cannot start its Kafka, Redis or MySQL, because another program has that port.",
+    zh: "集群无法启动它的 Kafka、Redis 或 MySQL，因为别的程序占用了那个端口。",
+  },
+  hint: {
+    en: "End that program. Or leave the service out of the cluster: topologies can use the server that runs.",
+    zh: "结束那个程序。或者不把这个服务加入集群：topology 可以使用正在运行的那台服务器。",
+  },
+  exitCode: exitCodes.conflict,
+  /** `host`: the machine. Default: this one. */
+  describe: (title: string, address: string, host?: string) => ({
+    what: {
+      en: `the cluster cannot start ${title}, because a program already listens at ${address}`,
+      zh: `集群无法启动 ${title}，因为已经有程序在监听 ${address}`,
+    },
+    why: {
+      en: `it may be the ${title} of the system, of another cluster, or of a local or dev that still runs`,
+      zh: `它可能是系统自己的 ${title}，也可能属于另一个集群，或仍在运行的 local 或 dev`,
+    },
+    hint:
+      host !== undefined
+        ? describeEndOnHost(title, host)
+        : suggest(
+            {
+              en: "{0}   shows which program it is. End it; or leave the service out of the cluster, and let topologies use that server",
+              zh: "{0}   显示是哪个程序。结束它；或者不把这个服务加入集群，让 topology 使用那台服务器",
+            },
+            listPortsCommand,
+          ),
+  }),
+});
+
+function describeEndOnHost(title: string, host: string): Text {
+  const find = {
+    en: `end it on ${host}; there, sudo ss -ltnp   names it`,
+    zh: `在 ${host} 上结束它；在那里用 sudo ss -ltnp   查看是哪个程序`,
+  };
+  if (title !== "Redis") return find;
+  return {
+    en: `${find.en}. For the Redis of Debian or Ubuntu: ${stopSystemRedis}`,
+    zh: `${find.zh}。如果是 Debian 或 Ubuntu 自带的 Redis：${stopSystemRedis}`,
+  };
+}
+
+export const serviceStartError = defineError({
+  code: "SL-SERVICE-START",
+  meaning: {
+    en: "Kafka, its ZooKeeper, Redis or MySQL ended while it started, or did not answer in time.",
+    zh: "Kafka、它的 ZooKeeper、Redis 或 MySQL 在启动时退出了，或没有及时应答。",
+  },
+  hint: {
+    en: "Correct what the server's own message names. On a slow machine, set STORM_LAB_TIMEOUT_FACTOR to 3.",
+    zh: "解决服务器自己的消息指出的问题。机器很慢时，把 STORM_LAB_TIMEOUT_FACTOR 设为 3。",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (title: string, hasEnded: boolean, lastWords: string) => ({
+    what: hasEnded
+      ? { en: `${title} ended while it started`, zh: `${title} 启动时退出了` }
+      : { en: `${title} has started, but did not answer in time`, zh: `${title} 已启动，但没有及时应答` },
+    why: lastWords === "" ? { en: "it printed nothing", zh: "它什么都没有打印" } : verbatim(lastWords),
+  }),
+});
+
+export const otherKafkaError = defineError({
+  code: "SL-SERVICE-ZOOKEEPER",
+  meaning: {
+    en: "The ZooKeeper at port 2181 has the znodes of another Kafka, which does not answer at port 9092.",
+    zh: "2181 端口上的 ZooKeeper 里有另一个 Kafka 的 znode，而那个 Kafka 没有在 9092 端口应答。",
+  },
+  hint: suggest(
+    {
+      en: "if it is the Kafka of your cluster, {0}   starts it; else start that Kafka, or stop that ZooKeeper",
+      zh: "如果那是你的集群的 Kafka，用 {0}   启动它；否则启动那个 Kafka，或停止那个 ZooKeeper",
+    },
+    "storm-lab up --with kafka",
+  ),
+  exitCode: exitCodes.conflict,
+  describe: (address: string, path: string) => ({
+    what: {
+      en: `the ZooKeeper at ${address} belongs to another Kafka: it has the znode ${path}`,
+      zh: `${address} 上的 ZooKeeper 属于另一个 Kafka：它有 znode ${path}`,
+    },
+    why: {
+      en: "a new broker would change that Kafka's topics and offsets",
+      zh: "新的 broker 会改动那个 Kafka 的 topic 和 offset",
+    },
+  }),
+});
+
+export const sqlError = defineError({
+  code: "SL-SERVICE-SQL",
+  meaning: {
+    en: "A file of --sql cannot be loaded: it is missing, or the MySQL at port 3306 is not one that storm-lab has started.",
+    zh: "无法载入 --sql 的文件：文件不存在，或者 3306 端口上的 MySQL 不是 storm-lab 启动的。",
+  },
+  hint: {
+    en: "Correct the path. Load the file into a server of your own with that server's client.",
+    zh: "改正路径。要载入你自己的服务器，请用它自己的客户端。",
+  },
+  exitCode: exitCodes.usage,
+});
+
+export const noKafkaError = defineError({
+  code: "SL-KAFKA-NONE",
+  meaning: {
+    en: "No Kafka runs on this machine, or on node1 of the cluster.",
+    zh: "本机或集群的 node1 上没有 Kafka 在运行。",
+  },
+  hint: suggest(
+    {
+      en: "add --with kafka to local or dev, and keep that running in another terminal; or: {0}",
+      zh: "给 local 或 dev 加上 --with kafka，并让它在另一个终端里继续运行；或者：{0}",
+    },
+    "storm-lab up --with kafka",
+  ),
+  exitCode: exitCodes.noCluster,
+  describe: (address: string) => ({
+    what: { en: `no Kafka runs at ${address}`, zh: `${address} 上没有 Kafka 在运行` },
+    why: {
+      en: "nobody has started it, it still starts, or it has ended with its command",
+      zh: "还没有启动它，它还在启动，或者它已经随启动它的命令结束了",
+    },
+  }),
+});
+
+export const unknownTopicError = defineError({
+  code: "SL-KAFKA-UNKNOWN-TOPIC",
+  meaning: { en: "Kafka has no topic of this name.", zh: "Kafka 里没有这个名字的 topic。" },
+  hint: suggest({ en: "{0}   shows the names", zh: "{0}   列出名字" }, "storm-lab kafka topics"),
+  exitCode: exitCodes.usage,
+  describe: (topic: string, known: readonly string[]) => ({
+    what: { en: `Kafka has no topic ${topic}`, zh: `Kafka 里没有 topic ${topic}` },
+    why:
+      known.length === 0
+        ? { en: "nobody has sent a record yet", zh: "还没有人发送过记录" }
+        : { en: `it has: ${known.join(", ")}`, zh: `它有：${known.join("、")}` },
+  }),
+});

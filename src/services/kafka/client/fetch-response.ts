@@ -1,0 +1,158 @@
+/**
+ * Turns one partition of Kafka's fetch response into records. Each is decoded only when it is asked for, which
+ * keeps the garbage collector's work small.
+ * Source: the documentation of Kafka's record batches, and KIP-98. This code is pure.
+ */
+import type { FetchResult, IsolationLevel, KafkaRecord, RecordEncoding } from "./kafka-reader.ts";
+
+export interface FetchedPartition {
+  readonly errorCode: number;
+  readonly highWatermark: number;
+  readonly lastStableOffset: number;
+  readonly aborted: readonly { readonly producerId: bigint; readonly firstOffset: number }[];
+  /** The bytes of each whole record batch. */
+  readonly batches: readonly Buffer[];
+}
+
+export interface Decoding {
+  readonly level: IsolationLevel;
+  readonly encoding: RecordEncoding;
+  decompress(codec: number, bytes: Buffer): Buffer;
+}
+
+/** The places of the fields in a record batch. Its length counts from `counted`. */
+export const batchAt = {
+  length: 8,
+  counted: 12,
+  magic: 16,
+  attributes: 21,
+  lastDelta: 23,
+  producer: 43,
+  count: 57,
+  records: 61,
+};
+
+/** Kafka's error codes OFFSET_OUT_OF_RANGE and UNSUPPORTED_FOR_MESSAGE_FORMAT. */
+const outOfRange = 1;
+const oldFormat = 43;
+/** The format of record batches since Kafka 0.11. */
+const magic = 2;
+/** These are bits of a batch's attributes. */
+const codecBits = 0x07;
+const transactionalBit = 0x10;
+/** A control batch holds only the marker that ends a transaction. */
+const controlBit = 0x20;
+
+/** `offset`: what was requested. A batch may begin before it. */
+export function parsePartition(response: FetchedPartition, offset: number, decoding: Decoding): FetchResult {
+  if (response.errorCode === outOfRange) return { kind: "out of range" };
+  if (response.errorCode !== 0) return { kind: "refused", errorCode: response.errorCode };
+  if (response.batches.some((batch) => batch[batchAt.magic] !== magic))
+    return { kind: "refused", errorCode: oldFormat };
+  const last = response.batches.at(-1);
+  const next = last === undefined ? offset : readFirstOffset(last) + last.readInt32BE(batchAt.lastDelta) + 1;
+  const isAtEnd = next >= response.highWatermark;
+  const isBlocked = decoding.level === "read_committed" && !isAtEnd && next >= response.lastStableOffset;
+  const batches = selectBatches(response);
+  const records = { [Symbol.iterator]: () => new RecordIterator(batches, offset, decoding) };
+  return { kind: "records", records, next, isAtEnd, isBlocked };
+}
+
+/** Leaves out markers and aborted batches. Kafka names aborted transactions only for `read_committed`. */
+function selectBatches(response: FetchedPartition): Buffer[] {
+  const aborted = Map.groupBy(response.aborted, ({ producerId }) => producerId);
+  // A producer has one transaction at a time, and its next marker ends it.
+  const lastMarkers = new Map<bigint, number>();
+  return response.batches.filter((batch) => {
+    const attributes = batch.readInt16BE(batchAt.attributes);
+    if ((attributes & (controlBit | transactionalBit)) === 0) return true;
+    const producerId = batch.readBigInt64BE(batchAt.producer);
+    const offset = readFirstOffset(batch);
+    if ((attributes & controlBit) !== 0) {
+      lastMarkers.set(producerId, offset);
+      return false;
+    }
+    const lastMarker = lastMarkers.get(producerId) ?? -1;
+    return (
+      aborted.get(producerId)?.some(({ firstOffset }) => lastMarker < firstOffset && firstOffset <= offset) !== true
+    );
+  });
+}
+
+function readFirstOffset(batch: Buffer): number {
+  return Number(batch.readBigInt64BE(0));
+}
+
+const noBytes: Buffer = Buffer.alloc(0);
+
+/** Skips the time and the headers of each record. `next` throws ReportedFailedException for a wrong length. */
+class RecordIterator implements Iterator<KafkaRecord> {
+  readonly #batches: readonly Buffer[];
+  readonly #from: number;
+  readonly #decoding: Decoding;
+  /** Undefined is UTF-8, on Node's shortest path. */
+  readonly #encoding: "base64" | undefined;
+  #opened = 0;
+  #bytes = noBytes;
+  #at = 0;
+  #left = 0;
+  #firstOffset = 0;
+
+  constructor(batches: readonly Buffer[], from: number, decoding: Decoding) {
+    this.#batches = batches;
+    this.#from = from;
+    this.#decoding = decoding;
+    this.#encoding = decoding.encoding === "utf8" ? undefined : decoding.encoding;
+  }
+
+  next(): IteratorResult<KafkaRecord> {
+    for (;;) {
+      while (this.#left <= 0) if (!this.#openBatch()) return { done: true, value: undefined };
+      this.#left--;
+      const end = this.#readVarInt() + this.#at;
+      if (end <= this.#at || end > this.#bytes.length) throw damagedBatchError(this.#firstOffset);
+      // The attributes, and the time.
+      this.#at++;
+      this.#readVarInt();
+      const offset = this.#firstOffset + this.#readVarInt();
+      const record = offset < this.#from ? null : { offset, key: this.#readText(), value: this.#readText() };
+      this.#at = end;
+      if (record !== null) return { done: false, value: record };
+    }
+  }
+
+  #openBatch(): boolean {
+    const batch = this.#batches[this.#opened++];
+    if (batch === undefined) return false;
+    const codec = batch.readInt16BE(batchAt.attributes) & codecBits;
+    this.#firstOffset = readFirstOffset(batch);
+    this.#left = batch.readInt32BE(batchAt.count);
+    const isPlain = codec === 0 || this.#left === 0;
+    this.#bytes = isPlain ? batch : this.#decoding.decompress(codec, batch.subarray(batchAt.records));
+    this.#at = isPlain ? batchAt.records : 0;
+    return true;
+  }
+
+  /** It passes a number of any length, but only one of 32 bits comes back right. */
+  #readVarInt(): number {
+    let bits = 0;
+    for (let shift = 0, byte = 0x80; byte >= 0x80; shift += 7) {
+      byte = this.#bytes[this.#at++] as number;
+      bits |= (byte & 0x7f) << shift;
+    }
+    return (bits >>> 1) ^ -(bits & 1);
+  }
+
+  #readText(): string | null {
+    const length = this.#readVarInt();
+    if (length < 0) return null;
+    this.#at += length;
+    return this.#bytes.toString(this.#encoding, this.#at - length, this.#at);
+  }
+}
+
+/** A worker recognizes this name: it reports the error and replays the batch, instead of ending. */
+function damagedBatchError(offset: number): Error {
+  const error = new Error(`Kafka has sent a damaged record batch at offset ${offset}`);
+  return Object.assign(error, { name: "ReportedFailedException" });
+}

@@ -1,0 +1,19 @@
+/** Kafka's client, for connectors and commands. The library behind it is loaded at the first connection. */
+export { kafkaUnreachableError, notWrittenError } from "./errors.ts";
+export { type KafkaAdmin, loadKafkaAdmin } from "./kafka-admin.ts";
+export {
+  type Fetched,
+  findRootCause,
+  formatPartition,
+  type IsolationLevel,
+  isOtherTopic,
+  type KafkaReader,
+  type KafkaReaderOptions,
+  type KafkaRecord,
+  loadKafkaReader,
+  type Partition,
+  type PartitionInfo,
+  type PartitionOffset,
+  type RecordsResult,
+} from "./kafka-reader.ts";
+export { type KafkaWriter, loadKafkaWriter, type ProducerRecord } from "./kafka-writer.ts";

@@ -1,0 +1,108 @@
+/** The interface between the spout and a Kafka client. */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+
+export interface Partition {
+  readonly topic: string;
+  readonly partition: number;
+}
+
+export interface PartitionOffset extends Partition {
+  /** The offset of the next record. */
+  readonly offset: number;
+}
+
+export interface KafkaRecord {
+  readonly offset: number;
+  readonly key: string | null;
+  readonly value: string | null;
+}
+
+export interface PartitionInfo extends Partition {
+  /** The id of the broker that serves the partition. Null means that none does. */
+  readonly leader: number | null;
+  /** A topic that is created anew gets another id. Kafka before 2.8 has none. */
+  readonly topicId?: string | undefined;
+}
+
+/**
+ * Kafka's `isolation.level`. `read_committed` leaves out the records of aborted transactions, and waits for open ones.
+ */
+export type IsolationLevel = "read_uncommitted" | "read_committed";
+
+export interface RecordsResult {
+  readonly kind: "records";
+  readonly records: Iterable<KafkaRecord>;
+  /** The offset to continue at. */
+  readonly next: number;
+  /** True means that there are no more records at the moment. */
+  readonly isAtEnd: boolean;
+  /** True means that there are more records, but an open transaction holds them back. */
+  readonly isBlocked: boolean;
+}
+
+/**
+ * `out of range`: the offset does not exist, or no longer.
+ * `refused`: for example, the broker no longer leads the partition.
+ */
+export type FetchResult =
+  | RecordsResult
+  | { readonly kind: "out of range" }
+  | { readonly kind: "refused"; readonly errorCode: number };
+
+/** The requested offset, and what Kafka has there. */
+export type Fetched = PartitionOffset & FetchResult;
+
+export interface KafkaReader {
+  /** Returns all partitions of the topics that exist, in order. */
+  listPartitions(): Promise<readonly PartitionInfo[]>;
+  /** Returns the group's committed offsets, by `formatPartition`. */
+  fetchCommitted(partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>>;
+  /**
+   * Returns the offset of the first existing record, or of the next new one, by `formatPartition`.
+   * With `read_committed`, a partition ends at its first open transaction. Default: the reader's own level.
+   */
+  listOffsets(
+    which: "earliest" | "latest",
+    partitions: readonly Partition[],
+    level?: IsolationLevel,
+  ): Promise<ReadonlyMap<string, number>>;
+  /** Asks one broker, which waits half a second when it has nothing. It may leave out partitions without news. */
+  fetch(leader: number, positions: readonly PartitionOffset[]): Promise<readonly Fetched[]>;
+  /** Rejects with SL-KAFKA-GROUP while the group has members. */
+  commit(positions: readonly PartitionOffset[]): Promise<void>;
+  close(): Promise<void>;
+}
+
+export interface KafkaReaderOptions {
+  readonly bootstrapServers: string;
+  readonly topics: readonly string[];
+  readonly groupId: string;
+  readonly clientId: string;
+  readonly isolationLevel: IsolationLevel;
+  /** How the bytes of keys and values become texts. Default `utf8`. */
+  readonly encoding?: RecordEncoding;
+}
+
+export type RecordEncoding = "utf8" | "base64";
+
+/** Returns the name as Kafka writes it: `words-0`. */
+export function formatPartition({ topic, partition }: Partition): string {
+  return `${topic}-${partition}`;
+}
+
+/** Returns true if both ids are known, and differ. */
+export function isOtherTopic(storedId: string | undefined, currentId: string | undefined): boolean {
+  return storedId !== undefined && currentId !== undefined && storedId !== currentId;
+}
+
+/** Finds the real cause: the client wraps the error of each try in another one. */
+export function findRootCause(error: unknown): string {
+  const [first] = error instanceof AggregateError ? (error.errors as unknown[]) : [];
+  return first === undefined ? getErrorMessage(error) : findRootCause(first);
+}
+
+/** The client is large, so it is loaded only when it is needed. */
+export async function loadKafkaReader(options: KafkaReaderOptions): Promise<KafkaReader> {
+  const { openKafka } = await import("./platformatic-client.ts");
+  return openKafka(options);
+}

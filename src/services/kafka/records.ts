@@ -1,0 +1,137 @@
+/**
+ * Writes and reads the records of a topic in the Kafka of this machine.
+ * Kafka's jars on Maven Central have no console producer.
+ */
+
+import { getServiceAddress, isStormLabError } from "../../platform/base/index.ts";
+import { pause, type Runtime } from "../../runtime/index.ts";
+import {
+  formatPartition,
+  type KafkaReader,
+  kafkaUnreachableError,
+  loadKafkaReader,
+  loadKafkaWriter,
+  notWrittenError,
+} from "./client/index.ts";
+import { splitIntoBatches } from "./line-batches.ts";
+
+/** Lines in the groups in which they come. */
+export type Lines = AsyncIterable<readonly string[]> | Iterable<readonly string[]>;
+
+export interface SendOptions {
+  readonly topic: string;
+  /** Lines a second. Null means as fast as Kafka takes them. */
+  readonly rate: number | null;
+  readonly signal: AbortSignal;
+}
+
+export interface TopicRecord {
+  readonly partition: number;
+  readonly offset: number;
+  readonly key: string | null;
+  readonly value: string | null;
+}
+
+export interface ReadOptions {
+  readonly topic: string;
+  /** True means that it waits for new records until the signal is aborted. */
+  readonly follow: boolean;
+  readonly signal: AbortSignal;
+}
+
+export interface TopicSummary {
+  readonly topic: string;
+  readonly partitions: number;
+  readonly records: number;
+}
+
+/**
+ * Sends each line that is not empty as a record without a key, and returns their number.
+ * Nothing is compressed, since old clients cannot read every codec. Throws SL-KAFKA-WRITE.
+ */
+export async function sendLines(
+  { clock, timers }: Runtime,
+  input: Lines,
+  { topic, rate, signal }: SendOptions,
+): Promise<number> {
+  const address = getServiceAddress("kafka");
+  const writer = await loadKafkaWriter(address, "storm-lab");
+  let sent = 0;
+  try {
+    for await (const lines of input) {
+      let dueMs = clock.monotonicMs();
+      for (const batch of splitIntoBatches(lines, rate)) {
+        if (signal.aborted) return sent;
+        await writer.send(batch.map((value) => ({ topic, key: undefined, value }))).catch((error: unknown) => {
+          throw notWrittenError(address, topic, error);
+        });
+        sent += batch.length;
+        if (rate === null) continue;
+        // After a slow answer of Kafka, the lines do not catch up in a burst.
+        dueMs = Math.max(dueMs + (1000 * batch.length) / rate, clock.monotonicMs());
+        await pause(timers, dueMs - clock.monotonicMs(), signal);
+      }
+    }
+    return sent;
+  } finally {
+    await writer.close();
+  }
+}
+
+/**
+ * Reports the records from the first one on. It commits no offset, so no spout misses a record. Throws SL-KAFKA-AWAY.
+ */
+export function readRecords(
+  { topic, follow, signal }: ReadOptions,
+  onRecords: (records: readonly TopicRecord[]) => void,
+): Promise<void> {
+  return withReader([topic], async (reader) => {
+    const ranges = await listRanges(reader);
+    while (!signal.aborted) {
+      const open = ranges.filter(({ offset, end }) => follow || offset < end);
+      if (open.length === 0) return;
+      for (const [leader, positions] of Map.groupBy(open, (range) => range.leader ?? -1))
+        for (const fetched of await reader.fetch(leader, positions)) {
+          const { partition } = fetched;
+          if (fetched.kind !== "records") throw new Error(`partition ${partition} of ${topic}: ${fetched.kind}`);
+          onRecords(Array.from(fetched.records, ({ offset, key, value }) => ({ partition, offset, key, value })));
+          for (const range of positions) if (range.partition === partition) range.offset = fetched.next;
+        }
+    }
+  });
+}
+
+/** Throws SL-KAFKA-AWAY. */
+export async function summarizeTopics(topics: readonly string[]): Promise<TopicSummary[]> {
+  if (topics.length === 0) return [];
+  const byTopic = Map.groupBy(await withReader(topics, listRanges), ({ topic }) => topic);
+  return [...byTopic].map(([topic, ranges]) => ({
+    topic,
+    partitions: ranges.length,
+    records: ranges.reduce((sum, { offset, end }) => sum + end - offset, 0),
+  }));
+}
+
+/** Returns each partition with the offset of its first record, and that of the next new one. */
+async function listRanges(reader: KafkaReader) {
+  const partitions = await reader.listPartitions();
+  const earliest = await reader.listOffsets("earliest", partitions);
+  const latest = await reader.listOffsets("latest", partitions);
+  return partitions.map((partition) => {
+    const name = formatPartition(partition);
+    return { ...partition, offset: earliest.get(name) ?? 0, end: latest.get(name) ?? 0 };
+  });
+}
+
+async function withReader<T>(topics: readonly string[], use: (reader: KafkaReader) => Promise<T>): Promise<T> {
+  const bootstrapServers = getServiceAddress("kafka");
+  const names = { groupId: "storm-lab", clientId: "storm-lab" };
+  const reader = await loadKafkaReader({ bootstrapServers, topics, ...names, isolationLevel: "read_uncommitted" });
+  try {
+    return await use(reader);
+  } catch (error) {
+    throw isStormLabError(error) ? error : kafkaUnreachableError(bootstrapServers, error);
+  } finally {
+    await reader.close();
+  }
+}

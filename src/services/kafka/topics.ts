@@ -1,0 +1,80 @@
+/** Lists and creates topics in the Kafka of this machine. */
+
+import {
+  commandValueError,
+  getServiceAddress,
+  isStormLabError,
+  type StormLabError,
+} from "../../platform/base/index.ts";
+import { type Runtime, waitFor } from "../../runtime/index.ts";
+import { noKafkaError, unknownTopicError } from "../errors.ts";
+import { isListening } from "../probe.ts";
+import { type KafkaAdmin, kafkaUnreachableError, loadKafkaAdmin } from "./client/index.ts";
+
+const leaderTimeoutMs = 20_000;
+const readyTimeoutMs = 5000;
+const pollMs = 50;
+
+/** Source: Topic.validate of Kafka. */
+export function isTopicName(name: string): boolean {
+  return /^(?!\.\.?$)[\w.-]{1,249}$/.test(name);
+}
+
+/** Returns the sorted names. Throws SL-KAFKA-NONE and SL-KAFKA-AWAY. */
+export function listTopics(runtime: Runtime): Promise<readonly string[]> {
+  return withAdmin(runtime, (admin) => admin.listTopics());
+}
+
+/** Throws SL-KAFKA-UNKNOWN-TOPIC, and the errors of `listTopics`. */
+export async function requireTopic(runtime: Runtime, topic: string): Promise<void> {
+  const known = await listTopics(runtime);
+  if (!known.includes(topic)) throw unknownTopicError(topic, known);
+}
+
+/**
+ * Creates the missing topics, and returns their names when they can be used.
+ * Each gets one partition, so its records keep their order. Names that Kafka does not allow are left out.
+ * Throws SL-COMMAND-VALUE, SL-KAFKA-NONE and SL-KAFKA-AWAY.
+ */
+export function createTopics(runtime: Runtime, topics: readonly string[]): Promise<string[]> {
+  const wanted = [...new Set(topics)].filter(isTopicName);
+  return withAdmin(runtime, async (admin) => {
+    const existing = await admin.listTopics();
+    const missing = wanted.filter((topic) => !existing.includes(topic));
+    for (const topic of missing) {
+      const other = existing.find((each) => each.replaceAll(".", "_") === topic.replaceAll(".", "_"));
+      if (other !== undefined) throw collisionError(topic, other);
+      await admin.createTopic(topic);
+    }
+    const wait = { what: "the leaders of the topics", intervalMs: pollMs, timeoutMs: leaderTimeoutMs };
+    if (await waitFor(runtime, wait, () => admin.isServing(wanted))) return missing;
+    throw new Error(`no broker leads ${wanted.join(", ")}`);
+  });
+}
+
+/** A broker that has just started would name no topics, so it gets a moment. */
+async function withAdmin<T>(runtime: Runtime, use: (admin: KafkaAdmin) => Promise<T>): Promise<T> {
+  const address = getServiceAddress("kafka");
+  if (!(await isListening(runtime, "kafka"))) throw noKafkaError(address);
+  const admin = await loadKafkaAdmin(address);
+  try {
+    await waitFor(runtime, { what: "Kafka", intervalMs: pollMs, timeoutMs: readyTimeoutMs }, () => admin.isServing([]));
+    return await use(admin);
+  } catch (error) {
+    throw isStormLabError(error) ? error : kafkaUnreachableError(address, error);
+  } finally {
+    await admin.close();
+  }
+}
+
+/** Source: Topic.hasCollision of Kafka. */
+function collisionError(topic: string, other: string): StormLabError {
+  return commandValueError({
+    what: {
+      en: `Kafka cannot have the topic ${topic} beside ${other}`,
+      zh: `Kafka 不能同时有 topic ${topic} 和 ${other}`,
+    },
+    why: { en: "it takes a dot and an underscore in a name for the same", zh: "它认为名字里的点和下划线是相同的" },
+    hint: { en: `write ${other}, or choose another name`, zh: `改用 ${other}，或者换一个名字` },
+  });
+}

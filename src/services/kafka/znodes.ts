@@ -1,0 +1,56 @@
+/** Looks after Kafka's znodes. They and the broker's folder belong together: neither may outlive the other. */
+import { getServiceAddress, isStormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { listSubtree, type ZooKeeperClient } from "../../zookeeper/index.ts";
+import { otherKafkaError } from "../errors.ts";
+
+/** A run writes its process into the data of this znode. Kafka itself leaves it empty. */
+const markedPath = "/brokers";
+const brokerPath = "/brokers/ids/0";
+
+/** Source: ZkData.scala of Kafka 3.9. The marked one is removed last. */
+const kafkaPaths = [
+  ...["/admin", "/cluster", "/config", "/consumers", "/controller", "/controller_epoch", "/feature"],
+  ...["/isr_change_notification", "/latest_producer_id_block", "/log_dir_event_notification", markedPath],
+];
+
+/**
+ * Reserves Kafka's znodes in a ZooKeeper that outlives this run.
+ * Throws SL-SERVICE-ZOOKEEPER if any belongs to somebody else.
+ */
+export async function claimKafkaZnodes(client: ZooKeeperClient, runtime: Runtime): Promise<void> {
+  const { processes } = runtime;
+  await removeAbandonedZnodes(client, runtime);
+  for (const path of kafkaPaths.toReversed())
+    if ((await client.exists(path)) !== null) throw otherKafkaError(getServiceAddress("zookeeper"), path);
+  await client.create(markedPath, Buffer.from(`storm-lab ${processes.pid} ${processes.getIdentity(processes.pid)}`));
+}
+
+/** Removes what a run has left that was killed. */
+export async function removeAbandonedZnodes(client: ZooKeeperClient, { processes }: Runtime): Promise<void> {
+  const mark = (await client.getData(markedPath))?.data?.toString() ?? "";
+  const [, pid, identity] = /^storm-lab (\d+) (\S+)$/.exec(mark) ?? [];
+  if (pid !== undefined && processes.getIdentity(Number(pid)) !== identity) await removeKafkaZnodes(client);
+}
+
+export async function removeKafkaZnodes(client: ZooKeeperClient): Promise<void> {
+  for (const root of kafkaPaths) {
+    // The end of the broker's session may remove a znode at any moment.
+    const paths = await listSubtree(client, root).catch((error: unknown) => {
+      if (isStormLabError(error, "SL-ZK-NO-NODE")) return [];
+      throw error;
+    });
+    for (const path of paths.reverse()) await client.delete(path);
+  }
+}
+
+/**
+ * Removes the znodes of a broker at our address, whose port is free.
+ * After `kill -9` they would stay until its session expires, and a new broker ends when it finds them.
+ */
+export async function removeDeadBroker(client: ZooKeeperClient): Promise<void> {
+  const read = async (path: string) => (await client.getData(path))?.data?.toString() ?? "";
+  if (!(await read(brokerPath)).includes(`//${getServiceAddress("kafka")}"`)) return;
+  if (/"brokerid":0\b/.test(await read("/controller"))) await client.delete("/controller");
+  await client.delete(brokerPath);
+}

@@ -1,0 +1,57 @@
+/** Prepares the data folder of MariaDB or MySQL. Neither server can read the other's files. */
+import { serviceTitles } from "../../platform/base/index.ts";
+import { type Runtime, stretchTimeout } from "../../runtime/index.ts";
+import { mysqlDataError, serviceStartError } from "../errors.ts";
+import { findServiceProgram, isMariaDb } from "../programs/programs.ts";
+import { chooseLastWords } from "../start/last-words.ts";
+import { listServerArgs, mysqlSocketName } from "./server-args.ts";
+
+const bootstrapTimeoutMs = 60_000;
+
+/**
+ * Returns the path of the server that has written `data` in this folder, or null if there are no data yet.
+ * Throws SL-SERVICE-DATA if that server is missing.
+ */
+export async function findDataServer(runtime: Runtime, folder: string): Promise<string | null> {
+  const has = async (name: string) => (await runtime.fs.stat(`${folder}/data/${name}`)) !== null;
+  if (!(await has("ibdata1"))) return null;
+  // Only MariaDB has the storage engine Aria.
+  const isOfMariaDb = await has("aria_log_control");
+  const program = await findServiceProgram(runtime, [isOfMariaDb ? "mariadbd" : "mysqld"]);
+  if (program === null) throw mysqlDataError(`${folder}/data`, isOfMariaDb ? "MariaDB" : "MySQL 5.7");
+  return program;
+}
+
+/** Makes `data` in this folder ready for a start. No server may run on it. Throws SL-SERVICE-START. */
+export async function prepareMysqlData(runtime: Runtime, program: string, folder: string): Promise<void> {
+  if ((await runtime.fs.stat(`${folder}/data`)) === null) await createData(runtime, program, folder);
+  // A killed MySQL leaves its process id there. It would not start while any process has that id, as after a reboot.
+  await runtime.fs.remove(`${folder}/data/${mysqlSocketName}.lock`);
+}
+
+/** InnoDB's new files survive `kill -9` only after one orderly end, so the server makes them in a run of its own. */
+async function createData({ clock, fs, processes, timers }: Runtime, program: string, folder: string): Promise<void> {
+  const work = `${folder}/new`;
+  await fs.remove(work);
+  await fs.makeDirectory(`${work}/data`);
+  const child = await processes.spawn({
+    program,
+    args: [
+      ...listServerArgs({ clock }, "mysql", { program, folder: work }),
+      isMariaDb(program) ? "--bootstrap" : "--initialize-insecure",
+    ],
+    output: "talk",
+  });
+  let lastWords = "";
+  child.onOutput((_stream, line) => (lastWords = chooseLastWords(lastWords, line)));
+  child.pipe?.handle({ data: () => {}, close: () => {} });
+  child.pipe?.end();
+  const timer = timers.after(stretchTimeout(timers, bootstrapTimeoutMs), () => child.signal("SIGKILL"));
+  const { code } = await child.exited;
+  timer.cancel();
+  if (code !== 0) throw serviceStartError(serviceTitles.mysql, code !== null, lastWords);
+  // With a table of users, the FLUSH PRIVILEGES of a .sql file would make MySQL check passwords.
+  for (const ending of ["frm", "MYD", "MYI"]) await fs.remove(`${work}/data/mysql/user.${ending}`);
+  await fs.rename(`${work}/data`, `${folder}/data`);
+  await fs.remove(work);
+}

@@ -1,0 +1,161 @@
+/** Reads keys of Redis. The work of the server depends on the limits, not on how much it holds. */
+import type { Database, Statement } from "../../runtime/index.ts";
+import { limitRows, type ReadLimits, type StoredColumn, type StoredTable, type StoredTables } from "../tables/table.ts";
+
+export interface RedisSelection {
+  /** Only keys that begin with it are read. Default: all. */
+  readonly prefix?: string;
+  /** Default: all keys are wanted. */
+  readonly isWanted?: (key: string) => boolean;
+  /** The numbers of the databases. Default: all. */
+  readonly databases?: readonly number[];
+  /** Redis looks at about so many keys of each database. Default: ten times the limit of tables. */
+  readonly scannedKeysMax?: number;
+  /** Those of these keys that exist come first in their database, however many others it has. Default: none. */
+  readonly firstKeys?: readonly string[];
+  /** The most keys that are no strings. Default: the limit of tables. */
+  readonly collectionsMax?: number;
+}
+
+type Run = (commands: readonly Statement[]) => Promise<readonly unknown[]>;
+type Page = readonly [cursor: string, texts: string[]];
+type RedisType = Exclude<StoredTable["type"], "table">;
+type Key = { readonly type: RedisType; readonly name: string };
+
+const pageSize = 1000;
+const collectionBytesMax = 4 * 1024 * 1024;
+const lengthCommands: Partial<Record<RedisType, string>> = { list: "LLEN", hash: "HLEN", set: "SCARD", zset: "ZCARD" };
+const bytesPerCharacterMax = 4;
+/** The magic word, the encoding, and three unused bytes. Source: hyperloglog.c of Redis. */
+const hyperLogLogHeaders = ["HYLL\0\0\0\0", "HYLL\u0001\0\0\0"];
+
+const value: StoredColumn = { name: "value", type: "text", isKey: false, isGenerated: false };
+const member: StoredColumn = { ...value, name: "member", isKey: true };
+const count: StoredColumn = { ...value, name: "count", type: "number" };
+const columnsByType: Readonly<Record<RedisType, readonly StoredColumn[]>> = {
+  string: [value],
+  list: [value],
+  hash: [{ ...member, name: "field" }, value],
+  set: [member],
+  zset: [member, { ...count, name: "score" }],
+  hyperloglog: [count],
+  stream: [count],
+};
+
+/**
+ * Returns one table for each key. A long list keeps its first items, and a sorted set its highest scores.
+ * The connection is in database 0 afterwards. Throws SL-DATABASE-AWAY and SL-DATABASE-REFUSED.
+ *
+ * @example
+ * await readRedisTables(redis, { tables: 20, rows: 100, cellLength: 200 }, { prefix: "sales:" });
+ */
+export async function readRedisTables(
+  redis: Pick<Database, "run">,
+  limits: ReadLimits,
+  selection: RedisSelection = {},
+): Promise<StoredTables> {
+  const [keyspace] = await redis.run([["INFO", "keyspace"]]);
+  const read = { tables: [] as StoredTable[], count: 0, isTruncated: false };
+  let collectionsLeft = selection.collectionsMax ?? limits.tables;
+  for (const [, database = "0", size] of String(keyspace).matchAll(/^db(\d+):keys=(\d+)/gm)) {
+    read.count += Number(size);
+    if (selection.databases?.includes(Number(database)) === false) continue;
+    const run: Run = async (commands) =>
+      (await redis.run([["SELECT", database], ...commands, ["SELECT", "0"]])).slice(1, -1);
+    const { keys, isTruncated } = await scanKeys(run, limits.tables - read.tables.length, selection);
+    read.isTruncated ||= isTruncated;
+    for (let at = 0; at < keys.length; at += pageSize) {
+      const typed = await readTypes(run, keys.slice(at, at + pageSize));
+      const kept = typed.filter(({ type }) => type === "string" || collectionsLeft-- > 0);
+      read.isTruncated ||= kept.length < typed.length;
+      for (const table of await readKeys(run, kept, limits)) read.tables.push({ database, ...table });
+    }
+  }
+  return read;
+}
+
+async function scanKeys(run: Run, keysMax: number, selection: RedisSelection) {
+  const { prefix = "", isWanted = () => true, scannedKeysMax = 10 * (keysMax + 1) } = selection;
+  const pattern = `${prefix.replaceAll(/[\\*?[\]]/g, "\\$&")}*`;
+  const step = Math.min(pageSize, scannedKeysMax);
+  // SCAN may name a key twice, and may stop before it comes to the key that is the prefix itself.
+  const named = [prefix, ...(selection.firstKeys ?? [])].filter((key) => key !== "" && isWanted(key));
+  const first = named.length === 0 ? [] : (await readTypes(run, named)).map(({ name }) => name);
+  const found = new Set(first);
+  let cursor = "0";
+  let scanned = 0;
+  do {
+    const [[next, keys]] = (await run([["SCAN", cursor, "MATCH", pattern, "COUNT", step]])) as [Page];
+    for (const key of keys) if (isWanted(key)) found.add(key);
+    cursor = next;
+    scanned += step;
+  } while (cursor !== "0" && found.size <= keysMax && scanned < scannedKeysMax);
+  const ordered = new Set([...first, ...[...found].sort()]);
+  return { keys: [...ordered].slice(0, keysMax), isTruncated: cursor !== "0" || found.size > keysMax };
+}
+
+async function readTypes(run: Run, names: readonly string[]): Promise<Key[]> {
+  const types = (await run(names.map((name) => ["TYPE", name]))) as RedisType[];
+  // A key that is gone has the type "none".
+  return types.flatMap((type, at) => (type in columnsByType ? [{ type, name: names[at] ?? "" }] : []));
+}
+
+async function readKeys(run: Run, keys: readonly Key[], asked: ReadLimits): Promise<Omit<StoredTable, "database">[]> {
+  const getLimits = await limitBytes(run, keys, asked);
+  const replies = await run(keys.map((key) => toCommand(key.type, key.name, getLimits(key))));
+  const tables = [];
+  for (const [at, key] of keys.entries()) {
+    const { name } = key;
+    const limits = getLimits(key);
+    let reply = replies[at];
+    const isSketch = key.type === "string" && hyperLogLogHeaders.some((header) => String(reply).startsWith(header));
+    const type = isSketch ? "hyperloglog" : key.type;
+    if (isSketch) [reply] = await run([toCommand(type, name, limits)]);
+    const isScanned = type === "hash" || type === "set";
+    const rows = isScanned ? await finishScan(run, key, reply as Page, limits) : toRows(type, reply);
+    tables.push({ name, type, columns: columnsByType[type], ...limitRows(rows, limits) });
+  }
+  return tables;
+}
+
+/** Redis sends the items of a collection whole, so one with large items gets fewer rows. */
+async function limitBytes(run: Run, keys: readonly Key[], limits: ReadLimits): Promise<(key: Key) => ReadLimits> {
+  const collections = keys.filter(({ type }) => type in lengthCommands);
+  const commands = collections.flatMap(({ type, name }): Statement[] => [
+    [lengthCommands[type] ?? "", name],
+    ["MEMORY", "USAGE", name],
+  ]);
+  const sizes = commands.length === 0 ? [] : (await run(commands)).map(Number);
+  return (key) => {
+    const at = collections.indexOf(key);
+    const [length = 0, bytes = 0] = at < 0 ? [] : sizes.slice(2 * at, 2 * at + 2);
+    if (bytes <= collectionBytesMax) return limits;
+    return { ...limits, rows: Math.min(limits.rows, Math.ceil((length * collectionBytesMax) / bytes)) };
+  };
+}
+
+async function finishScan(run: Run, key: Key, first: Page, limits: ReadLimits) {
+  const rows = new Map<string | undefined, string[]>();
+  let [cursor, texts] = first;
+  for (;;) {
+    for (const row of toRows(key.type, texts)) rows.set(row[0], row);
+    if (cursor === "0" || rows.size > limits.rows) return [...rows.values()];
+    [[cursor, texts]] = (await run([toCommand(key.type, key.name, limits, cursor)])) as [Page];
+  }
+}
+
+/** Each command asks for a little more than the limit, which shows whether there is more. */
+function toCommand(type: RedisType, key: string, { rows, cellLength }: ReadLimits, cursor = "0"): Statement {
+  if (type === "string") return ["GETRANGE", key, 0, (cellLength + 1) * bytesPerCharacterMax];
+  if (type === "list") return ["LRANGE", key, 0, rows];
+  if (type === "zset") return ["ZREVRANGE", key, 0, rows, "WITHSCORES"];
+  if (type === "hyperloglog") return ["PFCOUNT", key];
+  if (type === "stream") return ["XLEN", key];
+  return [type === "hash" ? "HSCAN" : "SSCAN", key, cursor, "COUNT", Math.min(pageSize, rows + 1)];
+}
+
+function toRows(type: RedisType, reply: unknown): string[][] {
+  const texts = [reply].flat(2).map(String);
+  const width = columnsByType[type].length;
+  return Array.from({ length: texts.length / width }, (_, row) => texts.slice(row * width, (row + 1) * width));
+}

@@ -1,0 +1,15 @@
+/** Runs Kafka, Redis and MySQL on this machine's loopback: for one run of a topology, or as daemons of a cluster. */
+
+export { serviceRunsError } from "./errors.ts";
+export type { Lines, TopicRecord } from "./kafka/records.ts";
+export { createTopics, isTopicName } from "./kafka/topics.ts";
+export { createMysqlQuery, isOwnMysql, loadSql, readSqlFiles } from "./mysql/sql-files.ts";
+export { chooseDatabase, formatCreateDatabase, type SqlFile } from "./mysql/sql-text.ts";
+export { isListening } from "./probe.ts";
+export { installMissingServers, listMissingServers } from "./programs/missing-servers.ts";
+export { listUserProgramFolders } from "./programs/user-packages.ts";
+export { createServiceClient, type ServiceCalls, type ServiceClient } from "./service-client.ts";
+export type { ServiceContents } from "./service-contents.ts";
+export { isDaemonServing, prepareServiceDaemon, requireStartable } from "./start/cluster-services.ts";
+export { startPrivateServer } from "./start/private-servers.ts";
+export { type ServiceEvent, startServices } from "./start/run-services.ts";

@@ -1,0 +1,141 @@
+/** Starts the services for one run of `local` or `dev`. They begin empty, and nothing of them stays afterwards. */
+
+import { getErrorMessage, getServiceAddress, type Service } from "../../platform/base/index.ts";
+import { listFolderIfExists, type Runtime, type Scope, stretchTimeout, waitFor } from "../../runtime/index.ts";
+import type { StormInstallEvent } from "../../tools/index.ts";
+import { resolveKafka } from "../../tools/index.ts";
+import { openZooKeeper, type ZooKeeperClient } from "../../zookeeper/index.ts";
+import { servicePortError } from "../errors.ts";
+import { formatKafkaConfig, formatZooKeeperConfig, kafkaConfigName } from "../kafka/config.ts";
+import { claimKafkaZnodes, removeKafkaZnodes } from "../kafka/znodes.ts";
+import { listServerArgs, requireServers, type ServerCommand } from "../mysql/server-args.ts";
+import { isListening, isServing, type Server } from "../probe.ts";
+import { installMissingServers } from "../programs/missing-servers.ts";
+import { runServer, serverTitles } from "./run-server.ts";
+
+export type ServiceEvent =
+  | StormInstallEvent
+  | { readonly type: "serviceStarting"; readonly service: Service }
+  /** A server of this kind had the port already. The run uses it, and leaves it running. */
+  | { readonly type: "serviceFound"; readonly service: Service }
+  /** A server has ended by itself during the run. */
+  | { readonly type: "serviceEnded"; readonly title: string; readonly lastWords: string };
+
+export interface ServicesContext {
+  readonly runtime: Runtime;
+  /** STORM_LAB_HOME, an absolute path. */
+  readonly labHome: string;
+  readonly onEvent: (event: ServiceEvent) => void;
+}
+
+interface ServicesRun extends ServicesContext {
+  readonly scope: Scope;
+  readonly signal: AbortSignal;
+  /** Each server has its folder below this one. */
+  readonly folder: string;
+}
+
+/** A server that has just opened its port gets this long to answer. */
+const foundTimeoutMs = 8000;
+const pollMs = 200;
+const zooKeeperTimeoutMs = 5000;
+
+/**
+ * Resolves when all services serve at their addresses. They end with `scope`, which the caller also closes
+ * after a failure. `signal` only ends the start. Throws SL-SERVICE-MISSING, SL-SERVICE-PORT, SL-SERVICE-START,
+ * SL-SERVICE-ZOOKEEPER, SL-APACHE-JAVA, SL-DOWNLOAD and SL-PACKAGE-INSTALL.
+ */
+export async function startServices(
+  context: ServicesContext,
+  scope: Scope,
+  services: readonly Service[],
+  signal: AbortSignal,
+): Promise<void> {
+  const { runtime, labHome, onEvent } = context;
+  const failed = new AbortController();
+  const folder = `${labHome}/services/${runtime.processes.pid}`;
+  const run = { ...context, scope, folder, signal: AbortSignal.any([signal, failed.signal]) };
+  const needed: Service[] = [];
+  for (const service of services) {
+    if (await isFound(run, service)) onEvent({ type: "serviceFound", service });
+    else needed.push(service);
+  }
+  await installMissingServers(context, needed, signal);
+  const programs = await requireServers(runtime, needed);
+  if (programs.size === 0) return;
+  if (programs.has("kafka")) {
+    const { installIfMissing } = await import("../../tools/index.ts");
+    await installIfMissing(context, resolveKafka(labHome));
+  }
+  await removeAbandonedFolders(runtime, `${labHome}/services`);
+  await runtime.fs.makeDirectory(folder, 0o700);
+  scope.defer(() => runtime.fs.remove(folder));
+  // No start may still be under way when the caller closes the scope.
+  await Promise.all(
+    [...programs].map(([service, program]) =>
+      startService(run, service, program).catch((error: unknown) => failed.abort(error)),
+    ),
+  );
+  failed.signal.throwIfAborted();
+}
+
+async function startService(run: ServicesRun, service: Service, program: string): Promise<void> {
+  run.onEvent({ type: "serviceStarting", service });
+  const args = listServerArgs(run.runtime, service, {
+    program,
+    folder: `${run.folder}/${service}`,
+    kafkaHome: resolveKafka(run.labHome).home,
+  });
+  if (service !== "kafka") return startServer(run, service, { program, args }, {});
+  await provideZooKeeper(run);
+  const files = { [kafkaConfigName]: formatKafkaConfig(getServiceAddress("zookeeper")) };
+  return startServer(run, service, { program, args }, files);
+}
+
+/** Old clients look for Kafka in the ZooKeeper at port 2181. If a cluster has that port, Kafka is a guest there. */
+async function provideZooKeeper(run: ServicesRun): Promise<void> {
+  const { runtime, scope } = run;
+  if (!(await isFound(run, "zookeeper"))) {
+    const command = { program: "storm-lab", args: ["zookeeper"] };
+    return startServer(run, "zookeeper", command, { "zoo.cfg": formatZooKeeperConfig() });
+  }
+  const withClient = async (use: (client: ZooKeeperClient) => Promise<void>) => {
+    const connectionTimeoutMs = stretchTimeout(runtime.timers, zooKeeperTimeoutMs);
+    await using client = openZooKeeper(runtime, { servers: getServiceAddress("zookeeper"), connectionTimeoutMs });
+    await use(client);
+  };
+  await withClient((client) => claimKafkaZnodes(client, runtime));
+  // The cluster may be down by then. If it comes back, the next broker removes the znodes.
+  scope.defer(() => withClient(removeKafkaZnodes).catch((error: unknown) => runtime.log.debug(getErrorMessage(error))));
+}
+
+/** `files`: the texts of the server's files, by name. */
+async function startServer(
+  { runtime, scope, signal, onEvent, ...run }: ServicesRun,
+  server: Server,
+  command: ServerCommand,
+  files: Readonly<Record<string, string>>,
+): Promise<void> {
+  const folder = `${run.folder}/${server}`;
+  await runtime.fs.makeDirectory(`${folder}/data`);
+  for (const [name, text] of Object.entries(files)) await runtime.fs.writeFile(`${folder}/${name}`, Buffer.from(text));
+  const onEnd = (lastWords: string) => onEvent({ type: "serviceEnded", title: serverTitles[server], lastWords });
+  await runServer(runtime, scope, { ...command, server, folder, signal, onEnd });
+}
+
+/** False means that the port is free. Throws SL-SERVICE-PORT if another kind of program has it. */
+async function isFound({ runtime, signal }: ServicesRun, server: Server): Promise<boolean> {
+  const wait = { what: serverTitles[server], intervalMs: pollMs, timeoutMs: foundTimeoutMs, signal };
+  const state = await waitFor(runtime, wait, async () => {
+    if (!(await isListening(runtime, server))) return "free";
+    return (await isServing(runtime, server)) && "serving";
+  });
+  if (state === undefined) throw servicePortError(serverTitles[server], getServiceAddress(server));
+  return state === "serving";
+}
+
+/** A run that was killed has left its folder, which has the id of its process as its name. */
+async function removeAbandonedFolders({ fs, processes }: Runtime, parent: string): Promise<void> {
+  for (const pid of (await listFolderIfExists(fs, parent)).map(Number))
+    if (pid === processes.pid || (pid > 0 && !processes.isAlive(pid))) await fs.remove(`${parent}/${pid}`);
+}

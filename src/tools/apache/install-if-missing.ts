@@ -1,0 +1,24 @@
+/** Installs Apache's software for a command that has no plan, and reports the progress. */
+import type { Runtime } from "../../runtime/index.ts";
+import { getSoftware, isSoftwareInstalled } from "./get-software.ts";
+import type { ApacheSoftware } from "./software.ts";
+
+export type StormInstallEvent =
+  /** Apache Storm is missing on this machine, and is downloaded or unpacked now. */
+  | { readonly type: "stormInstallStarted"; readonly software: ApacheSoftware }
+  /** The same for Redis or MySQL. */
+  | { readonly type: "serverInstallStarted"; readonly title: string; readonly path: string }
+  | { readonly type: "stormInstallProgress"; readonly receivedBytes: number; readonly totalBytes?: number | undefined }
+  | { readonly type: "stormInstallFinished" };
+
+export async function installIfMissing(
+  { runtime, onEvent }: { readonly runtime: Runtime; readonly onEvent: (event: StormInstallEvent) => void },
+  software: ApacheSoftware,
+): Promise<void> {
+  if (await isSoftwareInstalled(runtime, software)) return;
+  onEvent({ type: "stormInstallStarted", software });
+  await getSoftware(runtime, software, (receivedBytes, totalBytes) =>
+    onEvent({ type: "stormInstallProgress", receivedBytes, totalBytes }),
+  );
+  onEvent({ type: "stormInstallFinished" });
+}

@@ -1,0 +1,52 @@
+/** The pure parts of the services: what goes to MariaDB, to Kafka, and into an error. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { splitIntoBatches } from "../../../src/services/kafka/line-batches.ts";
+import { isTopicName } from "../../../src/services/kafka/topics.ts";
+import { prepareSql } from "../../../src/services/mysql/sql-text.ts";
+import { chooseLastWords } from "../../../src/services/start/last-words.ts";
+
+it("a .sql file begins in the program's database, or else in one with its own name", () => {
+  const file = { path: "db/shop.sql", text: "SELECT 1;" };
+  assert.equal(prepareSql(file, "a`b"), "CREATE DATABASE IF NOT EXISTS `a``b`; USE `a``b`; SELECT 1;");
+  assert.equal(prepareSql(file, null), "CREATE DATABASE IF NOT EXISTS `shop`; USE `shop`; SELECT 1;");
+});
+
+it("a .sql file may create a database that exists, and name another encoding or the collation of MySQL 8", () => {
+  const adapt = (text: string) => prepareSql({ path: "a.sql", text }, null).split("; ").slice(2).join("; ");
+  assert.equal(adapt("create database  shop;"), "create database  IF NOT EXISTS shop;");
+  assert.equal(adapt(") COLLATE = utf8mb4_0900_ai_ci;"), ") COLLATE = utf8mb4_general_ci;");
+  assert.equal(adapt("set names 'gbk' collate gbk_bin;"), "set names utf8mb4;");
+  assert.equal(adapt("/*!40101 SET character_set_client = gbk */;"), "/*!40101 SET character_set_client = utf8mb4 */;");
+  for (const text of [
+    "SET NAMES utf8;",
+    "SET character_set_client = @saved;",
+    "CREATE DATABASE  IF NOT EXISTS a;",
+    "CREATE DATABASE /*!32312 IF NOT EXISTS*/ a;",
+  ])
+    assert.equal(adapt(text), text);
+});
+
+it("batches keep the order, leave out empty lines, and are small enough for the rate and for Kafka", () => {
+  const split = (lines: readonly string[], rate: number | null) => [...splitIntoBatches(lines, rate)];
+  assert.deepEqual(split(["a", "", "b", "c"], null), [["a", "b", "c"]]);
+  assert.deepEqual(split(["a", "b", "c"], 0.5), [["a"], ["b"], ["c"]]);
+  assert.deepEqual(split(["a", "b", "c"], 40), [["a", "b"], ["c"]]);
+  const long = "中".repeat(150_000);
+  assert.deepEqual(split([long, long, "a"], null), [[long], [long, "a"]]);
+});
+
+it("a topic's name follows Kafka's rule", () => {
+  assert.deepEqual(["a.b-c_1", "", "..", "a b", "主题", "a".repeat(250)].filter(isTopicName), ["a.b-c_1"]);
+});
+
+it("the last words of a server are its last complaint, and not what follows that", () => {
+  const choose = (...lines: string[]) => lines.reduce(chooseLastWords, "");
+  assert.equal(choose("INFO one", "INFO two"), "INFO two");
+  assert.equal(
+    choose("[ERROR] No space left", "[ERROR] Aborting", "[Note] Shutdown complete"),
+    "[ERROR] No space left",
+  );
+  const cause = "Caused by: java.net.BindException: Address already in use";
+  assert.equal(choose("ERROR Fatal", cause, "\tat Net.bind(Exception.java)", "ERROR Exiting Kafka."), cause);
+});
