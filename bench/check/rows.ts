@@ -91,14 +91,14 @@ function createMysqlRow(): Row {
       await cp(join(repositoryRoot, "test", "corpus", "kafka", "mysql"), folder, { recursive: true });
       const runtime = createRealRuntime({ name: "bench", self: { command: getSelfCommand() } });
       const scope = resources.use(new Scope(runtime));
-      const port = await startPrivateServer(runtime, scope, {
+      const endpoint = await startPrivateServer(runtime, scope, {
         server: "mysql",
         folder: `${folder}-server`,
         signal: scope.signal,
       });
       for (const file of await readSqlFiles(runtime, [join(folder, "school.sql")]))
-        await loadSql(runtime, file, null, port);
-      args.push(`jdbc:mysql://127.0.0.1:${port}/school`);
+        await loadSql(runtime, endpoint, file, null);
+      args.push(`jdbc:mysql://127.0.0.1:${endpoint.port}/school`);
     },
     readResult: (stdout, _, build) => {
       const { verdict } = JSON.parse(stdout) as CheckReport;

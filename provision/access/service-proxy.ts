@@ -1,6 +1,7 @@
 /** The daemon that joins a node's loopback to the services on node1. See docs/decisions/139-services-on-node1.md. */
-import { getErrorMessage, servicePorts, serviceTitles } from "../../src/platform/base/index.ts";
+import { getErrorMessage } from "../../src/platform/base/index.ts";
 import { type Runtime, Scope, waitForAbort } from "../../src/runtime/index.ts";
+import { servicePorts, serviceTitles } from "../../src/services/index.ts";
 import type { ProxyConfig } from "../cluster/service-daemons.ts";
 import { forwardPort } from "./forward-port.ts";
 

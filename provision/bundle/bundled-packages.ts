@@ -3,6 +3,7 @@
  * A system without a pinned JDK gets Eclipse Temurin's archive.
  */
 import { basename, relative } from "../../src/platform/base/paths.ts";
+import { allServices, getService } from "../../src/services/index.ts";
 import {
   downloadPackages,
   findPackageSet,
@@ -57,13 +58,13 @@ export async function fetchPackageFiles(
 }
 
 function listSetNames({ java, jdk, spec }: PackageRequest): PackageSetName[] {
-  const isWanted = {
-    jdk,
-    redis: spec?.services?.includes("redis"),
-    mysql: spec?.services?.includes("mysql"),
-    image: spec !== null && getTraits(spec).createsMachines,
-  };
-  return (["jdk", "redis", "mysql", "image"] as const).filter((name) => java || isWanted[name]);
+  const services = allServices.filter((service) => java || spec?.services?.includes(service));
+  const needsImage = java || (spec !== null && getTraits(spec).createsMachines);
+  return [
+    ...(java || jdk ? ["jdk" as const] : []),
+    ...services.flatMap((service) => getService(service).programs?.packageSet ?? []),
+    ...(needsImage ? ["image" as const] : []),
+  ];
 }
 
 /**

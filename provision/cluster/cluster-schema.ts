@@ -4,9 +4,10 @@
  */
 
 import * as z from "zod";
-import { allServices, pluralize } from "../../src/platform/base/index.ts";
+import { pluralize } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { serviceNames } from "../../src/runtime/index.ts";
+import { allServices } from "../../src/services/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import { versionPattern } from "../../src/tools/index.ts";
 import { allowSourceRule, isAllowSource } from "./allow-list.ts";

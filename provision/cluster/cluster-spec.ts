@@ -1,7 +1,7 @@
 /** Describes a cluster as its owner has written it: the contents of cluster.yaml, with all defaults. */
 
-import type { Service } from "../../src/platform/base/index.ts";
 import type { AllowEntry } from "../../src/runtime/index.ts";
+import type { Service } from "../../src/services/index.ts";
 import { apacheStormVersion } from "../../src/tools/index.ts";
 import { getTraits, type Target } from "./target-traits.ts";
 

@@ -1,4 +1,6 @@
 /** Estimates how much memory the processes of a cluster need. This code is pure. */
+
+import { allServices, mapServices } from "../../src/services/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 
 /**
@@ -12,19 +14,9 @@ const memoryMb = { shared: 50, zookeeper: 30, nimbus: 40, supervisor: 35, drpc: 
  */
 const apacheMemoryMb = { ...memoryMb, zookeeper: 200, nimbus: 300, supervisor: 200, worker: 600 };
 /** The same for the services with little data, and for the proxy that each node then has. */
-const serviceMemoryMb = { kafka: 210, redis: 10, mysql: 120, proxy: 30 };
+const serviceMemoryMb = { ...mapServices((service) => service.memoryMb), proxy: 30 };
 
-export const countedRoles = [
-  "zookeeper",
-  "nimbus",
-  "supervisor",
-  "drpc",
-  "ui",
-  "kafka",
-  "redis",
-  "mysql",
-  "proxy",
-] as const;
+export const countedRoles = ["zookeeper", "nimbus", "supervisor", "drpc", "ui", ...allServices, "proxy"] as const;
 
 export interface Footprint {
   /** The number of processes without workers. */

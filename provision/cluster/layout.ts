@@ -10,8 +10,8 @@
  * each node has its own. So every node has the same ports, as on real machines.
  */
 
-import { allServices, type Service } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import { allServices, type Service } from "../../src/services/index.ts";
 import { type ApacheSoftware, resolveKafka, resolveSoftware } from "../../src/tools/index.ts";
 import {
   type EnsembleLayout,

@@ -3,18 +3,17 @@
  * machines of their own reach them through proxies. This code is pure.
  */
 
+import { must, verbatim } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import {
+  getService,
   getServiceAddress,
   isService,
-  must,
   type Service,
   serviceHost,
   servicePorts,
   serviceTitles,
-  verbatim,
-} from "../../src/platform/base/index.ts";
-import type { Text } from "../../src/platform/i18n/index.ts";
-import { formatKafkaConfig, kafkaConfigName } from "../../src/services/kafka/config.ts";
+} from "../../src/services/index.ts";
 import type { DesiredFile } from "../../src/tools/index.ts";
 import type { ClusterLayout, Daemon, Node, PlannedPort } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
@@ -58,6 +57,7 @@ export function createServiceDaemon(
   zooKeepers: ZooKeepers,
 ): Daemon {
   const own = getServiceFolder(folder, service);
+  const { configFile } = getService(service);
   const isKafka = service === "kafka";
   return {
     id: `${service}1`,
@@ -67,7 +67,7 @@ export function createServiceDaemon(
     folder: own,
     outputFile: `${folder}/node1/logs/${service}.log`,
     pidFile: `${folder}/run/${service}1.pid`,
-    configFiles: isKafka ? [`${own}/${kafkaConfigName}`] : [],
+    configFiles: configFile === undefined ? [] : [`${own}/${configFile.name}`],
     env: {},
     ports: [planPort(serviceHost, service)],
   };
@@ -106,10 +106,9 @@ export function createProxyDaemon(
 /** Returns the files of the services and proxies among `daemons`. `layout`: the whole cluster, as its nodes see it. */
 export function buildServiceFiles(layout: ClusterLayout, daemons: readonly Daemon[]): DesiredFile[] {
   return daemons.flatMap(({ role, node, configFiles }) => {
-    if (role !== "kafka" && role !== "proxy") return [];
-    const text =
-      role === "kafka" ? formatKafkaConfig(formatServers(layout.zooKeepers)) : formatProxyConfig(layout, node);
-    return configFiles.map((path) => ({ path, text }));
+    if (role === "proxy") return configFiles.map((path) => ({ path, text: formatProxyConfig(layout, node) }));
+    const text = isService(role) ? getService(role).configFile?.format(formatServers(layout.zooKeepers)) : undefined;
+    return text === undefined ? [] : configFiles.map((path) => ({ path, text }));
   });
 }
 

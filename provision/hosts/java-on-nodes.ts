@@ -1,6 +1,6 @@
 /** Gives a JDK to the nodes of a cluster that exists already, without restarting anything. */
 import { isStormLabError } from "../../src/platform/base/index.ts";
-import type { Inventory } from "../../src/services/programs/inventory.ts";
+import type { Inventory } from "../../src/services/programs/index.ts";
 import { hasNeededJava } from "../../src/tools/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";

@@ -3,7 +3,7 @@
  * with the last cluster. The node's own programs and its profile are not changed.
  */
 import { basename, dirname } from "../../src/platform/base/paths.ts";
-import { buildInventoryScript, type Inventory, parseInventory } from "../../src/services/programs/inventory.ts";
+import { buildInventoryScript, type Inventory, parseInventory } from "../../src/services/programs/index.ts";
 import { findJdkSet, installMark, packageInstallError } from "../../src/tools/conda/index.ts";
 import {
   chooseJdkArchive,

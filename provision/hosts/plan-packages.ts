@@ -1,9 +1,12 @@
 /** Adds to the plan of `up` the JDK and the servers that each node lacks. */
-import { isService, type Service } from "../../src/platform/base/index.ts";
-import type { Inventory } from "../../src/services/programs/inventory.ts";
-import { missingOnHostError } from "../../src/services/programs/programs.ts";
-import { getServerFolder } from "../../src/services/programs/user-packages.ts";
-import { findPackageSet } from "../../src/tools/conda/index.ts";
+import { isService, type Service } from "../../src/services/index.ts";
+import type { Inventory } from "../../src/services/programs/index.ts";
+import {
+  findServerSet,
+  getServerFolder,
+  hasSuitableServer,
+  missingOnHostError,
+} from "../../src/services/programs/index.ts";
 import { formatStormNames, getJdksFolder, hasNeededJava, parseJavaFacts } from "../../src/tools/index.ts";
 import { getNodeArch } from "../cluster/image-system.ts";
 import { getHostName } from "../cluster/node-part.ts";
@@ -55,8 +58,8 @@ async function planPackages(context: ProvisionContext, part: HostPart, wantsJava
   const hasJava = hasNeededJava(inventory.java) || actions.length > 0;
   const unavailable: Service[] = services.filter((service) => service === "kafka" && !hasJava);
   for (const service of services) {
-    if (service === "kafka" || inventory.servers.includes(service)) continue;
-    const set = findPackageSet(service, inventory.system);
+    if (hasSuitableServer(inventory.programs, service, inventory.system)) continue;
+    const set = findServerSet(service, inventory.system);
     if (set === undefined) unavailable.push(service);
     else actions.push({ kind: "packages", set, path: getServerFolder(part.spec.home, set), labHome: context.home });
   }
@@ -69,5 +72,5 @@ function predictInventory({ spec, layout }: HostPart): Inventory | null {
   const arch = getNodeArch(spec);
   if (arch === undefined) return null;
   const java = parseJavaFacts(`${formatStormNames(layout.software)}java-missing`);
-  return { system: `linux-${arch}`, java, servers: [] };
+  return { system: `linux-${arch}`, java, programs: [] };
 }

@@ -2,9 +2,9 @@
  * Carries out the steps of a migration. Each step may run again: it notices what an earlier attempt has already done.
  */
 
-import { allServices } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { stretchTimeout, waitFor } from "../../src/runtime/index.ts";
+import { allServices } from "../../src/services/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
 import { abandonRestore, takeSavepoint } from "../../src/storm/submit/index.ts";
 import { describeSoftwareStep, getSoftware, isSoftwareInstalled } from "../../src/tools/index.ts";

@@ -2,8 +2,9 @@
  * The ways to bring a cluster up or to change it. Each takes the cluster's lock, chooses the wanted file,
  * and calls `converge`.
  */
-import type { Service } from "../../src/platform/base/index.ts";
+
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
+import type { Service } from "../../src/services/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import { type ClusterSpec, defaultSpec } from "../cluster/cluster-spec.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";

@@ -3,16 +3,10 @@
  * work, so that is "not known" unless its process is known to be stopped or paused. This code is pure.
  */
 
-import {
-  escapeControls,
-  getServiceAddress,
-  type Hint,
-  type Service,
-  serviceTitles,
-  suggest,
-} from "../../src/platform/base/index.ts";
+import { escapeControls, type Hint, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ClusterSummary } from "../../src/platform/wire/thrift/index.ts";
+import { getServiceAddress, type Service, serviceTitles } from "../../src/services/index.ts";
 import { type ClusterLayout, listUiUrls } from "../cluster/layout.ts";
 import { describeServiceAddress, listServiceDaemons } from "../cluster/service-daemons.ts";
 import type { ProcessRow } from "../site/site.ts";

@@ -1,5 +1,6 @@
 /** Finds and asks the services of a cluster, wherever it runs. */
-import { isStormLabError, type Service } from "../../src/platform/base/index.ts";
+import { isStormLabError } from "../../src/platform/base/index.ts";
+import { getLocalEndpoint, type Service } from "../../src/services/index.ts";
 import type { ServiceClient } from "../../src/services/servers.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { getClusterServices } from "../cluster/service-daemons.ts";
@@ -26,7 +27,7 @@ export async function fetchSilentServices(context: ProvisionContext, layout: Clu
 export async function openKafkaServices(context: ProvisionContext, named: string | null): Promise<ServiceClient> {
   if (named !== null) return createSite(context, await loadCluster(context, named)).openServices();
   const { createServiceClient, isListening } = await import("../../src/services/servers.ts");
-  const names = (await isListening(context.runtime, "kafka")) ? [] : await listClusterNames(context);
+  const names = (await isListening(context.runtime, getLocalEndpoint("kafka"))) ? [] : await listClusterNames(context);
   const layouts = await Promise.all(names.map((name) => loadCluster(context, name)));
   const [first, ...others] = layouts.filter(({ spec }) => spec.services?.includes("kafka"));
   if (others.length > 0) await requireOnlyCluster(context);

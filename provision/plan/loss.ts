@@ -3,13 +3,12 @@ import {
   escapeControls,
   pluralize,
   quoteTypedArg,
-  type Service,
   type StormLabError,
-  serviceTitles,
   wouldLoseStateError,
 } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import type { ServiceContents } from "../../src/services/servers.ts";
+import type { ServiceContents } from "../../src/services/index.ts";
+import { getService, type Service, serviceTitles } from "../../src/services/index.ts";
 
 export type Loss =
   | { readonly kind: "topology"; readonly topology: string }
@@ -83,12 +82,6 @@ function describeOtherLoss(loss: Exclude<Loss, FileLoss>): Text {
       };
 }
 
-const contentUnits: Readonly<Record<Service, Text>> = {
-  kafka: { en: "topic", zh: " topic" },
-  redis: { en: "key", zh: " key" },
-  mysql: { en: "table", zh: "表" },
-};
-
 function describeServiceLoss(loss: ServiceLoss): Text {
   const title = serviceTitles[loss.service];
   const verb =
@@ -101,7 +94,7 @@ function describeServiceLoss(loss: ServiceLoss): Text {
 }
 
 function describeContents({ service, contents }: ServiceLoss): Text {
-  const unit = contentUnits[service];
+  const unit = getService(service).contentUnit;
   if (contents === null)
     return {
       en: `all its ${unit.en}s (they could not be listed, since it is stopped or does not answer)`,

@@ -2,8 +2,9 @@
  * Finds the topologies, positions and states that a plan would lose or leave behind (docs/decisions/097).
  * This code is pure.
  */
-import type { Service } from "../../src/platform/base/index.ts";
+
 import type { StormTopology } from "../../src/platform/wire/thrift/index.ts";
+import type { Service } from "../../src/services/index.ts";
 import {
   type Conf,
   formatSqliteFile,

@@ -3,8 +3,9 @@
  * This code is pure, so the plan that is shown is the one that is carried out.
  */
 
-import { allServices, pluralize, quoteShellArg, serviceTitles } from "../../src/platform/base/index.ts";
+import { pluralize, quoteShellArg } from "../../src/platform/base/index.ts";
 import type { Catalogue, Text } from "../../src/platform/i18n/index.ts";
+import { allServices, serviceTitles } from "../../src/services/index.ts";
 import { type DesiredFile, formatSoftwareTitle } from "../../src/tools/index.ts";
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import { extractNodeLayout } from "../cluster/node-part.ts";

@@ -1,5 +1,5 @@
 /** Finds the services whose data a plan deletes or leaves, and the topologies that use them. This code is pure. */
-import { allServices, type Service, servicePorts } from "../../src/platform/base/index.ts";
+import { allServices, type Service, servicePorts } from "../../src/services/index.ts";
 import type { Conf } from "../../src/storm/topology/states.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { getServiceFolder } from "../cluster/service-daemons.ts";

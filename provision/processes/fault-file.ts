@@ -3,7 +3,6 @@
  * and cut or slow their own connections (`src/runtime/faults`), since there is no cable to pull between two processes.
  */
 
-import { isService } from "../../src/platform/base/index.ts";
 import { dirname } from "../../src/platform/base/paths.ts";
 import {
   type FaultPlan,
@@ -12,6 +11,7 @@ import {
   readTextIfExists,
   replaceFile,
 } from "../../src/runtime/index.ts";
+import { isService } from "../../src/services/index.ts";
 import { type ClusterLayout, getFaultFilePath, toInternalLayout } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";

@@ -1,6 +1,7 @@
 /** Checks the services of a cluster. Most clusters have none, so their code is loaded only when it is needed. */
-import type { Service } from "../../src/platform/base/index.ts";
+
 import { type Runtime, waitFor } from "../../src/runtime/index.ts";
+import type { Service } from "../../src/services/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
 import { listServiceDaemons } from "../cluster/service-daemons.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";

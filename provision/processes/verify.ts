@@ -1,15 +1,9 @@
 /** Waits until a cluster works. If it does not, the error says what was missing. */
 
-import {
-  defineError,
-  exitCodes,
-  getServiceAddress,
-  pluralize,
-  serviceTitles,
-  suggest,
-} from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, pluralize, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, stretchTimeout, waitFor } from "../../src/runtime/index.ts";
+import { getServiceAddress, serviceTitles } from "../../src/services/index.ts";
 import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";

@@ -2,14 +2,16 @@
 
 export { serviceRunsError } from "./errors.ts";
 export type { Lines, TopicRecord } from "./kafka/records.ts";
-export { createTopics, isTopicName } from "./kafka/topics.ts";
-export { createMysqlQuery, isOwnMysql, loadSql, readSqlFiles } from "./mysql/sql-files.ts";
-export { chooseDatabase, formatCreateDatabase, type SqlFile } from "./mysql/sql-text.ts";
+export { isTopicName } from "./kafka/topics.ts";
+export { PrivateMysql } from "./mysql/private-server.ts";
+export { createMysqlQuery } from "./mysql/query.ts";
+export { isOwnMysql, loadSql, readSqlFiles } from "./mysql/sql-files.ts";
+export { chooseDatabase, type SqlFile } from "./mysql/sql-text.ts";
 export { isListening } from "./probe.ts";
 export { installMissingServers, listMissingServers } from "./programs/missing-servers.ts";
-export { listUserProgramFolders } from "./programs/user-packages.ts";
+export { listUserProgramFolders } from "./programs/programs.ts";
+export { PrivateRedis } from "./redis/private-server.ts";
 export { createServiceClient, type ServiceCalls, type ServiceClient } from "./service-client.ts";
-export type { ServiceContents } from "./service-contents.ts";
 export { isDaemonServing, prepareServiceDaemon, requireStartable } from "./start/cluster-services.ts";
 export { startPrivateServer } from "./start/private-servers.ts";
 export { type ServiceEvent, startServices } from "./start/run-services.ts";

@@ -1,7 +1,7 @@
 /** What commands and labs do with the services, wherever these run. Arguments and results can be sent as JSON. */
 
-import { getServiceAddress, type Service } from "../platform/base/index.ts";
 import type { Runtime } from "../runtime/index.ts";
+import { type Endpoint, getLocalEndpoint, getService, type Service, type ServiceContents } from "./index.ts";
 import {
   type Lines,
   type ReadOptions,
@@ -15,11 +15,12 @@ import {
 import { createTopics, listTopics, requireTopic } from "./kafka/topics.ts";
 import { createDatabases, hasDatabase, loadSql } from "./mysql/sql-files.ts";
 import type { SqlFile } from "./mysql/sql-text.ts";
-import { isServing } from "./probe.ts";
-import { readRedisTables } from "./redis/tables.ts";
-import { listContents, type ServiceContents } from "./service-contents.ts";
+import { withRedis } from "./redis/connection.ts";
+import { type RedisEntries, readRedisKey } from "./redis/read-key.ts";
+import { isServing } from "./start/drivers.ts";
 
-const redisLimits = { tables: 100_000, rows: 100_000, cellLength: 200 } as const;
+const namesMax = 10;
+const nameLengthMax = 80;
 
 /** The calls with one answer. The functions of the same names say what they do and throw. */
 export interface ServiceCalls {
@@ -37,12 +38,6 @@ export interface ServiceCalls {
   readRedis(key: string): Promise<RedisEntries>;
 }
 
-export interface RedisEntries {
-  /** True means that the entries are the fields of the hash at the key. False: the keys that begin with it. */
-  readonly isHash: boolean;
-  readonly entries: readonly (readonly [name: string, value: string])[];
-}
-
 export interface ServiceClient extends ServiceCalls {
   sendLines(input: Lines, options: SendOptions): Promise<number>;
   readRecords(options: ReadOptions, onRecords: (records: readonly TopicRecord[]) => void): Promise<void>;
@@ -50,34 +45,31 @@ export interface ServiceClient extends ServiceCalls {
 
 /** Returns the client of the services on this machine's loopback. It keeps no connection open. */
 export function createServiceClient(runtime: Runtime): ServiceClient {
+  const locate = getLocalEndpoint;
+  const kafka = locate("kafka");
+  const mysql = locate("mysql");
   return {
     findSilent: async (services) => {
-      const serving = await Promise.all(services.map((service) => isServing(runtime, service)));
+      const serving = await Promise.all(services.map((service) => isServing(runtime, service, locate(service))));
       return services.filter((_, index) => !serving[index]);
     },
-    listContents: (service) => listContents(runtime, service),
-    listTopics: () => listTopics(runtime),
-    requireTopic: (topic) => requireTopic(runtime, topic),
-    createTopics: (topics) => createTopics(runtime, topics),
-    summarizeTopics: async () => summarizeTopics(await listTopics(runtime)),
-    createDatabases: (names) => createDatabases(runtime, names),
-    hasDatabase: (name) => hasDatabase(runtime, name),
-    loadSql: (file, database) => loadSql(runtime, file, database),
-    readRedis: (key) => readRedis(runtime, key),
-    sendLines: (input, options) => sendLines(runtime, input, options),
-    readRecords,
+    listContents: (service) => listContents(runtime, service, locate(service)),
+    listTopics: () => listTopics(runtime, kafka),
+    requireTopic: (topic) => requireTopic(runtime, kafka, topic),
+    createTopics: (topics) => createTopics(runtime, kafka, topics),
+    summarizeTopics: async () => summarizeTopics(kafka, await listTopics(runtime, kafka)),
+    createDatabases: (names) => createDatabases(runtime, mysql, names),
+    hasDatabase: (name) => hasDatabase(runtime, mysql, name),
+    loadSql: (file, database) => loadSql(runtime, mysql, file, database),
+    readRedis: (key) => withRedis(runtime, locate("redis"), (redis) => readRedisKey(redis, key)),
+    sendLines: (input, options) => sendLines(runtime, kafka, input, options),
+    readRecords: (options, onRecords) => readRecords(kafka, options, onRecords),
   };
 }
 
-async function readRedis({ databases }: Runtime, key: string): Promise<RedisEntries> {
-  const redis = await databases.open(`redis://${getServiceAddress("redis")}`);
-  try {
-    const { tables } = await readRedisTables(redis, redisLimits, { prefix: key, databases: [0], collectionsMax: 1 });
-    const hash = tables.find(({ name, type }) => name === key && type === "hash");
-    const rows =
-      hash?.rows ?? tables.flatMap((each) => (each.type === "string" ? [[each.name, each.rows[0]?.[0]]] : []));
-    return { isHash: hash !== undefined, entries: rows.map(([name, value]) => [name ?? "", value ?? ""]) };
-  } finally {
-    await redis.close();
-  }
+/** Names at most ten items, sorted. A long name is cut. Throws the service's error if it does not answer. */
+async function listContents(runtime: Runtime, service: Service, endpoint: Endpoint): Promise<ServiceContents> {
+  const { count, names } = await (await getService(service).loadServer()).listContents(runtime, endpoint, namesMax);
+  const shorten = (name: string) => (name.length > nameLengthMax ? `${name.slice(0, nameLengthMax)}…` : name);
+  return { count, names: names.toSorted().slice(0, namesMax).map(shorten) };
 }

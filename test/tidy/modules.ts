@@ -390,7 +390,9 @@ export const modules: readonly Module[] = [
   {
     path: "src/tui",
     job: "what needs a terminal: the wizard that plans a cluster, the dashboard that shows one, the board of a class",
-    mayImport: ["base", "runtime", "conf", "i18n", "client", "results", "tools", "provision", "doctor", "lab-engine", "classroom", "services"],
+    mayImport: [
+      "base", "runtime", "conf", "i18n", "client", "results", "tools", "provision", "doctor", "lab-engine", "classroom", "services",
+    ],
     entryPoints: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
   },
   {

@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { getErrorMessage, isStormLabError, must } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { type Runtime, waitFor } from "../../../src/runtime/index.ts";
-import { findServerPrograms } from "../../../src/services/programs/programs.ts";
+import { findServerPrograms } from "../../../src/services/programs/index.ts";
 import { javaMin, readLocalJavaFacts } from "../../../src/tools/index.ts";
 import { copiesLocalPrograms } from "../../cluster/image-system.ts";
 import { type ClusterLayout, toInternalLayout } from "../../cluster/layout.ts";

@@ -3,8 +3,9 @@
  * All machines are asked at the same time, for a limited time.
  */
 
-import { isService, isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
+import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
+import { isService } from "../../../src/services/index.ts";
 import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../../src/tools/index.ts";
 import { countedRoles, estimateFootprint, type Footprint } from "../../cluster/footprint.ts";
 import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "../../cluster/layout.ts";

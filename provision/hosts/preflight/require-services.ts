@@ -1,5 +1,5 @@
 /** Checks, before anything changes, that the ports of the services are free on each node. */
-import { type Service, servicePorts, serviceTitles } from "../../../src/platform/base/index.ts";
+import { type Service, servicePorts, serviceTitles } from "../../../src/services/index.ts";
 import { serviceRunsError } from "../../../src/services/servers.ts";
 import type { ClusterLayout } from "../../cluster/layout.ts";
 import { getHostName } from "../../cluster/node-part.ts";

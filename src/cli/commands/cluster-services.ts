@@ -1,6 +1,7 @@
 /** Gives the reader of stored results the services of a cluster that has a node on this machine. */
 import { dirname } from "../../platform/base/paths.ts";
 import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
+import { getLocalEndpoint, getService } from "../../services/index.ts";
 import { parseStormYaml, type StormConf } from "../../storm/conf/index.ts";
 import type { ClusterServices } from "../../storm/results/open-stored.ts";
 
@@ -18,7 +19,10 @@ export function openNodeServices(runtime: Runtime, conf: StormConf): ClusterServ
 /** `list` returns the names of the cluster's services. */
 export function openServices(runtime: Runtime, list: () => Promise<readonly unknown[]>): ClusterServices {
   return {
-    has: async (service) => (await list()).includes(service),
-    queryMysql: async (sql) => (await import("../../services/servers.ts")).createMysqlQuery(runtime)(sql),
+    find: async (service) => {
+      const read = (await list()).includes(service) ? await getService(service).loadResults?.() : undefined;
+      const endpoint = getLocalEndpoint(service);
+      return read === undefined ? null : { endpoint, readResults: (query) => read(runtime, endpoint, query) };
+    },
   };
 }

@@ -1,6 +1,7 @@
 /** Tells which topics of a topology in TypeScript lie in the Kafka on loopback, and lets a submit create them. */
-import { servicePorts } from "../../platform/base/index.ts";
+
 import { isLoopback } from "../../runtime/index.ts";
+import { servicePorts } from "../../services/index.ts";
 import type { KafkaSource } from "../../storm/topology/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { ClientContext } from "./storm-conf.ts";

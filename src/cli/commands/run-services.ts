@@ -1,8 +1,9 @@
 /** Starts the services of `--with` for `local` and `dev`, and says what becomes of them. */
 
-import { escapeControls, getServiceAddress, serviceTitles } from "../../platform/base/index.ts";
+import { escapeControls } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
 import { getLabHome, type Runtime, Scope } from "../../runtime/index.ts";
+import { getServiceAddress, serviceTitles } from "../../services/index.ts";
 import {
   chooseDatabase,
   createServiceClient,

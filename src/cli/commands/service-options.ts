@@ -1,5 +1,5 @@
 /** The options with which a command asks for Kafka, Redis or MySQL. */
-import { allServices, type Service } from "../../platform/base/index.ts";
+import { allServices, type Service } from "../../services/index.ts";
 import type { OptionSpec, ValueType } from "../command.ts";
 import { badOptionError } from "./option-values.ts";
 

@@ -2,9 +2,10 @@
  * `up` starts Kafka, Redis, MySQL and their proxies with this command. A server replaces the process and keeps its id,
  * so its pid file stays right.
  */
-import { allServices, exitCodes, must } from "../../platform/base/index.ts";
+import { exitCodes, must } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import { getAllowListPath, replaceProcess } from "../../runtime/index.ts";
+import { allServices } from "../../services/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { pidFileOption, withPidFile } from "./pid-file.ts";
 import { choiceList } from "./service-options.ts";
@@ -47,7 +48,7 @@ export const serviceCommand = defineCommand({
     const { prepareServiceDaemon } = await import("../../services/servers.ts");
     const command = await prepareServiceDaemon(runtime, service, {
       folder: resolve("."),
-      kafkaHome: options.home,
+      home: options.home,
       zooKeeper: options.zookeeper,
       signal: context.interrupted,
     });

@@ -6,19 +6,11 @@ import {
   loadCluster,
   type Site,
 } from "../../../provision/index.ts";
-import {
-  allServices,
-  escapeControls,
-  getServiceAddress,
-  quoteTypedArg,
-  type Service,
-  serviceTitles,
-  suggestCommand,
-  wrongUsageError,
-} from "../../platform/base/index.ts";
+import { escapeControls, quoteTypedArg, suggestCommand, wrongUsageError } from "../../platform/base/index.ts";
 import { relative } from "../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import { allServices, getServiceAddress, type Service, serviceTitles } from "../../services/index.ts";
 import type { Mapping, Needs } from "../../storm/java/program/index.ts";
 import type { CommandContext } from "../command.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";

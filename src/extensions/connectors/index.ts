@@ -7,7 +7,6 @@ export {
   type KafkaReader,
   type KafkaReaderOptions,
   type KafkaRecord,
-  kafkaUnreachableError,
   loadKafkaReader,
   type Partition,
   type ProducerRecord,

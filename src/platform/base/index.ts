@@ -59,16 +59,7 @@ export { RotatingMap } from "./rotating-map.ts";
 export { isSameSecret } from "./same-secret.ts";
 export { findSecrets, hiddenText, isSecretName, redactSecrets } from "./secrets.ts";
 export { SerialQueue } from "./serial-queue.ts";
-export {
-  allServices,
-  getServiceAddress,
-  isService,
-  type Service,
-  serviceHost,
-  servicePorts,
-  serviceTitles,
-  suggestService,
-} from "./services.ts";
+export { suggestService } from "./services.ts";
 export { settleAll } from "./settle.ts";
 export {
   buildShellArgv,

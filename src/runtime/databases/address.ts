@@ -1,7 +1,7 @@
 /** A database is named by a text; this reads where the database is from it. */
 
 import { isAbsolute, toSlashes } from "../../platform/base/paths.ts";
-import { databaseAddressError } from "./errors.ts";
+import { databaseAddressError, redisPort } from "./errors.ts";
 
 export type DatabaseAddress = SqliteAddress | RedisAddress;
 
@@ -25,8 +25,6 @@ export interface RedisAddress {
   /** For errors and logs: without the password. */
   readonly shown: string;
 }
-
-const redisPort = 6379;
 
 /** Throws `SL-DATABASE-ADDRESS`. */
 export function parseDatabaseAddress(address: string): DatabaseAddress {

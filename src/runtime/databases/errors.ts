@@ -16,6 +16,9 @@ import type { Text } from "../../platform/i18n/index.ts";
  */
 export const databaseTimeoutMs = 10_000;
 
+/** The port of an address that names none. */
+export const redisPort = 6379;
+
 export const databaseAddressError = defineError({
   code: "SL-DATABASE-ADDRESS",
   meaning: { en: "The address of a database has a wrong form.", zh: "数据库地址的格式不对。" },
@@ -62,7 +65,7 @@ export function databaseUnreachableError(shown: string, cause: unknown): StormLa
       en: "It does not run, cannot be reached, or another process has locked it. Your last write may have succeeded.",
       zh: "它没有运行、无法连接，或被另一个进程锁定。最后一次写入可能已经成功。",
     },
-    ...(shown.startsWith("redis://") ? suggestService("redis", shown) : {}),
+    ...(shown.startsWith("redis://") ? suggestService("redis", redisPort, shown) : {}),
     cause,
   });
 }

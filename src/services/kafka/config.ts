@@ -1,5 +1,6 @@
 /** Makes the files of Kafka and of a ZooKeeper for it. This code is pure. */
-import { getServiceAddress, serviceHost, servicePorts } from "../../platform/base/index.ts";
+import { serviceHost, zooKeeperPort } from "../endpoint.ts";
+import { kafkaPort } from "./port.ts";
 
 export const kafkaConfigName = "server.properties";
 
@@ -7,8 +8,8 @@ export const kafkaConfigName = "server.properties";
 export function formatKafkaConfig(zooKeeper: string): string {
   return `# storm-lab wrote this file.
 broker.id=0
-listeners=PLAINTEXT://${getServiceAddress("kafka")}
-advertised.listeners=PLAINTEXT://${getServiceAddress("kafka")}
+listeners=PLAINTEXT://${serviceHost}:${kafkaPort}
+advertised.listeners=PLAINTEXT://${serviceHost}:${kafkaPort}
 # There is no chroot, because ZkHosts of storm-kafka looks at /brokers.
 zookeeper.connect=${zooKeeper}
 zookeeper.connection.timeout.ms=120000
@@ -38,7 +39,7 @@ export function formatZooKeeperConfig(): string {
   return `tickTime=2000
 dataDir=data
 clientPortAddress=${serviceHost}
-clientPort=${servicePorts.zookeeper}
+clientPort=${zooKeeperPort}
 maxClientCnxns=0
 admin.enableServer=false
 4lw.commands.whitelist=*

@@ -1,10 +1,11 @@
 /**
- * Writes and reads the records of a topic in the Kafka of this machine.
+ * Writes and reads the records of a topic in Kafka.
  * Kafka's jars on Maven Central have no console producer.
  */
 
-import { getServiceAddress, isStormLabError } from "../../platform/base/index.ts";
+import { isStormLabError } from "../../platform/base/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
+import { type Endpoint, formatEndpoint } from "../index.ts";
 import {
   formatPartition,
   type KafkaReader,
@@ -51,10 +52,11 @@ export interface TopicSummary {
  */
 export async function sendLines(
   { clock, timers }: Runtime,
+  endpoint: Endpoint,
   input: Lines,
   { topic, rate, signal }: SendOptions,
 ): Promise<number> {
-  const address = getServiceAddress("kafka");
+  const address = formatEndpoint(endpoint);
   const writer = await loadKafkaWriter(address, "storm-lab");
   let sent = 0;
   try {
@@ -82,10 +84,11 @@ export async function sendLines(
  * Reports the records from the first one on. It commits no offset, so no spout misses a record. Throws SL-KAFKA-AWAY.
  */
 export function readRecords(
+  endpoint: Endpoint,
   { topic, follow, signal }: ReadOptions,
   onRecords: (records: readonly TopicRecord[]) => void,
 ): Promise<void> {
-  return withReader([topic], async (reader) => {
+  return withReader(endpoint, [topic], async (reader) => {
     const ranges = await listRanges(reader);
     while (!signal.aborted) {
       const open = ranges.filter(({ offset, end }) => follow || offset < end);
@@ -102,9 +105,9 @@ export function readRecords(
 }
 
 /** Throws SL-KAFKA-AWAY. */
-export async function summarizeTopics(topics: readonly string[]): Promise<TopicSummary[]> {
+export async function summarizeTopics(endpoint: Endpoint, topics: readonly string[]): Promise<TopicSummary[]> {
   if (topics.length === 0) return [];
-  const byTopic = Map.groupBy(await withReader(topics, listRanges), ({ topic }) => topic);
+  const byTopic = Map.groupBy(await withReader(endpoint, topics, listRanges), ({ topic }) => topic);
   return [...byTopic].map(([topic, ranges]) => ({
     topic,
     partitions: ranges.length,
@@ -123,8 +126,12 @@ async function listRanges(reader: KafkaReader) {
   });
 }
 
-async function withReader<T>(topics: readonly string[], use: (reader: KafkaReader) => Promise<T>): Promise<T> {
-  const bootstrapServers = getServiceAddress("kafka");
+async function withReader<T>(
+  endpoint: Endpoint,
+  topics: readonly string[],
+  use: (reader: KafkaReader) => Promise<T>,
+): Promise<T> {
+  const bootstrapServers = formatEndpoint(endpoint);
   const names = { groupId: "storm-lab", clientId: "storm-lab" };
   const reader = await loadKafkaReader({ bootstrapServers, topics, ...names, isolationLevel: "read_uncommitted" });
   try {

@@ -1,13 +1,9 @@
-/** Lists and creates topics in the Kafka of this machine. */
+/** Lists and creates topics in Kafka. */
 
-import {
-  commandValueError,
-  getServiceAddress,
-  isStormLabError,
-  type StormLabError,
-} from "../../platform/base/index.ts";
+import { commandValueError, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import { type Runtime, waitFor } from "../../runtime/index.ts";
 import { noKafkaError, unknownTopicError } from "../errors.ts";
+import { type Endpoint, formatEndpoint } from "../index.ts";
 import { isListening } from "../probe.ts";
 import { type KafkaAdmin, kafkaUnreachableError, loadKafkaAdmin } from "./client/index.ts";
 
@@ -21,13 +17,13 @@ export function isTopicName(name: string): boolean {
 }
 
 /** Returns the sorted names. Throws SL-KAFKA-NONE and SL-KAFKA-AWAY. */
-export function listTopics(runtime: Runtime): Promise<readonly string[]> {
-  return withAdmin(runtime, (admin) => admin.listTopics());
+export function listTopics(runtime: Runtime, endpoint: Endpoint): Promise<readonly string[]> {
+  return withAdmin(runtime, endpoint, (admin) => admin.listTopics());
 }
 
 /** Throws SL-KAFKA-UNKNOWN-TOPIC, and the errors of `listTopics`. */
-export async function requireTopic(runtime: Runtime, topic: string): Promise<void> {
-  const known = await listTopics(runtime);
+export async function requireTopic(runtime: Runtime, endpoint: Endpoint, topic: string): Promise<void> {
+  const known = await listTopics(runtime, endpoint);
   if (!known.includes(topic)) throw unknownTopicError(topic, known);
 }
 
@@ -36,9 +32,9 @@ export async function requireTopic(runtime: Runtime, topic: string): Promise<voi
  * Each gets one partition, so its records keep their order. Names that Kafka does not allow are left out.
  * Throws SL-COMMAND-VALUE, SL-KAFKA-NONE and SL-KAFKA-AWAY.
  */
-export function createTopics(runtime: Runtime, topics: readonly string[]): Promise<string[]> {
+export function createTopics(runtime: Runtime, endpoint: Endpoint, topics: readonly string[]): Promise<string[]> {
   const wanted = [...new Set(topics)].filter(isTopicName);
-  return withAdmin(runtime, async (admin) => {
+  return withAdmin(runtime, endpoint, async (admin) => {
     const existing = await admin.listTopics();
     const missing = wanted.filter((topic) => !existing.includes(topic));
     for (const topic of missing) {
@@ -53,9 +49,9 @@ export function createTopics(runtime: Runtime, topics: readonly string[]): Promi
 }
 
 /** A broker that has just started would name no topics, so it gets a moment. */
-async function withAdmin<T>(runtime: Runtime, use: (admin: KafkaAdmin) => Promise<T>): Promise<T> {
-  const address = getServiceAddress("kafka");
-  if (!(await isListening(runtime, "kafka"))) throw noKafkaError(address);
+async function withAdmin<T>(runtime: Runtime, endpoint: Endpoint, use: (admin: KafkaAdmin) => Promise<T>): Promise<T> {
+  const address = formatEndpoint(endpoint);
+  if (!(await isListening(runtime, endpoint))) throw noKafkaError(address);
   const admin = await loadKafkaAdmin(address);
   try {
     await waitFor(runtime, { what: "Kafka", intervalMs: pollMs, timeoutMs: readyTimeoutMs }, () => admin.isServing([]));

@@ -1,8 +1,9 @@
 /** Looks after Kafka's znodes. They and the broker's folder belong together: neither may outlive the other. */
-import { getServiceAddress, isStormLabError } from "../../platform/base/index.ts";
+import { isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { listSubtree, type ZooKeeperClient } from "../../zookeeper/index.ts";
 import { otherKafkaError } from "../errors.ts";
+import { getServiceAddress } from "../index.ts";
 
 /** A run writes its process into the data of this znode. Kafka itself leaves it empty. */
 const markedPath = "/brokers";

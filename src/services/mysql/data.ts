@@ -1,10 +1,12 @@
 /** Prepares the data folder of MariaDB or MySQL. Neither server can read the other's files. */
-import { serviceTitles } from "../../platform/base/index.ts";
+
 import { type Runtime, stretchTimeout } from "../../runtime/index.ts";
 import { mysqlDataError, serviceStartError } from "../errors.ts";
-import { findServiceProgram, isMariaDb } from "../programs/programs.ts";
+import { serviceTitles } from "../index.ts";
+import { findServiceProgram } from "../programs/programs.ts";
+import type { ServerOptions } from "../service-definition.ts";
 import { chooseLastWords } from "../start/last-words.ts";
-import { listServerArgs, mysqlSocketName } from "./server-args.ts";
+import { isMariaDb, listMysqlArgs, mysqlSocketName } from "./server-args.ts";
 
 const bootstrapTimeoutMs = 60_000;
 
@@ -17,27 +19,33 @@ export async function findDataServer(runtime: Runtime, folder: string): Promise<
   if (!(await has("ibdata1"))) return null;
   // Only MariaDB has the storage engine Aria.
   const isOfMariaDb = await has("aria_log_control");
-  const program = await findServiceProgram(runtime, [isOfMariaDb ? "mariadbd" : "mysqld"]);
+  const program = await findServiceProgram(runtime, "mysql", [isOfMariaDb ? "mariadbd" : "mysqld"]);
   if (program === null) throw mysqlDataError(`${folder}/data`, isOfMariaDb ? "MariaDB" : "MySQL 5.7");
   return program;
 }
 
 /** Makes `data` in this folder ready for a start. No server may run on it. Throws SL-SERVICE-START. */
-export async function prepareMysqlData(runtime: Runtime, program: string, folder: string): Promise<void> {
-  if ((await runtime.fs.stat(`${folder}/data`)) === null) await createData(runtime, program, folder);
+export async function prepareMysqlData(runtime: Runtime, program: string, options: ServerOptions): Promise<void> {
+  const { folder } = options;
+  if ((await runtime.fs.stat(`${folder}/data`)) === null) await createData(runtime, program, options);
   // A killed MySQL leaves its process id there. It would not start while any process has that id, as after a reboot.
   await runtime.fs.remove(`${folder}/data/${mysqlSocketName}.lock`);
 }
 
 /** InnoDB's new files survive `kill -9` only after one orderly end, so the server makes them in a run of its own. */
-async function createData({ clock, fs, processes, timers }: Runtime, program: string, folder: string): Promise<void> {
+async function createData(
+  { clock, fs, processes, timers }: Runtime,
+  program: string,
+  options: ServerOptions,
+): Promise<void> {
+  const { folder } = options;
   const work = `${folder}/new`;
   await fs.remove(work);
   await fs.makeDirectory(`${work}/data`);
   const child = await processes.spawn({
     program,
     args: [
-      ...listServerArgs({ clock }, "mysql", { program, folder: work }),
+      ...listMysqlArgs(program, { ...options, folder: work }, clock.nowMs()),
       isMariaDb(program) ? "--bootstrap" : "--initialize-insecure",
     ],
     output: "talk",

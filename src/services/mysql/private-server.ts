@@ -3,13 +3,13 @@
  * the .sql files and `main` have written.
  */
 
-import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime, Scope } from "../../runtime/index.ts";
-import type { ResultObject } from "../../storm/results/values.ts";
-import { toMysqlContent } from "../../teaching/topology-check/java/stored-content.ts";
-import { storedLimits } from "../../teaching/topology-check/limits.ts";
-import { noteSqlFile } from "../../teaching/topology-check/reasons.ts";
-import { createMysqlQuery, formatCreateDatabase, loadSql, type SqlFile, startPrivateServer } from "../servers.ts";
+import type { Endpoint } from "../service-definition.ts";
+import { startPrivateServer } from "../start/private-servers.ts";
+import type { ReadLimits, StoredTables } from "../tables/table.ts";
+import { createMysqlQuery } from "./query.ts";
+import { loadSql } from "./sql-files.ts";
+import { formatCreateDatabase, type SqlFile } from "./sql-text.ts";
 import { type MysqlQuery, quoteMysqlName, readMysqlTables } from "./tables.ts";
 
 export interface PrivateMysqlOptions {
@@ -23,32 +23,37 @@ export interface PrivateMysqlOptions {
 /** This database keeps a copy of each table. */
 const copies = "storm_lab_copies";
 /** The agent reads the statements on their way. Many programs open a connection for each tuple, and close none. */
-const args = ["--skip-ssl", "--max-connections=2000"];
+const args = ["--skip-ssl", "--max-connections=2000", "--innodb-file-per-table=0"];
 /** The rows are then copied as they are, in any order of the tables. */
 const withoutChecks = "SET foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO';";
 
 export class PrivateMysql {
   readonly port: number;
-  /** What a report says about the loaded files. */
-  readonly notes: Text[] = [];
+  /** Each loaded file, with the message of its first failed statement. */
+  readonly loaded: { readonly path: string; readonly error: string | undefined }[] = [];
   readonly #query: MysqlQuery;
   /** The quoted name of each copy, by that of its table. */
   readonly #saved = new Map<string, string>();
 
-  private constructor(runtime: Runtime, port: number) {
-    this.port = port;
-    this.#query = createMysqlQuery(runtime, port);
+  private constructor(runtime: Runtime, endpoint: Endpoint) {
+    this.port = endpoint.port;
+    this.#query = createMysqlQuery(runtime, endpoint);
   }
 
   /** The server ends with `scope`. Throws SL-SERVICE-MISSING, SL-SERVICE-START and SL-SERVICE-SQL. */
   static async start(runtime: Runtime, scope: Scope, options: PrivateMysqlOptions): Promise<PrivateMysql> {
     const { folder, signal, databases, files } = options;
-    const port = await startPrivateServer(runtime, scope, { server: "mysql", folder: `${folder}/mysql`, args, signal });
-    const mysql = new PrivateMysql(runtime, port);
+    const endpoint = await startPrivateServer(runtime, scope, {
+      server: "mysql",
+      folder: `${folder}/mysql`,
+      args,
+      signal,
+    });
+    const mysql = new PrivateMysql(runtime, endpoint);
     await mysql.#query([copies, ...databases].map(formatCreateDatabase).join(""));
     for (const file of files) {
-      const [error] = await loadSql(runtime, file, databases[0] ?? null, port);
-      mysql.notes.push(noteSqlFile(file.path, error));
+      const [error] = await loadSql(runtime, endpoint, file, databases[0] ?? null);
+      mysql.loaded.push({ path: file.path, error });
     }
     return mysql;
   }
@@ -70,14 +75,9 @@ export class PrivateMysql {
     );
   }
 
-  /** Returns the tables and columns that `isWanted` accepts. Null means that they are too large. */
-  async read(isWanted: (name: string) => boolean): Promise<ResultObject | null> {
-    const read = await readMysqlTables(
-      this.#query,
-      storedLimits,
-      ({ database, name }) => database !== copies && isWanted(name),
-    );
-    return toMysqlContent(read, isWanted);
+  /** Returns the tables that `isWanted` accepts. */
+  read(limits: ReadLimits, isWanted: (name: string) => boolean): Promise<StoredTables> {
+    return readMysqlTables(this.#query, limits, ({ database, name }) => database !== copies && isWanted(name));
   }
 
   async #listTables(): Promise<string[]> {

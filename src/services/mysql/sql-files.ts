@@ -1,17 +1,17 @@
 /**
- * Creates databases, loads .sql files and runs queries, with the client of MariaDB or MySQL.
+ * Creates databases, and loads .sql files with the client of MariaDB or MySQL.
  * It changes no server but one that storm-lab has started.
  */
-import { decodeText, getServiceAddress, serviceHost, servicePorts, verbatim } from "../../platform/base/index.ts";
-import { createLineSplitter, type Runtime, readBytesIfExists, stretchTimeout } from "../../runtime/index.ts";
+import { decodeText, verbatim } from "../../platform/base/index.ts";
+import { type Runtime, readBytesIfExists, stretchTimeout } from "../../runtime/index.ts";
 import { sqlError } from "../errors.ts";
-import { mysqlClients, requireServiceProgram } from "../programs/programs.ts";
+import { type Endpoint, formatEndpoint } from "../index.ts";
+import { requireServiceProgram } from "../programs/programs.ts";
+import { createMysqlQuery, isMysqlRefusal } from "./query.ts";
 import { mysqlMark } from "./server-args.ts";
-import { formatCreateDatabase, parseRow, prepareSql, type SqlFile } from "./sql-text.ts";
-import type { MysqlQuery } from "./tables.ts";
+import { formatCreateDatabase, prepareSql, type SqlFile } from "./sql-text.ts";
 
 const clientTimeoutMs = 300_000;
-const queryTimeoutMs = 10_000;
 const linesMax = 100;
 
 /** Throws SL-SERVICE-SQL. */
@@ -28,29 +28,15 @@ export function readSqlFiles({ fs }: Runtime, paths: readonly string[]): Promise
   return Promise.all(paths.map(read));
 }
 
-/** Creates the missing ones, unless the server is not storm-lab's. Throws SL-SERVICE-MISSING. */
-export async function createDatabases(runtime: Runtime, names: readonly string[]): Promise<void> {
-  if (await isOwnMysql(runtime)) await runClient(runtime, names.map(formatCreateDatabase).join(""));
+/** Creates the missing ones, unless the server is not storm-lab's. Throws SL-SERVICE-QUERY. */
+export async function createDatabases(runtime: Runtime, endpoint: Endpoint, names: readonly string[]): Promise<void> {
+  if (names.length > 0 && (await isOwnMysql(runtime, endpoint)))
+    await createMysqlQuery(runtime, endpoint)(names.map(formatCreateDatabase).join(""));
 }
 
-/** storm-lab's server keeps the names in small letters. Throws SL-SERVICE-MISSING. */
-export async function hasDatabase(runtime: Runtime, name: string): Promise<boolean> {
-  return (await runClient(runtime, "SHOW DATABASES;")).rows.includes(name.toLowerCase());
-}
-
-/**
- * Returns a function that asks the server at this port of loopback. The statements must limit their rows themselves.
- * The client prints the text "NULL" as it prints NULL. The function throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
- */
-export function createMysqlQuery(runtime: Runtime, port: number = servicePorts.mysql): MysqlQuery {
-  return async (sql) => {
-    const { rows, errors } = await runClient(runtime, sql, { port, timeoutMs: queryTimeoutMs, rowsMax: Infinity });
-    if (errors.length === 0) return rows.map(parseRow);
-    throw sqlError({
-      what: { en: "MySQL has not answered a query", zh: "MySQL 没有回答一条查询" },
-      why: verbatim(errors.join("; ")),
-    });
-  };
+/** False also if the server refuses the login. The case of the name does not count. Throws SL-SERVICE-QUERY. */
+export function hasDatabase(runtime: Runtime, endpoint: Endpoint, name: string): Promise<boolean> {
+  return answersWith(runtime, endpoint, "SHOW DATABASES", name.toLowerCase());
 }
 
 /**
@@ -59,58 +45,61 @@ export function createMysqlQuery(runtime: Runtime, port: number = servicePorts.m
  */
 export async function loadSql(
   runtime: Runtime,
+  endpoint: Endpoint,
   file: SqlFile,
   database: string | null,
-  port: number = servicePorts.mysql,
 ): Promise<string[]> {
-  if (!(await isOwnMysql(runtime, port)))
+  if (!(await isOwnMysql(runtime, endpoint)))
     throw sqlError({
       what: { en: `${file.path} was not loaded`, zh: `没有载入 ${file.path}` },
       why: {
-        en: `storm-lab has not started the MySQL at ${getServiceAddress("mysql")}, and the file could change your data there`,
-        zh: `${getServiceAddress("mysql")} 上的 MySQL 不是 storm-lab 启动的，而这个文件可能会改动你在那里的数据`,
+        en: `storm-lab has not started the MySQL at ${formatEndpoint(endpoint)}, and the file could change your data there`,
+        zh: `${formatEndpoint(endpoint)} 上的 MySQL 不是 storm-lab 启动的，而这个文件可能会改动你在那里的数据`,
       },
       hint: {
         en: "load the file with that server's own client, and leave --sql out; or stop that server",
         zh: "用那台服务器自己的客户端载入文件，并去掉 --sql；或者停止那台服务器",
       },
     });
-  const { errors } = await runClient(runtime, prepareSql(file, database), { port });
-  return errors;
+  return runClient(runtime, endpoint, prepareSql(file, database));
 }
 
-/** True if storm-lab has started the MySQL of this machine. Throws SL-SERVICE-MISSING. */
-export async function isOwnMysql(runtime: Runtime, port: number = servicePorts.mysql): Promise<boolean> {
-  return (await runClient(runtime, "SELECT @@report_host;", { port })).rows.includes(mysqlMark);
+/** True if storm-lab has started this MySQL. Throws SL-SERVICE-QUERY. */
+export function isOwnMysql(runtime: Runtime, endpoint: Endpoint): Promise<boolean> {
+  return answersWith(runtime, endpoint, "SELECT @@report_host", mysqlMark);
 }
 
-async function runClient(
-  runtime: Runtime,
-  sql: string,
-  { port = servicePorts.mysql as number, timeoutMs = clientTimeoutMs, rowsMax = linesMax } = {},
-): Promise<{ rows: string[]; errors: string[] }> {
+async function answersWith(runtime: Runtime, endpoint: Endpoint, sql: string, value: string): Promise<boolean> {
+  try {
+    return (await createMysqlQuery(runtime, endpoint)(sql)).some(([cell]) => cell?.toLowerCase() === value);
+  } catch (error) {
+    if (isMysqlRefusal(error)) return false;
+    throw error;
+  }
+}
+
+/** Returns the error messages. Only the client program knows a file's own commands, such as DELIMITER. */
+async function runClient(runtime: Runtime, { host, port }: Endpoint, sql: string): Promise<string[]> {
   const { processes, timers } = runtime;
   const args = [
-    ...["--no-defaults", `--host=${serviceHost}`, `--port=${port}`, "--user=root", "--skip-ssl"],
+    ...["--no-defaults", `--host=${host}`, `--port=${port}`, "--user=root", "--skip-ssl"],
     // In binary mode, a file cannot run commands of the shell.
     ...["--default-character-set=utf8mb4", "--batch", "--skip-column-names", "--binary-mode", "--force"],
   ];
   const child = await processes.spawn({
-    program: await requireServiceProgram(runtime, "mysql", mysqlClients),
+    program: await requireServiceProgram(runtime, "mysql", "clients"),
     args,
     output: "talk",
   });
-  const rows: string[] = [];
   const errors: string[] = [];
-  const splitter = createLineSplitter((line) => rows.length < rowsMax && rows.push(line), Infinity);
   child.onOutput((_stream, line) => line.startsWith("ERROR") && errors.length < linesMax && errors.push(line));
-  child.pipe?.handle({ data: (bytes) => splitter.write(bytes), close: () => {} });
+  child.pipe?.handle({ data: () => {}, close: () => {} });
   child.pipe?.write(Buffer.from(`${sql}\n`));
   child.pipe?.end();
-  const timer = timers.after(stretchTimeout(timers, timeoutMs), () => child.signal("SIGKILL"));
+  const timer = timers.after(stretchTimeout(timers, clientTimeoutMs), () => child.signal("SIGKILL"));
   const { signal } = await child.exited;
   timer.cancel();
-  if (signal === null) return { rows, errors };
+  if (signal === null) return errors;
   throw sqlError({
     what: { en: "MySQL has not finished the statements in time", zh: "MySQL 没有及时执行完这些语句" },
     why: verbatim(errors.at(-1) ?? signal),

@@ -1,4 +1,4 @@
-/** Makes the statements that go to MariaDB, and parses its rows. This code is pure. */
+/** Makes the statements that go to MariaDB. This code is pure. */
 import { basename } from "../../platform/base/paths.ts";
 import { quoteMysqlName } from "./tables.ts";
 
@@ -31,11 +31,4 @@ export function chooseDatabase(path: string, database: string | null): string {
 
 export function formatCreateDatabase(name: string): string {
   return `CREATE DATABASE IF NOT EXISTS ${quoteMysqlName(name)};`;
-}
-
-/** Splits a line that the client has printed in batch mode. */
-export function parseRow(line: string): (string | null)[] {
-  const escapes: Readonly<Record<string, string>> = { n: "\n", t: "\t", 0: "\0" };
-  const decode = (cell: string) => cell.replaceAll(/\\(.)/g, (_, letter: string) => escapes[letter] ?? letter);
-  return line.split("\t").map((cell) => (cell === "NULL" ? null : decode(cell)));
 }

@@ -1,4 +1,4 @@
-/** Reads the user's tables of MySQL, with two calls of the client. */
+/** Reads the user's tables of MySQL, with two queries. */
 import { limitRows, type ReadLimits, type StoredColumn, type StoredTable, type StoredTables } from "../tables/table.ts";
 
 /** Runs statements, and returns the rows of all of them. Null is SQL's NULL. It throws if one of them fails. */

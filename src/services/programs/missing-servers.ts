@@ -1,10 +1,10 @@
 /** Finds and installs the pinned servers that this machine lacks. */
-import type { Service } from "../../platform/base/index.ts";
+
 import { type Runtime, thisSystem } from "../../runtime/index.ts";
-import { findPackageSet, installPackageSet, type PackageSet } from "../../tools/conda/index.ts";
+import { installPackageSet, type PackageSet } from "../../tools/conda/index.ts";
 import type { StormInstallEvent } from "../../tools/index.ts";
-import { runTool } from "../../tools/index.ts";
-import { buildInventoryScript, parseInventory } from "./inventory.ts";
+import type { Service } from "../index.ts";
+import { findServerSet, hasSuitableServer, searchPrograms } from "./programs.ts";
 import { getServerFolder } from "./user-packages.ts";
 
 /** Returns each set with the folder to install it in. A server that is not pinned for this system is left out. */
@@ -13,15 +13,11 @@ export async function listMissingServers(
   labHome: string,
   services: readonly Service[],
 ): Promise<{ readonly set: PackageSet; readonly path: string }[]> {
-  const sets = services.flatMap((service) => (service === "kafka" ? [] : (findPackageSet(service, thisSystem) ?? [])));
-  if (sets.length === 0) return [];
-  const lines: string[] = [];
-  await runTool(runtime, "/bin/sh", ["-c", buildInventoryScript(labHome, [])], (line) => lines.push(line));
-  const inventory = parseInventory(lines.join("\n"));
-  // The start of a server then reports if it is missing.
-  if (inventory === null) return [];
-  return sets
-    .filter(({ name }) => !inventory.servers.some((server) => server === name))
+  if (services.length === 0) return [];
+  const found = await searchPrograms(runtime, labHome);
+  return services
+    .filter((service) => !hasSuitableServer(found, service, thisSystem))
+    .flatMap((service) => findServerSet(service, thisSystem) ?? [])
     .map((set) => ({ set, path: getServerFolder(labHome, set) }));
 }
 

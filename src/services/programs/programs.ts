@@ -1,68 +1,91 @@
-/** Finds the programs of Redis, MariaDB and the pinned MySQL on this machine. */
-
-import { type Service, type StormLabError, suggest } from "../../platform/base/index.ts";
-import { basename, delimiter, join } from "../../platform/base/paths.ts";
-import { findProgram, listFolderIfExists, type Runtime, thisSystem } from "../../runtime/index.ts";
-import { findPackageSet } from "../../tools/conda/index.ts";
-import { javaMin } from "../../tools/index.ts";
+/** Finds the programs of the services on this machine, and reports those that are missing. */
+import { must, type StormLabError, suggest } from "../../platform/base/index.ts";
+import { delimiter, dirname } from "../../platform/base/paths.ts";
+import { getLabHome, type Runtime, systemFeatures, thisSystem } from "../../runtime/index.ts";
+import { findPackageSet, type PackageSet } from "../../tools/conda/index.ts";
+import { javaMin, runTool } from "../../tools/index.ts";
 import { serviceMissingError } from "../errors.ts";
+import { getService, type Service } from "../index.ts";
+import type { ServicePrograms } from "../service-definition.ts";
 import { describeInstall } from "./install-advice.ts";
-import { listUserProgramFolders, pinnedMysqlPrefix } from "./user-packages.ts";
+import {
+  allPrograms,
+  buildSearchScript,
+  chooseProgram,
+  type FoundProgram,
+  hasPrograms,
+  parsePrograms,
+} from "./search.ts";
+import { searchWindows } from "./search-windows.ts";
+import { getPackagesFolder } from "./user-packages.ts";
 
-export type DatabaseService = Exclude<Service, "kafka">;
-
-/** What a user would install for each service, and its programs. */
-const products = { kafka: `Java ${javaMin}`, redis: "Redis", mysql: "MariaDB" } as const;
-const programs = { kafka: ["java"], redis: ["redis-server"], mysql: ["mariadbd", "mariadb"] } as const;
-
-/** Packages put servers there, and a user's PATH may lack these folders. */
-export const serverFolders = ["/usr/sbin", "/usr/libexec", "/usr/local/sbin"];
-
-/** MariaDB comes first, since the pinned MySQL gets no security updates. */
-const servers = { redis: ["redis-server"], mysql: ["mariadbd", "mysqld"] } as const;
-export const mysqlClients = ["mariadb", "mysql"];
-
-/** `program`: the path of a server. */
-export function isMariaDb(program: string): boolean {
-  return basename(program).startsWith("mariadb");
+/** Returns the programs of all services, the preferred ones first. */
+export async function searchPrograms(runtime: Runtime, labHome = getLabHome()): Promise<FoundProgram[]> {
+  if (!systemFeatures.hasPosixTools) return searchWindows(runtime, labHome);
+  const lines: string[] = [];
+  const run = await runTool(runtime, "/bin/sh", ["-c", buildSearchScript(labHome)], (line) => lines.push(line));
+  if (run?.code !== 0) throw new Error(`/bin/sh could not search for servers: ${run?.output ?? "it did not start"}`);
+  return parsePrograms(lines.join("\n"));
 }
 
-/** Returns the path of the first of these programs that exists; by default, a server. Throws SL-SERVICE-MISSING. */
+/** Returns the pinned packages of a service for this system, such as `linux-x64`. */
+export function findServerSet(service: Service, system: string): PackageSet | undefined {
+  const { programs } = getService(service);
+  return programs && findPackageSet(programs.packageSet, system);
+}
+
+/** True means that a machine with these programs needs no further ones for the service, except for Java. */
+export function hasSuitableServer(found: readonly FoundProgram[], service: Service, system: string): boolean {
+  const { programs } = getService(service);
+  return programs === undefined || hasPrograms(found, programs, findServerSet(service, system) !== undefined);
+}
+
+/** Returns the path of the first of these programs of a service that exists. */
+export async function findServiceProgram(
+  runtime: Runtime,
+  service: Service,
+  names: readonly string[],
+): Promise<string | null> {
+  return chooseProgram(await searchPrograms(runtime), getPrograms(service), names)?.path ?? null;
+}
+
+/** Returns the path of a server or of a client. Throws SL-SERVICE-MISSING. */
 export async function requireServiceProgram(
   runtime: Runtime,
-  service: DatabaseService,
-  names: readonly string[] = servers[service],
+  service: Service,
+  kind: "servers" | "clients",
 ): Promise<string> {
-  const path = await findServiceProgram(runtime, names);
+  const path = await findServiceProgram(runtime, service, getPrograms(service)[kind]);
   if (path !== null) return path;
   throw await missingHereError(runtime, [service]);
 }
 
 /** Throws SL-SERVICE-MISSING with all servers that this machine lacks for these services. */
 export async function requireServerPrograms(runtime: Runtime, services: readonly Service[]): Promise<void> {
-  const lacks = async (names: readonly string[]) => (await findServiceProgram(runtime, names)) === null;
-  const missing: DatabaseService[] = [];
-  for (const service of services.filter((each) => each !== "kafka"))
-    if ((await lacks(servers[service])) || (service === "mysql" && (await lacks(mysqlClients)))) missing.push(service);
+  const found = await searchPrograms(runtime);
+  const missing = services.filter((each) => getService(each).programs && !hasPrograms(found, getPrograms(each), false));
   if (missing.length > 0) throw await missingHereError(runtime, missing);
 }
 
-/** Returns the programs that node1 needs for these services, besides Java. */
-function listServerPrograms(services: readonly Service[]): string[] {
-  return services.flatMap((service) => (service === "kafka" ? [] : programs[service]));
-}
-
 /**
- * Returns the system's programs for these services by their names, with Redis's client if it is there. They are for an
- * image that is copied from this machine, in which the user's own packages would not run.
+ * Returns the paths of the system's servers and clients for these services, by their names. They are for an image that
+ * is copied from this machine, in which the user's own packages would not run.
  */
 export async function findServerPrograms(runtime: Runtime, services: readonly Service[]): Promise<Map<string, string>> {
-  const found = new Map<string, string>();
-  for (const program of [...listServerPrograms(services), ...(services.includes("redis") ? ["redis-cli"] : [])]) {
-    const path = await findSystemProgram(runtime, program);
-    if (path !== null) found.set(program, path);
-  }
-  return found;
+  if (services.length === 0) return new Map();
+  const found = (await searchPrograms(runtime)).filter(({ path }) => !path.startsWith(`${getPackagesFolder()}/`));
+  const chosen = services
+    .flatMap((service) => getService(service).programs ?? [])
+    .flatMap((each) => [each.servers, each.clients].flatMap((names) => chooseProgram(found, each, names) ?? []));
+  return new Map(chosen.map(({ name, path }) => [name, path]));
+}
+
+/** Returns the folders with the clients of the services, such as redis-cli, that PATH lacks. */
+export async function listUserProgramFolders(runtime: Runtime): Promise<string[]> {
+  const found = await searchPrograms(runtime);
+  const known = (runtime.processes.environment.PATH ?? "").split(delimiter);
+  const clients = found.filter(({ name }) => allPrograms.some((each) => each.clients.includes(name)));
+  return [...new Set(clients.map(({ path }) => dirname(path)))].filter((folder) => !known.includes(folder));
 }
 
 /** The error for a node whose `system` has no pinned packages for these services. */
@@ -71,51 +94,27 @@ export function missingOnHostError(services: readonly Service[], host: string, s
     en: `storm-lab has no download for ${system}. Use the package manager of ${host}; for containers, that of this machine`,
     zh: `storm-lab 没有适用于 ${system} 的下载。请用 ${host} 的包管理器安装；如果节点是容器，请在本机安装`,
   };
-  return serviceMissingError(
-    services.map((each) => products[each]),
-    services.flatMap((each) => programs[each]),
-    hint,
-    host,
-  );
+  const products = services.map((each) => getService(each).programs?.product ?? `Java ${javaMin}`);
+  return serviceMissingError(products, services.flatMap(listNeededNames), hint, host);
 }
 
-async function missingHereError(runtime: Runtime, services: readonly DatabaseService[]): Promise<StormLabError> {
-  const missing = services.map((service) => products[service]);
-  const hint = services.every((service) => findPackageSet(service, thisSystem) !== undefined)
+async function missingHereError(runtime: Runtime, services: readonly Service[]): Promise<StormLabError> {
+  const hint = services.every((service) => findServerSet(service, thisSystem) !== undefined)
     ? suggest(
         { en: "{0}   downloads what is missing", zh: "{0}   会下载缺少的程序" },
         ["storm-lab up", ...services.map((service) => `--with ${service}`)].join(" "),
       )
-    : await describeInstall(runtime, missing);
-  return serviceMissingError(missing, listServerPrograms(services), hint);
+    : await describeInstall(runtime, services.map(getPrograms));
+  const products = services.map((service) => getPrograms(service).product);
+  return serviceMissingError(products, services.flatMap(listNeededNames), hint);
 }
 
-/**
- * Returns the path of the first of these programs that exists. One in storm-lab's folder comes before the system's,
- * which may be too old. Of MySQL, only the pinned version counts.
- */
-export async function findServiceProgram(runtime: Runtime, names: readonly string[]): Promise<string | null> {
-  const all = await listUserProgramFolders(runtime);
-  for (const name of names) {
-    const isMysql = name.startsWith("mysql");
-    const folders = isMysql ? all.filter((folder) => folder.includes(`/${pinnedMysqlPrefix}`)) : all;
-    const own = folders.length === 0 ? null : await findProgram(runtime.fs, { PATH: folders.join(delimiter) }, name);
-    const path = own ?? (isMysql ? null : await findSystemProgram(runtime, name));
-    if (path !== null) return path;
-  }
-  return null;
+function listNeededNames(service: Service): string[] {
+  const { programs } = getService(service);
+  if (programs === undefined) return ["java"];
+  return [programs.servers[0], ...(programs.needsClient ? [programs.clients[0]] : [])];
 }
 
-async function findSystemProgram(runtime: Runtime, program: string): Promise<string | null> {
-  const { fs, processes } = runtime;
-  const folders = [processes.environment.PATH ?? "", ...serverFolders, ...(await listInstallerFolders(runtime))];
-  return findProgram(fs, { PATH: folders.join(delimiter) }, program);
-}
-
-/** The installers for Windows make folders such as `MariaDB 11.4`, and leave PATH as it is. */
-async function listInstallerFolders({ fs, processes: { environment } }: Runtime): Promise<string[]> {
-  const root = environment.ProgramFiles ?? environment.PROGRAMFILES;
-  if (root === undefined) return [];
-  const names = (await listFolderIfExists(fs, join(root))).filter((name) => /^(?:MariaDB|Redis)/.test(name));
-  return names.flatMap((name) => [join(root, name), join(root, name, "bin")]);
+function getPrograms(service: Service): ServicePrograms {
+  return must(getService(service).programs, `the programs of ${service}`);
 }

@@ -4,10 +4,8 @@
  */
 
 import type { Database, Runtime, Scope } from "../../runtime/index.ts";
-import type { ResultObject } from "../../storm/results/values.ts";
-import { toRedisContent } from "../../teaching/topology-check/java/stored-content.ts";
-import { storedLimits } from "../../teaching/topology-check/limits.ts";
-import { startPrivateServer } from "../servers.ts";
+import { startPrivateServer } from "../start/private-servers.ts";
+import type { ReadLimits, StoredTables } from "../tables/table.ts";
 import { readRedisTables } from "./tables.ts";
 
 /** Programs may use Redis's usual databases. One more keeps the copy of what `main` has written. */
@@ -44,7 +42,12 @@ export class PrivateRedis {
   /** The server ends with `scope`. Throws SL-SERVICE-MISSING and SL-SERVICE-START. */
   static async start(runtime: Runtime, scope: Scope, folder: string, signal: AbortSignal): Promise<PrivateRedis> {
     const args = ["--databases", `${databases + 1}`];
-    const port = await startPrivateServer(runtime, scope, { server: "redis", folder: `${folder}/redis`, args, signal });
+    const { port } = await startPrivateServer(runtime, scope, {
+      server: "redis",
+      folder: `${folder}/redis`,
+      args,
+      signal,
+    });
     return new PrivateRedis(
       scope.own(await runtime.databases.open(`redis://127.0.0.1:${port}`), (each) => each.close()),
       port,
@@ -62,10 +65,10 @@ export class PrivateRedis {
     await this.#evaluate(restoreScript);
   }
 
-  /** Returns the keys that `isWanted` accepts, with their values. Null means that they are too large. */
-  async read(isWanted: (key: string) => boolean): Promise<ResultObject | null> {
+  /** Returns the keys that `isWanted` accepts, with their values. */
+  async read(limits: ReadLimits, isWanted: (key: string) => boolean): Promise<StoredTables> {
     const selection = { isWanted, databases: Array.from({ length: databases }, (_, index) => index) };
-    return toRedisContent(await readRedisTables(this.#database, storedLimits, selection));
+    return readRedisTables(this.#database, limits, selection);
   }
 
   async #evaluate(script: string): Promise<unknown> {

@@ -1,13 +1,12 @@
 /** Starts a Redis or a MySQL on a free port, for a caller that must not touch the data of any other. */
 
-import { serviceHost } from "../../platform/base/index.ts";
 import { type Runtime, type Scope, tryListen } from "../../runtime/index.ts";
-import { listServerArgs, requireServer } from "../mysql/server-args.ts";
-import { isGreeting } from "../probe.ts";
+import { type Endpoint, type Service, serviceHost } from "../index.ts";
+import { prepareServer } from "./drivers.ts";
 import { runServer } from "./run-server.ts";
 
 export interface PrivateServerOptions {
-  readonly server: "redis" | "mysql";
+  readonly server: Exclude<Service, "kafka">;
   /** The absolute path of its working folder, which is made. */
   readonly folder: string;
   /** Further arguments of the server. Default: none. */
@@ -17,26 +16,19 @@ export interface PrivateServerOptions {
 }
 
 /**
- * Returns the port on loopback. The server does not wait for the disk, and ends with `scope`.
+ * The server does not wait for the disk, and ends with `scope`.
  * Throws SL-SERVICE-MISSING and SL-SERVICE-START.
  */
 export async function startPrivateServer(
   runtime: Runtime,
   scope: Scope,
   options: PrivateServerOptions,
-): Promise<number> {
-  const { server, folder } = options;
-  const program = await requireServer(runtime, server);
-  await runtime.fs.makeDirectory(`${folder}/data`);
+): Promise<Endpoint> {
   const port = await tryListen(runtime, { host: serviceHost, port: 0 });
-  // Both servers take the last value of an option.
-  const overrides = {
-    redis: ["--port", `${port}`, "--appendonly", "no", "--save", ""],
-    mysql: [`--port=${port}`, "--innodb-flush-log-at-trx-commit=0", "--innodb-file-per-table=0", "--sync-frm=0"],
-  };
-  const args = [...listServerArgs(runtime, server, { program, folder }), ...overrides[server], ...(options.args ?? [])];
-  const isReady = () => isGreeting(runtime, server, port);
+  const endpoint = { host: serviceHost, port };
+  const command = await prepareServer(runtime, options.server, { ...options, port, isDurable: false });
+  const args = [...command.args, ...(options.args ?? [])];
   // If the server ends early, the caller's next request fails.
-  await runServer(runtime, scope, { ...options, program, args, isReady, onEnd: () => {} });
-  return port;
+  await runServer(runtime, scope, { ...options, ...command, args, endpoint, onEnd: () => {} });
+  return endpoint;
 }

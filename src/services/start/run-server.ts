@@ -2,14 +2,12 @@
  * Runs one server for the time of a run. It ends with this process, however that ends. Ctrl-C stops the topology first.
  */
 
-import { serviceTitles } from "../../platform/base/index.ts";
 import { createLineSplitter, type Runtime, type Scope, systemFeatures, waitFor } from "../../runtime/index.ts";
 import { serviceStartError } from "../errors.ts";
-import type { ServerCommand } from "../mysql/server-args.ts";
-import { isServing, type Server } from "../probe.ts";
+import { type Endpoint, type Server, serverTitles } from "../index.ts";
+import type { ServerCommand } from "../service-definition.ts";
+import { isServing } from "./drivers.ts";
 import { chooseLastWords } from "./last-words.ts";
-
-export const serverTitles: Readonly<Record<Server, string>> = { ...serviceTitles, zookeeper: "ZooKeeper" };
 
 export interface RunServerOptions extends ServerCommand {
   readonly server: Server;
@@ -17,8 +15,7 @@ export interface RunServerOptions extends ServerCommand {
   readonly folder: string;
   /** Ends the wait for the server. */
   readonly signal: AbortSignal;
-  /** Default: the server answers at its usual port. */
-  readonly isReady?: () => Promise<boolean>;
+  readonly endpoint: Endpoint;
   /** Called if the server ends by itself after it has served. */
   readonly onEnd: (lastWords: string) => void;
 }
@@ -33,7 +30,7 @@ const lifelineScript = 'exec 3<&0; (read -r _ <&3; kill -9 0) >/dev/null 2>&1 & 
 
 /** Resolves when the server serves. The scope kills it, since its data are not kept. Throws SL-SERVICE-START. */
 export async function runServer(runtime: Runtime, scope: Scope, options: RunServerOptions): Promise<void> {
-  const { server, program, args, folder, signal, isReady = () => isServing(runtime, server) } = options;
+  const { server, program, args, folder, signal, endpoint } = options;
   // Windows itself ends the children of a process, and gives a hidden child a console of its own.
   const needsLifeline = systemFeatures.hasPosixTools && program !== "storm-lab";
   const child = await runtime.processes.spawn({
@@ -59,7 +56,7 @@ export async function runServer(runtime: Runtime, scope: Scope, options: RunServ
   let hasEnded = false;
   void child.exited.then(() => (hasEnded = true));
   const wait = { what: serverTitles[server], intervalMs: pollMs, timeoutMs: startTimeoutMs, signal };
-  const isOver = await waitFor(runtime, wait, () => hasEnded || isReady());
+  const isOver = await waitFor(runtime, wait, () => hasEnded || isServing(runtime, server, endpoint));
   signal.throwIfAborted();
   if (hasEnded || isOver === undefined) throw serviceStartError(serverTitles[server], hasEnded, lastWords);
   void child.exited.then(() => scope.signal.aborted || options.onEnd(lastWords));

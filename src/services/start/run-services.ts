@@ -1,17 +1,19 @@
 /** Starts the services for one run of `local` or `dev`. They begin empty, and nothing of them stays afterwards. */
 
-import { getErrorMessage, getServiceAddress, type Service } from "../../platform/base/index.ts";
+import { getErrorMessage } from "../../platform/base/index.ts";
 import { listFolderIfExists, type Runtime, type Scope, stretchTimeout, waitFor } from "../../runtime/index.ts";
 import type { StormInstallEvent } from "../../tools/index.ts";
-import { resolveKafka } from "../../tools/index.ts";
+import { installIfMissing, resolveKafka } from "../../tools/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../zookeeper/index.ts";
 import { servicePortError } from "../errors.ts";
-import { formatKafkaConfig, formatZooKeeperConfig, kafkaConfigName } from "../kafka/config.ts";
+import { getLocalEndpoint, getService, getServiceAddress, type Server, type Service, serverTitles } from "../index.ts";
+import { formatZooKeeperConfig } from "../kafka/config.ts";
 import { claimKafkaZnodes, removeKafkaZnodes } from "../kafka/znodes.ts";
-import { listServerArgs, requireServers, type ServerCommand } from "../mysql/server-args.ts";
-import { isListening, isServing, type Server } from "../probe.ts";
+import { isListening } from "../probe.ts";
 import { installMissingServers } from "../programs/missing-servers.ts";
-import { runServer, serverTitles } from "./run-server.ts";
+import type { ServerCommand } from "../service-definition.ts";
+import { isServing, prepareServer, requireServers } from "./drivers.ts";
+import { runServer } from "./run-server.ts";
 
 export type ServiceEvent =
   | StormInstallEvent
@@ -61,35 +63,32 @@ export async function startServices(
     else needed.push(service);
   }
   await installMissingServers(context, needed, signal);
-  const programs = await requireServers(runtime, needed);
-  if (programs.size === 0) return;
-  if (programs.has("kafka")) {
-    const { installIfMissing } = await import("../../tools/index.ts");
-    await installIfMissing(context, resolveKafka(labHome));
-  }
+  if (needed.length === 0) return;
+  await requireServers(runtime, needed);
+  if (needed.includes("kafka")) await installIfMissing(context, resolveKafka(labHome));
   await removeAbandonedFolders(runtime, `${labHome}/services`);
   await runtime.fs.makeDirectory(folder, 0o700);
   scope.defer(() => runtime.fs.remove(folder));
   // No start may still be under way when the caller closes the scope.
-  await Promise.all(
-    [...programs].map(([service, program]) =>
-      startService(run, service, program).catch((error: unknown) => failed.abort(error)),
-    ),
-  );
+  await Promise.all(needed.map((service) => startService(run, service).catch((error: unknown) => failed.abort(error))));
   failed.signal.throwIfAborted();
 }
 
-async function startService(run: ServicesRun, service: Service, program: string): Promise<void> {
+async function startService(run: ServicesRun, service: Service): Promise<void> {
   run.onEvent({ type: "serviceStarting", service });
-  const args = listServerArgs(run.runtime, service, {
-    program,
+  if (service === "kafka") await provideZooKeeper(run);
+  const { port, configFile } = getService(service);
+  const zooKeeper = getServiceAddress("zookeeper");
+  const command = await prepareServer(run.runtime, service, {
     folder: `${run.folder}/${service}`,
-    kafkaHome: resolveKafka(run.labHome).home,
+    port,
+    isDurable: false,
+    home: resolveKafka(run.labHome).home,
+    zooKeeper,
+    signal: run.signal,
   });
-  if (service !== "kafka") return startServer(run, service, { program, args }, {});
-  await provideZooKeeper(run);
-  const files = { [kafkaConfigName]: formatKafkaConfig(getServiceAddress("zookeeper")) };
-  return startServer(run, service, { program, args }, files);
+  const files = configFile === undefined ? {} : { [configFile.name]: configFile.format(zooKeeper) };
+  return startServer(run, service, command, files);
 }
 
 /** Old clients look for Kafka in the ZooKeeper at port 2181. If a cluster has that port, Kafka is a guest there. */
@@ -120,15 +119,15 @@ async function startServer(
   await runtime.fs.makeDirectory(`${folder}/data`);
   for (const [name, text] of Object.entries(files)) await runtime.fs.writeFile(`${folder}/${name}`, Buffer.from(text));
   const onEnd = (lastWords: string) => onEvent({ type: "serviceEnded", title: serverTitles[server], lastWords });
-  await runServer(runtime, scope, { ...command, server, folder, signal, onEnd });
+  await runServer(runtime, scope, { ...command, server, endpoint: getLocalEndpoint(server), folder, signal, onEnd });
 }
 
 /** False means that the port is free. Throws SL-SERVICE-PORT if another kind of program has it. */
 async function isFound({ runtime, signal }: ServicesRun, server: Server): Promise<boolean> {
   const wait = { what: serverTitles[server], intervalMs: pollMs, timeoutMs: foundTimeoutMs, signal };
   const state = await waitFor(runtime, wait, async () => {
-    if (!(await isListening(runtime, server))) return "free";
-    return (await isServing(runtime, server)) && "serving";
+    if (!(await isListening(runtime, getLocalEndpoint(server)))) return "free";
+    return (await isServing(runtime, server, getLocalEndpoint(server))) && "serving";
   });
   if (state === undefined) throw servicePortError(serverTitles[server], getServiceAddress(server));
   return state === "serving";

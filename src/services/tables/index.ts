@@ -1,6 +1,6 @@
 /** Reads a bounded part of what Redis and MySQL hold, as tables of texts. It changes nothing there. */
 
-export { type MysqlQuery, readMysqlTables } from "../mysql/tables.ts";
+export { readMysqlTables } from "../mysql/tables.ts";
 export { readRedisTables } from "../redis/tables.ts";
 export { type Entry, groupRedisKeys, splitStateKey, tabulateEntries } from "./entries.ts";
 export {

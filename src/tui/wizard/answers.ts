@@ -11,7 +11,7 @@ import {
   type Footprint,
   formatClusterFile,
 } from "../../../provision/index.ts";
-import { isService, type Service } from "../../platform/base/index.ts";
+import { isService, type Service } from "../../services/index.ts";
 import { parseHosts } from "./host-names.ts";
 import { nobody, withViewers } from "./viewers.ts";
 

@@ -1,14 +1,9 @@
 /** Reads the wizard's answers from flags. */
 
 import { allowSourceRule, findFreePortBlock } from "../../../provision/index.ts";
-import {
-  commandValueError,
-  isService,
-  padLatinStart,
-  type StormLabError,
-  wrongUsageError,
-} from "../../platform/base/index.ts";
+import { commandValueError, padLatinStart, type StormLabError, wrongUsageError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import { isService } from "../../services/index.ts";
 import { type Answers, formatServices, noServices } from "./answers.ts";
 import { formatHosts, parseHosts } from "./host-names.ts";
 import { parseViewers } from "./viewers.ts";

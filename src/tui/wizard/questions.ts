@@ -4,7 +4,7 @@
  */
 
 import { countNodes, needsMoreMachines } from "../../../provision/index.ts";
-import { isService, serviceTitles } from "../../platform/base/index.ts";
+import { isService, serviceTitles } from "../../services/index.ts";
 import {
   type Answers,
   computeFootprint,

@@ -1,6 +1,7 @@
 /** Tells from the cluster's folder which services it has, and whether their processes run. */
-import { isService, serviceTitles } from "../../platform/base/index.ts";
+
 import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
+import { isService, serviceTitles } from "../../services/index.ts";
 import type { UiService } from "../../storm/client/index.ts";
 import { readStormYaml } from "./log-folders.ts";
 import type { UiSettings } from "./settings.ts";

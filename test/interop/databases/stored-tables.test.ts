@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Scope } from "../../../src/runtime/index.ts";
+import { getService } from "../../../src/services/index.ts";
 import { createMysqlQuery, startPrivateServer } from "../../../src/services/servers.ts";
 import { readMysqlTables, readRedisTables, type StoredTables } from "../../../src/services/tables/index.ts";
 import { createRealHarness } from "../../contract/runtime/harness.ts";
@@ -13,7 +14,7 @@ describe("the reader of stored results", { skip: interopSkipped }, () => {
   it("reads each type of Redis within its limits, and writes nothing", () =>
     createRealHarness().run(async ({ runtime, directory: folder }) => {
       await using scope = new Scope(runtime);
-      const port = await startPrivateServer(runtime, scope, { server: "redis", folder, signal: scope.signal });
+      const { port } = await startPrivateServer(runtime, scope, { server: "redis", folder, signal: scope.signal });
       const open = async () =>
         scope.own(await runtime.databases.open(`redis://127.0.0.1:${port}`), (each) => each.close());
       const writer = await open();
@@ -61,13 +62,22 @@ describe("the reader of stored results", { skip: interopSkipped }, () => {
   it("reads the last rows of MySQL's tables, and knows their columns", () =>
     createRealHarness().run(async ({ runtime, directory: folder }) => {
       await using scope = new Scope(runtime);
-      const port = await startPrivateServer(runtime, scope, { server: "mysql", folder, signal: scope.signal });
-      const query = createMysqlQuery(runtime, port);
+      const endpoint = await startPrivateServer(runtime, scope, { server: "mysql", folder, signal: scope.signal });
+      const query = createMysqlQuery(runtime, endpoint);
       await query(`CREATE DATABASE shop; USE shop;
       CREATE TABLE \`order\` (id INT AUTO_INCREMENT PRIMARY KEY, item TEXT);
       CREATE TABLE times (at TIMESTAMP DEFAULT CURRENT_TIMESTAMP);
       CREATE VIEW items AS SELECT item FROM \`order\`;
       INSERT INTO \`order\` (item) VALUES ('tea'), ('茶\\t\\n\\\\n'), (NULL);`);
+      assert.deepEqual(await query("SELECT 'NULL', NULL, 1.50; SELECT ''"), [["NULL", null, "1.50"], [""]]);
+      await assert.rejects(createMysqlQuery(runtime, { ...endpoint, port: 1 })("SELECT 1"), {
+        code: "SL-SERVICE-QUERY",
+      });
+      const readResults = await getService("mysql").loadResults?.();
+      const asked = { keys: [], stateKeyPattern: /^$/, isTrident: false, limits, tablesMax: 10 };
+      const countTables = async (database: string) =>
+        (await readResults?.(runtime, endpoint, { ...asked, databases: [database] }))?.tables.length;
+      assert.deepEqual([await countTables("shop"), await countTables("other")], [2, 0]);
       const read = await readMysqlTables(query, limits);
       assert.deepEqual(summarize(read), [
         [
@@ -88,6 +98,6 @@ describe("the reader of stored results", { skip: interopSkipped }, () => {
           { name: "at", type: "time", isKey: false, isGenerated: true },
         ],
       );
-      await assert.rejects(query("SELECT * FROM shop.missing;"), { code: "SL-SERVICE-SQL" });
+      await assert.rejects(query("SELECT * FROM shop.missing;"), { code: "SL-SERVICE-QUERY" });
     }));
 });

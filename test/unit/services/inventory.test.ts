@@ -1,10 +1,14 @@
 /** Decides which of a machine's own servers are suitable. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { parseInventory } from "../../../src/services/programs/inventory.ts";
+import { hasSuitableServer, parseInventory } from "../../../src/services/programs/index.ts";
 
-const listServers = (processor: string, version: string) =>
-  parseInventory(`system Linux ${processor}\nredis Redis server v=${version} sha=00000000:0 bits=64`)?.servers;
+function listServers(processor: string, version: string) {
+  const line = `program\tredis-server\t/bin/redis-server\tRedis server v=${version} sha=00000000:0 bits=64`;
+  const inventory = parseInventory(`system Linux ${processor}\n${line}`);
+  assert.ok(inventory);
+  return (["redis", "mysql"] as const).filter((each) => hasSuitableServer(inventory.programs, each, inventory.system));
+}
 
 it("an inventory counts a Redis before 6.0 only where no newer one is pinned", () => {
   assert.deepEqual(listServers("x86_64", "6.0.16"), ["redis"]);

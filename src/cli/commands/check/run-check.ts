@@ -1,8 +1,9 @@
 /** Runs a check, shows its progress, and prints its report. */
-import { escapeControls, exitCodes, getServiceAddress, quoteTypedArg } from "../../../platform/base/index.ts";
+import { escapeControls, exitCodes, quoteTypedArg } from "../../../platform/base/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
 import { createTranslator, wrapText } from "../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
+import { getServiceAddress } from "../../../services/index.ts";
 import { diagramColumns } from "../../../teaching/checker/index.ts";
 import {
   type CheckProgress,

@@ -22,8 +22,9 @@ import {
   type UpCallbacks,
   type UpResult,
 } from "../../../../provision/index.ts";
-import { getServiceAddress, isStormLabError, serviceTitles } from "../../../platform/base/index.ts";
+import { isStormLabError } from "../../../platform/base/index.ts";
 import { formatLeftTable, localize, type Text } from "../../../platform/i18n/index.ts";
+import { getServiceAddress, serviceTitles } from "../../../services/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
 import { getAccessTranslator } from "./access-texts.ts";

@@ -1,8 +1,8 @@
 /** `storm-lab up` makes a whole cluster on this machine, or changes it to what its file describes. */
 
 import type { ClusterRequest, UpOptions } from "../../../../provision/index.ts";
-import { allServices } from "../../../platform/base/index.ts";
 import { isOnPath, type Runtime } from "../../../runtime/index.ts";
+import { allServices } from "../../../services/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand, type OptionsInput } from "../../define-command.ts";
 import { badOptionError, integer } from "../option-values.ts";

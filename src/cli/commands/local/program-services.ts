@@ -1,15 +1,9 @@
 /** Says what a Java program needs, offers what is missing, and starts the services before Java starts. */
-import {
-  allServices,
-  escapeControls,
-  isService,
-  quoteTypedArg,
-  type Service,
-  serviceTitles,
-} from "../../../platform/base/index.ts";
+import { escapeControls, quoteTypedArg } from "../../../platform/base/index.ts";
 import { relative } from "../../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
+import { allServices, getLocalEndpoint, isService, type Service, serviceTitles } from "../../../services/index.ts";
 import type { Provision } from "../../../storm/java/local/index.ts";
 import { checkNeeds, type Needs } from "../../../storm/java/program/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -84,9 +78,10 @@ export class ProgramServices implements AsyncDisposable {
       await this.#start(runtime, request, needs.databases);
     }
     this.isKafkaHere = [...services, ...running].includes("kafka");
-    // Best effort: a user with a MySQL of their own may lack MariaDB's client.
+    // Best effort: the user's own MySQL may ask for a kind of login that the client does not know.
     const ownsMysql =
-      services.includes("mysql") && (await (await loadServices()).isOwnMysql(runtime).catch(() => false));
+      services.includes("mysql") &&
+      (await (await loadServices()).isOwnMysql(runtime, getLocalEndpoint("mysql")).catch(() => false));
     return { mapping: { ...request, ownsMysql }, warnings };
   }
 
@@ -138,6 +133,8 @@ function loadServices() {
 
 /** Returns those that listen on this machine. */
 async function listRunning(runtime: Runtime, services: readonly Service[]): Promise<Service[]> {
-  const answers = await Promise.all(services.map(async (each) => (await loadServices()).isListening(runtime, each)));
+  const answers = await Promise.all(
+    services.map(async (each) => (await loadServices()).isListening(runtime, getLocalEndpoint(each))),
+  );
   return services.filter((_, index) => answers[index]);
 }

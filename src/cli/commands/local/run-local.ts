@@ -129,7 +129,8 @@ function loadFile(context: CommandContext, localArgs: LocalArgs): RunLoader {
     });
     const topics = localArgs.request?.services.includes("kafka") === true ? listOwnTopics(run.kafkaSources ?? []) : [];
     try {
-      if (topics.length > 0) await (await import("../../../services/servers.ts")).createTopics(runtime, topics);
+      if (topics.length > 0)
+        await (await import("../../../services/servers.ts")).createServiceClient(runtime).createTopics(topics);
     } catch (error) {
       await run.stop();
       throw error;

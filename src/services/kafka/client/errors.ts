@@ -1,5 +1,6 @@
 /** The errors of Kafka's client. */
 import { defineError, suggestService } from "../../../platform/base/index.ts";
+import { kafkaPort } from "../port.ts";
 import { findRootCause } from "./kafka-reader.ts";
 
 export const kafkaUnreachableError = defineError({
@@ -20,7 +21,7 @@ export const kafkaUnreachableError = defineError({
       zh: `位于 ${bootstrapServers} 的 Kafka 没有返回 topic 和 offset：${findRootCause(cause)}`,
     },
     why: { en: "Kafka does not run, or cannot be reached.", zh: "Kafka 没有运行，或无法连接。" },
-    ...suggestService("kafka", bootstrapServers),
+    ...suggestService("kafka", kafkaPort, bootstrapServers),
     cause,
   }),
 });

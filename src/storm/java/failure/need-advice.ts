@@ -1,7 +1,8 @@
 /** Says what a program could not reach, and what to do about it. This code is pure. */
-import { type Service, suggest } from "../../../platform/base/index.ts";
+import { suggest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { isLoopback } from "../../../runtime/index.ts";
+import { allServices, type Service, serviceTitles } from "../../../services/index.ts";
 import type { JarCommand } from "../jar-errors.ts";
 import { describeTarget, failureReasons } from "../needs/connections.ts";
 import type { MissingFile, MissingServer, MissingTable, UnmetNeed } from "./unmet-need.ts";
@@ -13,10 +14,8 @@ export interface Advice {
 
 /** The word after `--with` that starts each server. */
 const services: Readonly<Record<string, Service>> = {
-  Kafka: "kafka",
+  ...Object.fromEntries(allServices.map((service) => [serviceTitles[service], service])),
   ZooKeeper: "kafka",
-  Redis: "redis",
-  MySQL: "mysql",
 };
 
 export function adviseNeed(need: UnmetNeed, command: JarCommand): Advice {

@@ -2,7 +2,8 @@
  * Finds in Java's output the first server, file or table that a program could not reach.
  * Programs often print that exception and go on, and then fail for a reason that says nothing. This code is pure.
  */
-import { servicePorts, splitLines } from "../../../platform/base/index.ts";
+import { splitLines } from "../../../platform/base/index.ts";
+import { servicePorts } from "../../../services/index.ts";
 import { findOtherService } from "../needs/clients.ts";
 import { type Connection, type failureReasons, parseConnection } from "../needs/connections.ts";
 

@@ -1,8 +1,9 @@
 /** Looks whether the services and files that a program needs are there, and says so. */
-import { isService, type Service } from "../../../platform/base/index.ts";
+
 import { dirname } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
+import { isService, type Service } from "../../../services/index.ts";
 import { findNamesake } from "../failure/namesake.ts";
 import { SourceTree } from "../sources/source-tree.ts";
 import type { FileNeed, Needs } from "./find-needs.ts";

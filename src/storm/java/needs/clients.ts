@@ -1,17 +1,10 @@
 /** Tells a service by the classes of its client. All names of classes have dots here. This code is pure. */
-import { type Service, serviceTitles } from "../../../platform/base/index.ts";
-
-/** The service Kafka comes with a ZooKeeper. */
-export type Server = Service | "zookeeper";
-
-export const serverTitles: Readonly<Record<Server, string>> = { ...serviceTitles, zookeeper: "ZooKeeper" };
+import { mapServices, type Server } from "../../../services/index.ts";
 
 /** The clients of the servers that storm-lab provides. */
 export const serverClients: Readonly<Record<Server, RegExp>> = {
   zookeeper: /^(org\.apache\.(zookeeper|curator)|org\.I0Itec|com\.netflix\.curator)\./,
-  kafka: /^(kafka|org\.apache\.kafka|(org\.apache\.)?storm\.kafka|com\.alibaba\.jstorm\.kafka)\./,
-  redis: /^(redis\.clients|io\.lettuce|org\.redisson|org\.apache\.storm\.redis|org\.springframework\.data\.redis)\./,
-  mysql: /^(com\.mysql|org\.mariadb)\./,
+  ...mapServices(({ clientClasses }) => clientClasses),
 };
 
 /** The same calls serve every database. */

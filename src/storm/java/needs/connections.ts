@@ -1,8 +1,9 @@
 /** Reads the lines in which ConnectionHooks.java reports the addresses that a program uses. This code is pure. */
-import { servicePorts } from "../../../platform/base/index.ts";
+
 import type { Text } from "../../../platform/i18n/index.ts";
 import { isLoopback } from "../../../runtime/index.ts";
-import { findOtherService, type Server, serverTitles } from "./clients.ts";
+import { type Server, serverTitles, servicePorts } from "../../../services/index.ts";
+import { findOtherService } from "./clients.ts";
 
 export interface Connection {
   readonly host: string;

@@ -2,7 +2,9 @@
  * Finds which clients a program calls, and which files and databases it names. It may miss or add something.
  * Addresses are not searched: the agent observes them. This code is pure.
  */
-import { findOtherService, jdbcClient, type Server, serverClients } from "./clients.ts";
+
+import type { Server } from "../../../services/index.ts";
+import { findOtherService, jdbcClient, serverClients } from "./clients.ts";
 import type { Constants } from "./constants.ts";
 
 /** A file with an absolute path. */

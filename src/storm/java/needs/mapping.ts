@@ -1,5 +1,5 @@
 /** Makes the system properties that ServicesAgent.java reads. This code is pure. */
-import { getServiceAddress, type Service } from "../../../platform/base/index.ts";
+import { getServiceAddress, type Service } from "../../../services/index.ts";
 
 /** Where a program's connections may go. */
 export interface Mapping {

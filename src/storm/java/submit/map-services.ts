@@ -1,6 +1,6 @@
 /** Leads a submitted program to the services of its cluster: its `main`, and its workers. */
 
-import { getServiceAddress } from "../../../platform/base/index.ts";
+import { getServiceAddress } from "../../../services/index.ts";
 import type { JarOptions } from "../context.ts";
 import type { LinkedJars } from "../link/link-jars.ts";
 import { listAgentOptions } from "../needs/agent-options.ts";

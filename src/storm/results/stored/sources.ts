@@ -1,6 +1,7 @@
 /** Finds where a topology stores its results: in which states, and in which services. This code is pure. */
-import { servicePorts } from "../../../platform/base/index.ts";
+
 import type { StormTopology } from "../../../platform/wire/thrift/index.ts";
+import { type Endpoint, getService, isService, type Service, servicePorts } from "../../../services/index.ts";
 import { listStates, type StateSpec } from "../../stateful/identity/index.ts";
 import { type Conf, isWindowed, listTridentStates } from "../../topology/index.ts";
 
@@ -18,16 +19,21 @@ export interface StateSource extends Pick<StateSpec, "kind" | "name"> {
 
 export interface StoredSources {
   readonly states: readonly StateSource[];
-  /** Null means that the topology does not use it. `keys`: texts of the topology that may be keys. */
-  readonly redis: { readonly keys: readonly string[]; readonly isTrident: boolean } | null;
-  /** Null means that the topology does not use it. Without `databases`, it may use any. */
-  readonly mysql: { readonly databases: readonly string[] } | null;
+  readonly addresses: readonly ServiceAddress[];
+  /** Texts of the topology that may be keys. */
+  readonly keys: readonly string[];
+  readonly isTrident: boolean;
+}
+
+/** A URL whose scheme is the name of a service, without its login. */
+export interface ServiceAddress extends Pick<Endpoint, "host" | "port"> {
+  readonly service: Service;
+  /** In small letters. Empty means that the URL names none. */
+  readonly database: string;
 }
 
 const keysMax = 500;
-const loopback = String.raw`//(?:[^/]*@)?(?:localhost|127\.0\.0\.1)`;
-const redisAddress = new RegExp(`^redis:${loopback}(?::${servicePorts.redis})?(?:[/?]|$)`);
-const mysqlAddress = new RegExp(String.raw`^(?:jdbc:)?mysql:${loopback}(?::${servicePorts.mysql})?(?:/([\w-]*)|$)`);
+const serviceUrl = /^(?:jdbc:)?(\w+):\/\/(?:[^/]*@)?([\w.-]+)(?::(\d+))?(?:\/([\w-]*)|\?|$)/;
 
 /** A topology uses a service if a value of its conf, or of a bolt's, is its address. Throws SL-STATEFUL-PROVIDER. */
 export function findSources({ topology, conf }: SubmittedTopology): StoredSources {
@@ -42,7 +48,6 @@ export function findSources({ topology, conf }: SubmittedTopology): StoredSource
     .flatMap(([key, value]) => (/\.state\.|password|secret|payload/i.test(key) ? [] : value))
     .filter((value) => typeof value === "string");
   const keys = new Set([topologyName, ...texts, ...bolts.flatMap(({ strings }) => strings)]);
-  const databases = texts.map((text) => mysqlAddress.exec(text)).filter((match) => match !== null);
   const components = bolts.map(({ id, own }) => ({ id, conf: { ...conf, ...own }, inputs: [] }));
   const isTrident = [...topology.spouts.keys()].some((id) => id.startsWith("$mastercoord"));
   return {
@@ -51,9 +56,16 @@ export function findSources({ topology, conf }: SubmittedTopology): StoredSource
       .flatMap(({ kind, name, component, database }) =>
         database === null ? [] : { kind, name, topologyName, componentId: component.id, database },
       ),
-    redis: texts.some((text) => redisAddress.test(text)) ? { keys: [...keys].slice(0, keysMax), isTrident } : null,
-    mysql: databases.length === 0 ? null : { databases: databases.flatMap(([, name]) => name?.toLowerCase() || []) },
+    addresses: texts.flatMap(parseServiceUrl),
+    keys: [...keys].slice(0, keysMax),
+    isTrident,
   };
+}
+
+function parseServiceUrl(text: string): ServiceAddress[] {
+  const [, service = "", host = "", port, database = ""] = serviceUrl.exec(text.toLowerCase()) ?? [];
+  if (!isService(service) || getService(service).loadResults === undefined) return [];
+  return [{ service, host, port: Number(port ?? servicePorts[service]), database }];
 }
 
 /** Open windows are no result. A changelog cannot be read in part, and its task has all values in memory. */

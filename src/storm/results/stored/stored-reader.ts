@@ -1,20 +1,16 @@
 /** Reads what topologies have stored, for all who look (docs/decisions/151). A caller never names an address. */
-import {
-  getServiceAddress,
-  hiddenText,
-  isSecretName,
-  type Service,
-  serviceTitles,
-} from "../../../platform/base/index.ts";
+import { hiddenText, isSecretName } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import {
-  type ChartInput,
-  groupRedisKeys,
-  limitRows,
-  type MysqlQuery,
-  readMysqlTables,
-  readRedisTables,
-} from "../../../services/tables/index.ts";
+  allServices,
+  type Endpoint,
+  isAddressOf,
+  type ResultsQuery,
+  type Service,
+  type ServiceResults,
+  serviceTitles,
+} from "../../../services/index.ts";
+import type { ChartInput } from "../../../services/tables/index.ts";
 import type { StoredResult } from "../types.ts";
 import { chartTable } from "./chart.ts";
 import { describeProblem, type Reading, shareRead } from "./shared-read.ts";
@@ -23,8 +19,13 @@ import { readStateTable, stateKeyPattern } from "./state-table.ts";
 
 /** The services of a cluster, as one of its nodes reaches them. */
 export interface ClusterServices {
-  has(service: Service): Promise<boolean>;
-  readonly queryMysql: MysqlQuery;
+  /** Null means that the cluster does not have this service. */
+  find(service: Service): Promise<ClusterServer | null>;
+}
+
+interface ClusterServer {
+  readonly endpoint: Endpoint;
+  readResults(query: ResultsQuery): Promise<ServiceResults>;
 }
 
 export interface StoredReaderOptions {
@@ -92,21 +93,17 @@ export class StoredReader {
   }
 }
 
-function createReads({ runtime, services }: StoredReaderOptions, { states, redis, mysql }: StoredSources): Reads {
-  const share = (service: Service, read: (own: ClusterServices) => Promise<Reading>) =>
-    shareRead(runtime, serviceTitles[service], async () =>
-      services !== undefined && (await services.has(service)) ? read(services) : foreign,
-    );
+function createReads({ runtime, services }: StoredReaderOptions, sources: StoredSources): Reads {
+  const { states, addresses } = sources;
   return {
     states: states.map((state) => {
       const name = `${state.name} (${state.database.startsWith("sqlite:") ? "SQLite" : "Redis"})`;
       const read = async () => toReading([{ name, ...(await readStateTable(runtime, state, limits)) }], false);
       return { componentId: state.componentId, read: shareRead(runtime, name, read) };
     }),
-    services: [
-      ...(redis === null ? [] : [share("redis", () => readRedis(runtime, redis))]),
-      ...(mysql === null ? [] : [share("mysql", ({ queryMysql }) => readMysql(queryMysql, mysql.databases))]),
-    ],
+    services: allServices
+      .filter((service) => addresses.some((each) => each.service === service))
+      .map((service) => shareRead(runtime, serviceTitles[service], () => readService(services, service, sources))),
   };
 }
 
@@ -117,24 +114,18 @@ async function readAll(reads: readonly Read[], rowsMax: number): Promise<StoredR
   }));
 }
 
-async function readRedis({ databases }: Runtime, { keys, isTrident }: NonNullable<StoredSources["redis"]>) {
-  const redis = await databases.open(`redis://${getServiceAddress("redis")}`);
-  const isWanted = (key: string) => !stateKeyPattern.test(key);
-  const selection = { firstKeys: keys, isWanted, collectionsMax: tablesMax };
-  const read = await readRedisTables(redis, limits, selection).finally(() => redis.close());
-  // Keys have become cells, so they are cut only now.
-  const tables = groupRedisKeys(read, isTrident).map((table) => {
-    const { rows, isTruncated } = limitRows(table.rows, limits);
-    return { ...table, rows, isTruncated: isTruncated || table.isTruncated };
-  });
-  return toReading(tables, read.isTruncated);
-}
-
-async function readMysql(query: MysqlQuery, databases: readonly string[]): Promise<Reading> {
-  const isWanted = ({ database }: { database: string }) => databases.length === 0 || databases.includes(database);
-  const read = await readMysqlTables(query, { ...limits, tables: tablesMax }, isWanted);
-  const tables = read.tables.map((table) => ({ ...table, name: `${table.database}.${table.name} (MySQL)` }));
-  return toReading(tables, read.isTruncated);
+/** Only the cluster's server is read, and only if the topology has its address. */
+async function readService(
+  services: ClusterServices | undefined,
+  service: Service,
+  { addresses, keys, isTrident }: StoredSources,
+): Promise<Reading> {
+  const server = (await services?.find(service)) ?? null;
+  const used = addresses.filter((each) => each.service === service && isAddressOf(each, service, server?.endpoint));
+  if (server === null || used.length === 0) return foreign;
+  const databases = used.flatMap(({ database }) => database || []);
+  const read = await server.readResults({ databases, keys, stateKeyPattern, isTrident, limits, tablesMax });
+  return toReading(read.tables, read.isTruncated);
 }
 
 function toReading(tables: readonly ChartInput[], hasMore: boolean): Reading {

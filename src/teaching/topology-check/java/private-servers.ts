@@ -3,9 +3,13 @@
 import { relative } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Runtime, Scope } from "../../../runtime/index.ts";
-import { PrivateMysql } from "../../../services/mysql/private-server.ts";
-import { PrivateRedis } from "../../../services/redis/private-server.ts";
-import { installMissingServers, readSqlFiles, type SqlFile } from "../../../services/servers.ts";
+import {
+  installMissingServers,
+  PrivateMysql,
+  PrivateRedis,
+  readSqlFiles,
+  type SqlFile,
+} from "../../../services/servers.ts";
 import type { BuildEvent, JavaContext } from "../../../storm/java/program/index.ts";
 import {
   type CallRedirects,
@@ -15,9 +19,11 @@ import {
   type ProgramCode,
 } from "../../../storm/java/program/index.ts";
 import type { ResultObject } from "../../../storm/results/values.ts";
-import { noteNoSqlFile } from "../reasons.ts";
+import { storedLimits } from "../limits.ts";
+import { noteNoSqlFile, noteSqlFile } from "../reasons.ts";
 import type { RunRecord } from "../runner.ts";
 import { hasDatabase, jdbc, redis, usesJdbcBatches, usesOnlyJedis } from "./outside-calls.ts";
+import { toMysqlContent, toRedisContent } from "./stored-content.ts";
 
 export interface ServerOptions extends Pick<JarOptions, "workingFolder"> {
   /** Ends the wait for the servers, and for the program's `main`. */
@@ -87,7 +93,8 @@ export async function startPrivateServers(
     await installMissingServers(context, ["mysql"], signal);
     const server = await PrivateMysql.start(runtime, scope, { folder, signal, databases, files });
     servers.byName.set(mysql, server);
-    for (const note of files.length === 0 ? [noteNoSqlFile()] : server.notes) servers.notes.push(note);
+    if (files.length === 0) servers.notes.push(noteNoSqlFile());
+    for (const { path, error } of server.loaded) servers.notes.push(noteSqlFile(path, error));
     if (code.listJdbcDrivers().every((name) => knownDrivers.test(name))) servers.replaced.push(jdbc);
   }
   for (const [name, { port }] of servers.byName)
@@ -103,7 +110,8 @@ export async function readServers(
 ): Promise<Pick<RunRecord, "stored" | "databases">> {
   const stored: ResultObject = {};
   for (const [name, server] of byName) {
-    const content = await server.read(isResult);
+    const read = await server.read(storedLimits, isResult);
+    const content = name === mysql ? toMysqlContent(read, isResult) : toRedisContent(read);
     if (content !== null) stored[name] = content;
   }
   const isUnsent =

@@ -3,8 +3,8 @@ import { it } from "node:test";
 import { suggestService } from "../../../../src/platform/base/index.ts";
 
 it("--with is suggested only for the address at which it starts the service", () => {
-  assert.deepEqual(suggestService("kafka", "localhost:9092").hint?.commands, ["storm-lab up --with kafka"]);
+  assert.deepEqual(suggestService("kafka", 9092, "localhost:9092").hint?.commands, ["storm-lab up --with kafka"]);
   for (const address of ["redis://127.0.0.1:6379/0", "redis://localhost"])
-    assert.match(suggestService("redis", address).hint?.en ?? "", /add --with redis to local/);
-  for (const address of ["localhost:9093", "node1:9092"]) assert.deepEqual(suggestService("kafka", address), {});
+    assert.match(suggestService("redis", 6379, address).hint?.en ?? "", /add --with redis to local/);
+  for (const address of ["localhost:9093", "node1:9092"]) assert.deepEqual(suggestService("kafka", 9092, address), {});
 });

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createRealRuntime, getSelfCommand } from "../../../../src/runtime/index.ts";
+import { getLocalEndpoint, type ResultsQuery } from "../../../../src/services/index.ts";
 import type { StoredTable } from "../../../../src/services/tables/index.ts";
 import { groupRedisKeys, splitAtTime } from "../../../../src/services/tables/index.ts";
 import { formatResults } from "../../../../src/storm/results/index.ts";
@@ -125,15 +126,17 @@ describe("the reader of stored results", () => {
   };
 
   it("hides passwords, and reads no other database than the topology's", async () => {
-    const columns = ["other,notes,text", "shop,users,name", "shop,users,password"].map((line) => line.split(","));
-    const statements: string[] = [];
-    const queryMysql = async (sql: string) => (statements.push(sql) === 1 ? columns : [["0", "mei", "tulip"]]);
-    const services = { has: async () => true, queryMysql };
+    const asked: unknown[] = [];
+    const readResults = async ({ databases }: ResultsQuery) => {
+      asked.push(databases);
+      return { tables: [createTable("name,password", "mei,tulip")], isTruncated: false };
+    };
+    const services = { find: async () => ({ endpoint: getLocalEndpoint("mysql"), readResults }) };
     const reader = new StoredReader({ runtime, services, loadTopology: async () => submitted });
     const answer = JSON.stringify(await reader.readServices("a-1-1", 10));
     assert.match(answer, /mei/);
     assert.doesNotMatch(answer, /tulip/);
-    assert.doesNotMatch(statements.join(), /notes/);
+    assert.deepEqual(asked, [["shop"]]);
   });
 
   it("answers with the reason if the topology cannot be loaded, and tries again", async () => {

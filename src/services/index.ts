@@ -1,0 +1,52 @@
+/** The facts about Kafka, Redis and MySQL. They load quickly; `servers.ts` starts and uses the servers. */
+import { definitions } from "./definitions.ts";
+import { formatEndpoint, serviceHost, zooKeeperPort } from "./endpoint.ts";
+import type { Endpoint, ServiceDefinition } from "./service-definition.ts";
+
+export { formatEndpoint, serviceHost } from "./endpoint.ts";
+export type { Endpoint, ResultsQuery, ServiceContents, ServiceResults } from "./service-definition.ts";
+
+export type Service = keyof typeof definitions;
+
+/** The service Kafka comes with a ZooKeeper. */
+export type Server = Service | "zookeeper";
+
+export const allServices = Object.keys(definitions) as readonly Service[];
+
+export const serviceTitles = mapServices(({ title }) => title);
+
+export const serverTitles: Readonly<Record<Server, string>> = { ...serviceTitles, zookeeper: "ZooKeeper" };
+
+export const servicePorts = { ...mapServices(({ port }) => port), zookeeper: zooKeeperPort };
+
+export function isService(name: string): name is Service {
+  return Object.hasOwn(definitions, name);
+}
+
+export function getService(service: Service): ServiceDefinition {
+  return definitions[service];
+}
+
+/** Returns one fact of each definition, by the service's name. */
+export function mapServices<T>(select: (definition: ServiceDefinition) => T): Readonly<Record<Service, T>> {
+  return Object.fromEntries(allServices.map((name) => [name, select(definitions[name])])) as Record<Service, T>;
+}
+
+/** Returns where the server listens if storm-lab starts it. */
+export function getLocalEndpoint(server: Server): Endpoint {
+  return { host: serviceHost, port: servicePorts[server] };
+}
+
+/** The same as a text, such as `127.0.0.1:9092`. */
+export function getServiceAddress(server: Server): string {
+  return formatEndpoint(getLocalEndpoint(server));
+}
+
+/** True means that a program's `address` is the service's usual port on loopback, or that of `server`. */
+export function isAddressOf(address: Endpoint, service: Service, server?: Endpoint): boolean {
+  const normalize = (each: Endpoint) =>
+    formatEndpoint(each)
+      .toLowerCase()
+      .replace(/^localhost:/, `${serviceHost}:`);
+  return [getLocalEndpoint(service), server].some((each) => each && normalize(each) === normalize(address));
+}

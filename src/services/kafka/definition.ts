@@ -1,0 +1,14 @@
+/** Defines the service Kafka. */
+import type { ServiceDefinition } from "../service-definition.ts";
+import { formatKafkaConfig, kafkaConfigName } from "./config.ts";
+import { kafkaPort } from "./port.ts";
+
+export const kafka: ServiceDefinition = {
+  title: "Kafka",
+  port: kafkaPort,
+  memoryMb: 210,
+  contentUnit: { en: "topic", zh: " topic" },
+  clientClasses: /^(kafka|org\.apache\.kafka|(org\.apache\.)?storm\.kafka|com\.alibaba\.jstorm\.kafka)\./,
+  configFile: { name: kafkaConfigName, format: formatKafkaConfig },
+  loadServer: async () => (await import("./server.ts")).kafkaServer,
+};

@@ -1,0 +1,75 @@
+/** Starts a broker of Kafka, and asks whether one serves. */
+import { must } from "../../platform/base/index.ts";
+import { listFolderIfExists, type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.ts";
+import { listUtf8Options, readLocalJavaFacts, requireJava } from "../../tools/index.ts";
+import { openZooKeeper } from "../../zookeeper/index.ts";
+import { formatEndpoint } from "../endpoint.ts";
+import { isListening, responseTimeoutMs } from "../probe.ts";
+import type { Endpoint, ServerDriver, ServerOptions } from "../service-definition.ts";
+import { loadKafkaAdmin } from "./client/index.ts";
+import { kafkaConfigName } from "./config.ts";
+import { listTopics } from "./topics.ts";
+import { removeAbandonedZnodes, removeDeadBroker } from "./znodes.ts";
+
+/** Source: "Java Version" in the documentation of Kafka 3.9. */
+const kafkaJavaMin = 8;
+/** All daemons start at once, so ZooKeeper may still elect its leader. */
+const zooKeeperTimeoutMs = 120_000;
+
+export const kafkaServer: ServerDriver = {
+  requireProgram: async (runtime) =>
+    `${(await requireJava(runtime, await readLocalJavaFacts(runtime, []), kafkaJavaMin)).home}/bin/java`,
+  prepare: async (runtime, options) => {
+    const program = await kafkaServer.requireProgram(runtime);
+    if (options.isDurable) await removeStaleZnodes(runtime, options);
+    return { program, args: listKafkaArgs(must(options.home, "Kafka's folder")) };
+  },
+  isServing,
+  listContents: async (runtime, endpoint) => {
+    const names = await listTopics(runtime, endpoint);
+    return { count: names.length, names };
+  },
+};
+
+async function removeStaleZnodes(runtime: Runtime, { zooKeeper, signal }: ServerOptions): Promise<void> {
+  const connectionTimeoutMs = stretchTimeout(runtime.timers, zooKeeperTimeoutMs);
+  await using client = openZooKeeper(runtime, { servers: must(zooKeeper, "Kafka's ZooKeeper"), connectionTimeoutMs });
+  await client.session({ signal });
+  await removeAbandonedZnodes(client, runtime);
+  await removeDeadBroker(client);
+}
+
+/**
+ * For a moment after its start, a broker calls existing topics unknown. Their partitions have folders such as
+ * `lines-0`. The client hides Kafka's own topics, such as `__consumer_offsets`.
+ */
+async function isServing(runtime: Runtime, endpoint: Endpoint, folder?: string): Promise<boolean> {
+  if (!(await isListening(runtime, endpoint))) return false;
+  const names = folder === undefined ? [] : await listFolderIfExists(runtime.fs, `${folder}/data`);
+  const topics = names.flatMap((name) => /^(?!__)(.+)-0$/.exec(name)?.[1] ?? []);
+  const admin = await loadKafkaAdmin(formatEndpoint(endpoint));
+  try {
+    const timeoutMs = stretchTimeout(runtime.timers, responseTimeoutMs);
+    return await withTimeout(runtime.timers, timeoutMs, admin.isServing(topics), () => false);
+  } finally {
+    await admin.close();
+  }
+}
+
+function listKafkaArgs(home: string): string[] {
+  const logging = {
+    showDateTime: true,
+    dateTimeFormat: "yyyy-MM-dd HH:mm:ss.SSS",
+    showThreadName: false,
+    // At each start, the controller warns that it cannot reach its own broker yet.
+    "log.kafka.controller.RequestSendThread": "error",
+    "log.org.apache.kafka.clients.NetworkClient": "error",
+  };
+  return [
+    ...["-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", ...listUtf8Options()],
+    // The logs of all daemons have their times in UTC.
+    "-Duser.timezone=UTC",
+    ...Object.entries(logging).map(([key, value]) => `-Dorg.slf4j.simpleLogger.${key}=${value}`),
+    ...["-cp", `${home}/lib/*`, "kafka.Kafka", kafkaConfigName],
+  ];
+}

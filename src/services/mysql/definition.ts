@@ -1,0 +1,27 @@
+/** Defines the service MySQL. */
+import type { ServiceDefinition } from "../service-definition.ts";
+
+/** Debian's packages `-core` start no server of their own. */
+const debs = "mariadb-server-core mariadb-client-core";
+
+export const mysql: ServiceDefinition = {
+  title: "MySQL",
+  port: 3306,
+  memoryMb: 120,
+  contentUnit: { en: "table", zh: "表" },
+  clientClasses: /^(com\.mysql|org\.mariadb)\./,
+  programs: {
+    product: "MariaDB",
+    // MariaDB comes first, since the pinned MySQL gets no security updates.
+    servers: ["mariadbd", "mysqld"],
+    clients: ["mariadb", "mysql"],
+    needsClient: true,
+    // Of MySQL, only the pinned version counts. MySQL 8 would accept no connection with storm-lab's options.
+    isUsable: (path) => /\/mariadb[^/]*$|\/packages\/mysql-5\.7\./.test(path),
+    packageSet: "mysql",
+    packages: { winget: "MariaDB.Server", "apt-get": debs, dnf: "mariadb-server", brew: "mariadb", debs },
+    downloadPage: "https://mariadb.org/download/",
+  },
+  loadServer: async () => (await import("./server.ts")).mysqlServer,
+  loadResults: async () => (await import("./results.ts")).readMysqlResults,
+};

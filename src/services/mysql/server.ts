@@ -1,0 +1,26 @@
+/** Starts MariaDB or MySQL, and asks whether it serves. */
+import { isGreeting } from "../probe.ts";
+import { requireServiceProgram } from "../programs/programs.ts";
+import type { ServerDriver } from "../service-definition.ts";
+import { findDataServer, prepareMysqlData } from "./data.ts";
+import { createMysqlQuery } from "./query.ts";
+import { listMysqlArgs } from "./server-args.ts";
+import { readMysqlTables } from "./tables.ts";
+
+/** MySQL speaks first: after four bytes comes its protocol's version. */
+const greeting = { request: "", response: /^.{4}\n/s };
+
+export const mysqlServer: ServerDriver = {
+  requireProgram: (runtime) => requireServiceProgram(runtime, "mysql", "servers"),
+  prepare: async (runtime, options) => {
+    const program = (await findDataServer(runtime, options.folder)) ?? (await mysqlServer.requireProgram(runtime));
+    if (options.isDurable) await prepareMysqlData(runtime, program, options);
+    return { program, args: listMysqlArgs(program, options, runtime.clock.nowMs()) };
+  },
+  isServing: (runtime, endpoint) => isGreeting(runtime, endpoint, greeting),
+  listContents: async (runtime, endpoint, namesMax) => {
+    const limits = { tables: namesMax, rows: 1, cellLength: 1 };
+    const { count, tables } = await readMysqlTables(createMysqlQuery(runtime, endpoint), limits);
+    return { count, names: tables.map(({ database, name }) => `${database}.${name}`) };
+  },
+};

@@ -1,0 +1,19 @@
+/** Connects to a Redis for one task. */
+import type { Database, Runtime } from "../../runtime/index.ts";
+import { formatEndpoint } from "../endpoint.ts";
+import type { Endpoint } from "../service-definition.ts";
+
+/** Throws SL-DATABASE-AWAY and SL-DATABASE-REFUSED. */
+export async function withRedis<T>(
+  { databases }: Runtime,
+  endpoint: Endpoint,
+  use: (redis: Database) => Promise<T>,
+): Promise<T> {
+  const login = [endpoint.user, endpoint.password].map((part) => encodeURIComponent(part ?? "")).join(":");
+  const redis = await databases.open(`redis://${login}@${formatEndpoint(endpoint)}`);
+  try {
+    return await use(redis);
+  } finally {
+    await redis.close();
+  }
+}

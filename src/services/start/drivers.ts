@@ -1,0 +1,37 @@
+/** Calls the driver of any service. */
+import type { Runtime } from "../../runtime/index.ts";
+import { getService, type Server, type Service } from "../index.ts";
+import { isGreeting } from "../probe.ts";
+import { requireServerPrograms } from "../programs/programs.ts";
+import type { Endpoint, ServerCommand, ServerOptions } from "../service-definition.ts";
+
+const zooKeeperGreeting = { request: "srvr", response: /^Zookeeper version/ };
+
+/** Throws SL-SERVICE-MISSING with all programs that this machine lacks, and SL-APACHE-JAVA. */
+export async function requireServers(runtime: Runtime, services: readonly Service[]): Promise<void> {
+  await requireServerPrograms(runtime, services);
+  for (const service of services) await (await getService(service).loadServer()).requireProgram(runtime);
+}
+
+/** Creates the server's folders, and returns the command that starts it there. */
+export async function prepareServer(
+  runtime: Runtime,
+  service: Service,
+  options: ServerOptions,
+): Promise<ServerCommand> {
+  await runtime.fs.makeDirectory(options.folder);
+  const command = await (await getService(service).loadServer()).prepare(runtime, options);
+  await runtime.fs.makeDirectory(`${options.folder}/data`);
+  return command;
+}
+
+/** See `ServerDriver.isServing`. */
+export async function isServing(
+  runtime: Runtime,
+  server: Server,
+  endpoint: Endpoint,
+  folder?: string,
+): Promise<boolean> {
+  if (server === "zookeeper") return isGreeting(runtime, endpoint, zooKeeperGreeting);
+  return (await getService(server).loadServer()).isServing(runtime, endpoint, folder);
+}
