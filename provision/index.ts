@@ -81,6 +81,7 @@ export { createSite, loadSiteForRemoval } from "./operations/create-site.ts";
 export { type DownOptions, down } from "./operations/down.ts";
 export { addNetworkFault, healNetwork, healProcesses } from "./operations/faults.ts";
 export { findFreePortBlock } from "./operations/free-ports.ts";
+export { openHealthSource } from "./operations/health-source.ts";
 export { readForEditing, requireCreatable, saveAndStartCluster, saveCluster } from "./operations/init.ts";
 export { withClusterLock } from "./operations/lock.ts";
 export { logSources } from "./operations/log-sources.ts";
@@ -90,12 +91,10 @@ export { readDeployedEngine } from "./operations/refuse-move.ts";
 export { fetchWorkerLosses } from "./operations/state-facts.ts";
 export {
   type ClusterStatus,
-  type ComponentError,
   fetchClusterStatus,
   fetchNewestError,
-  listRecentErrors,
 } from "./operations/status.ts";
-export { prepareClient, queryTransactional } from "./operations/stored-state.ts";
+export { prepareClient } from "./operations/stored-state.ts";
 export { prepareChange, prepareUp } from "./operations/up.ts";
 export { listSteps, type Plan, type PlanStep } from "./plan/actions.ts";
 export { describeLoss, type Loss, needsConsent, requireConsent } from "./plan/loss.ts";

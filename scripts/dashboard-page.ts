@@ -24,7 +24,7 @@ follows the event stream of the [ui daemon](ui.md), and refreshes the open view 
 
 | view | its panes |
 |---|---|
-| 1 overview | each node with its daemons and slots; graph, curve and results of the topology that you opened last; the events |
+| 1 overview | nodes with daemons and slots; [problems](cluster.md#problems); graph, curve and results of the last topology; events |
 | 2 topologies | all topologies; the graph, the curve and the results of the selected one |
 | 3 graph | the graph; the last error of each component; the components with their numbers; the curves of the selected one; the results |
 | 4 component | its time windows and executors; its last three different errors, with their causes; its curves |
@@ -47,8 +47,8 @@ A curve shows up to three minutes. Letters mark a worker that ended (\`w\`), a r
 - \`○\` stands by. For a bolt, the capacity is below 0.5.
 - \`✗\` is gone, silent or failing.
 
-In the overview, \`■6700\` is a slot whose worker sends heartbeats. \`✗6700\` is a slot whose worker is silent, and \`□\` is a free
-slot. If there are many slots, the overview counts them: \`■×48 □×12\`.
+In the overview, \`■6700\` is a slot whose worker sends heartbeats. That of \`◐6700\` is starting, that of \`✗6700\` is silent,
+and \`□\` is a free slot. If there are many slots, the overview counts them: \`■×48 □×12\`.
 
 ## Keys
 

@@ -191,9 +191,11 @@ function selectSoftware({ target, engine, zookeeper, apache }: ClusterSpec, fold
  * A cluster of processes looks the same from everywhere.
  */
 export function toInternalLayout(layout: ClusterLayout): ClusterLayout {
-  const { spec, folder, nodes, clientYaml } = layout;
+  const { spec, folder, clientYaml } = layout;
   if (getTraits(spec).sharesMachine) return layout;
-  const names = getTraits(spec).usesHostList ? spec.hosts.map(({ host }) => host) : nodes.map(({ name }) => name);
+  const names = getTraits(spec).usesHostList
+    ? spec.hosts.map(({ host }) => host)
+    : Array.from({ length: countNodes(spec) }, (_, index) => `node${index + 1}`);
   const within = layoutCluster(spec, folder, true, names);
   const ensemble = { ...within.ensemble, superDigest: layout.ensemble.superDigest };
   return { ...layout, ...within, clientYaml, ensemble, secret: layout.secret };

@@ -2,21 +2,21 @@
  * Asks questions that may fail or never end. Each has a time limit, and a question without an answer becomes a finding.
  */
 import { type Runtime, withTimeout } from "../../src/runtime/index.ts";
-import { type Finding, type Problem, toProblem, warning } from "./finding.ts";
+import { type ErrorText, type Finding, toErrorText, warning } from "./finding.ts";
 
 /** One question may ask several servers at once, and waits 2 s for each answer. */
-const limitMs = 5000;
+const defaultLimitMs = 5000;
 
 export class Attempts {
   readonly #runtime: Runtime;
-  readonly #missed: { readonly subject: string; readonly problem: Problem["what"] }[] = [];
+  readonly #missed: { readonly subject: string; readonly problem: ErrorText["what"] }[] = [];
 
   constructor(runtime: Runtime) {
     this.#runtime = runtime;
   }
 
   /** Returns the result of `work`, or `otherwise` if it fails. `subject` names a file, an address or a call. */
-  async to<T>(subject: string, otherwise: T, work: () => Promise<T>): Promise<T> {
+  async to<T>(subject: string, otherwise: T, work: () => Promise<T>, limitMs = defaultLimitMs): Promise<T> {
     try {
       return await withTimeout(this.#runtime.timers, limitMs, work(), () => {
         const problem = { en: `no end within ${limitMs} ms`, zh: `${limitMs} ms 内没有结束` };
@@ -24,7 +24,7 @@ export class Attempts {
         return otherwise;
       });
     } catch (error) {
-      this.#missed.push({ subject, problem: toProblem(error).what });
+      this.#missed.push({ subject, problem: toErrorText(error).what });
       return otherwise;
     }
   }

@@ -1,8 +1,17 @@
 /** Finds out what is wrong with a cluster of this machine, from facts about it. This code is pure. */
+
+import {
+  findProblems,
+  findSeverity,
+  type HealthFacts,
+  type Problem,
+  selectProblems,
+} from "../../src/storm/health/index.ts";
+import { parseTopologyName } from "../../src/storm/topology/topology-id.ts";
 import { javaMin } from "../../src/tools/index.ts";
 import type { ProcessRow, StaleListener } from "../index.ts";
 import type { RefusedConnection } from "./daemon-log.ts";
-import { error, type Finding, warning } from "./finding.ts";
+import { error, type Finding, toFinding, warning } from "./finding.ts";
 import { checkRefusedConnections } from "./refused.ts";
 import { checkServices } from "./storm/service-checks.ts";
 import type { ServiceFacts } from "./storm/service-facts.ts";
@@ -13,19 +22,21 @@ import type { ServerFacts } from "./zookeeper/server-facts.ts";
 
 export interface ClusterFacts {
   readonly name: string;
-  readonly processes: readonly ProcessFacts[];
+  readonly processes: readonly ProcessDetails[];
   readonly faults: number;
   readonly servers: readonly ServerFacts[];
   readonly yamls: readonly YamlFacts[];
   /** Null means that it could not be asked. */
   readonly services: ServiceFacts | null;
+  /** The facts of the diagnosis that all views share. Null means that another machine reports them. */
+  readonly health: HealthFacts | null;
   /** The slots whose workers have ended recently. */
   readonly exits: readonly WorkerExits[];
   /** The connections that the cluster has refused recently. Default: none. */
   readonly refused?: readonly RefusedConnection[];
 }
 
-export interface ProcessFacts extends Pick<ProcessRow, "id" | "role" | "state" | "pid"> {
+export interface ProcessDetails extends Pick<ProcessRow, "id" | "role" | "state" | "pid"> {
   /** The node's own name. */
   readonly host: string;
   /** The error at the end of its log. Null means that there is none. */
@@ -47,78 +58,78 @@ export interface WorkerExits {
   readonly logFile: string;
 }
 
-/** If a daemon does not run, the findings that only follow from this are left out. */
-const consequences = new Map<ProcessFacts["role"], Finding["code"]>([
-  ["nimbus", "SL-DOCTOR-NIMBUS-LEADER"],
-  ["drpc", "SL-DOCTOR-DRPC"],
-]);
+/** The shared diagnosis says whether the servers of a cluster serve. These findings are for a zoo.cfg alone. */
+const servingCodes = ["SL-DOCTOR-ZK-MAJORITY", "SL-DOCTOR-ZK-APART", "SL-DOCTOR-ZK-ABSENT", "SL-DOCTOR-ZK-DOWN"];
 /** A single exit is a fault that the supervisor has already repaired. */
 const exitsMin = 3;
 
 export function checkCluster(facts: ClusterFacts): Finding[] {
-  const { name, processes, servers, yamls, services, exits } = facts;
-  const idle = new Set(processes.filter(({ state }) => state !== "running").map(({ id }) => id));
-  const ofServers = checkServers(servers, ({ ownId }) => idle.has(`zookeeper${ownId}`));
-  const isAsleep = ofServers.some(({ code }) => code === "SL-DOCTOR-ZK-MAJORITY" || code === "SL-DOCTOR-ZK-APART");
-  const reported = new Set(
-    processes.flatMap(({ role, state }) => (state === "running" ? [] : [consequences.get(role)])),
-  );
-  const reach = { option: `--cluster ${name}`, isOurs: true };
+  const { name, servers, yamls, services, health, exits } = facts;
+  const problems = health === null ? [] : findProblems(health);
+  const hasNoQuorum = findSeverity(problems, { role: "zookeeper", daemon: undefined }) !== null;
+  const isRepeated = ({ code }: Finding) =>
+    code === "SL-DOCTOR-DRPC" && findSeverity(problems, { role: "drpc" }) === "error";
   return [
-    ...ofServers,
+    ...checkServers(servers.map((server) => ignoreIfStopped(server, facts))).filter(
+      ({ code }) => !servingCodes.includes(code),
+    ),
     ...checkYamls(yamls),
     ...checkProcesses(facts),
-    ...(services === null || isAsleep ? [] : checkServices(services, reach)).filter(({ code }) => !reported.has(code)),
-    ...exits.filter(({ count }) => count >= exitsMin).map((each) => describeLoop(facts, each)),
+    ...problems.map((problem) => addDetails(problem, facts)),
+    ...(services === null || hasNoQuorum ? [] : checkServices(services, `--cluster ${name}`)).filter(
+      (each) => !isRepeated(each),
+    ),
+    ...exits.filter(({ count }) => count >= exitsMin).map((each) => describeLoop(problems, each)),
     ...checkRefusedConnections(facts.refused ?? []),
   ];
 }
 
+/** Whatever answers at the port of a stopped server is another program. */
+function ignoreIfStopped(server: ServerFacts, { processes }: ClusterFacts): ServerFacts {
+  const isStopped = processes.some(({ id, state }) => id === `zookeeper${server.ownId}` && state !== "running");
+  return isStopped ? { ...server, answer: { state: "absent", counters: null } } : server;
+}
+
+/** Adds what `--fix` may do, and the last error in the log of a daemon that has ended. */
+function addDetails(problem: Problem, { name: cluster, processes }: ClusterFacts): Finding {
+  const finding = toFinding(problem, `--cluster ${cluster}`, `storm-lab status --cluster ${cluster}`);
+  const process = String(problem.values.process);
+  if (problem.code === "SL-DOCTOR-PAUSED") return { ...finding, safe: { kind: "resume", cluster, process } };
+  if (problem.code !== "SL-DOCTOR-STOPPED") return finding;
+  const safe = { kind: "start", cluster, process } as const;
+  const details = processes.find(({ id }) => id === process);
+  if (!details?.lastError) return { ...finding, safe };
+  return {
+    ...finding,
+    ...error("SL-DOCTOR-ENDED", { process, error: details.lastError }, details.logFile, finding.fix, safe),
+  };
+}
+
 /** A worker that V8 or the system ends logs no error. Node then writes to the file of its standard error. */
 function describeLoop(
-  facts: ClusterFacts,
+  problems: readonly Problem[],
   { topologyId, slot, count, isOver, lastError, logFile }: WorkerExits,
 ): Finding {
   const report = isOver === true ? warning : error;
-  const logged = findFirstError(facts, topologyId) ?? lastError;
+  const own = selectProblems(problems, { topology: parseTopologyName(topologyId) });
+  const findError = (code: Problem["code"]) => own.find((problem) => problem.code === code)?.values.error;
+  // The last error in a Java worker's log often only follows from the reported one, unless a component has failed.
+  const hasComponentFailed = own.some(({ subject }) => "component" in subject);
+  const logged = (hasComponentFailed ? undefined : findError("SL-DOCTOR-WORKER-START")) ?? lastError;
   if (logged !== "") return report("SL-DOCTOR-WORKER-LOOP", { slot, count, error: logged }, logFile);
-  const errors = facts.services?.topologies.find(({ id }) => id === topologyId)?.errors ?? [];
-  const reason = errors.find(({ memory }) => memory !== undefined)?.text ?? "its log has no error";
+  const reason = findError("SL-DOCTOR-WORKER-MEMORY") ?? { en: "its log has no error", zh: "它的日志里没有错误" };
   return report("SL-DOCTOR-WORKER-LOOP", { slot, count, error: reason }, `${logFile}.err`);
-}
-
-/**
- * The last error in a Java worker's log is often only a result of the reported one.
- * That counts while no component has failed.
- */
-function findFirstError({ services }: ClusterFacts, topologyId: string): string | undefined {
-  const topology = services?.topologies.find(({ id }) => id === topologyId);
-  const [only, ...others] = topology?.hasStarted === false ? topology.errors : [];
-  return only?.component === "__system" && others.length === 0 ? only.text : undefined;
 }
 
 function checkProcesses({ name, processes, faults, services }: ClusterFacts): Finding[] {
   const on = (args: string) => `storm-lab ${args} --cluster ${name}`;
   const found: Finding[] = [];
   if (faults > 0) found.push(warning("SL-DOCTOR-NETWORK-FAULT", { faults }, on("fault list"), on("fault heal")));
-  const known = services?.supervisors?.map(({ host }) => host) ?? null;
-  for (const { id, role, state, pid, host, lastError, logFile, staleListener, javaVersion = 0 } of processes) {
-    if (state === "stopped") {
-      const safe = { kind: "start", cluster: name, process: id } as const;
-      found.push(
-        lastError === null
-          ? error("SL-DOCTOR-STOPPED", { process: id }, on("ps"), on(`start ${id}`), safe)
-          : error("SL-DOCTOR-ENDED", { process: id, error: lastError }, logFile, on(`start ${id}`), safe),
-      );
-    } else if (state === "paused") {
-      const safe = { kind: "resume", cluster: name, process: id } as const;
-      const report = role === "nimbus" && services?.leader === null ? error : warning;
-      found.push(report("SL-DOCTOR-PAUSED", { process: id }, `process ${pid}`, on(`resume "${id}"`), safe));
-    } else if (staleListener !== undefined) {
+  for (const { id, role, state, pid, host, staleListener, javaVersion = 0 } of processes) {
+    if (state !== "running") continue;
+    if (staleListener !== undefined) {
       const { address, port } = staleListener;
       found.push(error("SL-DOCTOR-OLD-ADDRESS", { process: id, address }, `${address}:${port}`, on(`restart ${id}`)));
-    } else if (role === "supervisor" && known !== null && !known.includes(host)) {
-      found.push(error("SL-DOCTOR-SUPERVISOR", { process: id }, `process ${pid}`, on(`logs ${id}`)));
     } else if (role === "supervisor" && javaVersion >= javaMin && services?.memory.hostsWithoutJava?.includes(host)) {
       const values = { process: id, version: javaVersion };
       found.push(warning("SL-DOCTOR-STALE-JAVA", values, `process ${pid}`, on(`restart ${id}`)));

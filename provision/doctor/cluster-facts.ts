@@ -3,17 +3,19 @@
 import { splitLines } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { getArtifactsPath } from "../../src/storm/cluster-state/index.ts";
+import { collectFacts, type HealthFacts } from "../../src/storm/health/index.ts";
 import { findLocalJava } from "../../src/tools/index.ts";
 import {
   type ClusterLayout,
   createSite,
   findStaleListeners,
+  openHealthSource,
   type ProcessRow,
   type ProvisionContext,
   readNetworkFaults,
 } from "../index.ts";
 import { Attempts } from "./attempts.ts";
-import type { ClusterFacts, ProcessFacts, WorkerExits } from "./cluster-checks.ts";
+import type { ClusterFacts, ProcessDetails, WorkerExits } from "./cluster-checks.ts";
 import { findFinalError, haveExitsStopped, parseWorkerExits } from "./daemon-log.ts";
 import { readTail } from "./file-tail.ts";
 import type { Finding } from "./finding.ts";
@@ -25,6 +27,17 @@ import { gatherServerFacts, type ServerFacts } from "./zookeeper/server-facts.ts
 
 /** Older exits no longer matter. */
 const freshMs = 10 * 60_000;
+const healthTimeoutMs = 120_000;
+
+/** Collects the facts of the shared diagnosis. It has time limits of its own, and asks a silent daemon again. */
+export function gatherHealthFacts(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  attempts: Attempts,
+): Promise<HealthFacts | null> {
+  const collect = async () => collectFacts(context.runtime, await openHealthSource(context, layout));
+  return attempts.to("status", null, collect, healthTimeoutMs);
+}
 
 /** `missed` are findings about what could not be found out. */
 export async function gatherClusterFacts(
@@ -46,8 +59,11 @@ export async function gatherClusterFacts(
     spec.engine === "storm-lab" ? findLocalJava(runtime) : "unneeded",
   ]);
   const { conf } = client;
-  const services = conf === null ? null : await attempts.to(clientYaml, null, () => gatherServiceFacts(runtime, conf));
-  const running = (services?.topologies ?? []).map(({ id }) => id);
+  const [services, health] = await Promise.all([
+    conf === null ? null : attempts.to(clientYaml, null, () => gatherServiceFacts(runtime, conf)),
+    gatherHealthFacts(context, layout, attempts),
+  ]);
+  const running = (health?.summary?.topologies ?? []).map(({ id }) => id);
   const javaVersion = typeof java === "string" ? undefined : java.version;
   const facts = {
     name: spec.name,
@@ -58,6 +74,7 @@ export async function gatherClusterFacts(
     servers,
     yamls: [...yamls, ...(conf === null ? [client] : [])].map((yaml) => yaml.facts),
     services,
+    health,
     exits: exits.flat().filter(({ topologyId }) => running.includes(topologyId)),
     refused: await readRefusedConnections(runtime, machine, layout, rows),
   };
@@ -96,7 +113,7 @@ async function processFacts(
   { daemons, nodes }: ClusterLayout,
   yamls: readonly LoadedYaml[],
   { id, role, state, pid, node }: ProcessRow,
-): Promise<ProcessFacts> {
+): Promise<ProcessDetails> {
   const daemon = daemons.find((one) => one.id === id);
   const logFile = daemon?.outputFile ?? "";
   const [staleListener] = await findStaleListeners(runtime, daemon === undefined ? [] : [daemon]);

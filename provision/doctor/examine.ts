@@ -24,7 +24,7 @@ import { gatherClusterFacts } from "./cluster-facts.ts";
 import { type ExaminedHosts, examineHosts } from "./examine-hosts.ts";
 import { checkFiles } from "./files/check-files.ts";
 import type { FileVerdict } from "./files/judge-files.ts";
-import { error, type Finding, toProblem, warning } from "./finding.ts";
+import { error, type Finding, toErrorText, warning } from "./finding.ts";
 import type { LocalMachine } from "./machine.ts";
 import { checkMachine } from "./machine-checks.ts";
 import { gatherMachineFacts } from "./machine-facts.ts";
@@ -115,7 +115,7 @@ export async function examineAll(
     (await listClusterNames(context)).map((name) =>
       loadCluster(context, name).catch((cause: unknown) => {
         const file = getClusterFilePath(context, name);
-        broken.push(error("SL-DOCTOR-CLUSTER-FILE", { cluster: name, problem: toProblem(cause).what }, file));
+        broken.push(error("SL-DOCTOR-CLUSTER-FILE", { cluster: name, problem: toErrorText(cause).what }, file));
         return null;
       }),
     ),

@@ -11,12 +11,14 @@ import {
   type TextValue,
   type TextValues,
 } from "../../src/platform/i18n/index.ts";
+import { describeProblem, type Problem, type Severity, type Subject } from "../../src/storm/health/index.ts";
 import { type DoctorCode, doctorTexts } from "./texts/index.ts";
 
 export interface Finding {
   readonly code: DoctorCode;
-  /** An error prevents something from working, and a warning may do so. */
-  readonly severity: "error" | "warning";
+  readonly severity: Severity;
+  /** Present for a problem of the diagnosis that all views share. */
+  readonly subject?: Subject;
   /** The values for the text of the code. */
   readonly values: Readonly<Record<string, TextValue>>;
   /** The file, the process or the answer that shows the problem. */
@@ -44,7 +46,7 @@ export type CodeFix = { readonly cluster: string; readonly id: string; readonly 
 );
 
 /** A finding with its texts, for people and for programs. */
-export interface LocalizedFinding extends Pick<Finding, "severity" | "where"> {
+export interface LocalizedFinding extends Pick<Finding, "severity" | "subject" | "where"> {
   readonly code: string;
   readonly what: string;
   readonly why: string;
@@ -73,14 +75,21 @@ export function warning<Code extends DoctorCode>(...parts: FindingArgs<Code>): F
   return { ...error(...parts), severity: "warning" };
 }
 
+/** `clusterOption`: how a command reaches the cluster. `where`: the command or the file that shows the problem. */
+export function toFinding(problem: Problem, clusterOption: string, where: string): Finding {
+  const { code, severity, subject, values } = problem;
+  const fix = describeProblem(problem, clusterOption).next ?? { en: "nothing needs to be done", zh: "不需要处理" };
+  return { code, severity, subject, values, where, fix, safe: null, on: null };
+}
+
 /** What went wrong, and what to try. Null means that the error has no hint. */
-export interface Problem {
+export interface ErrorText {
   readonly what: string | Text;
   readonly hint: string | Text | null;
 }
 
 /** Keeps both languages of storm-lab's own errors. */
-export function toProblem(thrown: unknown): Problem {
+export function toErrorText(thrown: unknown): ErrorText {
   if (!isStormLabError(thrown)) return { what: getErrorMessage(thrown), hint: null };
   const { what, hint } = thrown.messages;
   return { what, hint: { en: hint.en, zh: hint.zh } };
@@ -99,11 +108,11 @@ export function mergeFindings(found: readonly { readonly host: string; readonly 
 }
 
 export function localizeFinding(finding: Finding, language: Language): LocalizedFinding {
-  const { code, severity, values, where, on } = finding;
+  const { code, severity, subject, values, where, on } = finding;
   const fix = finding.fix === null ? null : localize(language, finding.fix);
   const fill = (part: "what" | "why" | "hint") => fillStoredText(doctorTexts[code][part], values)[language];
   const what = addHostPrefix(on, fill("what"), language);
-  return { code, severity, what, why: fill("why"), where, fix: fix ?? fill("hint") };
+  return { code, severity, ...(subject && { subject }), what, why: fill("why"), where, fix: fix ?? fill("hint") };
 }
 
 /** Makes a finding of the error that kept the doctor away from a machine, with the error's own text. */

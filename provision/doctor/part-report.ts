@@ -8,7 +8,7 @@ import { isStormLabError } from "../../src/platform/base/index.ts";
 import { type ClusterLayout, createSite, type ProvisionContext } from "../index.ts";
 import { Attempts } from "./attempts.ts";
 import { type ClusterFacts, checkCluster } from "./cluster-checks.ts";
-import { gatherClusterFacts } from "./cluster-facts.ts";
+import { gatherClusterFacts, gatherHealthFacts } from "./cluster-facts.ts";
 import { type Finding, mergeFindings } from "./finding.ts";
 import type { LostHost } from "./host-checks.ts";
 import type { Machine } from "./machine.ts";
@@ -41,7 +41,8 @@ export async function examinePart(
   const { facts, missed } = await gatherClusterFacts(context, machine, part);
   const files = homes === null ? [] : maskTexts(await readClusterTexts(context, part), homes);
   // Only the machine that has asked examines what clients see of the daemons.
-  return { findings: [...checkCluster({ ...facts, services: null }), ...missed], facts, files };
+  const own = { ...facts, health: null };
+  return { findings: [...checkCluster({ ...own, services: null }), ...missed], facts: own, files };
 }
 
 /** Runs on the machine that manages the cluster. */
@@ -54,6 +55,7 @@ export async function examineParts(
   const attempts = new Attempts(context.runtime);
   // The doctors on the hosts start afterwards, since they would slow the daemons' answers on a laptop
   // that runs all hosts.
+  const health = await gatherHealthFacts(context, layout, attempts);
   const client = await examineAsClient(context, machine, layout, attempts);
   const answers = await createSite(context, layout).examineNodes(withFiles);
   const lost = answers.flatMap(({ host, answer }) => (isStormLabError(answer) ? [{ host, error: answer }] : []));
@@ -68,12 +70,21 @@ export async function examineParts(
   );
   const facts = reports.map(({ report }) => report.facts);
   const processes = facts.flatMap((part) => part.processes);
-  const seen = checkCluster({ name: layout.spec.name, processes, faults: 0, servers: [], exits: [], ...client });
+  const seen = checkCluster({
+    name: layout.spec.name,
+    processes,
+    faults: 0,
+    servers: [],
+    exits: [],
+    health,
+    ...client,
+  });
   return {
-    // If all machines are away, everything else only follows from this.
     findings: [
-      ...mergeFindings(found).map(toRemoteFinding),
-      ...(reports.length === 0 ? [] : seen.filter(isSeenHere)),
+      // Files on another machine must be repaired there.
+      ...mergeFindings(found).map((finding) => ({ ...finding, safe: null })),
+      // If all machines are away, everything else only follows from this. Each one reports its own old addresses.
+      ...(reports.length === 0 ? [] : seen.filter(({ code }) => code !== "SL-DOCTOR-OLD-ADDRESS")),
       ...attempts.findings(),
     ],
     lost,
@@ -82,29 +93,14 @@ export async function examineParts(
   };
 }
 
-/** Files on another machine must be repaired there. */
-function toRemoteFinding(finding: Finding): Finding {
-  const { safe } = finding;
-  return safe?.kind === "start" || safe?.kind === "resume" ? finding : { ...finding, safe: null };
-}
-
-/** Each machine reports the state of its own processes. */
-function isSeenHere({ code, severity }: Finding): boolean {
-  // Only this machine knows whether the cluster can do without a paused process.
-  if (code === "SL-DOCTOR-PAUSED") return severity === "error";
-  return !["SL-DOCTOR-STOPPED", "SL-DOCTOR-ENDED", "SL-DOCTOR-OLD-ADDRESS"].includes(code);
-}
-
 /** Examines the daemons as a client of this machine sees them. */
 async function examineAsClient(
-  { runtime, hosts }: ProvisionContext,
+  { runtime }: ProvisionContext,
   machine: Machine,
   { spec, clientYaml: file }: ClusterLayout,
   attempts: Attempts,
 ): Promise<Pick<ClusterFacts, "services" | "yamls">> {
   const { conf, facts } = await readYaml(runtime, machine, { name: file, file, engine: spec.engine });
   if (conf === null) return { services: null, yamls: [facts] };
-  // The daemons get little time to answer, and a login must not use it up. A failed login is reported for its host.
-  await hosts.enter(spec).catch(() => false);
   return { services: await attempts.to(file, null, () => gatherServiceFacts(runtime, conf)), yamls: [] };
 }

@@ -2,10 +2,10 @@
 
 import { clusterIdKey, fetchClusterId } from "../../src/network/rpc/index.ts";
 import { defineError, exitCodes, type Hint, type StormLabError, suggest } from "../../src/platform/base/index.ts";
-import type { Text } from "../../src/platform/i18n/index.ts";
+import { fillText, type Text } from "../../src/platform/i18n/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
-
 import { readStormConf } from "../../src/storm/conf/index.ts";
+import { problemTexts } from "../../src/storm/health/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 
 /**
@@ -27,11 +27,11 @@ export async function findOtherNimbus(
 }
 
 /** `address`: that of the other nimbus. */
-export function describeOtherCluster(address: string): Text {
-  return { en: `the nimbus at ${address} belongs to another cluster`, zh: `${address} 上的 nimbus 属于另一个集群` };
+function describeOtherCluster(address: string): Text {
+  return fillText(problemTexts["SL-DOCTOR-OTHER-CLUSTER"].what, { address });
 }
 
-export function suggestFreePorts(cluster: string): Hint {
+function suggestFreePorts(cluster: string): Hint {
   return suggest(
     { en: "{0}   starts yours on other ports", zh: "{0}   在别的端口上启动你的集群" },
     `storm-lab up --cluster ${cluster} --ports free`,

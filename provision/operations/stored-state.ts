@@ -1,14 +1,9 @@
 /** Opens what a cluster stores in ZooKeeper, as a client on this machine. */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type Runtime, stretchTimeout, withTimeout } from "../../src/runtime/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
-import {
-  getTransactionalSettings,
-  getZooKeeperSettings,
-  readStormConf,
-  type StormConf,
-} from "../../src/storm/conf/index.ts";
+import { getZooKeeperSettings, readStormConf, type StormConf } from "../../src/storm/conf/index.ts";
+import { queryTransactional } from "../../src/storm/health/index.ts";
 import type { TransactionalState } from "../../src/storm/topology/states.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
@@ -36,32 +31,6 @@ export async function withClusterState(
   const { openClusterState } = await import("../../src/storm/cluster-state/index.ts");
   const state = openClusterState(runtime, { ...getZooKeeperSettings(conf), connectionTimeoutMs: timeoutMs });
   await work(state).finally(() => state.close());
-}
-
-const queryTimeoutMs = 3000;
-
-/**
- * Runs `query` on what the topologies keep in ZooKeeper. Null means that it has failed, or has not ended within 3 s.
- */
-export async function queryTransactional<T>(
-  runtime: Runtime,
-  conf: StormConf,
-  query: (state: TransactionalState) => Promise<T>,
-): Promise<T | null> {
-  const { TransactionalZnodes } = await import("../../src/storm/cluster-state/index.ts");
-  const state = new TransactionalZnodes(runtime, {
-    ...getTransactionalSettings(conf),
-    connectionTimeoutMs: stretchTimeout(runtime.timers, queryTimeoutMs),
-    skipsSlowServers: true,
-  });
-  const answer = await withTimeout<T | null>(
-    runtime.timers,
-    stretchTimeout(runtime.timers, queryTimeoutMs),
-    query(state),
-    () => null,
-  ).catch(() => null);
-  await state.close();
-  return answer;
 }
 
 /**

@@ -105,7 +105,7 @@ async function listTopologies(runtime: Runtime, clientYaml: string): Promise<Los
   return [...bases].flatMap(([id, base]) => (base === null ? [] : [{ id, name: base.name }]));
 }
 
-export function describeLostCode(lost: readonly LostTopology[]): Text {
+function describeLostCode(lost: readonly LostTopology[]): Text {
   const names = lost.map(({ name }) => escapeControls(name)).sort();
   return {
     en: `no nimbus can lead, because none has the code of ${names.join(", ")}`,
@@ -113,7 +113,7 @@ export function describeLostCode(lost: readonly LostTopology[]): Text {
   };
 }
 
-export function suggestCodeRepair(cluster: string): Hint {
+function suggestCodeRepair(cluster: string): Hint {
   return suggest(
     {
       en: "{0}   fetches the code from a supervisor, or offers to forget the topology",

@@ -1,16 +1,15 @@
 /** Starts, stops and observes the servers of an ensemble on this machine. */
 
-import { exitCodes, type StormLabError } from "../../src/platform/base/index.ts";
+import { askAgain, exitCodes, type StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { listFolderIfExists, type NetError, type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
-import { loadZooKeeperServer, sendFourLetterWord, zkPortBusyError } from "../../src/zookeeper/index.ts";
-import { askAgain } from "../machine/ask-again.ts";
+import { listFolderIfExists, type NetError, type Runtime } from "../../src/runtime/index.ts";
+import { askServerMode, loadZooKeeperServer, type ServerMode, zkPortBusyError } from "../../src/zookeeper/index.ts";
 import { endProcess } from "../machine/end-process.ts";
 import { launchDaemon, probePort } from "../machine/launch-daemon.ts";
 import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
 import { clusterFolder, type EnsembleLayout, type EnsembleServer, getServerPaths, parseServerId } from "./layout.ts";
 
-export type ServerRole = "leader" | "follower" | "observer" | "standalone" | "looking" | "stopped";
+export type ServerRole = ServerMode | "stopped";
 
 export interface ServerStatus {
   readonly id: number;
@@ -53,7 +52,7 @@ export async function readEnsemble(runtime: Runtime, dir: string): Promise<Ensem
 export async function fetchServerStatus(runtime: Runtime, server: EnsembleServer): Promise<ServerStatus> {
   const pid = await findRunningPid(runtime, server);
   const { id, clientPort: client, quorumPort: quorum, electionPort: election, dataDir } = server;
-  const ask = () => askServerRole(runtime, server);
+  const ask = () => askServerMode(runtime, { host: server.host, port: server.clientPort });
   const role = pid === null ? "stopped" : ((await askAgain(ask, (answer) => answer === null)) ?? "looking");
   return { id, role, pid, client, quorum, election, dataDir };
 }
@@ -98,8 +97,6 @@ export async function requireFreePorts(runtime: Runtime, servers: readonly Ensem
   }
 }
 
-const responseTimeoutMs = 2000;
-
 function findServerProcess(runtime: Runtime, { id, pidFile }: EnsembleServer): Promise<ManagedProcess | null> {
   return readPidFile(runtime, `zookeeper${id}`, pidFile);
 }
@@ -108,24 +105,7 @@ type ServerAddress = Pick<EnsembleServer, "host" | "clientPort">;
 
 /** Also returns `looking` when nobody answers. */
 export async function fetchServerRole(runtime: Runtime, server: ServerAddress): Promise<ServerRole> {
-  return (await askServerRole(runtime, server)) ?? "looking";
-}
-
-/** Null means that the server does not answer, or refuses this machine. */
-export async function askServerRole(
-  runtime: Runtime,
-  { host, clientPort: port }: ServerAddress,
-): Promise<ServerRole | null> {
-  const answer = await sendFourLetterWord(
-    runtime,
-    { host, port },
-    "srvr",
-    stretchTimeout(runtime.timers, responseTimeoutMs),
-  ).catch(() => "");
-  const mode = /^Mode: (leader|follower|observer|standalone)$/m.exec(answer)?.[1];
-  if (mode !== undefined) return mode as ServerRole;
-  // Source: AbstractFourLetterCommand of ZooKeeper 3.9.
-  return answer.includes("not currently serving requests") ? "looking" : null;
+  return (await askServerMode(runtime, { host: server.host, port: server.clientPort })) ?? "looking";
 }
 
 function portBusyError(port: number, use: Text, cause: NetError): StormLabError {

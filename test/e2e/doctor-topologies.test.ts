@@ -75,7 +75,7 @@ describe("the doctor's checks of topologies", () => {
       await lab.run(["submit", `${kind}.mjs`, "--no-wait"]);
     }
     assert.match(await lab.run(["list"]), /careless/, "whatever else lies there");
-    await lab.runUntilMatch(["status"], /✗ broken: .* port \d+ is taken by node \(process \d+\)/);
+    await lab.runUntilMatch(["status"], /✗ a worker of broken .* port \d+ is taken by node \(process \d+\)/);
     holder.close();
     const strange = (await readFindings(lab.start(["doctor", "-o", "json"]))).filter(({ code }) =>
       code.endsWith("-ZNODE"),
@@ -107,7 +107,7 @@ describe("the doctor's checks of topologies", () => {
     assert.match(getMessage("TUPLES-FAILED"), /for-forgetful in careless/);
     assert.match(getMessage("DRPC-FUNCTION"), /function nobody/);
     assert.match(getMessage("WORKER-LOOP"), /ended \d+ times .*words\.txt/);
-    await lab.runUntilMatch(["status"], /✗ broken: no worker lives on .*\n✗ broken: broken failed .*words\.txt/);
+    await lab.runUntilMatch(["status"], /✗ broken of broken .*words\.txt[\s\S]*✗ broken has no running worker/);
     await lab.run(["status", "--exit-code"], 4);
     assert.match(await readFile(found.get("SL-DOCTOR-WORKER-LOOP")?.where ?? "", "utf8"), /words\.txt/);
   });

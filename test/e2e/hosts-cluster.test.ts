@@ -99,7 +99,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       };
       const { findings, files } = await examineParts(context, machine, layout, true);
       assert.deepEqual(
-        findings.map(({ on, code }) => `${on}: ${code}`),
+        findings.map(({ values, code }) => `${values.node}: ${code}`),
         ["node3: SL-DOCTOR-STOPPED"],
       );
       const names = files.map(({ name }) => name);

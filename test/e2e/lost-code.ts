@@ -28,7 +28,7 @@ export async function assertLostCodeIsRepaired(lab: ClusterHome): Promise<void> 
 
   const names = /no nimbus can lead, because none has the code of gone, kept/;
   assert.match(await runExpecting(exitCodes.partlyDone, "up"), names);
-  await lab.runUntilMatch(["status"], names);
+  await lab.runUntilMatch(["status"], /^(?=.*none has the code of gone)(?=.*none has the code of kept)/s);
   const findings = await runExpecting(exitCodes.preflight, "doctor");
   assert.match(findings, /SL-DOCTOR-CODE-LOST.* kept/);
   assert.match(findings, /SL-DOCTOR-CODE-GONE.* gone/);

@@ -85,7 +85,7 @@ describe("the ui daemon", () => {
       "storm-lab/happenings",
       "storm-lab/logs",
       "storm-lab/nodes",
-      "storm-lab/services",
+      "storm-lab/health",
       "storm-lab/sessions",
       "storm-lab/znode",
       `storm-lab/topology/${id}/tuples`,

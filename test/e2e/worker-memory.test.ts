@@ -79,7 +79,7 @@ describe("on a cluster", () => {
     await submit("near", await writeGrowing(lab.directory, values.buffers, 3300), 400);
     await lab.runUntilMatch(
       ["status"],
-      new RegExp(`near: the worker on \\S+ warned \\d+ s ago: SL-MEMORY-LOW .*${named}`),
+      new RegExp(`⚠ a worker of near on \\S+ was short of memory \\d+ s ago: SL-MEMORY-LOW .*${named}`),
     );
     assert.match(await lab.run(["logs", "near"]), new RegExp(`SL-MEMORY-LOW .*${named}`));
     await lab.run(["kill", "near", "-w", "0"]);
@@ -97,6 +97,9 @@ describe("on a cluster", () => {
     await lab.run(["kill", "over", "-w", "0"]);
 
     await submit("sudden", await writeTopologyFile(lab.directory, { bolt: fillAtOnce }), 100);
-    await lab.runUntilMatch(["status"], /sudden: the worker on \S+ died \d+ s ago: SL-MEMORY-FULL .* 100 MB/);
+    await lab.runUntilMatch(
+      ["status"],
+      /✗ a worker of sudden on \S+ was short of memory \d+ s ago: SL-MEMORY-FULL .* 100 MB/,
+    );
   });
 });

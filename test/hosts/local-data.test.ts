@@ -73,9 +73,9 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     await kill("stateful");
     await findHost(dataHost).powerOff();
     await run("submit", ...args);
-    await waitForStatus(new RegExp(`✗ stateful: it has no worker .*host is ${dataHost}, and no supervisor runs there`));
+    await waitForStatus(new RegExp(`host is ${dataHost}, and no supervisor runs there`));
     await waitForStatus(
-      /✗ stateful: its state in \S+ is unreachable .*\n {2}storm-lab submit .* --replace --fresh --conf /,
+      /✗ the state of stateful in \S+ is unreachable .*\n {2}storm-lab submit .* --replace --fresh --conf /,
     );
     await findHost(dataHost).powerOn();
     await run("up", "--yes");
@@ -94,16 +94,16 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     assert.deepEqual(await listWorkerNodes(), [dataHost]);
   });
 
-  it("stops when its file vanishes, and reports a host that the user has chosen instead", async () => {
+  it("stops when its file vanishes, and starts without a problem on another host after --fresh", async () => {
     await run("ssh", dataHost, `rm ${hostsHome}/state/stateful.db*`);
     await run("rebalance", "stateful", "-w", "0", "-n", "1");
-    await waitForStatus(/✗ stateful: .*the state's file \S+stateful.db is gone/);
+    await waitForStatus(/✗ .*stateful.*the state's file \S+stateful.db is gone/);
     await kill("stateful");
     const other = dataHost === "node2" ? "node3" : "node2";
     const elsewhere = ["submit", "-c", `storm-lab.topology.host=${other}`, ...args];
     assert.match(await refuse(...elsewhere), /SL-STATE-MISMATCH.*it is gone from/s);
     await run(...elsewhere, "--fresh");
-    await waitForStatus(new RegExp(`was last used on ${dataHost}; the task now uses what it finds on ${other}`));
+    await waitForStatus(new RegExp(`^[^✗]*Fully Scheduled on ${other}`));
     await kill("stateful");
   });
 

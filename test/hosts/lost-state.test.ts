@@ -99,7 +99,7 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     await must(lab.hosts[2], "node3").powerOff();
     const unreachable = (name: Name) =>
       `${name}: its state in \\S+ is unreachable while no supervisor runs on node3\\. If that host never returns, the state is lost`;
-    for (const name of names) await waitForMatch("status", new RegExp(unreachable(name)));
+    for (const name of names) await waitForMatch("status", new RegExp(`state of ${name} in \\S+ is unreachable`));
     const status = await readOutput("status");
     const doctor = await waitForMatch("doctor", /SL-DOCTOR-STATE-UNREACHABLE/);
     const submit = await readOutput("submit", "--replace", "--name", "anew", ...getProgram("anew"));
@@ -112,7 +112,6 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     await assertCountsMore("anew");
     await run(...findHint(doctor, "restored", "--from"));
     await assertCountsMore("restored");
-    // For ten minutes, `status` still shows the tasks' report that they have left a file behind.
-    assert.doesNotMatch(await readOutput("status"), /is unreachable|has no worker/);
+    assert.doesNotMatch(await readOutput("status"), /is unreachable|has no (running )?worker|may be wrong/);
   });
 });

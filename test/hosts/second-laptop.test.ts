@@ -92,7 +92,10 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
     const node3 = must(first.hosts[2], "node3");
     node3.unplug();
     try {
-      assert.match(await run(second, "status", "--file", "cluster.yaml"), /processes: zookeeper3 is not reached/);
+      assert.match(
+        await run(second, "status", "--file", "cluster.yaml"),
+        /the host of zookeeper3, node3, cannot be reached/,
+      );
     } finally {
       node3.plug();
     }

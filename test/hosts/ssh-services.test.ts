@@ -70,9 +70,9 @@ describe("Kafka, Redis and MySQL on hosts", { skip: hostsSkipped }, () => {
       const args = ["-e", "fetch(process.argv[1]).then((answer) => answer.text()).then(console.log)", url];
       return JSON.parse(await waitForOutput(getHost(1).startInside(process.execPath, args), timeouts.command));
     };
-    const { services } = await get<UiResponses["storm-lab/services"]>("storm-lab/services");
+    const { daemons } = await get<UiResponses["storm-lab/health"]>("storm-lab/health");
     assert.deepEqual(
-      services.flatMap(({ name, isRunning }) => (isRunning ? name : [])),
+      daemons.flatMap(({ id, title, isUp }) => (isUp && /^(kafka|redis|mysql)/.test(id) ? title : [])),
       ["Kafka", "Redis", "MySQL"],
     );
     const { id, name } = must(

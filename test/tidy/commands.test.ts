@@ -27,7 +27,8 @@ const silent: Terminal = {
 const commands = commandTable.flatMap((spec) => flattenCommands(spec, ""));
 // The hints of the doctor's findings are general sentences, and have a test of their own.
 const hintFiles = codeFiles.filter(
-  ({ path, text }) => /^(src|provision|labs)\/(?!doctor\/texts)/.test(path) && /hint|suggest/.test(text),
+  ({ path, text }) =>
+    /^(src|provision|labs)\/(?!doctor\/texts|storm\/health\/texts)/.test(path) && /hint|suggest/.test(text),
 );
 
 describe("the command table", () => {

@@ -118,6 +118,12 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts", "format.ts", "values.ts", "open-stored.ts"],
   },
   {
+    path: "src/storm/health",
+    job: "the one diagnosis of a cluster: collects facts from its daemons, and finds its problems; `report.ts` runs in a browser too",
+    mayImport: ["base", "runtime", "i18n", "wire", "rpc", "zookeeper", "topology", "conf", "cluster-state", "client"],
+    entryPoints: ["index.ts", "report.ts"],
+  },
+  {
     path: "src/storm/multilang",
     job: "components in any language: spouts and bolts that are processes, and speak Storm's protocol; our own as such processes " +
       "(`child/`)",
@@ -276,7 +282,7 @@ export const modules: readonly Module[] = [
     path: "src/web/page",
     job: "the web page: what a browser runs; talks to the ui daemon by HTTP only; the playground (`playground/`) talks to a " +
       "simulated world instead",
-    mayImport: ["client", "i18n", "simulation"],
+    mayImport: ["client", "i18n", "simulation", "health"],
     entryPoints: [],
   },
   {
@@ -311,7 +317,7 @@ export const modules: readonly Module[] = [
     job: "what is wrong with a machine, a cluster or configuration files: checks over facts, findings, a report",
     mayImport: [
       "base", "runtime", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "i18n", "tools", "provision",
-      "java",
+      "java", "health",
     ],
     entryPoints: ["index.ts", "preflight.ts"],
   },
@@ -320,7 +326,7 @@ export const modules: readonly Module[] = [
     job: "clusters on machines: their folders, their processes, and the plan from one to the other",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "tools", "stateful",
-      "client", "connectors", "services",
+      "client", "connectors", "services", "health",
     ],
     entryPoints: ["index.ts", "access/service-proxy.ts", "machine/managed-process.ts", "processes/probe-data.ts"],
   },
@@ -403,7 +409,7 @@ export const modules: readonly Module[] = [
       "flux", "user-code", "nimbus", "drpc", "ui", "transport", "executor", "multilang", "worker", "local", "stateful", "connectors",
       "trident", "savepoint", "submit", "dev", "java", "supervisor", "simulation", "scenarios", "tools", "provision", "bundle",
       "services", "migrate", "doctor", "i18n", "tui", "plot", "docs", "lab-engine", "homework", "classroom", "checker", "topology-check",
-      "labs",
+      "labs", "health",
     ],
     entryPoints: ["index.ts"],
   },

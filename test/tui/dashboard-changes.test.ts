@@ -51,14 +51,14 @@ describe("the dashboard, while the cluster changes", { skip: tuiSkipped }, () =>
     await terminal.waitFor(/recorded-word-count +● ACTIVE +1\/1 workers .* 1 of 8 slots used/);
     await writeFile(lab.directory.join("faulty.ts"), faulty);
     await lab.run(["submit", "faulty.ts"]);
-    await terminal.waitFor(/2 of 8 slots used[\s\S]*● faulty +1\/1/);
+    await terminal.waitFor(/2 of 8 slots used[\s\S]*✗ faulty +1\/1/);
     await terminal.waitFor(/● recorded-word-count +1\/1 +\d+\.\d+ +split \d+\.\d+/);
     await terminal.waitFor(/✗ faulty: faulty failed: .*no such number/);
     terminal.type("2");
-    await terminal.waitFor(/faulty +● ACTIVE +1\/1[\s\S]*recorded-word-count +● ACTIVE +1\/1/);
+    await terminal.waitFor(/faulty +✗ ACTIVE +1\/1[\s\S]*recorded-word-count +● ACTIVE +1\/1/);
     terminal.type("/faulty\r\r");
     await terminal.waitFor(
-      /✗ \S+ ago faulty \(node\d:\d+\): .*no such number[\s\S]*✗ faulty +1 +0 +[\d.]+ +[\d.]+ +[1-9]\d* /,
+      /✗ faulty of faulty failed on \S+ \d+ s ago: .*no such number[\s\S]*✗ faulty +1 +0 +[\d.]+ +[\d.]+ +[1-9]\d* /,
     );
     terminal.type("j\r");
     await terminal.waitFor(/faulty bolt[\s\S]*✗ \d+ s ago at node\d:\d+: .*no such number/);

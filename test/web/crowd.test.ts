@@ -112,7 +112,7 @@ async function checkFewRequests(page: Page): Promise<void> {
     "/api/v1/cluster/summary",
     "/api/v1/nimbus/summary",
     "/api/v1/storm-lab/ensemble",
-    "/api/v1/storm-lab/services",
+    "/api/v1/storm-lab/health",
     "/api/v1/supervisor/summary",
     "/api/v1/topology/summary",
   ]);

@@ -343,7 +343,7 @@ describe("the page", { skip: webSkipped }, () => {
     await lab.run(["submit", hostile]);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, still);
-    const trouble = page.locator(".troubles li", { hasText: "failed on" }).filter({ hasText: "<script>hacked" });
+    const trouble = page.locator(".problem").filter({ hasText: "<script>hacked" });
     await trouble.first().waitFor();
     await page.locator("td a", { hasText: "hostile" }).click();
     await page.locator(".graph svg").waitFor();

@@ -4,9 +4,16 @@ import { quoteTypedArg } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { knownKeys, type StormConf } from "../../../src/storm/conf/index.ts";
+import {
+  collectFacts,
+  findProblems,
+  listConfiguredDaemons,
+  type Problem,
+  queryTransactional,
+} from "../../../src/storm/health/index.ts";
 import { findTemplateVariable } from "../apache/cause.ts";
 import { Attempts } from "../attempts.ts";
-import type { Finding } from "../finding.ts";
+import { type Finding, toFinding } from "../finding.ts";
 import type { Machine } from "../machine.ts";
 import { checkDisk } from "../machine-checks.ts";
 import { checkServices } from "../storm/service-checks.ts";
@@ -145,10 +152,30 @@ async function checkStormYamls(
     attempts.to(facts.file, true, () => isClusterInUse(runtime, machine, conf, facts)),
   ]);
   if (services === null) return ofYamls;
-  const ofServices = checkServices(services, { option: `--config ${facts.file}`, isOurs: false });
+  const clusterOption = `--config ${facts.file}`;
+  const isUsable = services.memory.state === "reached" || services.memory.state === "missing";
+  const problems = isUsable ? await diagnose(runtime, conf, clusterOption) : [];
+  const ofServices = [
+    ...checkServices(services, clusterOption),
+    ...problems.map((problem) => toFinding(problem, clusterOption, facts.file)),
+  ];
   // Nothing is broken if nobody has started the cluster yet.
   const isUnstarted = services.memory.state === "away" && !isInUse;
   return [...ofYamls, ...ofServices.map((one): Finding => (isUnstarted ? { ...one, severity: "warning" } : one))];
+}
+
+/** Runs the shared diagnosis. `checkServices` has examined ZooKeeper and the ports of DRPC in more detail. */
+async function diagnose(runtime: Runtime, conf: StormConf, clusterOption: string): Promise<Problem[]> {
+  const facts = await collectFacts(runtime, {
+    daemons: listConfiguredDaemons(conf),
+    isInside: false,
+    clusterOption,
+    queryState: (query) => queryTransactional(runtime, conf, query),
+  });
+  const daemons = facts.daemons.filter(
+    ({ role, responds, mode }) => role === "nimbus" || (responds && mode !== "looking"),
+  );
+  return findProblems({ ...facts, daemons });
 }
 
 /** Leaves out the values that Apache Storm takes and our clients do not, and the old key that has its own finding. */

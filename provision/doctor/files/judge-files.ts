@@ -19,7 +19,7 @@ import { type JudgedStormYaml, judgeStormYaml } from "../apache/storm-yaml.ts";
 import { type JudgedZooCfg, judgeZooCfg } from "../apache/zoo-cfg.ts";
 import { isLong } from "../apache/zoo-servers.ts";
 import { readTail } from "../file-tail.ts";
-import { error, type Finding, toProblem, warning } from "../finding.ts";
+import { error, type Finding, toErrorText, warning } from "../finding.ts";
 import { causeTexts } from "../texts/cause-texts.ts";
 
 export interface FileVerdict {
@@ -143,7 +143,7 @@ function toJudgedFile(
   );
   const refusal = refusals.find(({ isReported }) => !isReported);
   if (refusal !== undefined && !isExplained) {
-    const { what, hint } = toProblem(refusal.error);
+    const { what, hint } = toErrorText(refusal.error);
     findings.push(warning("SL-DOCTOR-FILE-UNSUPPORTED", { problem: what }, file, hint));
   }
   return { verdict: { file, kind, apache, stormLab: refusals.length === 0 ? "accepts" : "refuses", causes }, findings };

@@ -1,10 +1,7 @@
 /** Asks the daemons that a storm.yaml names, storm-lab's or Apache Storm's: ZooKeeper, nimbus and DRPC. */
 
-import { type Calls, connectThrift } from "../../../src/network/rpc/index.ts";
 import { isStormLabError } from "../../../src/platform/base/index.ts";
-import { Nimbus } from "../../../src/platform/wire/thrift/index.ts";
 import { type NetError, type Runtime, withTimeout } from "../../../src/runtime/index.ts";
-import { exchangeHttp } from "../../../src/storm/client/index.ts";
 import {
   canRunJava,
   findUnreadableNodes,
@@ -21,10 +18,8 @@ import {
   resolveNimbus,
   type StormConf,
 } from "../../../src/storm/conf/index.ts";
-import { listAllSqliteFiles, type SqliteFileRecord } from "../../../src/storm/topology/states.ts";
+import { callNimbusAt } from "../../../src/storm/health/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
-import { queryTransactional } from "../../index.ts";
-import { gatherTopologyFacts, type TopologyFacts } from "./topology-facts.ts";
 
 export interface ServiceFacts {
   readonly memory: ZooKeeperFacts;
@@ -32,23 +27,8 @@ export interface ServiceFacts {
   readonly unreadable: readonly UnreadableNode[];
   /** Null means that no seed knows a leader. */
   readonly leader: LeaderFacts | null;
-  readonly seeds: string;
-  /** Null means that the leader does not answer. */
-  readonly supervisors:
-    | readonly {
-        readonly host: string;
-        readonly slots: number;
-        readonly usedSlots: number;
-        readonly problem?: string | undefined;
-      }[]
-    | null;
-  readonly topologies: readonly TopologyFacts[];
-  /** The files of states. They are read only if a topology waits for its host. Default: none. */
-  readonly sqliteFiles?: readonly SqliteFileRecord[];
   /** Ports of DRPC servers on which nobody listens. */
   readonly silent: readonly { readonly place: string; readonly key: string }[];
-  /** Calls that no topology fetches. */
-  readonly unfetched: readonly { readonly name: string; readonly seconds: number; readonly place: string }[];
 }
 
 export interface ZooKeeperFacts {
@@ -78,17 +58,13 @@ const responseTimeoutMs = 2000;
 const memoryMs = 4000;
 
 export async function gatherServiceFacts(runtime: Runtime, conf: StormConf): Promise<ServiceFacts> {
-  const [memory, unreadable, nimbus, silent, unfetched] = await Promise.all([
+  const [memory, unreadable, leader, silent] = await Promise.all([
     gatherZooKeeperFacts(runtime, conf),
     gatherUnreadable(runtime, conf),
-    gatherNimbusFacts(runtime, conf),
+    gatherLeaderFacts(runtime, conf),
     findSilentPorts(runtime, conf),
-    findUnfetchedCalls(runtime, conf),
   ]);
-  const isWaiting = nimbus.topologies.some(({ host, workers }) => host !== undefined && workers === 0);
-  const sqliteFiles = isWaiting ? await queryTransactional(runtime, conf, listAllSqliteFiles) : null;
-  const seeds = conf.getStrings("nimbus.seeds").join(", ");
-  return { memory, unreadable, ...nimbus, seeds, silent, unfetched, sqliteFiles: sqliteFiles ?? [] };
+  return { memory, unreadable, leader, silent };
 }
 
 /** A server that accepts a connection but never answers also counts as away. Perhaps its disk is full. */
@@ -142,54 +118,15 @@ async function probeZooKeeper(
   }
 }
 
-type NimbusFacts = Pick<ServiceFacts, "leader" | "supervisors" | "topologies">;
-
-async function gatherNimbusFacts(runtime: Runtime, conf: StormConf): Promise<NimbusFacts> {
-  for (const { host: seed, port } of listNimbusSeeds(conf)) {
-    const leading = await queryNimbus(runtime, seed, port, (calls) => calls.getLeader({}));
-    if (leading === null) continue;
-    const { host, port: leaderPort } = leading;
-    const reachable = resolveNimbus(conf, leading);
+async function gatherLeaderFacts(runtime: Runtime, conf: StormConf): Promise<LeaderFacts | null> {
+  for (const seed of listNimbusSeeds(conf)) {
+    const leader = await callNimbusAt(runtime, seed, (calls) => calls.getLeader({})).catch(() => null);
+    if (leader === null) continue;
+    const reachable = resolveNimbus(conf, leader);
     const problem = await probePort(runtime, reachable.host, reachable.port);
-    // If the leader's name does not resolve here, the seed itself may be the leader.
-    const queried = problem === null ? ([reachable.host, reachable.port] as const) : ([seed, port] as const);
-    const response = await queryNimbus(runtime, ...queried, (calls) => fetchCluster(runtime, calls));
-    const leader = { host, port: leaderPort, seed: `${seed}:${port}`, problem };
-    return { leader, supervisors: response?.supervisors ?? null, topologies: response?.topologies ?? [] };
+    return { host: leader.host, port: leader.port, seed: `${seed.host}:${seed.port}`, problem };
   }
-  return { leader: null, supervisors: null, topologies: [] };
-}
-
-/** Null means that nimbus does not answer, or knows no leader. */
-async function queryNimbus<T>(
-  runtime: Runtime,
-  host: string,
-  port: number,
-  ask: (calls: Calls<typeof Nimbus.methods>) => Promise<T>,
-): Promise<T | null> {
-  const limits = { connectTimeoutMs: responseTimeoutMs, timeoutMs: responseTimeoutMs };
-  try {
-    await using nimbus = await connectThrift({ runtime, host, port, service: Nimbus, ...limits });
-    return await ask(nimbus.calls);
-  } catch {
-    return null;
-  }
-}
-
-async function fetchCluster(
-  runtime: Runtime,
-  calls: Calls<typeof Nimbus.methods>,
-): Promise<Pick<NimbusFacts, "supervisors" | "topologies">> {
-  const { supervisors, topologies } = await calls.getClusterInfo();
-  return {
-    supervisors: supervisors.map(({ host, num_workers: slots, num_used_workers: usedSlots, problem }) => ({
-      host,
-      slots,
-      usedSlots,
-      problem,
-    })),
-    topologies: await Promise.all(topologies.map((one) => gatherTopologyFacts(runtime, calls, one))),
-  };
+  return null;
 }
 
 /** Returns the code of the error. Null means that the port answers. */
@@ -216,37 +153,4 @@ async function findSilentPorts(runtime: Runtime, conf: StormConf): Promise<Servi
 
 function listDrpcHosts(conf: StormConf): string[] {
   return [conf.get("drpc.servers") ?? []].flat().map(String);
-}
-
-/** storm-lab's DRPC servers report it with their metrics. Apache Storm's do not. */
-async function findUnfetchedCalls(runtime: Runtime, conf: StormConf): Promise<ServiceFacts["unfetched"]> {
-  const port = conf.getNumber("drpc.http.port");
-  const pages = await Promise.all(
-    listDrpcHosts(conf).map(async (host) => ({
-      place: `${host}:${port}`,
-      text: await fetchMetrics(runtime, host, port),
-    })),
-  );
-  return pages.flatMap(({ place, text }) =>
-    [...text.matchAll(/^storm_drpc_unfetched_seconds(?:\{function="(.*)"\})? ([\d.e+-]+)$/gm)].map(
-      ([, name = "?", seconds]) => ({ name, seconds: Math.round(Number(seconds)), place }),
-    ),
-  );
-}
-
-async function fetchMetrics(runtime: Runtime, host: string, port: number): Promise<string> {
-  const pieces: Uint8Array[] = [];
-  const exchange = {
-    host,
-    port,
-    method: "GET",
-    target: "/metrics",
-    headers: {},
-    connectTimeoutMs: responseTimeoutMs,
-    silenceMs: responseTimeoutMs,
-    onHead: () => {},
-    onBody: (piece: Uint8Array) => void pieces.push(piece),
-  } as const;
-  await exchangeHttp(runtime, exchange).catch(() => {});
-  return Buffer.concat(pieces).toString("utf8");
 }

@@ -1,11 +1,12 @@
 /** The texts of each finding in both languages, by its code. `explain CODE` shows the cause and the fix. */
+
+import { problemTexts } from "../../../src/storm/health/index.ts";
 import type { DoctorText } from "./doctor-text.ts";
 import { fileTexts } from "./file-texts.ts";
 import { hostTexts } from "./host-texts.ts";
 import { machineTexts } from "./machine-texts.ts";
 import { multilangTexts } from "./multilang-texts.ts";
 import { stormTexts } from "./storm-texts.ts";
-import { topologyTexts } from "./topology-texts.ts";
 import { zooKeeperTexts } from "./zookeeper-texts.ts";
 
 export type DoctorCode = keyof typeof doctorTexts;
@@ -16,6 +17,6 @@ export const doctorTexts = {
   ...fileTexts,
   ...zooKeeperTexts,
   ...stormTexts,
-  ...topologyTexts,
+  ...problemTexts,
   ...multilangTexts,
 } satisfies Readonly<Record<string, DoctorText>>;

@@ -2,23 +2,10 @@
 import type { DoctorText } from "./doctor-text.ts";
 
 export const stormTexts = {
-  "SL-DOCTOR-STOPPED": {
-    what: { en: "{process} does not run", zh: "{process} 没有运行" },
-    why: { en: "it was stopped or killed", zh: "它被停止或被杀掉了" },
-    hint: { en: "storm-lab start", zh: "storm-lab start" },
-  },
   "SL-DOCTOR-ENDED": {
     what: { en: "{process} has ended: {error}", zh: "{process} 已退出：{error}" },
     why: { en: "its log ends with this error", zh: "它的日志以这个错误结尾" },
     hint: { en: "remove the cause, then run storm-lab start", zh: "先排除原因，再运行 storm-lab start" },
-  },
-  "SL-DOCTOR-PAUSED": {
-    what: { en: "{process} is paused", zh: "{process} 被暂停了" },
-    why: {
-      en: "storm-lab fault pause or Ctrl-Z froze it: it holds its connections and answers nobody",
-      zh: "storm-lab fault pause 或 Ctrl-Z 冻结了它：连接还在，但不应答",
-    },
-    hint: { en: "storm-lab resume", zh: "storm-lab resume" },
   },
   "SL-DOCTOR-NETWORK-FAULT": {
     what: { en: "{faults|network fault is|network faults are} active", zh: "网络上有 {faults} 个故障" },
@@ -40,17 +27,6 @@ export const stormTexts = {
     hint: {
       en: "do nothing, unless you know whose machine it is; storm-lab allow   shows who may connect",
       zh: "除非你知道它是谁的机器，否则不用处理；storm-lab allow   显示谁可以连接",
-    },
-  },
-  "SL-DOCTOR-SUPERVISOR": {
-    what: { en: "{process} runs, and nimbus does not know of it", zh: "{process} 在运行，但 nimbus 不知道它" },
-    why: {
-      en: "its session with ZooKeeper has ended, or its storm.yaml names another ZooKeeper or another storm.zookeeper.root",
-      zh: "它和 ZooKeeper 的会话断了，或它的 storm.yaml 写的是别的 ZooKeeper 或别的 storm.zookeeper.root",
-    },
-    hint: {
-      en: "read its log, look at storm-lab fault list, compare its storm.yaml with that of nimbus",
-      zh: "看它的日志和 storm-lab fault list，并把它的 storm.yaml 和 nimbus 的比较",
     },
   },
   "SL-DOCTOR-ZNODE": {
@@ -195,34 +171,6 @@ without them calls wait until they time out`,
     },
     hint: { en: "let NTP set the clock on every machine", zh: "在每台机器上启用 NTP 校时" },
   },
-  "SL-DOCTOR-CODE-LOST": {
-    what: {
-      en: "no nimbus can lead, because none has the code of {topology}",
-      zh: "没有 nimbus 能成为 leader，因为它们都没有 {topology} 的代码",
-    },
-    why: {
-      en: "nimbus has lost its disk, and it leads only with the code of every topology; supervisors keep copies",
-      zh: "nimbus 的磁盘内容丢了，而它必须有每个 topology 的代码才能成为 leader；supervisor 上有副本",
-    },
-    hint: {
-      en: "storm-lab doctor --fix   fetches the code from a supervisor",
-      zh: "storm-lab doctor --fix   从 supervisor 取回代码",
-    },
-  },
-  "SL-DOCTOR-BLOB-LOST": {
-    what: {
-      en: "{topology} needs the blob {key}, and nimbus does not have it",
-      zh: "{topology} 需要 blob {key}，而 nimbus 上没有它",
-    },
-    why: {
-      en: "nimbus has lost its disk; workers that run go on, but a node without a copy cannot start one",
-      zh: "nimbus 的磁盘内容丢了；正在运行的 worker 不受影响，但没有副本的节点无法启动 worker",
-    },
-    hint: {
-      en: "storm-lab blobstore create KEY   stores a blob of yours again; for one of ours, submit the topology again with --replace",
-      zh: "storm-lab blobstore create KEY   重新存入你自己的 blob；如果是我们的 blob，加上 --replace 重新提交 topology 即可",
-    },
-  },
   "SL-DOCTOR-CODE-UNREACHABLE": {
     what: {
       en: "no nimbus can lead, because none has the code of {topology}; only {nodes} may still have it",
@@ -251,14 +199,6 @@ without them calls wait until they time out`,
       zh: "storm-lab doctor --fix   询问是否放弃这个 topology；之后重新提交即可",
     },
   },
-  "SL-DOCTOR-NIMBUS-LEADER": {
-    what: { en: "no nimbus leads (nimbus.seeds: {seeds})", zh: "没有 nimbus 是 leader（nimbus.seeds：{seeds}）" },
-    why: {
-      en: "nimbus does not run, or has just been started, or nimbus.seeds names other machines",
-      zh: "nimbus 没有运行，或刚刚启动，或 nimbus.seeds 写的是别的机器",
-    },
-    hint: { en: "start nimbus, and read its log", zh: "启动 nimbus，并看它的日志" },
-  },
   "SL-DOCTOR-NIMBUS-NAME": {
     what: {
       en: "nimbus leads as {host}:{port}, and nobody gets there from here ({problem})",
@@ -284,20 +224,6 @@ without them calls wait until they time out`,
     },
     hint: { en: "start it: storm-lab drpc, or storm drpc", zh: "启动它：storm-lab drpc 或 storm drpc" },
   },
-  "SL-DOCTOR-DRPC-FUNCTION": {
-    what: {
-      en: "a call of the function {name} has waited {seconds} s, and no topology takes it",
-      zh: "对函数 {name} 的调用已经等了 {seconds} 秒，没有 topology 来取",
-    },
-    why: {
-      en: "no topology of this function runs, or the function's name is spelt differently there: the call hangs until it times out",
-      zh: "没有运行这个函数的 topology，或那里的函数名写法不同：调用会一直挂到超时",
-    },
-    hint: {
-      en: "submit the topology, or call the name that its LinearDRPCTopologyBuilder has",
-      zh: "提交这个 topology，或用它的 LinearDRPCTopologyBuilder 里的名字来调用",
-    },
-  },
   "SL-DOCTOR-DRPC-TIMEOUT": {
     what: {
       en: "drpc.request.timeout.secs is {callSecs}, less than topology.message.timeout.secs, {messageSecs}",
@@ -308,5 +234,19 @@ without them calls wait until they time out`,
       zh: "慢的调用会被放弃，而 topology 还在为它计算",
     },
     hint: { en: "make drpc.request.timeout.secs the larger one", zh: "让 drpc.request.timeout.secs 更大" },
+  },
+  "SL-DOCTOR-WORKER-LOOP": {
+    what: {
+      en: "workers on {slot} ended {count} times within ten minutes: {error}",
+      zh: "{slot} 上的 worker 十分钟内退出了 {count} 次：{error}",
+    },
+    why: {
+      en: "an error ends the worker, and its supervisor starts it again each time",
+      zh: "worker 因错误退出，supervisor 每次都重新启动它",
+    },
+    hint: {
+      en: "correct what the error names; if it is the topology's code, kill the topology and submit it again",
+      zh: "解决错误所说的问题；如果是 topology 的代码，终止 topology 后重新提交",
+    },
   },
 } as const satisfies Readonly<Record<string, DoctorText>>;

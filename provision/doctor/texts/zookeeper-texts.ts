@@ -69,42 +69,6 @@ export const zooKeeperTexts = {
     },
     hint: { en: "start it, and read what it says", zh: "启动它，并看它的输出" },
   },
-  "SL-DOCTOR-ZK-DOWN": {
-    what: {
-      en: "ZooKeeper server {server} runs and does not serve",
-      zh: "ZooKeeper 服务器 {server} 在运行，但不提供服务",
-    },
-    why: {
-      en: "it finds no leader among the other servers, or it is frozen; the others go on without it",
-      zh: "它找不到其他服务器中的 leader，或被冻结了；其他服务器照常工作",
-    },
-    hint: { en: "look again in ten seconds, then read its log", zh: "十秒后再看一次，还是这样就看它的日志" },
-  },
-  "SL-DOCTOR-ZK-MAJORITY": {
-    what: {
-      en: "{running} of {servers} ZooKeeper servers run, and {needed} are needed",
-      zh: "{servers} 台 ZooKeeper 服务器只有 {running} 台在运行，至少要 {needed} 台",
-    },
-    why: {
-      en: "unless more than half of them run, they answer nobody: no topology can be started or killed",
-      zh: "没有超过半数在运行，它们就不应答任何请求：不能启动也不能终止 topology",
-    },
-    hint: { en: "start servers until more than half of them run", zh: "启动服务器，直到超过半数在运行" },
-  },
-  "SL-DOCTOR-ZK-APART": {
-    what: {
-      en: "{running} of {servers} ZooKeeper servers run, and have no leader",
-      zh: "{servers} 台 ZooKeeper 服务器有 {running} 台在运行，但没有选出 leader",
-    },
-    why: {
-      en: "they do not reach each other, or they have just been started and still vote",
-      zh: "它们互相连不上，或刚刚启动、还在选举",
-    },
-    hint: {
-      en: "look again in ten seconds; then compare the lines server.N, and check that their ports are open to each other",
-      zh: "十秒后再看一次；还是这样就比较 server.N 行，并检查这些端口互相是否连得通",
-    },
-  },
   "SL-DOCTOR-ZK-LEADERS": {
     what: { en: "{leaders} ZooKeeper servers say that they lead", zh: "有 {leaders} 台 ZooKeeper 服务器自称 leader" },
     why: {

@@ -6,18 +6,14 @@ import type { ServerFacts } from "./server-facts.ts";
 
 type ConfiguredServer = ServerFacts & { readonly config: NonNullable<ServerFacts["config"]> };
 
-/** `isReported` returns true if another finding already reports the server's process. */
-export function checkServers(
-  servers: readonly ServerFacts[],
-  isReported: (server: ServerFacts) => boolean = () => false,
-): Finding[] {
+export function checkServers(servers: readonly ServerFacts[]): Finding[] {
   const configured = servers.filter((server): server is ConfiguredServer => server.config !== null);
   return [
     ...servers.flatMap(checkConfig),
     ...checkNumbers(configured),
     ...checkLists(configured),
     ...checkShared(configured),
-    ...checkServing(configured, isReported),
+    ...checkServing(configured),
     ...configured.flatMap(checkCounters),
   ];
 }
@@ -91,7 +87,7 @@ function checkShared(servers: readonly ConfiguredServer[]): Finding[] {
 
 const modes = new Set<string>(["leader", "follower", "observer", "standalone", "mute"]);
 
-function checkServing(servers: readonly ConfiguredServer[], isReported: (server: ServerFacts) => boolean): Finding[] {
+function checkServing(servers: readonly ConfiguredServer[]): Finding[] {
   const members = Math.max(servers.length, ...servers.map(({ config }) => config.servers.length));
   const serving = servers.filter(({ answer }) => modes.has(answer.state));
   const down = servers.filter((server) => !serving.includes(server));
@@ -99,7 +95,7 @@ function checkServing(servers: readonly ConfiguredServer[], isReported: (server:
   const leaders = servers.filter(({ answer }) => answer.state === "leader" || answer.state === "standalone");
   return [
     ...(leaders.length > 1 ? [error("SL-DOCTOR-ZK-LEADERS", { leaders: leaders.length }, "srvr")] : []),
-    ...down.filter((server) => !isReported(server)).map(reportNotServing),
+    ...down.map(reportNotServing),
   ];
 }
 

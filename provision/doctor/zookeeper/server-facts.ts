@@ -6,7 +6,7 @@ import { ignoreDenied, listFolderIfExists, NetError, type Runtime } from "../../
 import { loadZooKeeperServer, sendFourLetterWord, type ZooConfig } from "../../../src/zookeeper/index.ts";
 import { parseLateClients } from "../daemon-log.ts";
 import { readTail } from "../file-tail.ts";
-import { type Problem, toProblem } from "../finding.ts";
+import { type ErrorText, toErrorText } from "../finding.ts";
 
 export interface ServerFacts {
   readonly configFile: string;
@@ -43,7 +43,7 @@ export interface ServerSettings
   readonly purge: Pick<ZooConfig["purge"], "intervalHours">;
 }
 
-export interface ConfigProblem extends Problem {
+export interface ConfigProblem extends ErrorText {
   /** The path of ZooKeeper's example, if there is only that. */
   readonly sample: string | null;
 }
@@ -121,7 +121,7 @@ async function readConfig(
   } catch (error) {
     const sample = `${file.slice(0, file.lastIndexOf("/") + 1)}zoo_sample.cfg`;
     const onlySample = (await runtime.fs.stat(file)) === null && (await runtime.fs.stat(sample)) !== null;
-    return { problem: { ...toProblem(error), sample: onlySample ? sample : null } };
+    return { problem: { ...toErrorText(error), sample: onlySample ? sample : null } };
   }
 }
 

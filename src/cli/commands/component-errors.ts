@@ -1,9 +1,8 @@
 /** Shows the errors of a topology's components to a person. `get-errors` and `dev` share it. */
 
-import { escapeControls, rewriteCommands, splitLines } from "../../platform/base/index.ts";
+import { escapeControls, splitLines } from "../../platform/base/index.ts";
 import { createTranslator } from "../../platform/i18n/index.ts";
 import type { ErrorInfo } from "../../platform/wire/thrift/index.ts";
-import { describeLoss, type Loss, suggestLossRepair } from "../../storm/topology/index.ts";
 import type { CommandContext } from "../command.ts";
 
 const texts = {
@@ -44,13 +43,4 @@ export function formatComponentErrors(
       return `${[heading, stdout.style("red", message), ...rest].join("\n  ")}\n`;
     })
     .join("\n");
-}
-
-/** Returns two lines for each loss: its count, and what to do. */
-export function formatLosses({ globals, stdout, formatCommand }: CommandContext, losses: readonly Loss[]): string {
-  const lines = losses.map((loss) => {
-    const hint = rewriteCommands(suggestLossRepair(loss.kind), formatCommand);
-    return `${stdout.style("red", describeLoss(loss)[globals.language])}\n  ${hint[globals.language]}\n`;
-  });
-  return lines.join("");
 }

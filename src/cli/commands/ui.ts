@@ -1,7 +1,10 @@
 /** `storm-lab ui` runs the daemon in the foreground until Ctrl-C. */
 
-import { join } from "../../platform/base/paths.ts";
-import { getPackageFolder } from "../../runtime/index.ts";
+import { basename, dirname, join } from "../../platform/base/paths.ts";
+import { getPackageFolder, type Runtime } from "../../runtime/index.ts";
+import type { StormConf } from "../../storm/conf/index.ts";
+import type { HealthSource } from "../../storm/health/index.ts";
+import type { CommandContext } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
 import { runDaemon } from "./daemon.ts";
 import { pidFileOption } from "./pid-file.ts";
@@ -31,7 +34,28 @@ export const uiCommand = defineCommand({
     const { openNodeServices } = await import("./cluster-services.ts");
     const pageFolder = join(getPackageFolder(), "dist");
     return runDaemon(context, input, "ui", (runtime, conf, signal) =>
-      startUi({ runtime, conf, signal, pageFolder, services: openNodeServices(runtime, conf) }),
+      startUi({
+        runtime,
+        conf,
+        signal,
+        pageFolder,
+        services: openNodeServices(runtime, conf),
+        openHealthSource: () => openOwnCluster(context, runtime, conf),
+      }),
     );
   },
 });
+
+/** Returns null if `up` has not made the daemon's cluster. The code is loaded when the first viewer asks. */
+async function openOwnCluster(
+  context: CommandContext,
+  runtime: Runtime,
+  conf: StormConf,
+): Promise<HealthSource | null> {
+  const folder = conf.get("storm-lab.logviewer.cluster.dir");
+  if (typeof folder !== "string" || (await runtime.fs.stat(`${folder}/cluster.yaml`)) === null) return null;
+  const { loadCluster, openHealthSource } = await import("../../../provision/index.ts");
+  const { createProvisionContext } = await import("./cluster/provision-context.ts");
+  const provisionContext = { ...createProvisionContext(context, runtime), home: dirname(dirname(folder)) };
+  return openHealthSource(provisionContext, await loadCluster(provisionContext, basename(folder)));
+}

@@ -1,4 +1,6 @@
-/** Reports an error again for as long as its cause lasts. The diagnosis takes an error that does not recur as resolved. */
+/**
+ * Reports an error again for as long as its cause lasts. The diagnosis takes an error that does not recur as resolved.
+ */
 import type { ReportableError } from "../../platform/base/index.ts";
 import { isLocalRun, type SystemContext } from "../../storm/topology/index.ts";
 

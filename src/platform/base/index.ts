@@ -1,4 +1,6 @@
 /** This module holds what every other room needs. Nothing here knows Storm. */
+
+export { askAgain } from "./ask-again.ts";
 export { AssertionFailure, assert, assertNever, must } from "./assert.ts";
 export {
   apacheHomeError,

@@ -2,7 +2,7 @@
  * Makes texts from the data in the answers of nimbus and of the REST API.
  * Storm's own fields stay English, as its clients expect. Pure.
  */
-import type { Text } from "./catalogue.ts";
+import { fillText, type Text } from "./catalogue.ts";
 
 /**
  * storm-lab's nimbus sends this beside Storm's English scheduling status. The text says how the topology was placed.
@@ -27,16 +27,14 @@ export function describeScheduling(status: string | null | undefined, detail: Sc
     return status === fullyScheduled.en ? fullyScheduled : { en: status ?? "", zh: status ?? "" };
   const { en, zh } = detail;
   if (detail.failure === undefined) return { en, zh };
-  const failure = describeSchedulerFailure(detail.failure);
+  const failure = fillText(schedulerFailureText, { reason: detail.failure });
   return { en: `${en}. ${failure.en}`, zh: `${zh}。${failure.zh}` };
 }
 
-export function describeSchedulerFailure(reason: string): Text {
-  return {
-    en: `The scheduler failed, so DefaultScheduler decides: ${reason}`,
-    zh: `调度器出错，改由 DefaultScheduler 决定：${reason}`,
-  };
-}
+export const schedulerFailureText = {
+  en: "The scheduler failed, so DefaultScheduler decides: {reason}",
+  zh: "调度器出错，改由 DefaultScheduler 决定：{reason}",
+} as const;
 
 /**
  * The English text is that of Storm's UI, such as `1d 2h 0m 4s`.

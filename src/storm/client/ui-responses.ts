@@ -7,6 +7,7 @@ import type {
   componentPageShape,
   curvesShape,
   ensembleShape,
+  healthShape,
   logsShape,
   namesShape,
   nimbusSummaryShape,
@@ -14,7 +15,6 @@ import type {
   pipelineShape,
   resultsShape,
   ShapeType,
-  servicesShape,
   sessionsShape,
   supervisorSummaryShape,
   topologiesShape,
@@ -33,7 +33,7 @@ export interface UiResponses {
   readonly "topology/summary": ShapeType<typeof topologiesShape>;
   readonly "storm-lab/ensemble": ShapeType<typeof ensembleShape>;
   readonly "storm-lab/nodes": ShapeType<typeof nodesShape>;
-  readonly "storm-lab/services": ShapeType<typeof servicesShape>;
+  readonly "storm-lab/health": ShapeType<typeof healthShape>;
   readonly "storm-lab/sessions": UiSessions;
   readonly "storm-lab/logs": ShapeType<typeof logsShape>;
   readonly "storm-lab/znode": ShapeType<typeof znodeShape>;
@@ -45,7 +45,6 @@ export type UiNimbus = UiResponses["nimbus/summary"]["nimbuses"][number];
 export type UiSupervisor = UiResponses["supervisor/summary"]["supervisors"][number];
 export type UiTopologySummary = UiResponses["topology/summary"]["topologies"][number];
 export type UiNode = UiResponses["storm-lab/nodes"]["nodes"][number];
-export type UiService = UiResponses["storm-lab/services"]["services"][number];
 export type UiMember = UiResponses["storm-lab/ensemble"]["members"][number];
 export type UiSessions = ShapeType<typeof sessionsShape>;
 export type UiLog = UiResponses["storm-lab/logs"]["logs"][number];

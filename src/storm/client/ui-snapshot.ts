@@ -13,15 +13,6 @@ export * from "./pipeline-graph.ts";
 export { formatShortNumber, getEdgeKey, Rates } from "./rates.ts";
 export { describeWatermark } from "./watermark-text.ts";
 
-export interface UiSnapshotError {
-  /** `__system`: a worker died of it. */
-  readonly component: string;
-  /** The first line of the error. */
-  readonly error: string;
-  readonly timeSecs: number;
-  readonly place: UiAddress | null;
-}
-
 export interface UiSnapshotTopology {
   readonly id: string;
   readonly name: string;
@@ -30,8 +21,6 @@ export interface UiSnapshotTopology {
   readonly slots: readonly UiAddress[];
   /** The slots whose workers send heartbeats. */
   readonly beating: readonly UiAddress[];
-  /** The last one of each component. */
-  readonly errors: readonly UiSnapshotError[];
 }
 
 export interface UiSnapshot {
@@ -68,7 +57,7 @@ export function applyClusterEvent(snapshot: UiSnapshot, clusterEvent: UiClusterE
     case "topology-submitted": {
       const { name = id, status = "" } = clusterEvent;
       const others = snapshot.topologies.filter((each) => each.id !== id);
-      return { ...snapshot, topologies: [...others, { id, name, status, slots: [], beating: [], errors: [] }] };
+      return { ...snapshot, topologies: [...others, { id, name, status, slots: [], beating: [] }] };
     }
     case "topology-removed":
       return { ...snapshot, topologies: snapshot.topologies.filter((each) => each.id !== id) };
@@ -82,13 +71,9 @@ export function applyClusterEvent(snapshot: UiSnapshot, clusterEvent: UiClusterE
 
 function applyTopologyEvent(
   topology: UiSnapshotTopology,
-  { event, status, place, given = [], taken = [], component = "", error = "", atMs }: UiClusterEvent,
+  { event, status, place, given = [], taken = [] }: UiClusterEvent,
 ): UiSnapshotTopology {
-  const { slots, beating, errors } = topology;
-  if (event === "error") {
-    const others = errors.filter((each) => each.component !== component);
-    return { ...topology, errors: [...others, { component, error, timeSecs: atMs / 1000, place: place ?? null }] };
-  }
+  const { slots, beating } = topology;
   if (event === "topology-status") return { ...topology, status: status ?? topology.status };
   if (event === "topology-scheduled") {
     const kept = slots.filter((slot) => ![...given, ...taken].some((each) => isSame(each, slot)));

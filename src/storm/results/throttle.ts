@@ -1,7 +1,7 @@
 /** Bounds what a process spends on results, however many people watch them. */
 import type { Runtime } from "../../runtime/index.ts";
 
-const intervalMsMin = 50;
+const defaultIntervalMs = 50;
 
 /**
  * Returns a function that calls `read`, or repeats its last answer if that is too recent.
@@ -11,6 +11,7 @@ export function throttle<T>(
   { clock }: Pick<Runtime, "clock">,
   shareMax: number,
   read: () => Promise<T>,
+  intervalMsMin = defaultIntervalMs,
 ): () => Promise<T> {
   let last: Promise<T> | null = null;
   let dueMs = 0;

@@ -4,7 +4,13 @@
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { type Database, parseDatabaseAddress } from "../../runtime/index.ts";
-import { getSqliteFilePath, isSameMachine, requireStateHost, type SystemContext } from "../topology/index.ts";
+import {
+  getSqliteFilePath,
+  isSameMachine,
+  replacesState,
+  requireStateHost,
+  type SystemContext,
+} from "../topology/index.ts";
 import { replaceSqliteAddress, resolveHome, toSqliteFileKey } from "./identity/state-address.ts";
 
 /**
@@ -13,7 +19,7 @@ import { replaceSqliteAddress, resolveHome, toSqliteFileKey } from "./identity/s
  *
  * Throws the errors of `Databases.open`. On a cluster it throws SL-DATA-ELSEWHERE if the file is on another host,
  * and SL-STATEFUL-FILE-GONE if the file has vanished under a running topology.
- * After a new submit, the second is only reported.
+ * After a new submit that continues the state, the second is only reported.
  */
 export async function openStateDatabase(context: SystemContext, given: string): Promise<Database> {
   const { runtime, host, topologyId } = context;
@@ -29,7 +35,7 @@ export async function openStateDatabase(context: SystemContext, given: string): 
   if (!isSameMachine(dataHost, host)) requireStateHost(context, parsed.path, dataHost);
   else if (lastTopologyId !== null && (await runtime.fs.stat(parsed.path)) === null) {
     if (lastTopologyId === topologyId) throw fileGoneError(parsed.path, host);
-    context.reportError(fileGoneError(parsed.path, host));
+    if (!replacesState(context.conf)) context.reportError(fileGoneError(parsed.path, host));
   }
   const database = await runtime.databases.open(address);
   try {

@@ -9,6 +9,7 @@ import {
   suggestCommand,
 } from "../../platform/base/index.ts";
 import { isLoopback } from "../../runtime/index.ts";
+import { replacesState } from "./state-generation.ts";
 import type { SystemContext } from "./system-context.ts";
 
 /** The conf key that lets all workers of a topology run on one host. */
@@ -28,7 +29,8 @@ export function isSameMachine(a: string, b: string): boolean {
 /**
  * Call it when `path` was last used on `dataHost`, which is another machine.
  * It throws SL-DATA-ELSEWHERE, and the worker then asks nimbus to move the topology there.
- * If the topology's conf names this host, the user has decided: it reports SL-DATA-LEFT, and returns.
+ * If the topology's conf names this host, the user has decided: it returns, and reports SL-DATA-LEFT
+ * unless the submit has replaced the state.
  */
 export function requireDataHost(task: Task, path: string, dataHost: string): void {
   const { host, conf, topologyName, reportError } = task;
@@ -39,7 +41,7 @@ export function requireDataHost(task: Task, path: string, dataHost: string): voi
     const command = `storm-lab rebalance ${quoteTypedArg(topologyName)} -w 0 -t ${quoteTypedArg(conf)}`;
     throw dataElsewhereError(host, path, dataHost, suggestCommand(command));
   }
-  reportError(dataLeftError(path, dataHost, host));
+  if (!replacesState(conf)) reportError(dataLeftError(path, dataHost, host));
 }
 
 /**

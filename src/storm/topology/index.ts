@@ -76,7 +76,7 @@ export {
   lossKinds,
   MemoryLossStore,
 } from "./loss-counter.ts";
-export { describeLoss, lateTuplesError, lossCodes, suggestLossRepair } from "./loss-texts.ts";
+export { describeLoss, lateTuplesError, lossCodes } from "./loss-texts.ts";
 export { NamedValues } from "./named-values.ts";
 export type {
   RestoredContent,
@@ -97,6 +97,7 @@ export {
   getStateIdentitiesPath,
   getStateKind,
   parseGenerationRecord,
+  replacesState,
   resolveStatePath,
   stateKeys,
 } from "./state-generation.ts";

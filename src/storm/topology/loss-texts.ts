@@ -1,5 +1,5 @@
 /** Tells the user what a topology has lost. */
-import { defineError, escapeControls, type Hint, suggest } from "../../platform/base/index.ts";
+import { defineError, escapeControls } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Loss, LossKind } from "./loss-counter.ts";
 
@@ -25,17 +25,6 @@ export const lossCodes = {
   "late-tuples": "SL-WINDOW-LATE",
   "deleted-records": "SL-KAFKA-OFFSET",
 } as const satisfies Record<LossKind, string>;
-
-/** Says how to prevent a loss on a cluster, and how to clear its count. */
-export function suggestLossRepair(kind: LossKind): Hint {
-  return suggest(
-    {
-      en: "{0}   says what helps. The count stays until you submit the topology again, with --replace",
-      zh: "{0}   说明该怎么办。这个计数会一直保留，直到你用 --replace 重新提交 topology",
-    },
-    `storm-lab explain ${lossCodes[kind]}`,
-  );
-}
 
 export const lateTuplesError = defineError({
   code: "SL-WINDOW-LATE",

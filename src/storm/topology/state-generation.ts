@@ -5,6 +5,7 @@
  */
 import type { Conf } from "./config.ts";
 import type { TopologyContext } from "./context.ts";
+import { savepointKeys } from "./savepoint-parts.ts";
 
 export const stateKeys = {
   /** In a component's conf: a `StateKind`. */
@@ -46,6 +47,14 @@ export function getStateKind(conf: Conf): StateKind | null {
 /** Returns true if the component has a state that ends with its worker. `conf`: a component's, over its topology's. */
 export function isInMemory(conf: Conf): boolean {
   return conf[stateKeys.inMemory] === true || (conf[stateKeys.kind] === "keyed" && getStateKind(conf) === null);
+}
+
+/**
+ * Returns true if the submit has emptied the state or loaded a savepoint. What earlier runs have left is not missed
+ * then.
+ */
+export function replacesState(conf: Conf): boolean {
+  return conf[stateKeys.resetsOffsets] === true || conf[savepointKeys.restoreId] !== undefined;
 }
 
 /** Returns 0 for a topology that was never submitted fresh. */

@@ -4,8 +4,8 @@
  */
 export type { Conf } from "./config.ts";
 export { topologyHostKey } from "./data-host.ts";
-export { clearLastingErrors, type LastingError, type LastingRecords, readLastingRecords } from "./lasting-errors.ts";
-export type { Loss } from "./loss-counter.ts";
+export { clearLastingErrors, type LastingRecords, readLastingRecords } from "./lasting-errors.ts";
+export { describeLoss, lossCodes } from "./loss-texts.ts";
 export {
   describeMissingFile,
   findAwaitedFiles,

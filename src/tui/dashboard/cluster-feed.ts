@@ -13,8 +13,9 @@ import {
 } from "../../storm/client/index.ts";
 import { ComponentNames, computeEdgeRates } from "../../storm/client/ui-snapshot.ts";
 import { describeFailedRequest } from "./error-line.ts";
-import { type ClusterModel, findPipeline, sortByUrgency, type TopologyLoad, topologiesShown } from "./model.ts";
+import { type ClusterModel, findPipeline, type TopologyLoad, topologiesShown } from "./model.ts";
 import { startPolling } from "./polling.ts";
+import { sortByUrgency } from "./problem-marks.ts";
 import type { Focus } from "./state.ts";
 
 const pollIntervalMs = 1000;
@@ -23,6 +24,8 @@ const eventsMax = 500;
 const loadsMs = 5000;
 const resultsMs = 2000;
 const logBytes = 65_536;
+/** The views that draw a topology's graph. */
+const graphViews = ["overview", "topologies", "graph", "results", "lab"];
 const noTopology = { topology: null, graph: null };
 
 export class ClusterFeed {
@@ -36,6 +39,7 @@ export class ClusterFeed {
   readonly #poller;
   readonly #resultsPoller;
   readonly #pipelinePoller;
+  readonly #healthPoller;
 
   constructor(options: {
     readonly runtime: Runtime;
@@ -51,6 +55,7 @@ export class ClusterFeed {
     this.#changed = options.changed;
     this.#poller = startPolling(options.runtime.timers, pollIntervalMs, () => this.#poll(this.#focus()));
     this.#resultsPoller = startPolling(options.runtime.timers, resultsMs, () => this.#pollResults(this.#focus()));
+    this.#healthPoller = startPolling(options.runtime.timers, pollIntervalMs, () => this.#pollHealth(this.#focus()));
     this.#pipelinePoller = startPolling(options.runtime.timers, resultsMs, () => this.#pollPipeline(this.#focus()));
   }
 
@@ -68,6 +73,7 @@ export class ClusterFeed {
     this.#poller.now();
     this.#resultsPoller.now();
     this.#pipelinePoller.now();
+    this.#healthPoller.now();
   }
 
   /** Runs until `signal` is aborted. */
@@ -77,7 +83,12 @@ export class ClusterFeed {
       onConnected: () => this.patch({ connection: "live" }),
       onDisconnected: () => this.patch({ connection: "away" }),
     });
-    await Promise.all([this.#poller.run(signal), this.#resultsPoller.run(signal), this.#pipelinePoller.run(signal)]);
+    await Promise.all([
+      this.#poller.run(signal),
+      this.#resultsPoller.run(signal),
+      this.#pipelinePoller.run(signal),
+      this.#healthPoller.run(signal),
+    ]);
     await stream.stop();
   }
 
@@ -124,10 +135,20 @@ export class ClusterFeed {
     if (this.#focus().view === view) this.patch({ results: results ?? undefined });
   }
 
+  /** A daemon that is frozen makes this request slow. It is also answered while nimbus is down. */
+  async #pollHealth({ view }: Focus): Promise<void> {
+    if (!graphViews.includes(view)) return;
+    try {
+      this.patch({ health: await this.#client.get("storm-lab/health"), healthFailure: null });
+    } catch (error) {
+      this.patch({ healthFailure: describeFailedRequest(error) });
+    }
+  }
+
   /** A Kafka that is away makes this request slow. Without an answer, the graph has Storm's names. */
   async #pollPipeline({ view }: Focus): Promise<void> {
     const id = view === "component" ? this.#model.component?.topologyId : this.#model.topology?.id;
-    if (id === undefined || !["overview", "topologies", "graph", "component", "results", "lab"].includes(view)) return;
+    if (id === undefined || ![...graphViews, "component"].includes(view)) return;
     this.patch({ pipeline: await this.#client.getPipeline(id).catch(() => null) });
   }
 
@@ -140,14 +161,8 @@ export class ClusterFeed {
     const fetchPreview = () => this.#fetchTopology(id).catch(() => noTopology);
     switch (view) {
       case "overview": {
-        const [{ nimbuses }, { supervisors }, { members }, { services }, shown] = await Promise.all([
-          client.get("nimbus/summary"),
-          client.get("supervisor/summary"),
-          client.get("storm-lab/ensemble"),
-          client.get("storm-lab/services"),
-          fetchPreview(),
-        ]);
-        return { ...shown, topologies, nimbuses, supervisors, members, services, loads: await this.#fetchLoads() };
+        const [{ supervisors }, shown] = await Promise.all([client.get("supervisor/summary"), fetchPreview()]);
+        return { ...shown, topologies, supervisors, loads: await this.#fetchLoads() };
       }
       case "topologies":
         return { ...(await fetchPreview()), topologies };
@@ -211,7 +226,7 @@ export class ClusterFeed {
     const nowMs = this.#runtime.clock.monotonicMs();
     if (nowMs - this.#loadsMs < loadsMs) return this.#model.loads;
     this.#loadsMs = nowMs;
-    const shown = sortByUrgency(this.#model.snapshot).slice(0, topologiesShown);
+    const shown = sortByUrgency(this.#model).slice(0, topologiesShown);
     const fetchLoad = async (id: string) =>
       computeLoad(await this.#client.getTopology(id), await this.#client.getNames(id));
     const loads = await Promise.all(

@@ -10,13 +10,10 @@ import {
   type UiGraph,
   type UiLog,
   type UiMember,
-  type UiNimbus,
   type UiPipeline,
   type UiResults,
-  type UiService,
   type UiSessions,
   type UiSnapshot,
-  type UiSnapshotTopology,
   type UiSupervisor,
   type UiTopology,
   type UiTopologyMetrics,
@@ -24,7 +21,7 @@ import {
   type UiZnode,
 } from "../../storm/client/index.ts";
 import { ComponentNames, isCoordinationId } from "../../storm/client/ui-snapshot.ts";
-import type { Style } from "../cells.ts";
+import type { HealthReport } from "../../storm/health/report.ts";
 import type { ClassViews } from "../class/class-views.ts";
 import type { LabSnapshot } from "./lab/snapshot.ts";
 import type { DashboardTranslator } from "./view.ts";
@@ -72,12 +69,7 @@ export interface TopologyLoad {
 export interface ClusterModel {
   readonly cluster: string;
   readonly url: string;
-  /** `zooKeeperPorts` are the ports of the ZooKeeper servers on the node. */
-  readonly nodes: readonly {
-    readonly name: string;
-    readonly host: string;
-    readonly zooKeeperPorts: readonly number[];
-  }[];
+  readonly nodes: readonly { readonly name: string; readonly host: string }[];
   readonly connection: "connecting" | "live" | "away";
   /** When the daemon last sent something. */
   readonly lastReceivedMs: number;
@@ -88,7 +80,9 @@ export interface ClusterModel {
   /** Newest first. */
   readonly events: readonly UiClusterEvent[];
   readonly commands: readonly CommandRun[];
-  readonly nimbuses: readonly UiNimbus[];
+  readonly health: HealthReport;
+  /** Why the last request for `health` has failed. Null means that it was answered. */
+  readonly healthFailure: Text | null;
   readonly supervisors: readonly UiSupervisor[];
   readonly topologies: readonly UiTopologySummary[] | null;
   /** The load of some topologies, by id. */
@@ -102,7 +96,6 @@ export interface ClusterModel {
   readonly graph: UiGraph | null;
   /** It may still be that of the topology that was shown before. */
   readonly pipeline?: UiPipeline | null;
-  readonly services?: readonly UiService[];
   /** Tuples in a second, by `from stream to` (as JSON). */
   readonly rates: ReadonlyMap<string, number>;
   /** The curves of the topology that is shown. */
@@ -139,7 +132,8 @@ export function createEmptyModel(given: Pick<ClusterModel, "cluster" | "url" | "
     snapshot: emptyUiSnapshot,
     events: [],
     commands: [],
-    nimbuses: [],
+    health: { daemons: [], problems: [] },
+    healthFailure: null,
     supervisors: [],
     topologies: null,
     loads: new Map(),
@@ -194,17 +188,3 @@ export function formatSlotUse({ snapshot }: ClusterModel, t: DashboardTranslator
 
 /** The number in the overview. Their own view shows all of them. */
 export const topologiesShown = 5;
-
-/** The topologies that need attention come first. */
-export function sortByUrgency({ topologies }: UiSnapshot): UiSnapshotTopology[] {
-  return [...topologies].sort((a, b) => getUrgency(a) - getUrgency(b));
-}
-
-function getUrgency({ status, beating, slots }: UiSnapshotTopology): number {
-  return ["✗", "◐", "●"].indexOf(getStatusMark(status, beating.length, slots.length)[0]);
-}
-
-export function getStatusMark(status: string, beating: number, slots: number): [string, Style] {
-  if (status !== "ACTIVE") return ["◐", "warn"];
-  return beating < slots || slots === 0 ? ["✗", "bad"] : ["●", "good"];
-}

@@ -1,23 +1,25 @@
 /** View 2 lists all topologies. This code is pure. */
 import { escapeControls } from "../../platform/base/index.ts";
 import { describeScheduling } from "../../platform/i18n/storm-texts.ts";
-import { type ClusterModel, formatUptime, getStatusMark } from "./model.ts";
+import { type ClusterModel, formatUptime } from "./model.ts";
+import { getTopologyMark } from "./problem-marks.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 
-export function buildTopologiesView({ topologies, snapshot }: ClusterModel, t: DashboardTranslator): View {
+export function buildTopologiesView(model: ClusterModel, t: DashboardTranslator): View {
+  const { topologies, snapshot } = model;
   const titles = ["name", "status", "workers", "executors", "tasks", "uptime", "scheduling"] as const;
   const rows = (topologies ?? []).map((each): Row => {
     const seen = snapshot.topologies.find(({ id }) => id === each.id);
     const beating = seen?.beating.length ?? each.workersTotal;
     const slots = seen?.slots.length ?? each.workersTotal;
-    const [mark, style] = getStatusMark(each.status, beating, slots);
+    const [mark, style] = getTopologyMark(model, each);
     return {
       target: { to: "topology", id: each.id },
       topology: each.name,
       cells: [
         cell(escapeControls(each.name), "bold"),
         cell(`${mark} ${each.status}`, style),
-        cell(`${beating}/${slots}`, beating < slots ? "bad" : "plain"),
+        cell(`${beating}/${slots}`, beating < slots ? style : "plain"),
         cell(each.executorsTotal),
         cell(each.tasksTotal),
         cell(formatUptime(each.uptime)),

@@ -1,6 +1,5 @@
 /** Collects what the graph and the table show of one topology from several answers of the daemon. This code is pure. */
 import { escapeControls } from "../../platform/base/index.ts";
-import { describeAge, freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import { formatShortNumber, getEdgeKey, type UiGraph, type UiTopology } from "../../storm/client/index.ts";
 import {
   type ComponentNames,
@@ -8,12 +7,12 @@ import {
   describeNode,
   isCoordinationId,
   isHiddenId,
-  isSystemId,
   listWatermarkLines,
   toUserGraph,
 } from "../../storm/client/ui-snapshot.ts";
 import { type Line, type Style, span } from "../cells.ts";
-import { type ClusterModel, findNames, findPipeline, formatAddress, formatUptime, getStatusMark } from "./model.ts";
+import { type ClusterModel, findNames, findPipeline, formatUptime } from "./model.ts";
+import { findProblemMark, getTopologyMark, type Mark, renderProblems } from "./problem-marks.ts";
 import { type DashboardTranslator, formatCountWithNoun } from "./view.ts";
 
 export interface ComponentSummary {
@@ -56,7 +55,7 @@ export interface TopologySummary {
   readonly coordinators: readonly ComponentSummary[];
   readonly watermarks: readonly string[];
   readonly streams: readonly StreamSummary[];
-  /** The last error of each component, newest first, and a bolt that one core holds back. */
+  /** Its problems, the worst first, and a bolt that one core holds back. */
   readonly problems: readonly Line[];
 }
 
@@ -70,7 +69,12 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
   const pipeline = findPipeline(model, topology.id);
   const names = findNames(model, topology.id);
   const summarize = (id: string): ComponentSummary => ({
-    ...summarizeComponent(id, (graph[id] ?? whole[id])?.[":type"] ?? "bolt", topology),
+    ...summarizeComponent(
+      id,
+      (graph[id] ?? whole[id])?.[":type"] ?? "bolt",
+      topology,
+      findProblemMark(model, { topology: topology.name, component: id }),
+    ),
     ...describeNode(pipeline, id, t.language),
     label: names.getName(id),
   });
@@ -85,7 +89,7 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
   const seen = snapshot.topologies.find(({ id }) => id === topology.id);
   const beating = seen?.beating.length ?? topology.workersTotal;
   const slots = seen?.slots.length ?? topology.workersTotal;
-  const [mark, style] = getStatusMark(topology.status, beating, slots);
+  const [mark, style] = getTopologyMark(model, topology);
   const facts = [
     formatCountWithNoun(topology.executorsTotal, "executors", t),
     formatCountWithNoun(topology.tasksTotal, "tasks", t),
@@ -100,7 +104,7 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
       span(`  ${mark} ${topology.status}`, style),
       span(
         `  ${beating}/${slots} ${t("workers")}${topology.isJava ? " (Java)" : ""}`,
-        beating < slots ? "bad" : "plain",
+        beating < slots ? style : "plain",
       ),
     ],
     facts: [span(facts.join("  "))],
@@ -108,7 +112,7 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
     coordinators,
     watermarks: listWatermarkLines(pipeline, t.language).map(escapeControls),
     streams: ids.flatMap((to) => summarizeInputs(to, graph, model.rates, { labelInput, names }, t)),
-    problems: renderProblems(model, topology.id, t),
+    problems: [...renderProblems(model, t, topology.name), ...renderAdvice(model, topology.id, t)],
   };
 }
 
@@ -135,18 +139,18 @@ function summarizeComponent(
   id: string,
   type: ComponentSummary["type"],
   topology: UiTopology,
+  problemMark: Mark | null,
 ): Omit<ComponentSummary, "label" | "details"> {
   const spout = topology.spouts.find(({ spoutId }) => spoutId === id);
   const bolt = topology.bolts.find(({ boltId }) => boltId === id);
-  const { executors = 0, emitted = 0, failed = 0, lastError = "" } = spout ?? bolt ?? {};
+  const { executors = 0, emitted = 0, failed = 0 } = spout ?? bolt ?? {};
   const load = Number(bolt?.capacity ?? 0);
-  const [mark, style] = chooseHealthMark(lastError, load);
+  const [mark, style] = problemMark ?? chooseLoadMark(load);
   const latencyMs = bolt?.executeLatency ?? spout?.completeLatency ?? null;
   return { id, type, mark, style, executors, emitted, failed, capacity: bolt?.capacity ?? null, latencyMs };
 }
 
-function chooseHealthMark(lastError: string, load: number): [mark: string, style: Style] {
-  if (lastError !== "") return ["✗", "bad"];
+function chooseLoadMark(load: number): Mark {
   if (load >= 0.8) return ["●", "bad"];
   return load >= 0.5 ? ["◐", "warn"] : ["○", "good"];
 }
@@ -167,24 +171,20 @@ function summarizeInputs(
   });
 }
 
-function renderProblems(model: ClusterModel, id: string, t: DashboardTranslator): Line[] {
-  const errors = model.snapshot.topologies.find((each) => each.id === id)?.errors ?? [];
+/** Names the lags that could not be read, and a bolt that would gain from more cores. */
+function renderAdvice(model: ClusterModel, id: string, t: DashboardTranslator): Line[] {
   return [
-    ...errors
-      .toSorted((a, b) => b.timeSecs - a.timeSecs)
-      .map(({ component, error, timeSecs, place }): Line => {
-        const where = place === null ? "" : ` (${formatAddress(model, place.host, place.port)})`;
-        const who = isSystemId(component) ? "worker" : component;
-        const seconds = model.nowMs / 1000 - timeSecs;
-        const text = `✗ ${describeAge(seconds)[t.language]} ${who}${where}: ${error}`;
-        return [span(escapeControls(text), seconds < freshErrorSecs ? "bad" : "plain")];
-      }),
-    ...(findPipeline(model, id)?.problems ?? []).map((text) => [span(`✗ ${escapeControls(text[t.language])}`, "bad")]),
-    ...(model.cores?.heldBack ?? [])
-      .slice(0, 1)
-      .flatMap(({ component, command }): Line[] => [
-        [span(t(command === null ? "needsTasks" : "heldBack", { component: escapeControls(component) }), "warn")],
-        ...(command === null ? [] : [[span(escapeControls(command), "accent")]]),
-      ]),
+    ...(findPipeline(model, id)?.problems ?? []).map((text) => [span(`? ${escapeControls(text[t.language])}`, "warn")]),
+    ...(model.cores?.heldBack ?? []).slice(0, 1).flatMap(({ component, command }): Line[] => [
+      [
+        span(
+          t(command === null ? "needsTasks" : "heldBack", {
+            component: escapeControls(component),
+          }),
+          "warn",
+        ),
+      ],
+      ...(command === null ? [] : [[span(escapeControls(command), "accent")]]),
+    ]),
   ];
 }

@@ -104,7 +104,7 @@ function renderHeader(
 function renderRoute(t: Translate, route: Route, live: LiveState): View {
   switch (route.view) {
     case "topology":
-      return mount(TopologyView, { t, id: route.id, tab: route.tab ?? "overview", snapshot: live.snapshot }, route.id);
+      return mount(TopologyView, { t, id: route.id, tab: route.tab ?? "overview" }, route.id);
     case "component":
       return mount(ComponentView, { t, id: route.id, component: route.component }, `${route.id}/${route.component}`);
     case "events":

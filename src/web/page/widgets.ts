@@ -1,16 +1,28 @@
 /** Small elements that several views share. */
 
+import { type Severity, severityMarks } from "../../storm/health/report.ts";
 import type { Translate } from "./messages.ts";
 import { h, type View } from "./view.ts";
 
 /** Shows a state by its colour, a symbol and a word. */
-export function renderBadge(kind: "good" | "warn" | "bad" | "idle", text: string): View {
-  return h("span", { class: `badge ${kind}` }, h("span", { "aria-hidden": "true" }, marks[kind]), ` ${text}`);
+export function renderBadge(kind: "good" | "warn" | "bad" | "idle", text: string, mark: string = marks[kind]): View {
+  return h("span", { class: `badge ${kind}` }, h("span", { "aria-hidden": "true" }, mark), ` ${text}`);
 }
 
 const marks = { good: "●", warn: "◐", bad: "▲", idle: "○" } as const;
 
-export function renderStatusBadge(status: string): View {
+export function getProblemLevel(severity: Severity): "bad" | "warn" {
+  return severity === "error" ? "bad" : "warn";
+}
+
+/** Marks the subject of a problem. */
+export function renderProblemBadge(severity: Severity, text: string): View {
+  return renderBadge(getProblemLevel(severity), text, severityMarks[severity]);
+}
+
+/** `severity`: that of the topology's worst problem, or null. */
+export function renderStatusBadge(status: string, severity: Severity | null = null): View {
+  if (severity !== null) return renderProblemBadge(severity, status);
   if (status === "ACTIVE") return renderBadge("good", status);
   return renderBadge(status === "INACTIVE" ? "idle" : "warn", status);
 }

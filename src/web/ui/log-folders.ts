@@ -92,7 +92,7 @@ async function listNodes(runtime: Runtime, folder: string): Promise<ClusterNode[
 }
 
 /** A file that is missing or wrong has no values. */
-export async function readStormYaml({ fs }: Runtime, path: string): Promise<Readonly<Record<string, unknown>>> {
+async function readStormYaml({ fs }: Runtime, path: string): Promise<Readonly<Record<string, unknown>>> {
   const text = await readTextIfExists(fs, path);
   if (text === null) return {};
   try {

@@ -17,13 +17,13 @@ import { CurveWatcher } from "./curves/curve-watcher.ts";
 import { createDrpcCaller } from "./drpc-caller.ts";
 import { ClusterWatcher } from "./events/cluster-watcher.ts";
 import { createEventStream } from "./events/event-stream.ts";
+import { createHealthReader, type HealthSourceOpener } from "./health-reader.ts";
 import { listNodeNames, listNodesToClean, logFolders } from "./log-folders.ts";
 import type { PipelineReader } from "./pipeline/pipeline-reader.ts";
 import { listRemoteNodes } from "./remote-logs.ts";
 import { createHandler, createLogHandler, type UiServices } from "./request-handlers.ts";
 import { Api } from "./rest/api.ts";
 import { logLinks } from "./rest/links.ts";
-import { listServices } from "./services.ts";
 import { fetchSessions } from "./sessions.ts";
 import { readSettings, type UiSettings } from "./settings.ts";
 import { readStaticFiles, type StaticFiles } from "./static-files.ts";
@@ -50,6 +50,7 @@ export interface UiOptions {
   readonly pageFolder: string | null;
   /** Results are read from them if nimbus is Apache's. Default: the cluster has none. */
   readonly services?: ClusterServices;
+  readonly openHealthSource?: HealthSourceOpener;
   /** Stops the daemon, also while it starts. */
   readonly signal?: AbortSignal;
 }
@@ -68,13 +69,11 @@ export async function startUi(options: UiOptions): Promise<RunningUi> {
   return { ports, ended: scope.ended, stop: () => scope.close() };
 }
 
-async function openPorts(
-  scope: Scope,
-  { runtime, conf, pageFolder, services }: UiOptions,
-): Promise<RunningUi["ports"]> {
+async function openPorts(scope: Scope, options: UiOptions): Promise<RunningUi["ports"]> {
+  const { runtime, conf, pageFolder } = options;
   const settings = readSettings(conf);
   const page: StaticFiles = pageFolder === null ? new Map() : await readStaticFiles(runtime, pageFolder);
-  const served = openServices(runtime, scope, conf, settings, page, services);
+  const served = openServices(scope, options, settings, page);
   const { host, port, logviewerPort, names } = settings;
   const listen = async (
     name: string,
@@ -101,12 +100,10 @@ async function openPorts(
 }
 
 function openServices(
-  runtime: Runtime,
   scope: Scope,
-  conf: StormConf,
+  { runtime, conf, services, openHealthSource }: UiOptions,
   settings: UiSettings,
   page: StaticFiles,
-  services: ClusterServices | undefined,
 ): UiServices {
   const memory = getZooKeeperSettings(conf);
   const state = scope.use(openClusterState(runtime, memory));
@@ -164,7 +161,7 @@ function openServices(
     listEvents: () => watch.log.listNewest(recentEventsMax),
     fetchLags: async (topologyId) => (await loadPipelines()).fetchLags(topologyId),
     fetchPipeline: async (topologyId) => (await loadPipelines()).fetchPipeline(topologyId),
-    listServices: () => listServices(runtime, settings),
+    fetchHealth: createHealthReader(runtime, conf, store, openHealthSource),
     nowMs: () => runtime.clock.nowMs(),
   });
   const events = createEventStream(runtime, watch, createUuid(runtime.random));

@@ -63,10 +63,10 @@ export function describeSecondDay<Name extends string>(
       status = await lab.run("status");
       await acked.poll();
       const flows = file.compare().missing === 0 && acked.sentences.size >= target;
-      greenSinceMs = status.includes("✗") ? null : (greenSinceMs ?? clock.monotonicMs());
+      greenSinceMs = /✗|workers are starting/.test(status) ? null : (greenSinceMs ?? clock.monotonicMs());
       const greenMs = clock.monotonicMs() - (greenSinceMs ?? clock.monotonicMs());
       assert.ok(flows || greenMs < timeouts.process, `status is green, but no tuple flows:\n${status}`);
-      return (flows && !/no worker|offers no slots|Not enough/.test(status)) || undefined;
+      return (flows && !/no (running )?worker|offers no slots|Not enough/.test(status)) || undefined;
     };
     await eventually(isCounted, timeouts.largeCluster, "both word counts to catch up").catch((error: Error) => {
       throw new Error(`${error.message}: ${JSON.stringify(file.compare())}\n${status}`);

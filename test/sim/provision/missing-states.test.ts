@@ -4,12 +4,18 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClusterLayout, defaultSpec, resolveClusterLayout } from "../../../provision/index.ts";
-import { fetchMissingStates } from "../../../provision/operations/missing-states.ts";
 import { recordLostFiles } from "../../../provision/operations/plan-losses.ts";
 import type { Loss } from "../../../provision/plan/loss.ts";
 import { NimbusClient, uploadFile } from "../../../src/storm/client/index.ts";
 import { TransactionalZnodes } from "../../../src/storm/cluster-state/index.ts";
 import { getTransactionalSettings } from "../../../src/storm/conf/index.ts";
+import {
+  buildHealthReport,
+  collectFacts,
+  type HealthSource,
+  listConfiguredDaemons,
+  queryTransactional,
+} from "../../../src/storm/health/index.ts";
 import { getSqliteFilePath } from "../../../src/storm/topology/index.ts";
 import { readArchive, topologyToThrift, zipFiles } from "../../../src/storm/user-code/index.ts";
 import { getTiming, SimulatedCluster } from "../../../src/teaching/simulation/index.ts";
@@ -56,19 +62,25 @@ async function setUp() {
 describe("a state on a host that is away", () => {
   it("is unreachable for status, and lost once a plan has deleted it", async () => {
     const { cluster, context, finish, client, layout } = await setUp();
-    const summary = await finish(client.calls.getClusterInfo());
-    const [away] = await finish(fetchMissingStates(context, layout, summary));
-    assert.match(away?.text.en ?? "", /^words: its state in \/a\.db is unreachable while no supervisor runs on gone/);
-    const submit = "storm-lab submit TOPOLOGY.ts --name words --cluster classroom --replace";
-    const onHost = `--conf storm-lab.topology.host=${cluster.supervisorHosts[0]}`;
-    assert.deepEqual(
-      away?.hints.map(({ en }) => en),
-      [`${submit} --fresh ${onHost}   begins anew`, `${submit} --from FILE ${onHost}   restores a savepoint`],
-    );
+    const { runtime } = context;
+    const { conf } = client;
+    const source: HealthSource = {
+      daemons: listConfiguredDaemons(conf),
+      isInside: false,
+      clusterOption: "--cluster classroom",
+      queryState: (query) => queryTransactional(runtime, conf, query),
+    };
+    const diagnose = async () =>
+      buildHealthReport(await finish(collectFacts(runtime, source)), source.clusterOption).problems;
+    const [away] = await diagnose();
+    assert.equal(away?.what.en, "the state of words in /a.db is unreachable while no supervisor runs on gone");
+    const submit = "storm-lab submit TOPOLOGY.ts --name words --replace";
+    const onHost = `--conf storm-lab.topology.host=${cluster.supervisorHosts[0]} --cluster classroom`;
+    assert.deepEqual(away?.next?.commands, [`${submit} --fresh ${onHost}`, `${submit} --from FILE ${onHost}`]);
 
     const deleted: Loss = { kind: "file", outcome: "deleted", topology: "words", key, path: key, host: "gone" };
     await finish(recordLostFiles(context, layout, { summary: { en: "", zh: "" }, actions: [], losses: [deleted] }));
-    const [lost] = await finish(fetchMissingStates(context, layout, summary));
-    assert.equal(lost?.text.en, "words: its state is lost, because /a.db was deleted with gone");
+    const [lost] = await diagnose();
+    assert.equal(lost?.what.en, "the state of words is lost, because /a.db was deleted with gone");
   });
 });

@@ -25,8 +25,7 @@ import {
   withClusterLock,
 } from "../../../provision/index.ts";
 import type { LogQuery } from "../../../provision/operations/read-logs.ts";
-import { failedInputHint } from "../../../src/platform/base/index.ts";
-import type { ExecutorStats, TopologyInfo } from "../../../src/platform/wire/thrift/index.ts";
+import { createSpout } from "../../kit/health-facts.ts";
 // A plan loads this module when it needs it, and virtual time would not wait for that.
 import "../../../src/storm/cluster-state/index.ts";
 import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
@@ -58,15 +57,6 @@ async function setUp() {
   };
 }
 
-function buildStats(failed: number): ExecutorStats {
-  const spout = {
-    acked: new Map(),
-    failed: new Map([["600", new Map([["default", failed]])]]),
-    complete_ms_avg: new Map(),
-  };
-  return { emitted: new Map(), transferred: new Map(), rate: 1, specific: { spout } };
-}
-
 /** The topology has one worker, on port 6700 of node2. */
 async function setUpTopology() {
   const cluster = await setUp();
@@ -77,27 +67,34 @@ async function setUpTopology() {
   for (const [name, content] of Object.entries(files))
     await machine.write(`${folder}/storm-local/workers/a/${name}`, content);
   const executor = {
-    executor_info: { task_start: 1, task_end: 1 },
+    ...createSpout(),
     component_id: "words",
     host,
     port: 6700,
     uptime_secs: 100,
-    stats: buildStats(0),
   };
   const info = {
     id: "wc-1-1",
     name: "wc",
     status: "ACTIVE",
     uptime_secs: 100,
+    now_secs: Math.round(context.runtime.clock.nowMs() / 1000),
     executors: [executor],
     errors: new Map(),
   };
   machine.topologies = [info];
-  const buildError = (component: string, secondsAgo: number, error = "boom", port = 6700) =>
+  const buildError = (component: string, secondsAgo: number) =>
     new Map([
       [
         component,
-        [{ error, host, port, error_time_secs: Math.round(context.runtime.clock.nowMs() / 1000) - secondsAgo }],
+        [
+          {
+            error: "boom",
+            host,
+            port: 6700,
+            error_time_secs: Math.round(context.runtime.clock.nowMs() / 1000) - secondsAgo,
+          },
+        ],
       ],
     ]);
   return { ...cluster, info, executor, buildError };
@@ -253,87 +250,40 @@ describe("status", () => {
   it("describes each role, and what is missing", async () => {
     const { context, layout, site, finish, choose } = await setUp();
     const read = async () =>
-      (await finish(fetchClusterStatus(context, layout))).parts.map(({ well, text }) => `${well} ${text.en}`);
+      (await finish(fetchClusterStatus(context, layout))).parts.map(
+        ({ severity, text }) => `${severity ?? "ok"} ${text.en}`,
+      );
     assert.deepEqual(await read(), [
-      "true ZooKeeper: 1 of 1 serve, server 1 leads",
-      "true nimbus: 127.0.0.1:6627 leads",
-      "true supervisors: 2 of 2, 0 of 8 slots used",
-      "true processes: 4 run",
+      "ok ZooKeeper: 1 of 1 serve, server 1 leads",
+      "ok nimbus: 127.0.0.1:6627 leads",
+      "ok supervisors: 2 of 2, 0 of 8 slots used",
+      "ok processes: 4 run",
     ]);
     await finish(site.stop(await choose("supervisor2")));
-    assert.deepEqual((await read()).slice(2), [
-      "false supervisors: 1 of 2, 0 of 4 slots used",
-      "false processes: supervisor2 is stopped",
-    ]);
+    assert.deepEqual((await read()).slice(2), ["error supervisors: 1 of 2, 0 of 4 slots used"]);
   });
 
   it("asks a running daemon three times before it calls it silent, and a paused one once", async () => {
     const { machine, context, layout, site, finish, choose } = await setUp();
     const read = async (missed: number) => {
       Object.assign(machine.missedRequests, { zookeeper: missed, nimbus: missed });
-      return (await finish(fetchClusterStatus(context, layout))).parts.slice(0, 2).map(({ well }) => well);
+      return (await finish(fetchClusterStatus(context, layout))).parts.slice(0, 2).map(({ severity }) => severity);
     };
-    assert.deepEqual(await read(2), [true, true]);
-    assert.deepEqual(await read(3), [null, null]);
+    assert.deepEqual(await read(2), [null, null]);
+    assert.deepEqual(await read(3), ["unknown", "unknown"]);
     await finish(site.signal(await choose("zookeeper1"), "SIGSTOP"));
     const startMs = context.runtime.clock.monotonicMs();
-    assert.deepEqual(await read(0), [false, true]);
+    assert.deepEqual(await read(0), ["error", null]);
     assert.equal(Math.round((context.runtime.clock.monotonicMs() - startMs) / 1000), 2);
   });
 
-  it("tells a topology's present problems from a start and from past ones", async () => {
-    const { machine, context, layout, finish, info, executor, buildError } = await setUpTopology();
-    const noSlot = { en: "Not enough slots", zh: "slot 不够", lacksSlots: true, isWithheld: false };
-    const dead = [{ ...executor, port: 6701 }];
-    const cases: [change: Partial<TopologyInfo>, well: boolean, text: RegExp][] = [
-      [{}, true, /^$/],
-      [{ executors: dead, uptime_secs: 29 }, true, /^wc: its workers are starting$/],
-      [{ executors: dead, uptime_secs: 30 }, false, /^wc: no worker lives on [\d.]+:6701$/],
-      [{ executors: dead, status: "KILLED" }, true, /^$/],
-      [
-        { executors: [], uptime_secs: 1, sched_status: noSlot.en, sched_detail: noSlot },
-        false,
-        /no worker \(Not enough slots\)$/,
-      ],
-      [{ executors: [{ ...executor, stats: buildStats(5) }] }, false, /tuples of words fail or time out/],
-      [{ errors: buildError("words", 2) }, false, /^wc: words failed \d s ago: boom$/],
-      [{ errors: buildError("words", 90) }, true, /^wc: words has recovered/],
-      [
-        { losses: [{ kind: "late-tuples", component: "n", count: 5390, time_secs: 0 }] },
-        false,
-        /^wc: "n" has dropped 5,390 late/,
-      ],
-      [
-        { losses: [{ kind: "deleted-records", component: "in", count: 1 }] },
-        false,
-        /^wc: Kafka has deleted 1 record that "in"/,
-      ],
-      [{ errors: buildError("__system", 2) }, true, /^$/],
-      [{ errors: buildError("__system", 90, "boom", 6701), executors: dead }, false, /6701 died \d+ s ago: boom$/],
-      [{ errors: buildError("__system", 90, "SL-MEMORY-LOW 80 %") }, false, /6700 warned/],
-      [{ errors: buildError("__system", 90, "SL-MEMORY-FULL 100 %") }, false, /6700 died/],
-    ];
-    for (const [change, expectedWell, expected] of cases) {
-      machine.topologies = [{ ...info, ...change }];
-      const { well, parts } = await finish(fetchClusterStatus(context, layout));
-      assert.match(
-        parts
-          .slice(4)
-          .map(({ text }) => text.en)
-          .join("\n"),
-        expected,
-      );
-      assert.equal(well, expectedWell, String(expected));
-    }
-  });
-
-  it("advises on the error of a Trident batch", async () => {
-    const { machine, context, layout, finish, info, buildError } = await setUpTopology();
-    const text = `Error: no JSON (batch 3)\n${failedInputHint.en}`;
-    machine.topologies = [{ ...info, errors: buildError("words", 2, text) }];
-    const part = (await finish(fetchClusterStatus(context, layout))).parts.at(-1);
-    assert.match(part?.text.en ?? "", /Error: no JSON \(batch 3\)$/);
-    assert.deepEqual(part?.hints, [{ ...failedInputHint, commands: [] }]);
+  it("finds a worker whose process is gone before nimbus does", async () => {
+    const { machine, context, layout, finish, info, executor } = await setUpTopology();
+    assert.equal((await finish(fetchClusterStatus(context, layout))).well, true);
+    machine.topologies = [{ ...info, executors: [{ ...executor, port: 6701 }] }];
+    const { well, problems } = await finish(fetchClusterStatus(context, layout));
+    assert.match(problems.map(({ what }) => what.en).join(), /^wc has no running worker on [\d.]+:6701$/);
+    assert.equal(well, false);
   });
 
   it("finds the newest error of the named topologies", async () => {
@@ -422,7 +372,7 @@ describe("the doctor", () => {
       "PORT",
       "PROCESS-LEFT",
       "STOPPED",
-      "ZK-AWAY",
+      "ZK-MAJORITY",
     ]);
     for (const { safe } of findings) if (safe?.kind === "remove-pid-file") await finish(applyFix(context, safe));
     assert.equal(await machine.read(`${layout.folder}/run/supervisor9.pid`), null);

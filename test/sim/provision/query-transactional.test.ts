@@ -4,8 +4,8 @@
  */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { queryTransactional } from "../../../provision/operations/stored-state.ts";
 import { StormConf } from "../../../src/storm/conf/index.ts";
+import { queryTransactional } from "../../../src/storm/health/index.ts";
 import { getTiming, SimulatedCluster } from "../../../src/teaching/simulation/index.ts";
 import { createContext } from "./migrate/fixtures.ts";
 

@@ -159,6 +159,7 @@ export class SimulatedMachine {
       handlers: {
         getClusterInfo: () => (this.missedRequests.nimbus-- > 0 ? new Promise<never>(() => {}) : getClusterInfo()),
         getTopologyInfoWithOpts,
+        getTopologyConf: () => "{}",
       },
     });
   }

@@ -119,8 +119,8 @@ describe("the mouse", () => {
     const { state } = clickText("node3");
     assert.equal(state.rows.overview, 2);
     const listed = pressKeys(["3"]).state;
-    const chosen = clickText("✗ split", listed).state;
-    assert.deepEqual([chosen.view, clickText("✗ split", chosen).state.component], ["graph", "split"]);
+    const chosen = clickText("● split", listed).state;
+    assert.deepEqual([chosen.view, clickText("● split", chosen).state.component], ["graph", "split"]);
   });
 
   it("triggers a key by a click on its label", () => {

@@ -66,12 +66,6 @@ describe("the panes", () => {
     }
   });
 
-  it("show a daemon that the node has lost", () => {
-    const events = [{ seq: 9, atMs: 1, event: "supervisor-lost", host: "127.0.0.2" }];
-    const snapshot = { ...recordedModel.snapshot, supervisors: recordedModel.snapshot.supervisors.slice(1) };
-    assert.match(renderScreen({ ...recordedModel, snapshot, events }, first), /║│ ✗ supervisor is gone/);
-  });
-
   it("load the topology of the chosen row", () => {
     const topologies = recordedModel.topologies?.flatMap((each) => [each, { ...each, id: "other-2" }]) ?? [];
     const model = { ...recordedModel, topologies };
@@ -148,17 +142,22 @@ describe("an error", () => {
   const error = `SL-COMPONENT-FAILED component "split" (task 4) of the topology word-count threw Error: ${cause}`;
 
   it("of a component is shown with its cause at 80 columns, wherever it appears", () => {
-    const { snapshot, component, nowMs } = recordedModel;
+    const { health, component, nowMs } = recordedModel;
     const place = { host: "127.0.0.2", port: 6700 };
     const older = [90, 80, 70].map((secs) => ({ error: `old ${secs}`, errorLapsedSecs: secs }));
     const model = {
       ...recordedModel,
-      snapshot: {
-        ...snapshot,
-        topologies: snapshot.topologies.map((each) => ({
-          ...each,
-          errors: [{ component: "split", error, timeSecs: 1, place }],
-        })),
+      health: {
+        ...health,
+        problems: [
+          {
+            code: "",
+            severity: "error",
+            subject: { topology: "word-count" },
+            what: { en: error, zh: error },
+            next: null,
+          },
+        ],
       },
       events: [
         { seq: 2, atMs: nowMs, event: "leader-elected", ...place },

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { displayWidth } from "../../../src/platform/i18n/index.ts";
+import type { DescribedDaemon, Subject } from "../../../src/storm/health/report.ts";
 import { fit } from "../../../src/tui/cells.ts";
 import type { ClusterModel, TopologyLoad } from "../../../src/tui/dashboard/model.ts";
 import { viewKeys } from "../../../src/tui/dashboard/state.ts";
@@ -36,7 +37,10 @@ describe("the dashboard's screen", () => {
   });
 
   it("lists unhealthy topologies first, and counts those that do not fit", () => {
-    const text = renderScreen(createCrowdedModel(), pressKeys(["1"]).state);
+    const text = renderScreen(withProblem(createCrowdedModel(), { topology: "topology-37" }), pressKeys(["1"]).state, {
+      columns: 80,
+      rows: 34,
+    });
     assert.match(text, /topologies .*\n name .*\n ✗ topology-37 .*\n ● topology-1 [\s\S]* 45 more/);
     const all = renderScreen(createCrowdedModel(), pressKeys(["1", "+", "+"]).state, { columns: 80, rows: 70 });
     assert.match(all, /topology-50 /);
@@ -82,24 +86,23 @@ describe("the dashboard's screen", () => {
 
 /** Each function changes the cluster. The pattern matches the screen only after the change. */
 const changes: readonly (readonly [key: string, seen: RegExp, change: (model: ClusterModel) => ClusterModel])[] = [
-  ["1", /✗6700/, (model) => withTopology(model, { beating: [{ host: "127.0.0.2", port: 6700 }] })],
-  ["1", /word-count +✗ ACTIVE +0\/2/, (model) => withTopology(model, { beating: [] })],
+  ["1", /◐6700/, (model) => withTopology(model, { beating: [] })],
+  ["1", /word-count +◐ ACTIVE +0\/2/, (model) => withTopology(model, { beating: [] })],
+  ["1", /✗6700/, (model) => withProblem(withTopology(model, { beating: [] }), { topology: "word-count" })],
   [
     "1",
-    /node1 .*\n ○ ZooKeeper/,
-    (model) => ({ ...model, snapshot: { ...model.snapshot, nimbuses: [], leader: null } }),
+    /✗ it is broken\n → fix it[\s\S]*word-count +✗ ACTIVE/,
+    (model) => withProblem(model, { topology: "word-count" }),
   ],
-  ["1", /node1 .*\n ○ nimbus standby/, (model) => ({ ...model, snapshot: { ...model.snapshot, leader: null } })],
+  ["1", /✗ DRPC ● UI/, (model) => withProblem(model, { role: "drpc", daemon: "drpc1" })],
+  ["1", /could not be checked: no route/, (model) => ({ ...model, healthFailure: { en: "no route", zh: "" } })],
+  ["1", /node1 .*\n ○ nimbus standby/, (model) => withDaemons(model, { mode: "standby" })],
   [
     "1",
     /2 of 4 slots used/,
     (model) => ({ ...model, snapshot: { ...model.snapshot, supervisors: model.snapshot.supervisors.slice(1) } }),
   ],
-  [
-    "1",
-    /✗ ZooKeeper no answer/,
-    (model) => ({ ...model, members: model.members.map((each) => ({ ...each, mode: "no answer" })) }),
-  ],
+  ["1", /✗ ZooKeeper no answer/, (model) => withProblem(withDaemons(model, { isUp: false }), { role: "zookeeper" })],
   [
     "1",
     /● supervisor up 9h/,
@@ -156,7 +159,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ["3", /0\.777/, (model) => withBolts(model, { capacity: "0.777" })],
   ["3", /7\.77/, (model) => withBolts(model, { executeLatency: "7.77" })],
   ["3", / 42$/m, (model) => withBolts(model, { failed: 42 })],
-  ["3", /✗ count/, (model) => withBolts(model, { lastError: "oh" })],
+  ["3", /✗ count/, (model) => withProblem(model, { topology: "word-count", component: "count" })],
   ["3", /33 executors/, (model) => withBolts(model, { executors: 33 })],
   [
     "4",
@@ -331,3 +334,15 @@ describe("each view", () => {
       assert.match(renderScreen(empty, pressKeys([key]).state), /:submit FILE starts one/);
   });
 });
+
+function withProblem(model: ClusterModel, subject: Subject): ClusterModel {
+  const texts = { what: { en: "it is broken", zh: "" }, next: { en: "fix it", zh: "", commands: [] } };
+  return { ...model, health: { ...model.health, problems: [{ code: "", severity: "error", subject, ...texts }] } };
+}
+
+function withDaemons(model: ClusterModel, change: Partial<DescribedDaemon>): ClusterModel {
+  return {
+    ...model,
+    health: { ...model.health, daemons: model.health.daemons.map((each) => ({ ...each, ...change })) },
+  };
+}

@@ -10,6 +10,11 @@ const atMs = Date.UTC(2026, 10, 25, 21, 36, 17);
 const id = "word-count-1-1795642576";
 const address = (host: string, port: number) => ({ host, port });
 
+function createDaemon(title: string, number: number, node: number, mode: string | null = null) {
+  const role = title.toLowerCase();
+  return { id: `${role}${number}`, role, title, node: `node${node}`, host: `127.0.0.${node}`, mode, isUp: true };
+}
+
 /** These are three minutes of a curve, with a gap after a worker has ended. */
 const timesMs = Array.from({ length: 36 }, (_, index) => atMs - (35 - index) * 5000);
 const createCurve = (level: number) =>
@@ -20,7 +25,7 @@ export const recordedModel = {
   ...createEmptyModel({
     cluster: "classroom",
     url: "http://127.0.0.1:8080",
-    nodes: [1, 2, 3].map((n) => ({ name: `node${n}`, host: `127.0.0.${n}`, zooKeeperPorts: [8000 + n] })),
+    nodes: [1, 2, 3].map((n) => ({ name: `node${n}`, host: `127.0.0.${n}` })),
   }),
   connection: "live",
   lastReceivedMs: atMs,
@@ -39,9 +44,6 @@ export const recordedModel = {
         status: "ACTIVE",
         slots: [address("127.0.0.2", 6700), address("127.0.0.3", 6700)],
         beating: [address("127.0.0.2", 6700), address("127.0.0.3", 6700)],
-        errors: [
-          { component: "split", error: "no such word", timeSecs: atMs / 1000 - 9, place: address("127.0.0.2", 6700) },
-        ],
       },
     ],
   },
@@ -59,7 +61,16 @@ export const recordedModel = {
     },
   ],
   commands: [{ id: 1, atMs, text: "storm-lab fault list", exitCode: 0, output: [{ text: "no faults", atMs }] }],
-  nimbuses: [{ host: "127.0.0.1", port: 6627, status: "Leader", nimbusUpTime: "5m 3s", version: "2.8.8" }],
+  health: {
+    daemons: [
+      ...[1, 2, 3].map((n) => createDaemon("ZooKeeper", n, n, n === 2 ? "leader" : "follower")),
+      createDaemon("nimbus", 1, 1, "leader"),
+      ...[1, 2].map((n) => createDaemon("supervisor", n, n + 1)),
+      createDaemon("DRPC", 1, 1),
+      createDaemon("UI", 1, 1),
+    ],
+    problems: [],
+  },
   supervisors: [2, 3].map((n) => ({
     id: `s${n}`,
     host: `127.0.0.${n}`,

@@ -8,7 +8,6 @@ import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../full-screen.ts";
 import { buildAlias, getProgramFile } from "../../shell.ts";
-import { renderStatusMark } from "../texts.ts";
 import { findUiUrl } from "./open.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
@@ -79,7 +78,6 @@ export async function showDashboard(
     nodes: toInternalLayout(layout).nodes.map(({ name, address }) => ({
       name,
       host: address,
-      zooKeeperPorts: listNodePorts(layout, name),
     })),
     language: context.globals.language,
     view: options.view,
@@ -99,12 +97,6 @@ export async function showDashboard(
   context.stdout.write(`${exitMessage}\n`);
 }
 
-/** Returns the ports of the ZooKeeper servers on a node. */
-function listNodePorts({ daemons }: ClusterLayout, name: string): number[] {
-  const servers = daemons.filter(({ role, node }) => role === "zookeeper" && node === name);
-  return servers.flatMap(({ ports }) => ports.map(({ port }) => port));
-}
-
 /** Prints the parts of the cluster whenever one of them has changed, until the command is interrupted. */
 async function runPlainDashboard(
   context: CommandContext,
@@ -112,13 +104,14 @@ async function runPlainDashboard(
   layout: ClusterLayout,
 ): Promise<void> {
   const { fetchClusterStatus } = await import("../../../../provision/index.ts");
-  const { stdout, interrupted, globals } = context;
+  const { formatHealth } = await import("../problem-lines.ts");
+  const { stdout, interrupted } = context;
   let lastPrinted = "";
   while (!interrupted.aborted) {
-    const { parts, topologies } = await fetchClusterStatus(provisionContext, layout);
+    const status = await fetchClusterStatus(provisionContext, layout);
     const lines = [
-      ...parts.map(({ well, text }) => `${renderStatusMark(context, well)} ${text[globals.language]}`),
-      ...topologies.map(
+      formatHealth(context, status).trimEnd(),
+      ...status.topologies.map(
         ({ name, status, workers, executors }) => `  ${name} ${status} workers ${workers} executors ${executors}`,
       ),
     ];

@@ -1,12 +1,12 @@
 /** `storm-lab status` tells whether a cluster is healthy, and what runs on it. */
 
 import type { ClusterStatus } from "../../../../provision/index.ts";
-import { escapeControls, exitCodes, quoteTypedArg, rewriteCommands } from "../../../platform/base/index.ts";
+import { escapeControls, exitCodes } from "../../../platform/base/index.ts";
 import { formatTable } from "../../../platform/i18n/index.ts";
 import { describeScheduling } from "../../../platform/i18n/storm-texts.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
-import { formatTextTable, getCommandTranslator, renderStatusMark } from "../texts.ts";
+import { formatTextTable, getCommandTranslator } from "../texts.ts";
 import { clusterOption, fileOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 export const statusCommand = defineCommand({
@@ -38,24 +38,29 @@ async function run(context: CommandContext, input: CommandInput<typeof statusCom
   const provisionContext = openProvisionContext(context, "status", { isReadOnly: true });
   const layout = await resolveLayout(provisionContext, input, input.options.file);
   const status = await fetchClusterStatus(provisionContext, layout);
-  if (context.globals.output !== "text")
-    context.stdout.write(`${JSON.stringify({ ...status, parts: status.parts.map(toPartJson) })}\n`);
-  else show(context, status);
+  if (context.globals.output !== "text") context.stdout.write(`${JSON.stringify(toJson(status))}\n`);
+  else await show(context, status);
   return input.options.exitCode && !status.well ? exitCodes.noCluster : exitCodes.done;
 }
 
-function toPartJson({ well, text, hints }: ClusterStatus["parts"][number]): object {
-  return { well, text: text.en, hints: hints?.map(({ en, commands }) => ({ text: en, commands })) };
+function toJson(status: ClusterStatus): object {
+  return {
+    ...status,
+    parts: status.parts.map(({ severity, text }) => ({ severity, text: text.en })),
+    problems: status.problems.map(({ what, next, ...problem }) => ({
+      ...problem,
+      what: what.en,
+      next: next && { text: next.en, commands: next.commands },
+    })),
+  };
 }
 
-function show(context: CommandContext, status: ClusterStatus): void {
+async function show(context: CommandContext, status: ClusterStatus): Promise<void> {
+  const { formatHealth } = await import("../problem-lines.ts");
   const { stdout, globals } = context;
   const t = getCommandTranslator(context);
   stdout.write(`${t("cluster", { name: status.name })}\n`);
-  for (const { well, text, hints = [] } of status.parts) {
-    stdout.write(`${renderStatusMark(context, well)} ${text[globals.language]}\n`);
-    for (const hint of hints) stdout.write(`  ${rewriteCommands(hint, context.formatCommand)[globals.language]}\n`);
-  }
+  stdout.write(formatHealth(context, status));
   if (status.topologies.length === 0) return;
   const cells = status.topologies.map(
     ({ name, status: state, workers, isJava, executors, uptimeSecs, scheduling, schedulingDetail }) => [
@@ -78,11 +83,6 @@ function show(context: CommandContext, status: ClusterStatus): void {
   ];
   stdout.write(`\n${formatTextTable([heads, ...cells])}`);
   for (const topology of status.topologies) showThreads(context, topology);
-  for (const { name, errors } of status.topologies) {
-    const quotedName = quoteTypedArg(name);
-    const commands = [`storm-lab get-errors ${quotedName}`, `storm-lab logs ${quotedName} --level error`];
-    if (errors.length > 0) stdout.write(`${commands.map((command) => context.formatCommand(command)).join("   ")}\n`);
-  }
 }
 
 /** A topology whose workers each have one thread with time to spare needs no lines. */

@@ -7,6 +7,7 @@ import { resolve } from "../../../platform/base/paths.ts";
 import { createTranslator } from "../../../platform/i18n/index.ts";
 import { getHomeFolder, platform } from "../../../runtime/index.ts";
 import { thisMachine } from "../../../runtime/real/machine.ts";
+import { isFailure } from "../../../storm/health/report.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
 import { getClusterOption, openProvisionContext } from "../cluster/provision-context.ts";
@@ -48,8 +49,8 @@ export async function runDoctor(context: CommandContext, input: CommandInput<typ
   if (input.options.report !== undefined)
     await report(context, provisionContext, examined, localized, resolve(input.options.report), t);
   const yes = input.options.yes;
-  const mended = input.options.fix ? await applyFixes(context, provisionContext, findings, yes, t) : new Set();
-  const isLeft = findings.some((finding) => finding.severity === "error" && !mended.has(finding));
+  const fixed = input.options.fix ? await applyFixes(context, provisionContext, findings, yes, t) : new Set();
+  const isLeft = findings.some((finding) => isFailure(finding.severity) && !fixed.has(finding));
   return isLeft || lost.length > 0 ? exitCodes.preflight : exitCodes.done;
 }
 

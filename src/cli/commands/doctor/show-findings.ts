@@ -5,6 +5,7 @@ import { escapeControls } from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
 import { fillStoredText } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
+import { renderSeverityMark } from "../problem-lines.ts";
 import { type DoctorTranslator, doctorMessages } from "./doctor-texts.ts";
 
 /** Shortens paths below the current folder. */
@@ -28,20 +29,17 @@ export function showVerdicts({ stdout }: CommandContext, verdicts: readonly File
 }
 
 export function showFindings(
-  { globals, stdout }: CommandContext,
+  context: CommandContext,
   localized: readonly LocalizedFinding[],
   t: DoctorTranslator,
 ): void {
-  if (localized.length === 0) {
-    stdout.write(`${stdout.style("green", globals.ascii ? "ok" : "✓")} ${t("well")}\n`);
-    return;
-  }
+  const { stdout } = context;
+  const open = localized.filter(({ severity }) => severity !== "resolved");
+  if (open.length === 0) stdout.write(`${renderSeverityMark(context, null)} ${t("well")}\n`);
   let lastWhy: string | null = null;
   for (const { code, severity, what, why, where, fix } of localized) {
-    const isError = severity === "error";
-    const marks = globals.ascii ? { error: "x", warning: "!" } : { error: "✗", warning: "⚠" };
-    const mark = isError ? marks.error : marks.warning;
-    stdout.write(`${stdout.style(isError ? "red" : "yellow", mark)} ${code} ${formatText(what)}\n`);
+    stdout.write(`${renderSeverityMark(context, severity)} ${code} ${formatText(what)}\n`);
+    if (severity === "resolved") continue;
     const lines = [
       [t("why"), why],
       [t("seen"), where],
@@ -52,5 +50,5 @@ export function showFindings(
     lastWhy = why;
   }
   const errors = localized.filter(({ severity }) => severity === "error").length;
-  if (localized.length > 1) stdout.write(`\n${t("summary", { errors, warnings: localized.length - errors })}\n`);
+  if (open.length > 1) stdout.write(`\n${t("summary", { errors, warnings: open.length - errors })}\n`);
 }

@@ -8,7 +8,6 @@ export {
 } from "./application-exception.ts";
 export type { ThriftException } from "./exception.ts";
 export { type Bottleneck, findBottlenecks, listWorkerThreads, type WorkerThreadInfo } from "./executor-threads.ts";
-export { findFailingSpouts } from "./failing-spouts.ts";
 export { getGroupingName } from "./grouping-name.ts";
 export { decompress, detectCompression, gzipThrift } from "./gzip.ts";
 export { isJavaTopology } from "./java-topology.ts";

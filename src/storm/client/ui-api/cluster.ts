@@ -119,11 +119,6 @@ export const nodesShape = z.strictObject({
   nodes: z.array(z.strictObject({ name: z.string(), host: z.string() })),
 });
 
-export const servicesShape = z.strictObject({
-  /** `name` is such as `Kafka`, and `host` is that of its node. */
-  services: z.array(z.strictObject({ name: z.string(), host: z.string(), isRunning: z.boolean() })),
-});
-
 export const sessionsShape = z.strictObject({
   /** Null means that the servers do not tell them. */
   sessions: z

@@ -141,6 +141,7 @@ async function buildTopologyInfo(
     }),
     errors: await readErrors(context, view, choice),
     ...(losses.length > 0 ? { losses } : {}),
+    wanted_workers: base.num_workers,
     now_secs: nowSecs(context),
     ...optionalField("rebalance_age_secs", context.actions.getRebalanceAgeSecs(view.id)),
     replication_count: view.replication,

@@ -5,7 +5,8 @@
 
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { basename, dirname } from "../../../platform/base/paths.ts";
-import { describeSchedulerFailure } from "../../../platform/i18n/storm-texts.ts";
+import { fillText } from "../../../platform/i18n/index.ts";
+import { schedulerFailureText } from "../../../platform/i18n/storm-texts.ts";
 import { type Runtime, readTextIfExists, Scope, startThread, withTimeout } from "../../../runtime/index.ts";
 import {
   type ClusterSnapshot,
@@ -60,7 +61,7 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
     const { assignments, status, fault } = await scheduleByFunction(snapshot, this.#minWorkerCpu, (question) =>
       this.#query(question),
     );
-    const failed = fault === null ? null : describeSchedulerFailure(fault).en;
+    const failed = fault === null ? null : fillText(schedulerFailureText, { reason: fault }).en;
     if (failed !== this.#fault) {
       if (failed === null) this.#runtime.log.info(`The scheduler ${this.name} works again`);
       else this.#runtime.log.error(failed);

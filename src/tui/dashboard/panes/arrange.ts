@@ -4,6 +4,7 @@ import { getTableSelection } from "../current-view.ts";
 import { arrangeLab } from "../lab/arrange-lab.ts";
 import { type ClusterModel, formatSlotUse } from "../model.ts";
 import { renderTopologies } from "../overview-view.ts";
+import { renderProblems } from "../problem-marks.ts";
 import type { UiState } from "../state.ts";
 import { computeNaturalWidth, renderView } from "../table.ts";
 import { summarizeTopology, type TopologySummary } from "../topology-summary.ts";
@@ -77,13 +78,18 @@ function createTable({ view, state, t }: ArrangeContext, options: Partial<PaneOp
   return createTablePane(view, getTableSelection(view, state), { title: t(state.view), ...options });
 }
 
-/** The nodes stand above one topology. The list of topologies is left out if the graph shows the only one. */
+/**
+ * The nodes and the problems stand above one topology. The list of topologies is left out if the graph shows the only
+ * one.
+ */
 function arrangeOverview(context: ArrangeContext, topology: TopologySummary | null): Pane {
   const { model, state, view, width, height, t } = context;
   const room = { ...getTableSelection(view, state), width, rowsMax: Math.max(7, Math.floor(height * 0.4)) };
   const nodes =
     createNodePanes(model, view, room, t) ??
     limitRows(createTable({ ...context, view: { ...view, top: [] } }, { title: t("nodes") }), room.rowsMax);
+  const allProblems = createProblemsPane(renderProblems(model, t), width, t);
+  const problems = allProblems && limitRows(allProblems, Math.floor((height - nodes.rows) / 2));
   const slots = [span(formatSlotUse(model, t))];
   const list = createTextPane({ title: t("topologies"), note: slots }, renderTopologies(model, false, t), width);
   const events = createEventsPane(model, t);
@@ -93,14 +99,15 @@ function arrangeOverview(context: ArrangeContext, topology: TopologySummary | nu
   const lastRows = isOnly ? eventRowsMin : rowsWithList;
   let last = events;
   if (!isOnly) last = isWide ? placeSideBySide([list.pane, events]) : stack(list, events);
-  const rowsMax = height - nodes.rows - lastRows;
+  const rowsMax = height - nodes.rows - (problems?.rows ?? 0) - lastRows;
   const graph = topology && createPreview(context, isOnly ? { ...topology, facts: slots } : topology, rowsMax);
-  if (topology === null || graph === null) return stack(nodes, list, events);
+  if (topology === null || graph === null) return stack(nodes, problems, list, events);
   const rest = rowsMax - graph.rows;
   // The events get a part of the rows of a tall screen.
   const rows = rest - Math.floor(Math.max(0, rest - 2 * curveRowsMin) / 3);
   return stack(
     nodes,
+    problems,
     graph,
     rest < curveRowsMin ? null : { pane: placeCurveAndResults(context, topology), rows },
     last,

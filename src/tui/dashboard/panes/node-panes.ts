@@ -1,10 +1,12 @@
 /** Draws each node as a pane with its daemons and its slots. This code is pure. */
 import { escapeControls } from "../../../platform/base/index.ts";
+import type { DescribedDaemon } from "../../../storm/health/report.ts";
 import { fit, type Line, type Span, span } from "../../cells.ts";
 import type { ClusterModel } from "../model.ts";
-import { listSlots } from "../overview-view.ts";
+import { describeDaemon, listSlots, mainRoles, renderSlotsCell } from "../overview-view.ts";
+import { getDaemonMark } from "../problem-marks.ts";
 import type { DashboardTranslator, Row, View } from "../view.ts";
-import { createPane, frameSize, type Pane, placeSideBySide, type SizedPane, stack } from "./pane.ts";
+import { createPane, frameSize, measure, type Pane, placeSideBySide, type SizedPane, stack } from "./pane.ts";
 
 /** `✗ ZooKeeper not serving` fits into this. */
 const paneWidthMin = 26;
@@ -24,7 +26,7 @@ export function createNodePanes(
   const perBand = Math.ceil(view.rows.length / bandCount);
   const inner = Math.floor(width / perBand) - frameSize;
   const nodes = view.rows.map((row, index) => {
-    const lines = [...renderDaemons(row, view), ...renderServices(model, row), ...renderSlots(model, row, inner, t)];
+    const lines = [...renderDaemons(model, row, inner, t), ...renderSlots(model, row, inner, t)];
     return { pane: createNodePane(row, lines, index, index === chosen), rows: Math.max(1, lines.length) + frameSize };
   });
   const bands = Array.from({ length: Math.ceil(nodes.length / perBand) }, (_, band) => {
@@ -42,40 +44,35 @@ function createNodePane({ cells }: Row, lines: readonly Line[], index: number, i
   return (width, height) => pane(width, height).map((line) => line.map((each) => ({ ...each, press: `row ${index}` })));
 }
 
-/** The cells between the name and the slots are those of the daemons. Each has a mark and a state. */
-function renderDaemons({ cells }: Row, { columns }: View): Line[] {
-  return cells.slice(1, -1).flatMap(({ text, style }, index): Line[] => {
-    const [mark, ...state] = text.split(" ");
-    if (state.length === 0) return [];
-    return [
-      [span(` ${mark} `, style), span(columns[index + 1]?.title ?? "", "bold"), span(` ${state.join(" ")}`, style)],
-    ];
-  });
-}
-
-function renderServices({ services = [] }: ClusterModel, { host }: Row): Line[] {
-  const line = services
-    .filter((service) => service.host === host)
-    .flatMap(({ name, isRunning }) => [isRunning ? span(" ● ", "good") : span(" ✗ ", "bad"), span(name, "bold")]);
-  return line.length === 0 ? [] : [line];
+/** Each daemon of a main role has a line with its state. The others share as few lines as possible. */
+function renderDaemons(model: ClusterModel, { node, host }: Row, width: number, t: DashboardTranslator): Line[] {
+  const daemons = model.health.daemons.filter((each) => each.node === (node ?? host));
+  const render = (daemon: DescribedDaemon): Line => {
+    const [mark, style] = getDaemonMark(model, daemon);
+    const state = escapeControls(` ${describeDaemon(model, daemon, t)}`.trimEnd());
+    return [span(` ${mark} `, style), span(escapeControls(daemon.title), "bold"), span(state, style)];
+  };
+  const shared: Line[] = [];
+  for (const line of daemons.filter(({ role }) => !mainRoles.includes(role)).map(render)) {
+    const fits = measure([...(shared.at(-1) ?? []), ...line]) <= width;
+    shared.push(fits ? [...(shared.pop() ?? []), ...line] : line);
+  }
+  return [...mainRoles.flatMap((role) => daemons.filter((each) => each.role === role)).map(render), ...shared];
 }
 
 /** If there is no room for a field for each slot, the row's own short form is shown. */
-function renderSlots(model: ClusterModel, { host = "", cells }: Row, width: number, t: DashboardTranslator): Line[] {
+function renderSlots(model: ClusterModel, { host = "" }: Row, width: number, t: DashboardTranslator): Line[] {
   const { used, free } = listSlots(model, host);
   const count = used.length + free;
   if (count === 0) return [];
   const perRow = Math.min(count, Math.floor((width - 1) / slotWidthMin));
-  if (count > perRow * slotRowsMax) return [(cells.at(-1)?.text ?? "").split(" ").flatMap(renderShortSlot)];
+  if (count > perRow * slotRowsMax) return [renderSlotsCell(model, host).text.split(" ").flatMap(renderShortSlot)];
   const rows = Math.ceil(count / perRow);
   const columns = Math.ceil(count / rows);
   const slotWidth = Math.floor((width - 1) / columns) - 1;
   const slots: Span[] = [
-    ...used.map(({ port, isAlive, topology }) =>
-      span(
-        fit(`${isAlive ? "■" : "✗"}${port} ${escapeControls(topology)}`, slotWidth),
-        isAlive ? "goodField" : "badField",
-      ),
+    ...used.map(({ port, mark, topology }) =>
+      span(fit(`${mark}${port} ${escapeControls(topology)}`, slotWidth), getMarkStyle(mark)),
     ),
     ...Array.from({ length: free }, () => span(fit(`□ ${t("freeSlot")}`, slotWidth))),
   ];

@@ -65,9 +65,9 @@ export function createResultsPane({ results }: ClusterModel, id: string, t: Dash
 
 /** Returns null if there is nothing to say. */
 export function createProblemsPane(lines: readonly Line[], width: number, t: DashboardTranslator): SizedPane | null {
-  return lines.length === 0
-    ? null
-    : createTextPane({ title: [span(t("problems"), "bad")], style: "bad" }, lines, width);
+  // The first line is that of the worst problem.
+  const style = lines[0]?.[0]?.style;
+  return style === undefined ? null : createTextPane({ title: [span(t("problems"), style)], style }, lines, width);
 }
 
 function widenSelection(line: Line, width: number): Line {

@@ -11,6 +11,7 @@ import type {
   UiSnapshot,
   UiTopologySummary,
 } from "../../../storm/client/index.ts";
+import { findSeverity, type Severity } from "../../../storm/health/report.ts";
 import { type LiveState, useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
@@ -19,7 +20,7 @@ import { h, memo, mount, useMemo, useState, type View } from "../view.ts";
 import { count, has, renderBadge, renderHeading, renderLoading, renderStatusBadge, search } from "../widgets.ts";
 import { renderEventList } from "./events.ts";
 import { NodesView } from "./nodes.ts";
-import { renderProblems } from "./problems.ts";
+import { renderProblems, useHealth } from "./problems.ts";
 
 interface TranslatedProps {
   readonly t: Translate;
@@ -37,15 +38,19 @@ export function ClusterView({
   readonly t: Translate;
   readonly live: LiveState;
 }): View {
+  const health = useHealth();
+  const severities = Object.fromEntries(
+    snapshot.topologies.map(({ id, name }) => [id, findSeverity(health.problems, { topology: name })]),
+  );
   return h(
     "div",
     null,
+    renderProblems(t, health, snapshot.topologies),
     mount(Tiles, { t, snapshot }),
-    renderProblems(t, snapshot.topologies),
     h(
       "div",
       { class: "columns" },
-      h("section", null, renderHeading(t("nodes")), mount(NodesView, { t, snapshot })),
+      h("section", null, renderHeading(t("nodes")), mount(NodesView, { t, snapshot, health })),
       h(
         "section",
         null,
@@ -55,7 +60,7 @@ export function ClusterView({
         mount(ensemble, { t }),
       ),
     ),
-    h("section", null, mount(topologyTable, { t })),
+    h("section", null, mount(topologyTable, { t, severities })),
     h("section", null, renderHeading(t("happened")), renderEventList(t, events.slice(0, newestMax))),
   );
 }
@@ -131,35 +136,47 @@ function renderMemberBadge(t: Translate, mode: UiMember["mode"]): View {
   return renderBadge("bad", t("offline"));
 }
 
-const topologyTable = memo(({ t }: TranslatedProps) => {
-  const [filter, setFilter] = useState("");
-  const { value } = useQuery<{ topologies: readonly UiTopologySummary[] }>("topology/summary", everyMs);
-  const columns = useMemo(() => createTopologyColumns(t), [t]);
-  const topologies = value?.topologies ?? [];
-  if (topologies.length === 0)
+interface TopologyTableProps extends TranslatedProps {
+  /** The worst problem of each topology, by its id. */
+  readonly severities: Readonly<Record<string, Severity | null>>;
+}
+
+type TopologyRow = UiTopologySummary & { readonly severity: Severity | null };
+
+const topologyTable = memo(
+  ({ t, severities }: TopologyTableProps) => {
+    const [filter, setFilter] = useState("");
+    const { value } = useQuery<{ topologies: readonly UiTopologySummary[] }>("topology/summary", everyMs);
+    const columns = useMemo(() => createTopologyColumns(t), [t]);
+    const topologies = value?.topologies ?? [];
+    if (topologies.length === 0)
+      return h(
+        "div",
+        null,
+        renderHeading(t("topologies")),
+        value === null ? null : h("p", { class: "note" }, t("noTopologies")),
+      );
+    const shown = topologies.filter(({ name, id, status }) => has(filter, name, id, status));
+    const found = [shown.length, topologies.length] as const;
     return h(
       "div",
       null,
-      renderHeading(t("topologies")),
-      value === null ? null : h("p", { class: "note" }, t("noTopologies")),
+      topologies.length > searchableFrom ? search(t, filter, setFilter, { description: t("topologies"), found }) : null,
+      renderTable(
+        t("topologies"),
+        columns,
+        shown
+          .map((each) => ({ ...each, severity: severities[each.id] ?? null }))
+          .sort((a, b) => inOrder(a.name, b.name)),
+        ({ id }) => id,
+      ),
     );
-  const shown = topologies.filter(({ name, id, status }) => has(filter, name, id, status));
-  const found = [shown.length, topologies.length] as const;
-  return h(
-    "div",
-    null,
-    topologies.length > searchableFrom ? search(t, filter, setFilter, { description: t("topologies"), found }) : null,
-    renderTable(
-      t("topologies"),
-      columns,
-      shown.sort((a, b) => inOrder(a.name, b.name)),
-      ({ id }) => id,
-    ),
-  );
-});
+  },
+  ["severities"],
+);
 
-function createTopologyColumns(t: Translate): Column<UiTopologySummary>[] {
-  const createNumberColumn = (title: string, of: (row: UiTopologySummary) => number): Column<UiTopologySummary> => ({
+function createTopologyColumns(t: Translate): Column<TopologyRow>[] {
+  const createNumberColumn = (title: string, of: (row: UiTopologySummary) => number): Column<TopologyRow> => ({
     title,
     cell: (row) => count(of(row)),
     isNumber: true,
@@ -168,7 +185,11 @@ function createTopologyColumns(t: Translate): Column<UiTopologySummary>[] {
   const renderLink = ({ id, name }: UiTopologySummary) => h("a", { href: formatRoute({ view: "topology", id }) }, name);
   return [
     { title: t("name"), cell: renderLink, sortBy: ({ name }) => name },
-    { title: t("status"), cell: ({ status }) => renderStatusBadge(status), sortBy: ({ status }) => status },
+    {
+      title: t("status"),
+      cell: ({ status, severity }) => renderStatusBadge(status, severity),
+      sortBy: ({ status }) => status,
+    },
     {
       title: t("uptime"),
       cell: ({ uptimeSeconds }) => describeUptime(uptimeSeconds)[t.language],

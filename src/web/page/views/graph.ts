@@ -8,6 +8,7 @@ import {
   describeNode,
   formatShortNumber,
 } from "../../../storm/client/ui-snapshot.ts";
+import { type DescribedProblem, findSeverity, severityMarks } from "../../../storm/health/report.ts";
 import {
   computeScale,
   fitGraph,
@@ -20,6 +21,7 @@ import {
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
 import { h, useMemo, type View } from "../view.ts";
+import { getProblemLevel } from "../widgets.ts";
 
 interface GraphProps {
   readonly t: Translate;
@@ -30,10 +32,12 @@ interface GraphProps {
   readonly rates: ReadonlyMap<string, number>;
   /** Null means that the graph shows no services. */
   readonly pipeline: UiPipeline | null;
+  /** Their components are marked. */
+  readonly problems: readonly DescribedProblem[];
   readonly withSystem: boolean;
 }
 
-export function GraphView({ t, page, names, shape, rates, pipeline, withSystem }: GraphProps): View {
+export function GraphView({ t, page, names, shape, rates, pipeline, problems, withSystem }: GraphProps): View {
   const form = JSON.stringify(Object.entries(shape).map(([id, each]) => [id, each[":inputs"]]));
   const detailRows = Math.max(
     0,
@@ -78,7 +82,7 @@ export function GraphView({ t, page, names, shape, rates, pipeline, withSystem }
           graph.isVertical,
         );
       }),
-      graph.nodes.map((node) => renderNode(t, node, height, { page, names, pipeline })),
+      graph.nodes.map((node) => renderNode(t, node, height, { page, names, pipeline, problems })),
     ),
     renderLegend(t),
   );
@@ -110,7 +114,7 @@ function renderLegend(t: Translate): View {
       renderMark("warn", marks.warn, t("legendWarn")),
       renderMark("bad", marks.bad, t("legendBad")),
     ),
-    h("li", null, renderMark("bad", errorMark, t("legendError"))),
+    h("li", null, renderMark("bad", severityMarks.error, t("legendError"))),
   );
 }
 
@@ -146,21 +150,22 @@ function renderNode(
   t: Translate,
   { id, type, x, y }: LayoutNode,
   height: number,
-  { page, names, pipeline }: Pick<GraphProps, "page" | "names" | "pipeline">,
+  { page, names, pipeline, problems }: Pick<GraphProps, "page" | "names" | "pipeline" | "problems">,
 ): View {
   const title = names.getName(id);
   const { details } = describeNode(pipeline, id, t.language);
   const bolt = page.bolts.find(({ boltId }) => boltId === id);
   const numbers: UiSpoutNumbers | UiBoltNumbers | undefined = bolt ?? page.spouts.find(({ spoutId }) => spoutId === id);
   const capacity = Number(bolt?.capacity ?? 0);
-  const level = numbers?.lastError ? "bad" : getCapacityLevel(capacity);
+  const severity = findSeverity(problems, { component: id });
+  const level = severity === null ? getCapacityLevel(capacity) : getProblemLevel(severity);
   const { executors = 0, tasks = 0 } = numbers ?? {};
   let below = "";
   if (bolt !== undefined)
     below = `${marks[getCapacityLevel(capacity)]} ${t("nodeCapacity", { capacity: capacity.toFixed(2) })}`;
   else if (numbers !== undefined)
     below = t("nodeLatency", { ms: Number((numbers as UiSpoutNumbers).completeLatency).toFixed(1) });
-  const name = numbers?.lastError ? `${errorMark} ${title}` : title;
+  const name = severity === null ? title : `${severityMarks[severity]} ${title}`;
   const label = t("nodeLabel", { type, id: title, executors, tasks, capacity: capacity.toFixed(2) });
   const renderLine = (dy: number, kind: string, text: string) =>
     h("text", { x, y: y + dy - (details.length * detailHeight) / 2, class: kind, "aria-hidden": "true" }, text);
@@ -187,7 +192,6 @@ function renderNode(
 
 const detailHeight = 17;
 const nameMax = 27;
-const errorMark = "✗";
 
 type Level = "good" | "warn" | "bad";
 const marks: Readonly<Record<Level, string>> = { good: "○", warn: "◐", bad: "●" };

@@ -1,11 +1,18 @@
-/** The nodes of a cluster, with a square for each slot. */
-import type { UiService, UiSnapshot, UiSupervisor } from "../../../storm/client/index.ts";
+/** The nodes of a cluster, with their daemons and a square for each slot. */
+import type { UiSnapshot, UiSupervisor } from "../../../storm/client/index.ts";
+import {
+  type DescribedDaemon,
+  findDaemonSeverity,
+  findSeverity,
+  type HealthReport,
+  type Severity,
+} from "../../../storm/health/report.ts";
 import { useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
 import { inOrder } from "../table.ts";
 import { h, memo, mount, useGrowing, useState, type View } from "../view.ts";
-import { has, renderBadge, search } from "../widgets.ts";
+import { has, renderBadge, renderProblemBadge, search } from "../widgets.ts";
 
 const everyMs = 2000;
 /** With more nodes than this, there is a search field. */
@@ -13,15 +20,24 @@ const searchableFrom = 10;
 /** With more nodes than this, they scroll in a box of their own, so that the content below stays near. */
 const boxedFrom = 24;
 
-export function NodesView({ t, snapshot }: { readonly t: Translate; readonly snapshot: UiSnapshot }): View {
+interface NodesProps {
+  readonly t: Translate;
+  readonly snapshot: UiSnapshot;
+  readonly health: HealthReport;
+}
+
+export function NodesView({ t, snapshot, health }: NodesProps): View {
   const [filter, setFilter] = useState("");
   const { value } = useQuery<{ supervisors: readonly UiSupervisor[] }>("supervisor/summary", everyMs);
   const supervisors = value?.supervisors ?? [];
-  const { services = [] } = useQuery<{ services: readonly UiService[] }>("storm-lab/services", everyMs).value ?? {};
-  const slots = groupSlotsByHost(snapshot);
+  const daemons = health.daemons.map((daemon) => ({
+    ...daemon,
+    severity: findDaemonSeverity(health.problems, daemon),
+  }));
+  const slots = groupSlotsByHost(snapshot, health);
   const getUsedSlots = ({ host }: Pick<UiSupervisor, "host">) => slots.get(host) ?? [];
-  // The node of the services may have no supervisor.
-  const others = [...new Set(services.map(({ host }) => host))]
+  // A node may have no supervisor, or one that is down.
+  const others = [...new Set(daemons.map(({ host }) => host))]
     .filter((host) => !supervisors.some((each) => each.host === host))
     .map((host) => ({ id: host, host, slotsTotal: 0, blacklisted: false }));
   const all = [...supervisors, ...others];
@@ -41,8 +57,8 @@ export function NodesView({ t, snapshot }: { readonly t: Translate; readonly sna
       box,
       shown.slice(0, drawn).map((each) => {
         const { id, host, slotsTotal, blacklisted } = each;
-        const own = services.filter((service) => service.host === host);
-        return mount(node, { t, host, slotsTotal, blacklisted, services: own, used: getUsedSlots(each) }, id);
+        const own = daemons.filter((daemon) => daemon.host === host);
+        return mount(node, { t, host, slotsTotal, blacklisted, daemons: own, used: getUsedSlots(each) }, id);
       }),
     ),
   );
@@ -52,17 +68,25 @@ interface UsedSlot {
   readonly port: number;
   readonly name: string;
   readonly id: string;
-  readonly isBeating: boolean;
+  /** A worker without heartbeats is starting, unless its topology has an error. */
+  readonly state: "used" | "starting" | "dead";
   readonly colour: number;
 }
 
 /** Goes through the picture only once, however many nodes there are. */
-function groupSlotsByHost({ topologies }: UiSnapshot): Map<string, UsedSlot[]> {
+function groupSlotsByHost({ topologies }: UiSnapshot, { problems }: HealthReport): Map<string, UsedSlot[]> {
   const byHost = new Map<string, UsedSlot[]>();
   for (const [index, { id, name, slots, beating }] of topologies.entries()) {
     const alive = new Set(beating.map(({ host, port }) => `${host} ${port}`));
+    const silent = findSeverity(problems, { topology: name }) === "error" ? "dead" : "starting";
     for (const { host, port } of slots) {
-      const slot = { port, name, id, isBeating: alive.has(`${host} ${port}`), colour: index % colours };
+      const slot: UsedSlot = {
+        port,
+        name,
+        id,
+        state: alive.has(`${host} ${port}`) ? "used" : silent,
+        colour: index % colours,
+      };
       byHost.set(host, [...(byHost.get(host) ?? []), slot]);
     }
   }
@@ -77,31 +101,37 @@ interface NodeProps {
   readonly slotsTotal: number;
   readonly blacklisted: boolean;
   readonly used: readonly UsedSlot[];
-  readonly services: readonly UiService[];
+  readonly daemons: readonly RatedDaemon[];
 }
 
+type RatedDaemon = DescribedDaemon & { readonly severity: Severity | null };
+
 const node = memo(
-  ({ t, host, slotsTotal, blacklisted, used, services }: NodeProps) =>
+  ({ t, host, slotsTotal, blacklisted, used, daemons }: NodeProps) =>
     h(
       "li",
       { class: "node" },
-      h("h3", { title: host }, t.formatAddress(host)),
+      h(
+        "h3",
+        { title: host },
+        new Set(daemons.map(({ node }) => node)).size === 1 ? daemons[0]?.node : t.formatAddress(host),
+      ),
       blacklisted ? renderBadge("bad", t("blacklisted")) : null,
       slotsTotal === 0 ? null : h("p", { class: "note" }, t("slotsUsed", { used: used.length, total: slotsTotal })),
       renderSlotSquares(t, slotsTotal, used),
-      services.length === 0
-        ? null
-        : h(
-            "p",
-            null,
-            services.flatMap(({ name, isRunning }) => [
-              isRunning ? renderBadge("good", name) : renderBadge("bad", t("serviceDown", { name })),
-              " ",
-            ]),
-          ),
+      h(
+        "p",
+        { class: "daemons" },
+        daemons.flatMap((daemon) => [renderDaemon(t, daemon), " "]),
+      ),
     ),
-  ["used", "services"],
+  ["used", "daemons"],
 );
+
+function renderDaemon(t: Translate, { id, title, isUp, severity }: RatedDaemon): View {
+  if (severity !== null) return h("span", { title: id }, renderProblemBadge(severity, title));
+  return h("span", { title: isUp ? id : `${id}: ${t("unobserved")}` }, renderBadge(isUp ? "good" : "idle", title));
+}
 
 function renderSlotSquares(t: Translate, slotsTotal: number, used: readonly UsedSlot[]): View {
   const free = Math.max(0, slotsTotal - used.length);
@@ -110,10 +140,10 @@ function renderSlotSquares(t: Translate, slotsTotal: number, used: readonly Used
     { class: "slots" },
     [...used]
       .sort((a, b) => a.port - b.port)
-      .map(({ port, name, id, isBeating, colour }) => {
-        const label = t(isBeating ? "slotUsed" : "slotDead", { port, name });
-        const kind = isBeating ? `used c${colour}` : "dead";
-        const mark = isBeating ? name.slice(0, 2) : "×";
+      .map(({ port, name, id, state, colour }) => {
+        const label = t(state === "used" ? "slotUsed" : "slotDead", { port, name });
+        const kind = state === "used" ? `used c${colour}` : state;
+        const mark = state === "dead" ? "×" : name.slice(0, 2);
         const link = { href: formatRoute({ view: "topology", id }), class: `slot ${kind}`, title: label };
         const hidden = h("span", { class: "unseen" }, label);
         return h("li", { key: `${port}` }, h("a", link, h("span", { "aria-hidden": "true" }, mark), hidden));

@@ -1,8 +1,9 @@
 /** The view of one topology: its actions and problems, and tabs. The first tab has its graph and its results. */
 
 import { describeScheduling, describeUptime } from "../../../platform/i18n/storm-texts.ts";
-import type { UiGraph, UiPipeline, UiSnapshot, UiTopology, UiTopologyMetrics } from "../../../storm/client/index.ts";
-import { computeEdgeRates, listWatermarkLines, Rates } from "../../../storm/client/ui-snapshot.ts";
+import type { UiGraph, UiPipeline, UiTopology, UiTopologyMetrics } from "../../../storm/client/index.ts";
+import { type ComponentNames, computeEdgeRates, listWatermarkLines, Rates } from "../../../storm/client/ui-snapshot.ts";
+import { findSeverity } from "../../../storm/health/report.ts";
 import { encodePathPart, useQuery } from "../client.ts";
 import { useComponentNames } from "../component-names.ts";
 import type { Translate } from "../messages.ts";
@@ -14,7 +15,7 @@ import { ActionBar } from "./actions.ts";
 import { renderConfigurationTable } from "./configuration.ts";
 import { CurvesView } from "./curves.ts";
 import { GraphView } from "./graph.ts";
-import { renderProblems } from "./problems.ts";
+import { renderProblems, useHealth } from "./problems.ts";
 import { ResultsView } from "./results.ts";
 import {
   renderBoltTable,
@@ -34,10 +35,9 @@ interface TopologyProps {
   readonly t: Translate;
   readonly id: string;
   readonly tab: TopologyTab;
-  readonly snapshot: UiSnapshot;
 }
 
-export function TopologyView({ t, id, tab, snapshot }: TopologyProps): View {
+export function TopologyView({ t, id, tab }: TopologyProps): View {
   const [window, setWindow] = useState(allTime);
   const [withSystem, setWithSystem] = useState(false);
   const sys = withSystem ? "&sys=true" : "";
@@ -48,7 +48,11 @@ export function TopologyView({ t, id, tab, snapshot }: TopologyProps): View {
   const pipeline = useQuery<UiPipeline>(`storm-lab/${path}/pipeline`, pipelineEveryMs).value;
   const counts = useRef(new Rates()).current;
   const names = useComponentNames(id);
-  if (page === null || names === null) return renderLoading(t, failure);
+  const health = useHealth();
+  // A daemon's problem may be why the topology cannot be shown, or does not work.
+  const problems = health.problems.filter(({ subject }) => "role" in subject || subject.topology === page?.name);
+  const problemList = renderProblems(t, { ...health, problems });
+  if (page === null || names === null) return [problemList, renderLoading(t, failure)];
   const drawn = withSystem ? null : pipeline;
   // A rate takes seconds to measure, so this goes on while another tab is open.
   const rates =
@@ -61,7 +65,7 @@ export function TopologyView({ t, id, tab, snapshot }: TopologyProps): View {
       h("div", { class: "heading-row" }, renderHeading(t("graph")), systemBox),
       shape === null || rates === null
         ? renderLoading(t, null)
-        : mount(GraphView, { t, page, names, shape, rates, pipeline: drawn, withSystem }),
+        : mount(GraphView, { t, page, names, shape, rates, pipeline: drawn, problems, withSystem }),
       listWatermarkLines(pipeline, t.language).map((line) => h("p", null, line)),
     );
   const panels: Record<TopologyTab, () => View> = {
@@ -90,28 +94,41 @@ export function TopologyView({ t, id, tab, snapshot }: TopologyProps): View {
     h(
       "div",
       { class: "heading-row" },
-      h("h2", { class: "title" }, page.name, " ", renderStatusBadge(page.status)),
+      h(
+        "h2",
+        { class: "title" },
+        page.name,
+        " ",
+        renderStatusBadge(page.status, findSeverity(problems, { topology: page.name })),
+      ),
       mount(ActionBar, { t, page }),
     ),
-    h(
-      "section",
-      null,
-      pipeline?.problems.map((problem) => h("p", { class: "failure" }, problem[t.language])),
-      metrics?.heldBack.map(({ component, command }) =>
-        h(
-          "p",
-          { class: "note" },
-          t(command === null ? "needsTasks" : "heldBack", { component: names.getName(component) }),
-          " ",
-          h("code", null, command),
-        ),
-      ),
-      renderProblems(
-        t,
-        snapshot.topologies.filter((each) => each.id === id),
+    problemList,
+    renderAdvice(t, pipeline, metrics, names),
+    renderTopologyTabs(t, page, tab, panels),
+  );
+}
+
+/** Names the lags that could not be read, and the bolts that would gain from more cores. */
+function renderAdvice(
+  t: Translate,
+  pipeline: UiPipeline | null,
+  metrics: UiTopologyMetrics | null,
+  names: ComponentNames,
+): View {
+  return h(
+    "section",
+    null,
+    pipeline?.problems.map((problem) => h("p", { class: "problem" }, problem[t.language])),
+    metrics?.heldBack.map(({ component, command }) =>
+      h(
+        "p",
+        { class: "note" },
+        t(command === null ? "needsTasks" : "heldBack", { component: names.getName(component) }),
+        " ",
+        h("code", null, command),
       ),
     ),
-    renderTopologyTabs(t, page, tab, panels),
   );
 }
 

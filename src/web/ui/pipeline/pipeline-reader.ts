@@ -1,10 +1,10 @@
-/** Collects the names, lags, watermarks and losses of topologies. All who look share the answers. */
+/** Collects the names, lags and watermarks of topologies. All who look share the answers. */
 import { fetchKafkaLag, type KafkaLag } from "../../../extensions/connectors/index.ts";
 import { readJson } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { NimbusCalls, UiPipeline } from "../../../storm/client/index.ts";
 import { type ResultsClient, throttle } from "../../../storm/results/index.ts";
-import { type Conf, describeLoss } from "../../../storm/topology/index.ts";
+import type { Conf } from "../../../storm/topology/index.ts";
 import { type ComponentOutline, outlineTopology } from "./outline.ts";
 import type { OffsetStore } from "./trident-offsets.ts";
 
@@ -41,7 +41,6 @@ export class PipelineReader {
   async fetchPipeline(id: string): Promise<UiPipeline> {
     const { nimbus, results } = this.#options;
     const info = await nimbus.getTopologyInfoWithOpts({ id, options: { num_err_choice: "ONE" } });
-    const { losses = [] } = info;
     const known = this.#known.get(id) ?? (await this.#load(id));
     const [lags, progress] = await Promise.all([
       known.fetchLags(),
@@ -61,7 +60,7 @@ export class PipelineReader {
       }),
       watermarks: progress?.watermarks ?? [],
       records: progress?.records ?? [],
-      problems: [...losses.map((loss) => describeLoss({ ...loss, component: getLabel(loss.component) })), ...failures],
+      problems: failures,
     };
   }
 

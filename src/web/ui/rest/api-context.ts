@@ -10,12 +10,12 @@ import type {
   UiNode,
   UiPipeline,
   UiResults,
-  UiService,
   UiSessions,
   UiTupleTree,
   UiZnode,
 } from "../../../storm/client/index.ts";
 import type { StormConf } from "../../../storm/conf/index.ts";
+import type { HealthReport } from "../../../storm/health/index.ts";
 import type { LogListing } from "../../logviewer/index.ts";
 import type { LogLinks } from "./links.ts";
 
@@ -50,6 +50,6 @@ export interface ApiContext {
   fetchLags(topologyId: string): Promise<ReadonlyMap<string, KafkaLag>>;
   /** Rejects with NotAliveException. */
   fetchPipeline(topologyId: string): Promise<UiPipeline>;
-  listServices(): Promise<readonly UiService[]>;
+  fetchHealth(): Promise<HealthReport>;
   nowMs(): number;
 }

@@ -6,13 +6,13 @@ import {
   curvesShape,
   ensembleShape,
   happeningsShape,
+  healthShape,
   logsShape,
   namesShape,
   nodesShape,
   pipelineShape,
   resultShape,
   resultsShape,
-  servicesShape,
   sessionsShape,
   treesShape,
   znodeShape,
@@ -77,9 +77,9 @@ export const ownRoutes: readonly Route[] = [
     namesShape,
     async ({ names }, { params: { id = "" } }) => ({ components: (await names.fetch(id)).listLabels() }),
   ),
-  get("storm-lab/services", "the cluster's Kafka, Redis and MySQL", servicesShape, async ({ listServices }) => ({
-    services: await listServices(),
-  })),
+  get("storm-lab/health", "every daemon, and the problems of the cluster", healthShape, ({ fetchHealth }) =>
+    fetchHealth(),
+  ),
   post(
     "storm-lab/drpc",
     "call a function that a topology answers",

@@ -44,7 +44,7 @@ describe("the doctor in a simulated world", () => {
     const diagnose = async (runtime: Runtime | undefined) => {
       assert.ok(runtime !== undefined);
       const facts = await world.finish(gatherServiceFacts(runtime, conf), { what: "the facts" });
-      const found = checkServices(facts, { option: "", isOurs: false });
+      const found = checkServices(facts, "");
       return found.flatMap(({ code, values }) => (code === "SL-DOCTOR-SKEW" ? [values] : []));
     };
     const [seen, ...more] = await diagnose(hosts[0]);

@@ -18,7 +18,9 @@ import type { ServiceFacts } from "../../../../provision/doctor/storm/service-fa
 import { checkPeers } from "../../../../provision/doctor/zookeeper/peer-checks.ts";
 import { checkServers } from "../../../../provision/doctor/zookeeper/server-checks.ts";
 import type { ServerResponse } from "../../../../provision/doctor/zookeeper/server-facts.ts";
-import { must, StormLabError, verbatim } from "../../../../src/platform/base/index.ts";
+import { StormLabError, verbatim } from "../../../../src/platform/base/index.ts";
+import type { Problem } from "../../../../src/storm/health/index.ts";
+import { withDaemons } from "../../../kit/health-facts.ts";
 import * as good from "./good-facts.ts";
 
 type TopologyCode = Finding["code"];
@@ -37,19 +39,16 @@ type OfFiles = Extract<
 /** Codes about components that the doctor talks with. Other tests check them. */
 type Talked = Extract<TopologyCode, `SL-DOCTOR-SHELL-${string}`>;
 
+/** Codes of the diagnosis that all views share. Its own tests check them, apart from what the doctor adds. */
+type Shared = Exclude<Problem["code"], `SL-DOCTOR-${"STOPPED" | "PAUSED" | `ZK-${string}`}`>;
+
 const { machine, createServerFacts, createYamlFacts } = good;
 const onMachine = (changes: Partial<MachineFacts>) => checkMachine({ ...machine, ...changes });
 const onCluster = (changes: Partial<ClusterFacts>) => checkCluster({ ...good.cluster, ...changes });
 const onServices = (changes: Partial<ServiceFacts>) => onCluster({ services: { ...good.services, ...changes } });
 const onMemory = (changes: Partial<ServiceFacts["memory"]>) =>
   onServices({ memory: { ...good.services.memory, ...changes } });
-const onTopology = (changes: Partial<typeof good.topology>) =>
-  onServices({ topologies: [{ ...good.topology, ...changes }] });
-const onStateFile = (isLost: boolean) =>
-  onServices({
-    topologies: [{ ...good.topology, workers: 0, host: "gone" }],
-    sqliteFiles: [{ key: "~/words", host: "gone", topologyId: good.topology.id, isLost }],
-  });
+const stopped = { process: "stopped", responds: false } as const;
 const onFirst = (...changes: Parameters<typeof createServerFacts> extends [number, ...infer Rest] ? Rest : never) =>
   checkServers([createServerFacts(1, ...changes), createServerFacts(2), createServerFacts(3)]);
 const program = { processor: "x86_64", hasLibraries: true };
@@ -68,11 +67,9 @@ const taken = {
   holder: { pid: 7, command: "java" },
   isAdminServer: false,
 };
-const failure = { component: "spout", worker: "127.0.0.2:6700", secondsAgo: 3 };
 const peer = { id: 3, host: "node3", electionPort: 3888, configFile: "/zoo.cfg", address: "10.0.0.3", problem: null };
 
-const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles>, () => Finding[]>> = {
-  "SL-DOCTOR-BLOB-LOST": () => onTopology({ missingBlobs: ["stop-words"] }),
+const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles | Shared>, () => Finding[]>> = {
   "SL-DOCTOR-NODE": () => onMachine({ nodeVersion: "v22.0.0" }),
   "SL-DOCTOR-LIBC": () => onMachine({ glibc: "2.17" }),
   "SL-DOCTOR-JAVA": () => onMachine({ java: "missing" }),
@@ -147,10 +144,13 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles>,
   "SL-DOCTOR-ZK-SESSIONS": () => onFirst({ lateClients: 10 }),
   "SL-DOCTOR-ZK-PURGE": () => onFirst({ dataBytes: 3e9 }),
 
-  "SL-DOCTOR-STOPPED": () => onCluster({ processes: [{ ...good.supervisor, state: "stopped" }] }),
+  "SL-DOCTOR-STOPPED": () => onCluster({ health: withDaemons(/supervisor/, stopped) }),
   "SL-DOCTOR-ENDED": () =>
-    onCluster({ processes: [{ ...good.supervisor, state: "stopped", lastError: "SL-RPC-LISTEN port 6628" }] }),
-  "SL-DOCTOR-PAUSED": () => onCluster({ processes: [{ ...good.supervisor, state: "paused" }] }),
+    onCluster({
+      health: withDaemons(/supervisor/, stopped),
+      processes: [{ ...good.supervisor, state: "stopped", lastError: "SL-RPC-LISTEN port 6628" }],
+    }),
+  "SL-DOCTOR-PAUSED": () => onCluster({ health: withDaemons(/supervisor/, { process: "paused" }) }),
   "SL-DOCTOR-OLD-ADDRESS": () =>
     onCluster({
       processes: [{ ...good.supervisor, staleListener: { id: "supervisor1", address: "10.0.0.2", port: 6628 } }],
@@ -162,11 +162,6 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles>,
     }),
   "SL-DOCTOR-NETWORK-FAULT": () => onCluster({ faults: 2 }),
   "SL-DOCTOR-REFUSED": () => onCluster({ refused: [{ address: "10.0.0.9", port: 6627, service: "nimbus", atMs: 0 }] }),
-  "SL-DOCTOR-SUPERVISOR": () => onServices({ supervisors: [] }),
-  "SL-DOCTOR-NO-SLOTS": () =>
-    onServices({
-      supervisors: [{ host: "127.0.0.2", slots: 0, usedSlots: 0, problem: "the disk is full: /storm-local" }],
-    }),
   "SL-DOCTOR-SUPERVISOR-ID": () =>
     onCluster({ yamls: [createYamlFacts("node2"), createYamlFacts("node3", { supervisorId: "id-of-node2" })] }),
   "SL-DOCTOR-STORM-YAML": () =>
@@ -213,37 +208,14 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles>,
   "SL-DOCTOR-ZK-ROOT": () => onMemory({ state: "missing" }),
   "SL-DOCTOR-ZK-ROOT-REFUSED": () => onMemory({ state: "refused" }),
   "SL-DOCTOR-SKEW": () => onMemory({ clocks: [{ id: "a", host: "node2", aheadMs: -60_000 }] }),
-  "SL-DOCTOR-NIMBUS-LEADER": () => onServices({ leader: null }),
   "SL-DOCTOR-NIMBUS-NAME": () =>
     onServices({ leader: { host: "c0ffee", port: 6627, seed: "nimbus:6627", problem: "ENOTFOUND" } }),
   "SL-DOCTOR-ZNODE": () =>
     onServices({ unreadable: [{ path: "/storm/storms/test", what: "/storm/storms/test holds no StormBase" }] }),
   "SL-DOCTOR-DRPC": () => onServices({ silent: [{ place: "127.0.0.1:3773", key: "drpc.invocations.port" }] }),
-  "SL-DOCTOR-DRPC-FUNCTION": () => onServices({ unfetched: [{ name: "reach", seconds: 12, place: "127.0.0.1:3774" }] }),
   "SL-DOCTOR-DRPC-TIMEOUT": () =>
     onCluster({ yamls: [createYamlFacts("node1", { callSecs: 10 }), createYamlFacts("node2", { callSecs: 10 })] }),
 
-  "SL-DOCTOR-SLOTS": () => onTopology({ workers: 1 }),
-  "SL-DOCTOR-TOPOLOGY-HOST": () => onTopology({ workers: 0, host: "nod3" }),
-  "SL-DOCTOR-STATE-UNREACHABLE": () => onStateFile(false),
-  "SL-DOCTOR-STATE-LOST": () => onStateFile(true),
-  "SL-DOCTOR-FILE-MISSING": () =>
-    onTopology({ errors: [{ ...failure, text: "ENOENT: no such file, open 'words.txt'" }] }),
-  "SL-DOCTOR-COMPONENT-ERROR": () => onTopology({ errors: [{ ...failure, text: "TypeError: x" }] }),
-  "SL-DOCTOR-BATCH-ERROR": () => onTopology({ errors: [{ ...failure, text: "TypeError: x", isOfBatch: true }] }),
-  "SL-DOCTOR-BATCHES-FAILED": () => onTopology({ spouts: [{ id: "$mastercoord-bg0", failed: 12, completeMs: 0 }] }),
-  "SL-DOCTOR-TUPLES-DROPPED": () => onTopology({ losses: [{ kind: "late-tuples", component: "count", count: 2 }] }),
-  "SL-DOCTOR-RECORDS-DELETED": () => onTopology({ losses: [{ kind: "deleted-records", component: "in", count: 2 }] }),
-  "SL-DOCTOR-TUPLES-FAILED": () => onTopology({ spouts: [{ id: "spout", failed: 12, completeMs: 20_000 }] }),
-  "SL-DOCTOR-TUPLES-LATE": () => onTopology({ spouts: [{ id: "spout", failed: 0, completeMs: 20_000 }] }),
-  "SL-DOCTOR-WORKER-START": () =>
-    onTopology({ hasStarted: false, errors: [{ ...failure, component: "__system", text: "InvalidClassException" }] }),
-  "SL-DOCTOR-WORKER-MEMORY": () =>
-    onTopology({
-      errors: [
-        { ...failure, component: "__system", text: "SL-MEMORY-FULL", memory: { isFatal: true, suggestedMb: 400 } },
-      ],
-    }),
   "SL-DOCTOR-WORKER-LOOP": () =>
     onCluster({
       exits: [
@@ -274,14 +246,6 @@ describe("the doctor", () => {
     });
   }
 
-  it("calls a paused nimbus an error only if no other one leads", () => {
-    const processes = [{ ...good.supervisor, id: "nimbus1", role: "nimbus", state: "paused" } as const];
-    const listSeverities = (services: ServiceFacts) =>
-      onCluster({ processes, services }).map(({ severity }) => severity);
-    assert.deepEqual(listSeverities(good.services), ["warning"]);
-    assert.deepEqual(listSeverities({ ...good.services, leader: null }), ["error"]);
-  });
-
   it("accepts CentOS 7 as a host, unless the executable was built without its libraries", () => {
     const centos = { release: "3.10.0-1160.el7.x86_64", libc: "glibc 2.17", "libstdc++": null };
     assert.deepEqual(onHost(centos), []);
@@ -305,11 +269,6 @@ describe("the doctor", () => {
     const listSeverities = (isOver: boolean) => onCluster({ exits: [{ ...loop, isOver }] }).map((one) => one.severity);
     assert.deepEqual(listSeverities(false), ["error"]);
     assert.deepEqual(listSeverities(true), ["warning"]);
-  });
-
-  it("advises on programs, too, when a component cannot start one", () => {
-    const [finding] = onTopology({ errors: [{ ...failure, text: "spawn python3 ENOENT" }] });
-    assert.match(localizeFinding(must(finding, "a finding"), "en").fix, /the program on every node.+containers\.image/);
   });
 
   it("checks each host, and merges a finding that several hosts share", () => {
@@ -377,14 +336,13 @@ describe("the doctor", () => {
   });
 
   it("reports a lost quorum, or a stopped ZooKeeper process, as a single finding", () => {
-    const down = [1, 2, 3].map((id) => createServerFacts(id, withState("absent")));
+    const down = [1, 2, 3].map((id) => createServerFacts(id, withState("looking")));
     const listCodes = (changes: Partial<ClusterFacts>) => onCluster(changes).map(({ code }) => code);
-    assert.deepEqual(listCodes({ servers: down, services: { ...good.services, leader: null } }), [
-      "SL-DOCTOR-ZK-MAJORITY",
-    ]);
-    const process = { ...good.supervisor, id: "zookeeper1", role: "zookeeper", state: "stopped" } as const;
+    const services = { ...good.services, memory: { ...good.services.memory, state: "away" } } as const;
+    const health = withDaemons(/zookeeper/, { mode: "looking" });
+    assert.deepEqual(listCodes({ servers: down, services, health }), ["SL-DOCTOR-ZK-APART"]);
     const one = [createServerFacts(1, withState("absent")), createServerFacts(2), createServerFacts(3)];
-    assert.deepEqual(listCodes({ servers: one, processes: [good.supervisor, process] }), ["SL-DOCTOR-STOPPED"]);
+    assert.deepEqual(listCodes({ servers: one, health: withDaemons(/zookeeper1/, stopped) }), ["SL-DOCTOR-STOPPED"]);
   });
 
   it("has only automatic fixes that kill no process and delete no data", () => {

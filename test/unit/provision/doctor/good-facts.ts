@@ -1,12 +1,12 @@
 /** The facts of a healthy machine with healthy servers and a healthy cluster. Each test changes one of them. */
 
-import type { ClusterFacts, ProcessFacts } from "../../../../provision/doctor/cluster-checks.ts";
+import type { ClusterFacts, ProcessDetails } from "../../../../provision/doctor/cluster-checks.ts";
 import type { MachineFacts } from "../../../../provision/doctor/index.ts";
 import type { ServiceFacts } from "../../../../provision/doctor/storm/service-facts.ts";
-import type { TopologyFacts } from "../../../../provision/doctor/storm/topology-facts.ts";
 import type { YamlFacts } from "../../../../provision/doctor/storm/yaml-facts.ts";
 import type { ConfigFacts, ServerFacts } from "../../../../provision/doctor/zookeeper/server-facts.ts";
 import { type HostInspection, parseHostFacts } from "../../../../provision/index.ts";
+import { withTopology } from "../../../kit/health-facts.ts";
 
 export const machine: MachineFacts = {
   nodeVersion: "v24.1.0",
@@ -57,27 +57,11 @@ export function createServerFacts(
 
 export const servers = [1, 2, 3].map((id) => createServerFacts(id));
 
-export const topology: TopologyFacts = {
-  id: "wc-1-1",
-  name: "wc",
-  status: "ACTIVE",
-  wantedWorkers: 2,
-  workers: 2,
-  messageSecs: 30,
-  hasStarted: true,
-  errors: [],
-  spouts: [{ id: "spout", failed: 0, completeMs: 20 }],
-};
-
 export const services: ServiceFacts = {
   unreadable: [],
   memory: { servers: "127.0.0.1:2181", root: "/storm", state: "reached", aheadMs: 2, clocks: [] },
   leader: { host: "127.0.0.1", port: 6627, seed: "127.0.0.1:6627", problem: null },
-  seeds: "127.0.0.1",
-  supervisors: [{ host: "127.0.0.2", slots: 4, usedSlots: 2 }],
-  topologies: [topology],
   silent: [],
-  unfetched: [],
 };
 
 export function createYamlFacts(name: string, changes: Partial<YamlFacts> = {}): YamlFacts {
@@ -95,7 +79,7 @@ export function createYamlFacts(name: string, changes: Partial<YamlFacts> = {}):
   };
 }
 
-export const supervisor: ProcessFacts = {
+export const supervisor: ProcessDetails = {
   id: "supervisor1",
   role: "supervisor",
   state: "running",
@@ -112,6 +96,7 @@ export const cluster: ClusterFacts = {
   servers,
   yamls: [createYamlFacts("node1"), createYamlFacts("node2"), createYamlFacts("node3")],
   services,
+  health: withTopology(),
   exits: [{ topologyId: "wc-1-1", slot: "node2:6700", count: 1, lastError: "killed", logFile: "/worker.log" }],
 };
 

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type ExecutorStats, findFailingSpouts } from "../../../../src/platform/wire/thrift/index.ts";
+import type { ExecutorStats } from "../../../../src/platform/wire/thrift/index.ts";
+import { findProblems } from "../../../../src/storm/health/index.ts";
 import { FailingSpouts } from "../../../../src/storm/worker/cluster/failing-spouts.ts";
+import { withTopology } from "../../../kit/health-facts.ts";
 
 const executor = { task_start: 1, task_end: 1 };
 
@@ -15,21 +17,21 @@ function makeStats(acked: number, failed: number): ExecutorStats {
 function isNamed(stats: ExecutorStats | undefined): boolean {
   assert.ok(stats);
   const summary = { executor_info: executor, component_id: "lines", host: "node2", port: 6700, uptime_secs: 60, stats };
-  return findFailingSpouts({ executors: [summary] }).includes("lines");
+  return findProblems(withTopology({ executors: [summary] })).some(({ severity }) => severity === "error");
 }
 
 describe("status", () => {
   it("flags a spout as failing from four seconds after its tuples began to fail, until the next ack", () => {
     const failing = new FailingSpouts();
     const readings = [
-      [10, 0],
-      [10, 0],
-      [10, 5],
-      [10, 5],
-      [10, 9],
-      [11, 12],
-      [11, 12],
-      [11, 12],
+      [100, 0],
+      [100, 0],
+      [100, 5],
+      [100, 5],
+      [100, 9],
+      [101, 12],
+      [101, 12],
+      [101, 12],
     ] as const;
     const named = readings.map(([acked, failed], turn) =>
       isNamed(failing.mark([[executor, makeStats(acked, failed)]], turn * 2000)[0]?.[1]),
@@ -38,6 +40,6 @@ describe("status", () => {
   });
 
   it("flags a Java spout that has failures and no ack in the last ten minutes", () => {
-    assert.deepEqual([makeStats(0, 20), makeStats(20, 20), makeStats(0, 0)].map(isNamed), [true, false, false]);
+    assert.deepEqual([makeStats(0, 20), makeStats(200, 20), makeStats(0, 0)].map(isNamed), [true, false, false]);
   });
 });

@@ -29,10 +29,6 @@ describe("the page's cluster snapshot", () => {
     assert.deepEqual([alive?.slots, alive?.beating], [[slot(1), slot(2)], [slot(1)]]);
     snapshot = applyClusterEvent(snapshot, createEvent("worker-ended", { id, place: slot(1) }));
     assert.deepEqual(snapshot.topologies[0]?.beating, []);
-    for (const error of ["first", "second"])
-      snapshot = applyClusterEvent(snapshot, createEvent("error", { id, component: "split", error, place: slot(2) }));
-    const errors = [{ component: "split", error: "second", timeSecs: 0, place: slot(2) }];
-    assert.deepEqual(snapshot.topologies[0]?.errors, errors, "the last one of each component");
     snapshot = applyClusterEvent(
       snapshot,
       createEvent("topology-scheduled", { id, given: [slot(3)], taken: [slot(1)] }),

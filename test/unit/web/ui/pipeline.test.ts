@@ -120,18 +120,6 @@ it("counts the records on an arrow that carries partial results", async () => {
   assert.deepEqual(measure(records, 2000), [50]);
 });
 
-it("shows the late tuples of Java, whose component is unknown", async () => {
-  const { runtime } = new VirtualCluster();
-  const nimbus = {
-    getTopologyInfoWithOpts: async () => ({ losses: [{ kind: "late-tuples", count: 3 }] }),
-    getTopology: async () => ({ spouts: new Map(), bolts: new Map() }),
-    getTopologyConf: async () => "{}",
-  } as unknown as NimbusCalls;
-  const results = new ResultsClient({ runtime, calls: nimbus });
-  const { problems } = await new PipelineReader({ runtime, nimbus, results, store: createStore() }).fetchPipeline("t");
-  assert.match(problems[0]?.en ?? "", /^a window has dropped 3 late tuples/);
-});
-
 it("asks the workers for their progress, and reads no database for it", async () => {
   const { runtime } = new VirtualCluster();
   const progress = [{ componentId: "parse", watermarks: [], late: 0, recordsByStream: { s1: 7 } }];

@@ -56,10 +56,14 @@ export const TopologyInfo = struct("TopologyInfo", {
   ...memoryAndCpu,
   /** storm-lab only: the total of each component and kind. Absent means that there is none. */
   losses: optional(1001, list(LossInfo)),
-  /** storm-lab only: the time on nimbus, since 1970. A laptop's clock may differ much from that of its virtual machines. */
+  /**
+   * storm-lab only: the time on nimbus, since 1970. A laptop's clock may differ much from that of its virtual machines.
+   */
   now_secs: optional(1002, i32),
   /** storm-lab only: the seconds since this nimbus has last rebalanced the topology. */
   rebalance_age_secs: optional(1003, i32),
+  /** storm-lab only: `topology.workers`, or the number that a rebalance has set. */
+  wanted_workers: optional(1004, i32),
 });
 export type TopologyInfo = TypeOf<typeof TopologyInfo>;
 

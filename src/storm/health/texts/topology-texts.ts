@@ -1,6 +1,6 @@
-/** The texts of findings about topologies. */
-import { failedInputHint } from "../../../src/platform/base/index.ts";
-import type { DoctorText } from "./doctor-text.ts";
+/** The texts of problems with topologies. */
+import { failedInputHint } from "../../../platform/base/index.ts";
+import type { ProblemText } from "./problem-text.ts";
 
 export const topologyTexts = {
   "SL-DOCTOR-SLOTS": {
@@ -58,34 +58,6 @@ export const topologyTexts = {
     hint: {
       en: "submit with --replace and --fresh or --from FILE, and name another host in storm-lab.topology.host",
       zh: "提交时加上 --replace 以及 --fresh 或 --from FILE，并用 storm-lab.topology.host 指定另一台主机",
-    },
-  },
-  "SL-DOCTOR-NO-SLOTS": {
-    what: {
-      en: "the supervisor on {host} offers no slots: {problem}",
-      zh: "{host} 上的 supervisor 不提供 slot：{problem}",
-    },
-    why: {
-      en: "a worker cannot run on a node whose disk takes no writes, or whose health check fails",
-      zh: "节点的磁盘无法写入，或健康检查没有通过，worker 就无法在上面运行",
-    },
-    hint: {
-      en: "make space on that disk, or mend what the check reports; the supervisor then offers its slots again",
-      zh: "在那块磁盘上腾出空间，或解决健康检查报告的问题；之后 supervisor 会重新提供 slot",
-    },
-  },
-  "SL-DOCTOR-WORKER-LOOP": {
-    what: {
-      en: "workers on {slot} ended {count} times within ten minutes: {error}",
-      zh: "{slot} 上的 worker 十分钟内退出了 {count} 次：{error}",
-    },
-    why: {
-      en: "an error ends the worker, and its supervisor starts it again each time",
-      zh: "worker 因错误退出，supervisor 每次都重新启动它",
-    },
-    hint: {
-      en: "correct what the error names; if it is the topology's code, kill the topology and submit it again",
-      zh: "解决错误所说的问题；如果是 topology 的代码，终止 topology 后重新提交",
     },
   },
   "SL-DOCTOR-WORKER-MEMORY": {
@@ -154,8 +126,8 @@ export const topologyTexts = {
   },
   "SL-DOCTOR-BATCHES-FAILED": {
     what: {
-      en: "batches of {topology} ({component}) failed {failed|time} within ten minutes",
-      zh: "{topology}（{component}）的批次在十分钟内失败了 {failed} 次",
+      en: "{percent}% of the batches of {topology} failed ({failed} within ten minutes)",
+      zh: "{topology} 有 {percent}% 的批次失败（十分钟内 {failed} 次）",
     },
     why: {
       en: "an operation or a state threw an error, a worker died, or a batch took longer than topology.message.timeout.secs",
@@ -166,38 +138,10 @@ export const topologyTexts = {
       zh: "storm-lab get-errors TOPOLOGY 会显示错误；如果没有错误，请减小批次或调大超时",
     },
   },
-  "SL-DOCTOR-TUPLES-DROPPED": {
-    what: {
-      en: "the windows of {topology} ({component}) have dropped {count|late tuple}, so the results are incomplete",
-      zh: "{topology}（{component}）的窗口丢弃了 {count} 个迟到的 tuple，所以结果不完整",
-    },
-    why: {
-      en: "tuples came after the watermark had passed their time",
-      zh: "tuple 到达时，水位线已经越过了它们的时间",
-    },
-    hint: {
-      en: "raise the lag (in Trident: allowedLateness), or read the stream of late tuples; a submit with --replace clears the count",
-      zh: "调大 lag（Trident 里是 allowedLateness），或者读取迟到 tuple 的 stream；用 --replace 重新提交会清零这个计数",
-    },
-  },
-  "SL-DOCTOR-RECORDS-DELETED": {
-    what: {
-      en: "Kafka has deleted {count|record} that {component} of {topology} had not read, so the results are incomplete",
-      zh: "Kafka 删除了 {topology} 的 {component} 还没读取的 {count} 条记录，所以结果不完整",
-    },
-    why: {
-      en: "the topic's retention has run out, or somebody has deleted records",
-      zh: "超过了 topic 的保留期限，或者有人删除了记录",
-    },
-    hint: {
-      en: "raise the topic's retention.ms and retention.bytes; a submit with --replace clears the count",
-      zh: "调大 topic 的 retention.ms 和 retention.bytes；用 --replace 重新提交会清零这个计数",
-    },
-  },
   "SL-DOCTOR-TUPLES-FAILED": {
     what: {
-      en: "{failed} tuples of {component} in {topology} failed within ten minutes",
-      zh: "{topology} 中 {component} 的 {failed} 个 tuple 在十分钟内失败",
+      en: "{percent}% of the tuples of {component} in {topology} failed ({failed} within ten minutes): {cause}",
+      zh: "{topology} 中 {component} 有 {percent}% 的 tuple 失败（十分钟内 {failed} 个）：{cause}",
     },
     why: {
       en: "a bolt does not ack, fails tuples, or is slower than topology.message.timeout.secs",
@@ -222,4 +166,78 @@ export const topologyTexts = {
       zh: "给慢的 bolt 增加 executor，降低 topology.max.spout.pending，或调大 topology.message.timeout.secs",
     },
   },
-} as const satisfies Readonly<Record<string, DoctorText>>;
+  "SL-DOCTOR-BLOB-LOST": {
+    what: {
+      en: "{topology} needs the blob {key}, and nimbus does not have it",
+      zh: "{topology} 需要 blob {key}，而 nimbus 上没有它",
+    },
+    why: {
+      en: "nimbus has lost its disk; workers that run go on, but a node without a copy cannot start one",
+      zh: "nimbus 的磁盘内容丢了；正在运行的 worker 不受影响，但没有副本的节点无法启动 worker",
+    },
+    hint: {
+      en: "storm-lab blobstore create KEY   stores a blob of yours again; for one of ours, submit the topology again with --replace",
+      zh: "storm-lab blobstore create KEY   重新存入你自己的 blob；如果是我们的 blob，加上 --replace 重新提交 topology 即可",
+    },
+  },
+  "SL-DOCTOR-WORKER-SILENT": {
+    what: { en: "{topology} has no running worker on {slots}", zh: "{topology} 在 {slots} 上没有正在运行的 worker" },
+    why: {
+      en: "the worker has ended, is frozen, or cannot start; its supervisor starts it again, or nimbus moves it",
+      zh: "worker 已退出、被冻结或无法启动；supervisor 会重新启动它，或者 nimbus 会把它移到别处",
+    },
+    hint: { en: "if this lasts, read the worker's log", zh: "如果一直这样，请查看 worker 的日志" },
+  },
+  "SL-DOCTOR-WORKER-DIED": {
+    what: {
+      en: "a worker of {topology} on {host} died {seconds} s ago: {error}",
+      zh: "{topology} 在 {host} 上的 worker 在 {seconds} 秒前崩溃：{error}",
+    },
+    why: {
+      en: "an error has ended the worker, and no new one runs in its slot yet",
+      zh: "worker 因错误退出，它的 slot 上还没有新的 worker 在运行",
+    },
+    hint: { en: "correct what the error names", zh: "解决错误所说的问题" },
+  },
+  "SL-DOCTOR-UNSCHEDULED": {
+    what: {
+      en: "{topology} has no worker, although slots are free; the scheduler says: {reason}",
+      zh: "虽然有空闲的 slot，{topology} 却没有 worker；调度器的说明：{reason}",
+    },
+    why: {
+      en: "no free slot has what the topology needs, or the scheduler withholds them",
+      zh: "空闲的 slot 都不满足 topology 的要求，或者调度器没有把它们分配出来",
+    },
+    hint: {
+      en: "provide what the scheduler names, or read the log of nimbus",
+      zh: "满足调度器所说的条件，或查看 nimbus 的日志",
+    },
+  },
+  "SL-DOCTOR-RECOVERED": {
+    what: {
+      en: "{component} of {topology} has recovered from an error {seconds} s ago: {error}",
+      zh: "{topology} 的 {component} 在 {seconds} 秒前出过错，现已恢复：{error}",
+    },
+    why: { en: "the error has not come again, and the topology works", zh: "这个错误没有再出现，topology 工作正常" },
+    hint: { en: "nothing needs to be done", zh: "不需要处理" },
+  },
+  "SL-DOCTOR-RESULTS": {
+    what: { en: "the results of {topology} may be wrong: {error}", zh: "{topology} 的结果可能有误：{error}" },
+    why: {
+      en: "data was lost, or may have counted twice; that does not heal while the topology goes on",
+      zh: "有数据丢失，或可能被重复计算；topology 继续运行也不会纠正它",
+    },
+    hint: {
+      en: "check the results, then run storm-lab get-errors TOPOLOGY --acknowledge; or reset the state: submit with --replace --fresh",
+      zh: "先核对结果，再运行 storm-lab get-errors TOPOLOGY --acknowledge；或者用 --replace --fresh 重新提交，重置状态",
+    },
+  },
+  "SL-DOCTOR-UNREAD": {
+    what: {
+      en: "{topology} could not be checked, because {daemon} has not answered in time",
+      zh: "{daemon} 没有及时应答，所以无法检查 {topology}",
+    },
+    why: { en: "the daemon is busy, or this machine cannot reach it", zh: "守护进程很忙，或者本机连不上它" },
+    hint: { en: "look again in a few seconds", zh: "过几秒再看一次" },
+  },
+} as const satisfies Readonly<Record<string, ProblemText>>;

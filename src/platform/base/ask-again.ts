@@ -7,7 +7,7 @@ const attemptsMax = 3;
  * pause: a missed deadline has taken its time, and a refused connection needs none.
  *
  * @example
- * const role = await askAgain(() => askServerRole(runtime, server), (answer) => answer === null);
+ * const mode = await askAgain(() => askServerMode(runtime, server), (answer) => answer === null);
  */
 export async function askAgain<T>(
   ask: () => Promise<T>,

@@ -1,0 +1,75 @@
+/** Tells the diagnosis which daemons a cluster should have, and gives it access to their processes. */
+import { isService, serviceTitles } from "../../src/platform/base/index.ts";
+import {
+  type ExpectedDaemon,
+  getRoleTitle,
+  type HealthSource,
+  listForeignDaemons,
+  type ProcessFacts,
+} from "../../src/storm/health/index.ts";
+import { getNodePartPath } from "../cluster/files.ts";
+import { type ClusterLayout, type Daemon, listEndpoints, toInternalLayout } from "../cluster/layout.ts";
+import { readClusterFile } from "../cluster/read-cluster-file.ts";
+import { getClusterServices } from "../cluster/service-daemons.ts";
+import { findLostCode } from "../processes/lost-code.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
+import type { ProcessRow } from "../site/site.ts";
+import { createSite } from "./create-site.ts";
+import { findOtherNimbus } from "./other-cluster.ts";
+import { fetchSilentServices } from "./services.ts";
+import { listInnerHosts } from "./slot-workers.ts";
+import { queryClusterTransactional } from "./stored-state.ts";
+
+/** `layout` may be one node's part, on that node's machine. The source then has only that machine's processes. */
+export async function openHealthSource(context: ProvisionContext, layout: ClusterLayout): Promise<HealthSource> {
+  const { runtime } = context;
+  const site = createSite(context, layout);
+  const isPart = site.localLayout !== null && (await runtime.fs.stat(getNodePartPath(layout.folder))) !== null;
+  const whole = isPart
+    ? toInternalLayout({ ...layout, spec: await readClusterFile(runtime, `${layout.folder}/cluster.yaml`) })
+    : layout;
+  const hosts = listInnerHosts(whole);
+  const getHost = (node: string) => hosts.get(node) ?? node;
+  const existing = whole.ensemble.servers.length > 0 ? [] : whole.zooKeepers;
+  // The daemons get little time to answer, and a login must not use it up. The list of processes shows a failed login.
+  await context.hosts.enter(layout.spec).catch(() => false);
+  return {
+    daemons: [
+      ...listForeignDaemons(
+        "zookeeper",
+        existing.map(({ host, clientPort: port }) => ({ host, port })),
+      ),
+      ...whole.daemons.map((daemon) => toExpectedDaemon(daemon, getHost(daemon.node))),
+    ],
+    isInside: isPart,
+    clusterOption: `--cluster ${layout.spec.name}`,
+    queryState: (query) => queryClusterTransactional(context, layout, query),
+    listProcesses: async () => (await site.list()).map((row) => toProcessFacts(row, getHost(row.node))),
+    probeServices: async () => {
+      const { services } = getClusterServices(layout);
+      const silent = services.length === 0 ? null : await fetchSilentServices(context, layout);
+      return new Map(silent === null ? [] : services.map((service) => [service, !silent.includes(service)]));
+    },
+    ...(!isPart && {
+      findLostCode: () => findLostCode(runtime, layout, site),
+      findOtherNimbus: () => findOtherNimbus(runtime, layout),
+    }),
+  };
+}
+
+function toExpectedDaemon(daemon: Daemon, host: string): ExpectedDaemon {
+  const { id, role, node, ports } = daemon;
+  const [drpc] = listEndpoints({ daemons: [daemon] }, "drpcHttp");
+  const address = ["zookeeper", "nimbus", "ui"].includes(role) ? ports[0] : drpc;
+  const title = isService(role) ? serviceTitles[role] : getRoleTitle(role);
+  return { id, role, title, node, host, address: address ?? null, isManaged: true };
+}
+
+function toProcessFacts({ id, state, topology, ports: [port = 0], isJava }: ProcessRow, host: string): ProcessFacts {
+  return {
+    id,
+    host,
+    state,
+    ...(topology !== null && { worker: { topologyId: topology, port, isJava: isJava === true } }),
+  };
+}

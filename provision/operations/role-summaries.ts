@@ -1,0 +1,94 @@
+/** Summarizes the daemons of a cluster, in one line for each role. The problems decide its mark. This code is pure. */
+import { serviceTitles } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+import {
+  findSeverity,
+  type HealthFacts,
+  type HealthReport,
+  isServingClients,
+  type Severity,
+} from "../../src/storm/health/index.ts";
+import { type ClusterLayout, listUiUrls } from "../cluster/layout.ts";
+import { describeServiceAddress, listServiceDaemons } from "../cluster/service-daemons.ts";
+
+export interface RoleSummary {
+  /** Null means that the role has no problem. */
+  readonly severity: Severity | null;
+  readonly text: Text;
+}
+
+/** A line that would only give an address is left out if a problem says that nothing works there. */
+export function summarizeRoles(
+  layout: ClusterLayout,
+  facts: HealthFacts,
+  { daemons, problems }: HealthReport,
+): RoleSummary[] {
+  if (facts.otherNimbus !== null) return [];
+  const summarize = (role: string, text: Text, isKnown = true): RoleSummary => ({
+    severity: findSeverity(problems, { role }) ?? (isKnown ? null : "unknown"),
+    text,
+  });
+  const count = (role: string) => daemons.filter((each) => each.role === role).length;
+  const countUp = (role: string) => daemons.filter((each) => each.role === role && each.isUp).length;
+  const describeAddress = (role: string, title: string, { en, zh }: Text) =>
+    countUp(role) === 0 ? [] : [summarize(role, { en: `${title}: ${en}`, zh: `${title}：${zh}` })];
+  const urls = listUiUrls(layout).join("  ");
+  const drpc = {
+    en: `DRPC: ${countUp("drpc")} of ${count("drpc")} take calls`,
+    zh: `DRPC：${countUp("drpc")}/${count("drpc")} 可以调用`,
+  };
+  const { processes, summary } = facts;
+  const running = { en: `processes: ${processes.length} run`, zh: `进程：${processes.length} 个在运行` };
+  return [
+    summarize("zookeeper", describeEnsemble(facts)),
+    summarize("nimbus", describeLeader(facts), summary !== null),
+    summarize("supervisor", describeSupervisors(facts, countUp("supervisor"), count("supervisor")), summary !== null),
+    ...(count("drpc") === 0 ? [] : [summarize("drpc", drpc)]),
+    ...(urls === "" ? [] : describeAddress("ui", "UI", { en: urls, zh: urls })),
+    ...listServiceDaemons(layout.daemons).flatMap(({ role }) =>
+      describeAddress(role, serviceTitles[role], describeServiceAddress(layout, role)),
+    ),
+    ...(processes.every(({ state }) => state === "running") ? [{ severity: null, text: running }] : []),
+  ];
+}
+
+function describeEnsemble({ daemons }: HealthFacts): Text {
+  const servers = daemons.filter(({ role }) => role === "zookeeper");
+  const serving = servers.filter(isServingClients).length;
+  const answering = servers.filter(({ responds }) => responds).length;
+  const leader = servers.findIndex(({ mode }) => mode === "leader" || mode === "standalone") + 1;
+  if (leader === 0)
+    return {
+      en: `ZooKeeper: no leader found (${answering} of ${servers.length} servers answer this machine)`,
+      zh: `ZooKeeper：没有找到 leader（${servers.length} 台中有 ${answering} 台应答了本机）`,
+    };
+  return {
+    en: `ZooKeeper: ${serving} of ${servers.length} serve, server ${leader} leads`,
+    zh: `ZooKeeper：${servers.length} 台中有 ${serving} 台可用，服务器 ${leader} 是 leader`,
+  };
+}
+
+function describeLeader({ summary }: HealthFacts): Text {
+  const nimbuses = summary?.nimbuses ?? [];
+  const leader = nimbuses.find(({ isLeader }) => isLeader);
+  if (leader === undefined) return { en: "nimbus: no leader found", zh: "nimbus：没有找到 leader" };
+  const others = nimbuses.length - 1;
+  return {
+    en: `nimbus: ${leader.host}:${leader.port} leads${others === 0 ? "" : `, ${others} more can take over`}`,
+    zh: `nimbus：${leader.host}:${leader.port} 是 leader${others === 0 ? "" : `，另有 ${others} 个随时接替`}`,
+  };
+}
+
+function describeSupervisors({ summary }: HealthFacts, up: number, all: number): Text {
+  if (summary === null)
+    return {
+      en: "supervisors: their slots are not known without nimbus",
+      zh: "supervisor：没有 nimbus，slot 的情况未知",
+    };
+  const slots = summary.supervisors.reduce((sum, { num_workers }) => sum + num_workers, 0);
+  const used = summary.supervisors.reduce((sum, { num_used_workers }) => sum + num_used_workers, 0);
+  return {
+    en: `supervisors: ${up} of ${all}, ${used} of ${slots} slots used`,
+    zh: `supervisor：${up}/${all} 在线，${slots} 个 slot 用了 ${used} 个`,
+  };
+}

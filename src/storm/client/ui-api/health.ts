@@ -1,0 +1,30 @@
+/** The shape of the diagnosis. `HealthReport` of the module `health` explains the fields. */
+import * as z from "zod";
+
+const text = { en: z.string(), zh: z.string() };
+
+export const healthShape = z.strictObject({
+  daemons: z.array(
+    z.strictObject({
+      id: z.string(),
+      role: z.string(),
+      title: z.string(),
+      node: z.string(),
+      host: z.string(),
+      mode: z.string().nullable(),
+      isUp: z.boolean(),
+    }),
+  ),
+  problems: z.array(
+    z.strictObject({
+      code: z.string(),
+      severity: z.enum(["error", "unknown", "warning", "resolved"]),
+      subject: z.union([
+        z.strictObject({ role: z.string(), daemon: z.string().optional(), node: z.string().optional() }),
+        z.strictObject({ topology: z.string(), component: z.string().optional() }),
+      ]),
+      what: z.strictObject(text),
+      next: z.strictObject({ ...text, commands: z.array(z.string()) }).nullable(),
+    }),
+  ),
+});

@@ -1,0 +1,42 @@
+/** Lists and acknowledges the errors that may have changed the results of one topology. */
+import type { Runtime } from "../../runtime/index.ts";
+import type { NimbusCalls } from "../client/index.ts";
+import { getTransactionalSettings, type StormConf } from "../conf/index.ts";
+import { clearLastingErrors } from "../topology/states.ts";
+import { findLastingProblems } from "./error-rules.ts";
+import type { Problem } from "./problem.ts";
+import { queryTransactional } from "./state-query.ts";
+import { fetchTopologyFacts } from "./topology-facts.ts";
+
+export interface ClusterClient {
+  readonly runtime: Runtime;
+  readonly conf: StormConf;
+  readonly calls: NimbusCalls;
+}
+
+/** Rejects with the errors of nimbus. */
+export async function fetchLastingProblems({ runtime, conf, calls }: ClusterClient, name: string): Promise<Problem[]> {
+  const summary = await calls.getTopologySummaryByName({ name });
+  return findLastingProblems(
+    await fetchTopologyFacts(calls, (query) => queryTransactional(runtime, conf, query), summary),
+  );
+}
+
+/** Returns the problems that no view shows from now on. Rejects with the errors of nimbus and of ZooKeeper. */
+export async function acknowledgeProblems({ runtime, conf, calls }: ClusterClient, name: string): Promise<Problem[]> {
+  const { TransactionalZnodes } = await import("../cluster-state/index.ts");
+  const state = new TransactionalZnodes(runtime, getTransactionalSettings(conf));
+  try {
+    const facts = await fetchTopologyFacts(
+      calls,
+      (query) => query(state),
+      await calls.getTopologySummaryByName({ name }),
+    );
+    const { id: topologyId, losses } = facts.info;
+    const acknowledged = losses === undefined ? null : { topologyId, losses };
+    await clearLastingErrors(state, name, { errors: facts.lasting?.errors ?? {}, acknowledged });
+    return findLastingProblems(facts);
+  } finally {
+    await state.close();
+  }
+}

@@ -1,0 +1,122 @@
+/** Collects the facts about a cluster from its daemons. Each request has a time limit. */
+import { askAgain } from "../../platform/base/index.ts";
+import { type ClusterSummary, NotAliveException } from "../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { listAllSqliteFiles } from "../topology/states.ts";
+import {
+  type DaemonFacts,
+  type ExpectedDaemon,
+  type HealthFacts,
+  hasLeader,
+  isHalted,
+  isServingClients,
+  type TopologyFacts,
+} from "./facts.ts";
+import { callNimbusAt, type ProbeResult, probeDaemon } from "./probes.ts";
+import { type HealthSource, listForeignDaemons } from "./source.ts";
+import { fetchTopologyFacts } from "./topology-facts.ts";
+
+/** Rejects only with the errors of `source`. */
+export async function collectFacts(runtime: Runtime, source: HealthSource): Promise<HealthFacts> {
+  const listing = source.listProcesses?.() ?? Promise.resolve([]);
+  const [processes, probed, otherNimbus = null] = await Promise.all([
+    listing,
+    probeDaemons(runtime, source, listing),
+    source.findOtherNimbus?.(),
+  ]);
+  // Only the leader has the heartbeats.
+  const nimbus =
+    probed.find(({ summary, mode }) => summary && mode === "leader") ?? probed.find(({ summary }) => summary);
+  const { summary, topologies } =
+    otherNimbus === null && nimbus?.summary && nimbus.address
+      ? await fetchTopologies(runtime, source, nimbus.address, nimbus.summary)
+      : { summary: null, topologies: [] };
+  const daemons = probed.map(({ summary: _, ...daemon }) => daemon);
+  const isWaiting = topologies.some((each) => each.summary.num_workers === 0 && each.summary.status !== "KILLED");
+  const mayLackCode = otherNimbus === null && !hasLeader(summary) && daemons.some(isServingClients);
+  return {
+    nowSecs: runtime.clock.nowMs() / 1000,
+    isInside: source.isInside,
+    daemons: summary === null ? daemons : matchSupervisors(daemons, summary),
+    processes,
+    summary,
+    topologies,
+    stateFiles: (isWaiting ? await source.queryState(listAllSqliteFiles) : null) ?? [],
+    lostCode: (mayLackCode ? await source.findLostCode?.() : null) ?? [],
+    otherNimbus,
+  };
+}
+
+/** A silent daemon is asked again, unless its process explains the silence. */
+async function probeDaemons(
+  runtime: Runtime,
+  source: HealthSource,
+  listing: Promise<HealthFacts["processes"]>,
+): Promise<(DaemonFacts & ProbeResult)[]> {
+  const getState = async ({ id }: ExpectedDaemon) => (await listing).find((each) => each.id === id)?.state ?? "unknown";
+  const mayRun = async (daemon: ExpectedDaemon) => ["running", "unknown"].includes(await getState(daemon));
+  const probe = async (daemon: ExpectedDaemon) => {
+    const result = await askAgain(
+      () => probeDaemon(runtime, daemon),
+      ({ responds }) => responds === false && mayRun(daemon),
+    );
+    return { ...daemon, ...result, process: await getState(daemon) };
+  };
+  const [daemons, services] = await Promise.all([
+    Promise.all(source.daemons.map(probe)),
+    askAgain(
+      async () => source.probeServices?.(),
+      async (found) =>
+        (await Promise.all(source.daemons.filter(({ role }) => found?.get(role) === false).map(mayRun))).includes(true),
+    ),
+  ]);
+  return daemons.map((daemon) => ({ ...daemon, responds: services?.get(daemon.role) ?? daemon.responds }));
+}
+
+/** A topology that has ended meanwhile is removed from the summary. */
+async function fetchTopologies(
+  runtime: Runtime,
+  { queryState }: HealthSource,
+  address: NonNullable<ExpectedDaemon["address"]>,
+  summary: ClusterSummary,
+): Promise<Pick<HealthFacts, "summary" | "topologies">> {
+  const found = new Map<string, TopologyFacts | "ended">();
+  const listMissing = () => summary.topologies.filter(({ id }) => !found.has(id));
+  const fetchMissing = () =>
+    callNimbusAt(runtime, address, async (calls) => {
+      for (const topology of listMissing()) {
+        const facts = await fetchTopologyFacts(calls, queryState, topology).catch((error: unknown) => {
+          if (!NotAliveException.is(error)) throw error;
+          return "ended" as const;
+        });
+        found.set(topology.id, facts);
+      }
+      // The rules report each topology that is still missing.
+    }).catch(() => {});
+  if (summary.topologies.length > 0) await askAgain(fetchMissing, () => listMissing().length > 0);
+  return {
+    summary: { ...summary, topologies: summary.topologies.filter(({ id }) => found.get(id) !== "ended") },
+    topologies: [...found.values()].filter((facts) => facts !== "ended"),
+  };
+}
+
+/** Gives each expected supervisor one of those that nimbus knows, and adds those that somebody else has started. */
+function matchSupervisors(daemons: readonly DaemonFacts[], { supervisors }: ClusterSummary): DaemonFacts[] {
+  const expected = daemons.filter(({ role }) => role === "supervisor");
+  const unmatched = new Set(expected.filter((daemon) => !isHalted(daemon)));
+  const match = (fits: (daemon: DaemonFacts) => boolean) =>
+    [...unmatched].some((each) => fits(each) && unmatched.delete(each));
+  const foreign = supervisors
+    .filter(({ host }) => !match((each) => each.host === host) && !expected.some((each) => each.host === host))
+    // The user may have changed `storm.local.hostname` of a node.
+    .filter(() => !match(({ process }) => process === "running"))
+    .map(({ host }) => ({ host, port: 0 }));
+  return [
+    ...daemons.map((each) =>
+      expected.includes(each) ? { ...each, responds: !isHalted(each) && !unmatched.has(each) } : each,
+    ),
+    ...listForeignDaemons("supervisor", foreign).map(
+      (each): DaemonFacts => ({ ...each, id: `supervisor ${each.host}`, process: "unknown", responds: true }),
+    ),
+  ];
+}

@@ -1,0 +1,142 @@
+/** Judges the errors that a topology has reported: whether they go on, are over, or cannot heal. This code is pure. */
+import { escapeControls, getErrorHeadline, must, quoteTypedArg } from "../../platform/base/index.ts";
+import { freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
+import type { ErrorInfo, TopologyInfo } from "../../platform/wire/thrift/index.ts";
+import { formatRaiseArgs, parseMemoryError } from "../conf/index.ts";
+import { describeLoss, lossCodes, stateKeys } from "../topology/states.ts";
+import type { HealthFacts, TopologyFacts } from "./facts.ts";
+import { createProblem, type Problem } from "./problem.ts";
+import { hasOnlyFailures } from "./tuple-rules.ts";
+import { isStarting, listSilentSlots } from "./worker-rules.ts";
+
+export interface RecentError extends Pick<ErrorInfo, "error" | "kind"> {
+  /** Null means the worker itself. */
+  readonly component: string | null;
+  /** The worker's `host:port`. */
+  readonly worker: string;
+  readonly secondsAgo: number;
+  /** The line that says what went wrong. It is safe for a terminal. */
+  readonly headline: string;
+}
+
+/** An error that goes on is reported again within `topology.error.throttle.interval.secs`, which is 10. */
+const recoveredSecs = 15;
+/** A worker that dies again and again has reported its error within this time. */
+const restartSecs = 60;
+/** The codes and classes by which Node, Java and Python report a missing file or program. */
+const missingFilePattern = /\b(ENOENT|FileNotFound(Exception|Error)|NoSuchFileException|error=2|Errno 2)\b/;
+
+/** Returns the newest error of each component within the last ten minutes. `nowSecs` counts if nimbus tells no time. */
+export function listRecentErrors(info: TopologyInfo, nowSecs: number): RecentError[] {
+  return [...info.errors].flatMap(([id, [newest]]) => {
+    if (newest === undefined) return [];
+    const { error_time_secs, host = "?", port = 0, ...rest } = newest;
+    const secondsAgo = Math.max(0, Math.round((info.now_secs ?? nowSecs) - error_time_secs));
+    if (secondsAgo > freshErrorSecs) return [];
+    const headline = escapeControls(getErrorHeadline(newest.error));
+    return [{ ...rest, component: id === "__system" ? null : id, worker: `${host}:${port}`, secondsAgo, headline }];
+  });
+}
+
+/** Returns the problems of the errors that can heal. */
+export function findErrorProblems(topology: TopologyFacts, facts: HealthFacts): Problem[] {
+  const stored = Object.values(topology.lasting?.errors ?? {});
+  // Apache's workers pass on only the text of an error, so it is compared with the stored copy.
+  const isLasting = ({ kind, error }: RecentError) =>
+    kind === "lasting" || stored.some(({ what }) => error.includes(what.en));
+  return listRecentErrors(topology.info, facts.nowSecs)
+    .filter((error) => !isLasting(error))
+    .flatMap((error) => judgeError(error, topology, facts) ?? []);
+}
+
+function judgeError(recent: RecentError, topology: TopologyFacts, facts: HealthFacts): Problem | null {
+  const { component, worker, secondsAgo, headline, kind } = recent;
+  const { name, executors } = topology.info;
+  const subject = component === null ? { topology: name } : { topology: name, component };
+  const values = { topology: name, host: worker, error: headline, seconds: secondsAgo };
+  const getErrors = `get-errors ${quoteTypedArg(name)}`;
+  const memory = parseMemoryError(recent.error);
+  // A lack of memory comes back when the state has grown again.
+  if (memory !== null) {
+    const next = memory.suggestedMb === null ? undefined : formatRaiseArgs(name, memory.suggestedMb);
+    return createProblem(memory.isFatal ? "error" : "warning", "SL-DOCTOR-WORKER-MEMORY", subject, values, next);
+  }
+  const isWorkerDown = listSilentSlots(topology, facts).includes(worker) && !isStarting(topology, facts);
+  if (component === null) {
+    const hasRun = executors.some(({ stats }) => stats !== undefined);
+    const code = hasRun ? "SL-DOCTOR-WORKER-DIED" : "SL-DOCTOR-WORKER-START";
+    return isWorkerDown || isFreshWithoutWorker(recent, topology)
+      ? createProblem("error", code, subject, values, getErrors)
+      : null;
+  }
+  const named = { ...values, component: topology.names.get(component) ?? component };
+  if (!isWorkerDown && isOver(recent, topology))
+    return createProblem("resolved", "SL-DOCTOR-RECOVERED", subject, named);
+  if (missingFilePattern.test(headline)) return createProblem("error", "SL-DOCTOR-FILE-MISSING", subject, named);
+  if (kind === "batch") return createProblem("error", "SL-DOCTOR-BATCH-ERROR", subject, named);
+  return createProblem("error", "SL-DOCTOR-COMPONENT-ERROR", subject, named, getErrors);
+}
+
+/** Nimbus moves a worker that cannot start, so its error may name an earlier slot. */
+function isFreshWithoutWorker({ secondsAgo }: RecentError, { info }: TopologyFacts): boolean {
+  const isSinceRebalance = secondsAgo <= (info.rebalance_age_secs ?? secondsAgo);
+  return secondsAgo < restartSecs && isSinceRebalance && info.executors.every(({ stats }) => stats === undefined);
+}
+
+function isOver({ secondsAgo }: RecentError, { info: { executors } }: TopologyFacts): boolean {
+  if (executors.length === 0 || executors.some(hasOnlyFailures)) return false;
+  const hasJustStarted = executors.some(({ uptime_secs }) => uptime_secs < recoveredSecs);
+  return secondsAgo >= (hasJustStarted ? restartSecs : recoveredSecs);
+}
+
+/**
+ * Returns true if the topology may continue the state of an earlier submit, and so inherits its lasting errors.
+ * Only storm-lab's nimbus, which tells its time, marks the topologies that keep a state.
+ */
+export function mayContinueState({ conf, info }: Pick<TopologyFacts, "conf" | "info">): boolean {
+  return conf[stateKeys.generation] !== undefined || info.now_secs === undefined;
+}
+
+/** Returns a problem for whatever may have changed the results, and is not acknowledged. */
+export function findLastingProblems(topology: TopologyFacts): Problem[] {
+  const { info, lasting, names } = topology;
+  const whole = { topology: info.name };
+  const report = (code: string, component: string | undefined, error: Problem["values"][string]) => {
+    const text = {
+      en: `check the results, then   {0}   (storm-lab explain ${code} says more)`,
+      zh: `先核对结果，再运行   {0}   （storm-lab explain ${code} 有详细说明）`,
+    };
+    const commands = [`get-errors ${quoteTypedArg(info.name)} --acknowledge`];
+    const subject = component === undefined ? whole : { ...whole, component };
+    return createProblem("error", "SL-DOCTOR-RESULTS", subject, { ...whole, error, cause: code }, { text, commands });
+  };
+  const stored = Object.values(lasting?.errors ?? {}).filter(
+    ({ topologyId }) => topologyId === info.id || mayContinueState(topology),
+  );
+  const acknowledged = lasting?.acknowledged?.topologyId === info.id ? lasting.acknowledged.losses : [];
+  const counts = [
+    ...(info.losses ?? []),
+    ...acknowledged.map((loss) => ({ ...loss, count: -loss.count })),
+    ...stored.flatMap(({ loss, component, topologyId }) =>
+      loss && topologyId !== info.id ? { ...loss, component } : [],
+    ),
+  ];
+  const losses = [...Map.groupBy(counts, ({ kind, component }) => `${kind} ${component}`).values()]
+    .map((same) => ({ ...must(same[0], "a loss"), count: same.reduce((sum, { count }) => sum + count, 0) }))
+    .filter(({ count }) => count > 0);
+  return [
+    ...stored
+      .filter(({ loss }) => loss === undefined)
+      .map(({ code, component, what }) => report(code, component, what)),
+    ...losses.map(({ kind, component, count }) =>
+      report(
+        lossCodes[kind],
+        component,
+        describeLoss({ kind, count, component: names.get(component ?? "") ?? component }),
+      ),
+    ),
+    ...(lasting === null
+      ? [createProblem("unknown", "SL-DOCTOR-UNREAD", whole, { ...whole, daemon: "ZooKeeper" })]
+      : []),
+  ];
+}

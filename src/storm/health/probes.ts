@@ -1,0 +1,88 @@
+/** Asks one daemon whether it works, each in its own protocol. */
+import { type Calls, connectThrift } from "../../network/rpc/index.ts";
+import { type ClusterSummary, isApplicationError, Nimbus } from "../../platform/wire/thrift/index.ts";
+import { type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.ts";
+import { askServerMode } from "../../zookeeper/index.ts";
+import { type DaemonFacts, type ExpectedDaemon, hasLeader } from "./facts.ts";
+
+type Address = NonNullable<ExpectedDaemon["address"]>;
+export type NimbusRequest<T> = (calls: Calls<typeof Nimbus.methods>) => Promise<T>;
+
+export interface ProbeResult extends Pick<DaemonFacts, "responds" | "mode" | "waitingCalls"> {
+  readonly summary?: ClusterSummary;
+}
+
+/** A daemon that starts is asked again soon, so a missing answer must not delay that. */
+const responseTimeoutMs = 2000;
+const metricsRequest = "GET /metrics HTTP/1.1\r\nHost: storm-lab\r\nConnection: close\r\n\r\n";
+const responseLengthMax = 1024 * 1024;
+
+/** Never rejects. */
+export async function probeDaemon(runtime: Runtime, { role, host, address }: ExpectedDaemon): Promise<ProbeResult> {
+  if (address === null) return { responds: null };
+  if (role === "nimbus") return probeNimbus(runtime, address, host);
+  if (role === "zookeeper") {
+    const mode = await askServerMode(runtime, address);
+    return mode === null ? { responds: false } : { responds: true, mode };
+  }
+  const response = await fetchMetricsResponse(runtime, address);
+  // storm-lab's DRPC servers have this metric. Apache Storm's do not.
+  const waits = response.matchAll(/^storm_drpc_unfetched_seconds(?:\{function="(.*)"\})? ([\d.e+-]+)$/gm);
+  const waitingCalls = [...waits].map(([, name = "?", seconds]) => ({ name, seconds: Math.round(Number(seconds)) }));
+  return { responds: response !== "", waitingCalls };
+}
+
+/** Sends requests to one nimbus, whether it leads or not. Each gets two seconds. Rejects with their errors. */
+export async function callNimbusAt<T>(
+  runtime: Runtime,
+  { host, port }: Address,
+  request: NimbusRequest<T>,
+): Promise<T> {
+  const timeoutMs = stretchTimeout(runtime.timers, responseTimeoutMs);
+  await using nimbus = await connectThrift({
+    runtime,
+    host,
+    port,
+    service: Nimbus,
+    connectTimeoutMs: timeoutMs,
+    timeoutMs,
+  });
+  return await request(nimbus.calls);
+}
+
+async function probeNimbus(runtime: Runtime, address: Address, host: string): Promise<ProbeResult> {
+  const [summary, knowsNoLeader] = await Promise.all([
+    callNimbusAt(runtime, address, (calls) => calls.getClusterInfo()).catch(() => null),
+    callNimbusAt(runtime, address, (calls) => calls.getLeader({})).then(
+      () => false,
+      // Thrift has no null, so a nimbus that knows no leader sends no result.
+      (error: unknown) => isApplicationError(error, "MISSING_RESULT"),
+    ),
+  ]);
+  if (summary === null) return knowsNoLeader ? { responds: true, mode: "looking" } : { responds: false };
+  if (!hasLeader(summary)) return { responds: true, mode: "looking", summary };
+  const leads = summary.nimbuses.length === 1 || summary.nimbuses.some((each) => each.isLeader && each.host === host);
+  return { responds: true, mode: leads ? "leader" : "standby", summary };
+}
+
+/**
+ * Returns the raw HTTP response to a request for /metrics, or "" if none comes within two seconds.
+ * An accepted connection proves nothing: where ports are published, the container engine accepts it.
+ */
+export async function fetchMetricsResponse({ net, timers }: Runtime, { host, port }: Address): Promise<string> {
+  const timeoutMs = stretchTimeout(timers, responseTimeoutMs);
+  const socket = await net.connect({ host, port, timeoutMs }).catch(() => null);
+  if (socket === null) return "";
+  const { promise: ended, resolve: end } = Promise.withResolvers<void>();
+  const decoder = new TextDecoder();
+  let response = "";
+  const receive = (bytes: Uint8Array) => {
+    response += decoder.decode(bytes, { stream: true });
+    if (response.length > responseLengthMax) end();
+  };
+  socket.handle({ data: receive, close: () => end() });
+  socket.write(Buffer.from(metricsRequest));
+  await withTimeout(timers, timeoutMs, ended, () => {});
+  socket.destroy();
+  return response;
+}

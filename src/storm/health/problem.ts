@@ -1,0 +1,55 @@
+/** Defines a problem, and puts it into words. This code is pure. */
+import { escapeControls, type Hint } from "../../platform/base/index.ts";
+import { fillStoredText, type Text, type TextValue, type TextValues } from "../../platform/i18n/index.ts";
+import type { DescribedProblem, Severity, Subject } from "./report.ts";
+import { daemonTexts } from "./texts/daemon-texts.ts";
+import { topologyTexts } from "./texts/topology-texts.ts";
+
+export const problemTexts = { ...daemonTexts, ...topologyTexts };
+export type ProblemCode = keyof typeof problemTexts;
+
+export interface Problem {
+  readonly code: ProblemCode;
+  readonly severity: Severity;
+  readonly subject: Subject;
+  /** The values for the text of the code. */
+  readonly values: Readonly<Record<string, TextValue>>;
+  /** Absent means that the hint of the code is the next step. */
+  readonly next?: NextStep | undefined;
+}
+
+export interface NextStep {
+  /** The arguments of each command of storm-lab, without the option that names the cluster. */
+  readonly commands: readonly string[];
+  /** It has `{0}`, `{1}` in the places of the commands. Default: the first command alone. */
+  readonly text?: Text;
+}
+
+/** The compiler checks that `values` fill the text of `code`. A string as `next` is the arguments of one command. */
+export function createProblem<Code extends ProblemCode>(
+  severity: Severity,
+  code: Code,
+  subject: Subject,
+  values: TextValues<(typeof problemTexts)[Code]["what"]> & Problem["values"],
+  next?: NextStep | string,
+): Problem {
+  return { code, severity, subject, values, next: typeof next === "string" ? { commands: [next] } : next };
+}
+
+/** `clusterOption`: how a command reaches the cluster, such as `--cluster classroom`. It may be empty. */
+export function describeProblem(problem: Problem, clusterOption: string): DescribedProblem {
+  const { code, severity, subject, values } = problem;
+  const what = escapeText(fillStoredText(problemTexts[code].what, values));
+  return { code, severity, subject, what, next: severity === "resolved" ? null : toNextHint(problem, clusterOption) };
+}
+
+function toNextHint({ code, next }: Problem, clusterOption: string): Hint {
+  if (next === undefined) return { ...problemTexts[code].hint, commands: [] };
+  const commands = next.commands.map((args) => escapeControls(`storm-lab ${args} ${clusterOption}`.trimEnd()));
+  const text = fillStoredText(next.text ?? { en: "{0}", zh: "{0}" }, Object.fromEntries(commands.entries()));
+  return { ...escapeText(text), commands };
+}
+
+function escapeText({ en, zh }: Text): Text {
+  return { en: escapeControls(en), zh: escapeControls(zh) };
+}

@@ -1,0 +1,62 @@
+/** The one diagnosis of a cluster. `status`, `doctor`, the dashboard and the page only show it. This code is pure. */
+import { findDaemonProblems } from "./daemon-rules.ts";
+import { findErrorProblems, findLastingProblems } from "./error-rules.ts";
+import { type HealthFacts, isHalted } from "./facts.ts";
+import { createProblem, describeProblem, type Problem } from "./problem.ts";
+import { type HealthReport, severities } from "./report.ts";
+import { findTupleProblems } from "./tuple-rules.ts";
+import { findWorkerProblems, isStarting } from "./worker-rules.ts";
+
+/** A topology fetches a call within milliseconds. If its worker is being replaced, it takes seconds. */
+const callWaitSecsMax = 5;
+
+/** Returns the worst problems first. What merely follows from another problem is left out. */
+export function findProblems(facts: HealthFacts): Problem[] {
+  return [...findDaemonProblems(facts), ...findTopologyProblems(facts), ...findWaitingCalls(facts)].sort(
+    (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
+  );
+}
+
+/** Returns the daemons, and their problems in words. For `clusterOption`, see `describeProblem`. */
+export function buildHealthReport(facts: HealthFacts, clusterOption: string): HealthReport {
+  return {
+    daemons: facts.daemons.map(({ id, role, title, node, host, mode = null, process, responds }) => {
+      const isUp = !isHalted({ process }) && (responds ?? process === "running");
+      return { id, role, title, node, host, mode, isUp };
+    }),
+    problems: findProblems(facts).map((problem) => describeProblem(problem, clusterOption)),
+  };
+}
+
+function findTopologyProblems(facts: HealthFacts): Problem[] {
+  const alive = (facts.summary?.topologies ?? []).filter(({ status }) => status !== "KILLED");
+  // Each topology repeats the failure of a user's scheduler.
+  const [reason] = alive.flatMap(({ sched_detail }) => sched_detail?.failure ?? []);
+  const problems = alive.flatMap(({ id, name }) => {
+    const topology = facts.topologies.find(({ summary }) => summary.id === id);
+    const subject = { topology: name };
+    if (topology === undefined)
+      return [createProblem("unknown", "SL-DOCTOR-UNREAD", subject, { ...subject, daemon: "nimbus" })];
+    return [
+      ...findErrorProblems(topology, facts),
+      ...findWorkerProblems(topology, facts),
+      ...findLastingProblems(topology),
+      ...findTupleProblems(topology),
+      ...topology.missingBlobs.map((key) =>
+        createProblem("warning", "SL-DOCTOR-BLOB-LOST", subject, { ...subject, key }),
+      ),
+    ];
+  });
+  if (reason === undefined) return problems;
+  return [createProblem("error", "SL-DOCTOR-SCHEDULER", { role: "nimbus" }, { reason }), ...problems];
+}
+
+function findWaitingCalls(facts: HealthFacts): Problem[] {
+  const isChanging = facts.topologies.some((each) => each.summary.status === "REBALANCING" || isStarting(each, facts));
+  if (isChanging) return [];
+  return facts.daemons.flatMap(({ id, role, node, waitingCalls = [] }) =>
+    waitingCalls
+      .filter(({ seconds }) => seconds >= callWaitSecsMax)
+      .map((call) => createProblem("warning", "SL-DOCTOR-DRPC-FUNCTION", { role, daemon: id, node }, call)),
+  );
+}

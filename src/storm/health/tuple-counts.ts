@@ -1,0 +1,80 @@
+/** Adds up the counters of the last ten minutes for each component. This code is pure. */
+import type { ExecutorSummary } from "../../platform/wire/thrift/index.ts";
+import { isSystemId } from "../topology/topology-id.ts";
+
+export interface TupleCounts {
+  readonly id: string;
+  readonly isSpout: boolean;
+  readonly executors: readonly ExecutorSummary[];
+  /** The ids of the components from which a bolt has received tuples. */
+  readonly inputs: readonly string[];
+  readonly executed: number;
+  readonly acked: number;
+  readonly failed: number;
+  /** The highest mean of an executor: a spout's complete latency, or a bolt's process latency. */
+  readonly latencyMs: number;
+  /** The highest share of its time that an executor has spent in `execute`. */
+  readonly capacity: number;
+  /** The time that the counters cover. */
+  readonly seconds: number;
+}
+
+/** The shortest window of Storm's statistics. */
+const windowSecs = 600;
+const window = String(windowSecs);
+
+/** Leaves out Storm's own components and streams, such as ackers and ticks. */
+export function countTuples(executors: readonly ExecutorSummary[]): TupleCounts[] {
+  const reporting = executors.filter(({ component_id, stats }) => stats !== undefined && !isSystemId(component_id));
+  return [...Map.groupBy(reporting.map(countExecutor), ({ id }) => id).values()].map((same) => same.reduce(add));
+}
+
+export function countExecutor(executor: ExecutorSummary): TupleCounts {
+  const { spout, bolt } = executor.stats?.specific ?? {};
+  const seconds = Math.max(1, Math.min(windowSecs, executor.uptime_secs));
+  const ofSpout = (key: keyof NonNullable<typeof spout>) => [...(spout?.[key].get(window)?.values() ?? [])];
+  const byInput = (key: keyof NonNullable<typeof bolt>) =>
+    (bolt?.[key].get(window) ?? []).filter(([{ streamId }]) => !isSystemId(streamId));
+  const ofBolt = (key: keyof NonNullable<typeof bolt>) => byInput(key).map(([, value]) => value);
+  const meansMs = new Map(byInput("execute_ms_avg").map(([input, meanMs]) => [JSON.stringify(input), meanMs]));
+  const busyMs = sum(byInput("executed").map(([input, count]) => count * (meansMs.get(JSON.stringify(input)) ?? 0)));
+  return {
+    id: executor.component_id,
+    isSpout: spout !== undefined,
+    executors: [executor],
+    inputs: byInput("executed").map(([{ componentId }]) => componentId),
+    executed: sum(ofBolt("executed")),
+    acked: sum([...ofSpout("acked"), ...ofBolt("acked")]),
+    failed: sum([...ofSpout("failed"), ...ofBolt("failed")]),
+    latencyMs: Math.max(0, ...ofSpout("complete_ms_avg"), ...ofBolt("process_ms_avg")),
+    capacity: busyMs / (seconds * 1000),
+    seconds,
+  };
+}
+
+/**
+ * Returns the bolts that have received tuples from this component, directly or through others. The nearest is first.
+ */
+export function listDownstream(source: TupleCounts, all: readonly TupleCounts[]): TupleCounts[] {
+  const found = new Set([source]);
+  for (const { id } of found) for (const each of all) if (each.inputs.includes(id)) found.add(each);
+  return [...found].slice(1);
+}
+
+function add(a: TupleCounts, b: TupleCounts): TupleCounts {
+  return {
+    ...a,
+    executors: [...a.executors, ...b.executors],
+    inputs: [...new Set([...a.inputs, ...b.inputs])],
+    executed: a.executed + b.executed,
+    acked: a.acked + b.acked,
+    failed: a.failed + b.failed,
+    latencyMs: Math.max(a.latencyMs, b.latencyMs),
+    capacity: Math.max(a.capacity, b.capacity),
+    seconds: Math.max(a.seconds, b.seconds),
+  };
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}

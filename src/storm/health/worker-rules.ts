@@ -1,0 +1,122 @@
+/** Finds out whether a topology has the workers that it needs. This code is pure. */
+import { quoteTypedArg } from "../../platform/base/index.ts";
+import { describeScheduling } from "../../platform/i18n/storm-texts.ts";
+import { javaStartSecs } from "../conf/index.ts";
+import { findAwaitedFiles, formatRecoveryOptions, formatSqliteFile, topologyHostKey } from "../topology/states.ts";
+import type { HealthFacts, TopologyFacts } from "./facts.ts";
+import { createProblem, type Problem } from "./problem.ts";
+
+/** Nimbus schedules every `nimbus.monitor.freq.secs`, which is 10 in Storm. */
+const schedulingSecsMax = 30;
+
+export function findWorkerProblems(topology: TopologyFacts, facts: HealthFacts): Problem[] {
+  const { id, name, status, num_workers: workers } = topology.summary;
+  if (status === "REBALANCING") return [];
+  if (workers === 0) return explainNoWorker(topology, facts);
+  const subject = { topology: name };
+  const problems = facts.processes
+    .filter(({ worker, state }) => worker?.topologyId === id && state === "paused")
+    .map(({ id: process }) => createProblem("error", "SL-DOCTOR-PAUSED", subject, { process }, `resume "${process}"`));
+  const slots = listSilentSlots(topology, facts).join(", ");
+  if (slots !== "" && !isStarting(topology, facts)) {
+    const next = isManaged(facts) ? `logs ${quoteTypedArg(name)}` : undefined;
+    problems.push(createProblem("error", "SL-DOCTOR-WORKER-SILENT", subject, { ...subject, slots }, next));
+  }
+  return lacksSlots(topology, facts) ? [...problems, reportSlots(topology, facts)] : problems;
+}
+
+/**
+ * Returns the assigned slots, as `host:port`, whose workers send no heartbeats or have no process.
+ * Where the processes of a host are not known, only the heartbeats count.
+ */
+export function listSilentSlots({ info }: TopologyFacts, { processes }: HealthFacts): string[] {
+  const silent = info.executors.filter(({ host, port, stats }) => {
+    const here = processes.filter((each) => each.host === host && each.state !== "lost");
+    const own = here.find(({ worker }) => worker?.topologyId === info.id && worker.port === port);
+    return stats === undefined || (here.length > 0 && (own === undefined || own.state === "stopped"));
+  });
+  return [...new Set(silent.map(({ host, port }) => `${host}:${port}`))].sort();
+}
+
+/** Returns true if workers are missing shortly after a submit or a rebalance, and nothing has failed since. */
+export function isStarting(topology: TopologyFacts, facts: HealthFacts): boolean {
+  const { info, summary } = topology;
+  const ageSecs = info.rebalance_age_secs ?? info.uptime_secs;
+  if (summary.num_workers === 0) return ageSecs < schedulingSecsMax && !lacksSlots(topology, facts);
+  const slots = listSilentSlots(topology, facts);
+  const startSecs = (info.now_secs ?? facts.nowSecs) - ageSecs;
+  const hasFailed = [...info.errors.values()]
+    .flat()
+    .some(({ host, port, error_time_secs }) => slots.includes(`${host}:${port}`) && error_time_secs >= startSecs);
+  // A rebalance replaces workers, but after a submit, a silent worker that has sent a heartbeat has died.
+  const hasDied =
+    info.rebalance_age_secs === undefined &&
+    info.executors.some(({ host, port, stats }) => stats !== undefined && slots.includes(`${host}:${port}`));
+  return slots.length > 0 && ageSecs < javaStartSecs && !hasFailed && !hasDied;
+}
+
+function explainNoWorker(topology: TopologyFacts, facts: HealthFacts): Problem[] {
+  const { name, sched_status, sched_detail } = topology.summary;
+  const subject = { topology: name };
+  const missingStates = findMissingStates(topology, facts);
+  if (missingStates.length > 0) return missingStates;
+  const host = topology.conf[topologyHostKey];
+  const free = (facts.summary?.supervisors ?? []).flatMap((each) =>
+    each.num_workers > each.num_used_workers ? each.host : [],
+  );
+  if (typeof host === "string" && !free.includes(host))
+    return [
+      createProblem("error", "SL-DOCTOR-TOPOLOGY-HOST", subject, {
+        ...subject,
+        host,
+        hosts: free.sort().join(", ") || "-",
+      }),
+    ];
+  if (isStarting(topology, facts)) return [];
+  // A free slot may be of no use, such as one without Java. The scheduler says why.
+  if (free.length === 0) return [reportSlots(topology, facts)];
+  const reason = sched_detail ?? describeScheduling(sched_status || "-", undefined);
+  return [createProblem("error", "SL-DOCTOR-UNSCHEDULED", subject, { ...subject, reason })];
+}
+
+function findMissingStates({ summary: { id, name }, conf }: TopologyFacts, facts: HealthFacts): Problem[] {
+  const hosts = (facts.summary?.supervisors ?? []).map(({ host }) => host);
+  const submit = `submit TOPOLOGY.ts --name ${quoteTypedArg(name)}`;
+  const text = {
+    en: "{0}   starts from scratch;   {1}   restores a savepoint",
+    zh: "{0}   从头开始；   {1}   恢复一个 savepoint",
+  };
+  return findAwaitedFiles(facts.stateFiles, { id, name, host: conf[topologyHostKey] }, hosts).map((file) => {
+    const { fresh, restore } = formatRecoveryOptions(file, hosts);
+    const code = file.isLost ? "SL-DOCTOR-STATE-LOST" : "SL-DOCTOR-STATE-UNREACHABLE";
+    const values = { topology: name, host: file.host, file: formatSqliteFile(file) };
+    const commands = [`${submit} ${fresh}`, `${submit} ${restore}`];
+    return createProblem("error", code, { topology: name }, values, { text, commands });
+  });
+}
+
+/** Apache's nimbus does not say so, so its slots are counted. */
+function lacksSlots(topology: TopologyFacts, facts: HealthFacts): boolean {
+  const { sched_detail, num_workers } = topology.summary;
+  return sched_detail?.lacksSlots ?? (countFreeSlots(facts) === 0 && num_workers < countWantedWorkers(topology));
+}
+
+function reportSlots(topology: TopologyFacts, facts: HealthFacts): Problem {
+  const { name, num_workers: workers } = topology.summary;
+  const values = { topology: name, workers, wanted: countWantedWorkers(topology), free: countFreeSlots(facts) };
+  const text = { en: "kill a topology, or add slots:   {0}", zh: "终止一个 topology，或者增加 slot：   {0}" };
+  const next = isManaged(facts) ? { text, commands: ["scale supervisor=+1"] } : undefined;
+  return createProblem(workers === 0 ? "error" : "warning", "SL-DOCTOR-SLOTS", { topology: name }, values, next);
+}
+
+function countWantedWorkers({ info, conf }: TopologyFacts): number {
+  return info.wanted_workers ?? Number(conf["topology.workers"] ?? 1);
+}
+
+function countFreeSlots({ summary }: HealthFacts): number {
+  return (summary?.supervisors ?? []).reduce((sum, each) => sum + each.num_workers - each.num_used_workers, 0);
+}
+
+function isManaged({ daemons }: HealthFacts): boolean {
+  return daemons.some((daemon) => daemon.isManaged);
+}

@@ -1,0 +1,72 @@
+/** Shows the problems that the ui daemon has found, and marks their subjects. This code is pure. */
+import { escapeControls } from "../../platform/base/index.ts";
+import type { UiSnapshotTopology } from "../../storm/client/index.ts";
+import {
+  type DescribedDaemon,
+  findDaemonSeverity,
+  findSeverity,
+  type Severity,
+  selectProblems,
+  severityMarks,
+} from "../../storm/health/report.ts";
+import { type Line, type Style, span } from "../cells.ts";
+import type { ClusterModel } from "./model.ts";
+import type { DashboardTranslator } from "./view.ts";
+
+export type Mark = readonly [mark: string, style: Style];
+
+const styles = { error: "bad", unknown: "warn", warning: "warn", resolved: "good" } as const;
+
+export function toMark(severity: Severity): Mark {
+  return [severityMarks[severity], styles[severity]];
+}
+
+/** Null means that the topology, or this component of it, has no problem. */
+export function findProblemMark(
+  { health }: ClusterModel,
+  subject: { topology: string; component?: string },
+): Mark | null {
+  const severity = findSeverity(health.problems, subject);
+  return severity === null ? null : toMark(severity);
+}
+
+/** `◐` stands for a topology without a problem that is not active, or whose workers are starting. */
+export function getTopologyMark(
+  model: ClusterModel,
+  { name, status }: Pick<UiSnapshotTopology, "name" | "status">,
+): Mark {
+  const { beating = [], slots = [] } = model.snapshot.topologies.find((each) => each.name === name) ?? {};
+  const runs = status === "ACTIVE" && slots.length > 0 && beating.length === slots.length;
+  return findProblemMark(model, { topology: name }) ?? (runs ? ["●", "good"] : ["◐", "warn"]);
+}
+
+/** `○` stands for a daemon that does not lead, and `·` for one that the ui daemon cannot observe. */
+export function getDaemonMark({ health }: ClusterModel, daemon: DescribedDaemon): Mark {
+  const severity = findDaemonSeverity(health.problems, daemon);
+  if (severity !== null) return toMark(severity);
+  if (!daemon.isUp) return ["·", "dim"];
+  return [["standby", "follower", "observer"].includes(daemon.mode ?? "") ? "○" : "●", "good"];
+}
+
+/** The topologies that need attention come first. */
+export function sortByUrgency(model: ClusterModel): UiSnapshotTopology[] {
+  const order: string[] = [...Object.values(severityMarks), "◐", "●"];
+  const groups = Map.groupBy(model.snapshot.topologies, (each) => getTopologyMark(model, each)[0]);
+  return order.flatMap((mark) => groups.get(mark) ?? []);
+}
+
+/** Returns each problem's sentence, and below it the next step. Without `topology`, these are all problems. */
+export function renderProblems(
+  { health, healthFailure }: ClusterModel,
+  t: DashboardTranslator,
+  topology?: string,
+): Line[] {
+  if (healthFailure !== null) return [[span(escapeControls(t("noDiagnosis", { error: healthFailure })), "warn")]];
+  return selectProblems(health.problems, topology === undefined ? {} : { topology }).flatMap(
+    ({ severity, what, next }) => {
+      const [mark, style] = toMark(severity);
+      const sentence = [span(`${mark} ${escapeControls(what[t.language])}`, style)];
+      return next === null ? [sentence] : [sentence, [span(`→ ${escapeControls(next[t.language])}`, "accent")]];
+    },
+  );
+}

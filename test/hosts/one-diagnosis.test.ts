@@ -1,0 +1,53 @@
+/**
+ * Runs a part of the table of faults on three SSH hosts, with topologies in Java. The ui daemon sees only node1's
+ * processes.
+ */
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { must } from "../../src/platform/base/index.ts";
+import { repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
+import { TestTerminal } from "../tui/terminal.ts";
+import { TestBrowser } from "../web/browser.ts";
+import { assertShown, dashboardSize, faults, testFault, type Views, waitUntilHealthy } from "../web/four-views.ts";
+import { preinstallProgram, program, startKnownHosts, startStormLab } from "./control-machine.ts";
+import { hostsSkipped } from "./hosts-skipped.ts";
+import type { SshHosts } from "./ssh-hosts.ts";
+
+const titles = [
+  "a bolt never acks",
+  "a bolt fails every tenth tuple",
+  "a bolt throws",
+  "an error is over",
+  "a topology names a wrong host",
+  "DRPC is killed",
+  "a supervisor is killed",
+] as const;
+
+describe("on hosts, status, doctor, the dashboard and the page agree", { skip: hostsSkipped }, () => {
+  const resources = new AsyncDisposableStack();
+  let lab: SshHosts;
+  let views: Views;
+  before(async () => {
+    lab = resources.use(await startKnownHosts());
+    await preinstallProgram(lab);
+    await waitForOutput(startStormLab(lab, "up", "--yes"), timeouts.largeCluster);
+    const forwarding = resources.use(startStormLab(lab, "open"));
+    const [url] = await forwarding.waitForLine(/^http:\/\/127\.0\.0\.1:\d+\/$/, timeouts.command);
+    const env = { HOME: lab.localHome, STORM_LAB_HOME: join(lab.localHome, ".storm-lab"), STORM_LAB_LANG: "en" };
+    views = {
+      start: (args) => startStormLab(lab, ...args),
+      file: [join(repositoryRoot, "test/kit/faulty-topology/Faulty.java"), "Faulty"],
+      dashboard: resources.use(new TestTerminal([program, "dashboard"], env, dashboardSize, lab.localHome)),
+      page: await resources.use(await TestBrowser.launch()).open(url),
+    };
+    await waitUntilHealthy(views);
+  });
+  after(() => resources.disposeAsync());
+
+  for (const title of titles) it(`when ${title}`, () => testFault(views, faults[title]));
+
+  it("when a host is off", async () => {
+    await must(lab.hosts[2], "node3").powerOff();
+    await assertShown(views, faults["a supervisor is killed"]);
+  });
+});

@@ -1,0 +1,61 @@
+/**
+ * A spout "numbers" and a bolt "sink" with a typical mistake. The first argument names the mistake, and the topology.
+ */
+import { readFileSync } from "node:fs";
+import * as storm from "storm-lab";
+
+class Numbers extends storm.BaseRichSpout {
+  collector!: storm.SpoutOutputCollector;
+  next = 0;
+
+  override open(_conf: storm.Conf, _context: storm.TopologyContext, collector: storm.SpoutOutputCollector): void {
+    this.collector = collector;
+  }
+
+  /** One tuple's time is far behind that of the others. */
+  override nextTuple(): void {
+    this.collector.emit([this.next, this.next === 300 ? 0 : this.next * 1000], this.next++);
+  }
+
+  override declareOutputFields(declarer: storm.OutputFieldsDeclarer) {
+    return declarer.declare(["n", "time"]);
+  }
+}
+
+class Sink extends storm.BaseRichBolt {
+  collector!: storm.OutputCollector;
+  readonly mistake: string;
+
+  constructor(mistake: string) {
+    super();
+    this.mistake = mistake;
+  }
+
+  override prepare(_conf: storm.Conf, _context: storm.TopologyContext, collector: storm.OutputCollector): void {
+    this.collector = collector;
+    if (this.mistake === "once") collector.reportError(new Error("one bad line"));
+    if (this.mistake === "no-file") readFileSync("/no/such/words.txt");
+  }
+
+  override execute(tuple: storm.Tuple): void {
+    const number = tuple.getNumber(0);
+    if (this.mistake === "throws") throw new Error("no such table");
+    if (this.mistake === "fails" && number % 10 === 9) this.collector.fail(tuple);
+    // The other tuples stay pending, so the spout rests.
+    else if (this.mistake !== "no-ack" && number < 1000) this.collector.ack(tuple);
+  }
+}
+
+class Windows extends storm.BaseWindowedBolt {
+  override execute(): void {}
+}
+
+export default ([mistake = "good"]: readonly string[]) => {
+  const builder = new storm.TopologyBuilder();
+  const windows = new Windows().withTumblingWindow(storm.Duration.seconds(1)).withTimestampField("time");
+  const sink = mistake === "late" ? windows.withWatermarkInterval(storm.Duration.of(100)) : new Sink(mistake);
+  builder.setSpout("numbers", new Numbers());
+  builder.setBolt("sink", sink).shuffleGrouping("numbers");
+  const conf = new storm.Config().setMaxSpoutPending(100).setMessageTimeoutSecs(mistake === "no-ack" ? 2 : 3600);
+  return { name: mistake, conf, topology: builder.createTopology() };
+};

@@ -1,0 +1,45 @@
+/** Diagnoses a simulated cluster of the real daemons again and again. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import {
+  buildHealthReport,
+  collectFacts,
+  listConfiguredDaemons,
+  queryTransactional,
+} from "../../../../src/storm/health/index.ts";
+import { RunningCluster } from "../../teaching/simulation/running-cluster.ts";
+
+it("a healthy cluster shows no problem during a submit, two rebalances and a quiet hour", async () => {
+  const running = new RunningCluster(1, 2);
+  const { cluster, world, nimbus } = running;
+  const { runtime } = world.start({ host: "laptop", name: "status" });
+  const conf = cluster.createConf("laptop");
+  const finish = <T>(work: Promise<T>) => world.finish(work, { what: "the request ends" });
+  const watch = async (seconds: number, everyMs: number) => {
+    const seen = new Set<string>();
+    for (let ms = 0; ms < seconds * 1000; ms += everyMs) {
+      const source = { daemons: listConfiguredDaemons(conf), isInside: true, clusterOption: "" };
+      const facts = await finish(
+        collectFacts(runtime, { ...source, queryState: (query) => queryTransactional(runtime, conf, query) }),
+      );
+      for (const { severity, what } of buildHealthReport(facts, "").problems)
+        if (severity !== "resolved") seen.add(what.en);
+      await world.run({ forMs: everyMs });
+    }
+    return [...seen];
+  };
+  for (const host of cluster.zooKeeper.hosts) cluster.zooKeeper.start(host);
+  await running.startDaemons();
+  await running.submit();
+  assert.deepEqual(await watch(130, 1000), []);
+  const [{ name } = assert.fail("no topology runs")] = await finish(nimbus.calls.getTopologySummaries());
+  for (const options of [{ num_workers: 3, wait_secs: 0 }, { num_workers: 1 }]) {
+    await finish(nimbus.calls.rebalance({ name, options }));
+    assert.deepEqual(await watch(130, 1000), []);
+    assert.equal(running.slots.length, options.num_workers);
+  }
+  assert.deepEqual(await watch(3600, 10_000), []);
+  await running.waitForAcks();
+  cluster.zooKeeper.kill("zk1");
+  assert.match((await watch(2, 1000)).join(), /zookeeper1 on \S+ does not answer/);
+});

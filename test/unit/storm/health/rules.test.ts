@@ -1,0 +1,264 @@
+/** Each fault gives its problems and no others, with a complete text in both languages. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import type { ErrorInfo, ExecutorSummary } from "../../../../src/platform/wire/thrift/index.ts";
+import { buildHealthReport, findProblems, type HealthFacts, problemTexts } from "../../../../src/storm/health/index.ts";
+import {
+  createBolt,
+  createSpout,
+  nowSecs,
+  silentExecutor,
+  withDaemons,
+  withTopology,
+} from "../../../kit/health-facts.ts";
+
+/** `problems`: severity, code and subject of each. `text` matches their sentences and next steps. */
+type Case = readonly [title: string, facts: HealthFacts, problems: string, text?: RegExp];
+
+const healthy = withTopology();
+const stopped = { process: "stopped", responds: false } as const;
+const lost = { process: "lost", responds: false } as const;
+const noNimbus = withDaemons(/nimbus/, { responds: false }, { ...healthy, summary: null, topologies: [] });
+const noQuorum = withDaemons(/zookeeper/, { mode: "looking" }, noNimbus);
+const noLeader = withDaemons(/nimbus/, { responds: true, mode: "looking" }, noNimbus);
+
+const daemonCases: readonly Case[] = [
+  ["nothing is wrong", healthy, ""],
+  ["a daemon is killed", withDaemons(/drpc/, stopped), "error STOPPED drpc1", /storm-lab start drpc1 --cluster c$/],
+  ["a daemon is paused", withDaemons(/supervisor/, { process: "paused" }), "error PAUSED supervisor1"],
+  ["a running daemon is silent to a laptop", withDaemons(/drpc/, { responds: false }), "unknown SILENT drpc1"],
+  ["it is silent to a node", { ...withDaemons(/drpc/, { responds: false }), isInside: true }, "error SILENT drpc1"],
+  ["a host is off", withDaemons(/zookeeper3/, lost), "error UNREACHED zookeeper3"],
+  ["only the login to a host fails", withDaemons(/zookeeper3/, { process: "lost" }), "unknown UNREACHED zookeeper3"],
+  ["nimbus lacks a supervisor", withDaemons(/supervisor/, { responds: false }), "error SUPERVISOR supervisor1"],
+  ["a disk is full", withTopology({}, {}, { problem: "the disk is full" }), "error NO-SLOTS supervisor1"],
+  ["a server is cut off", withDaemons(/zookeeper3/, { mode: "looking" }), "error ZK-DOWN zookeeper3"],
+  ["the servers elect no leader", noQuorum, "error ZK-APART zookeeper"],
+  [
+    "two servers are killed",
+    withDaemons(/zookeeper[12]/, stopped, noQuorum),
+    "error ZK-MAJORITY zookeeper, error STOPPED zookeeper1, error STOPPED zookeeper2",
+  ],
+  ["no nimbus leads", noLeader, "error NIMBUS-LEADER nimbus"],
+  ["nimbus has lost its disk", { ...noLeader, lostCode: [{ id: "wc-1-1", name: "wc" }] }, "error CODE-LOST nimbus"],
+  ["another cluster answers", { ...noNimbus, otherNimbus: "node1:6627" }, "error OTHER-CLUSTER nimbus"],
+  [
+    "nobody fetches a call",
+    withDaemons(/drpc/, { waitingCalls: [{ name: "f", seconds: 9 }] }),
+    "warning DRPC-FUNCTION drpc1",
+  ],
+];
+
+const silent = { executors: [silentExecutor] };
+const lacking = { en: "Not enough slots", zh: "slot 不够", lacksSlots: true, isWithheld: false };
+const full = { num_used_workers: 4 };
+const pinned = withTopology({ executors: [] }, { conf: { "storm-lab.topology.host": "gone" } });
+const file = { key: "~/wc", host: "gone", topologyId: "wc-1-1", isLost: false };
+const noWorkerProcess = { processes: [{ id: "supervisor1", host: "node2", state: "running" }] } as const;
+
+const workerCases: readonly Case[] = [
+  ["nimbus has not scheduled yet", withTopology({ executors: [], uptime_secs: 5 }), ""],
+  ["a worker starts after the submit", withTopology({ ...silent, uptime_secs: 119 }), ""],
+  ["a worker starts after a rebalance", withTopology({ ...silent, rebalance_age_secs: 20 }), ""],
+  [
+    "a call waits for that",
+    withDaemons(/drpc/, { waitingCalls: [{ name: "f", seconds: 9 }] }, withTopology({ ...silent, uptime_secs: 10 })),
+    "",
+  ],
+  ["a worker never starts", withTopology({ ...silent, uptime_secs: 120 }), "error WORKER-SILENT wc", /on node2:6700/],
+  ["a new worker is killed", { ...withTopology({ uptime_secs: 20 }), ...noWorkerProcess }, "error WORKER-SILENT wc"],
+  ["the topology is killed", withTopology({ ...silent, status: "KILLED" }), ""],
+  [
+    "no slot is free",
+    withTopology({ executors: [], uptime_secs: 1, sched_detail: lacking }, {}, full),
+    "error SLOTS wc",
+  ],
+  ["too few are free", withTopology({ sched_detail: lacking, wanted_workers: 3 }), "warning SLOTS wc", /1 of the 3 /],
+  ["the same on Apache Storm", withTopology({}, { conf: { "topology.workers": 3 } }, full), "warning SLOTS wc"],
+  ["no free slot fits", withTopology({ executors: [], sched_status: "no Java" }), "error UNSCHEDULED wc", /no Java/],
+  [
+    "a scheduler fails",
+    withTopology({ sched_detail: { ...lacking, lacksSlots: false, failure: "x" } }),
+    "error SCHEDULER nimbus",
+  ],
+  ["its only host has no slot", pinned, "error TOPOLOGY-HOST wc"],
+  ["its state is on that host", { ...pinned, stateFiles: [file] }, "error STATE-UNREACHABLE wc", /--replace --fresh/],
+  ["its state was deleted", { ...pinned, stateFiles: [{ ...file, isLost: true }] }, "error STATE-LOST wc"],
+  ["a blob is missing", withTopology({}, { missingBlobs: ["words"] }), "warning BLOB-LOST wc"],
+  ["nimbus does not describe it", { ...healthy, topologies: [] }, "unknown UNREAD wc"],
+];
+
+function report(component: string, secondsAgo: number, more: Partial<ErrorInfo> = {}) {
+  const error = { error: "boom\n at x", error_time_secs: nowSecs - secondsAgo, host: "node2", port: 6700, ...more };
+  return { errors: new Map([[component, [error]]]) };
+}
+const restarted = { executors: [createSpout(), { ...createBolt(), uptime_secs: 2 }] };
+
+const errorCases: readonly Case[] = [
+  [
+    "an error goes on",
+    withTopology(report("b-0", 8)),
+    "error COMPONENT-ERROR wc/b-0",
+    /^Split of wc .* 8 s ago: boom$/m,
+  ],
+  [
+    "the laptop's clock is ahead",
+    { ...withTopology(report("b-0", 8)), nowSecs: nowSecs + 28_800 },
+    "error COMPONENT-ERROR wc/b-0",
+  ],
+  ["it has not come again", withTopology(report("b-0", 40)), "resolved RECOVERED wc/b-0"],
+  [
+    "its worker has only just started",
+    withTopology({ ...report("b-0", 40), ...restarted }),
+    "error COMPONENT-ERROR wc/b-0",
+  ],
+  [
+    "that restart has another cause",
+    withTopology({ ...report("b-0", 180), ...restarted }),
+    "resolved RECOVERED wc/b-0",
+  ],
+  ["it was yesterday", withTopology(report("b-0", 86_400)), ""],
+  [
+    "a program is missing",
+    withTopology(report("b-0", 2, { error: "spawn python3 ENOENT" })),
+    "error FILE-MISSING wc/b-0",
+    /containers\.image/,
+  ],
+  [
+    "a batch fails",
+    withTopology(report("b-0", 2, { kind: "batch" })),
+    "error BATCH-ERROR wc/b-0",
+    /To skip a bad record/,
+  ],
+  ["a dead worker was replaced", withTopology(report("__system", 2)), ""],
+  [
+    "it was not",
+    withTopology({ ...report("__system", 90), executors: [{ ...createSpout(), port: 6701 }, silentExecutor] }),
+    "error WORKER-DIED wc, error WORKER-SILENT wc",
+  ],
+  [
+    "it dies at its start",
+    withTopology({ ...report("__system", 2), ...silent, uptime_secs: 9 }),
+    "error WORKER-START wc, error WORKER-SILENT wc",
+  ],
+  ["memory is low", withTopology(report("__system", 90, { error: "SL-MEMORY-LOW 80 %" })), "warning WORKER-MEMORY wc"],
+  ["memory was full", withTopology(report("__system", 90, { error: "SL-MEMORY-FULL x" })), "error WORKER-MEMORY wc"],
+];
+
+const late = (count: number) => [{ kind: "late-tuples", component: "b-0", count }] as const;
+const rewound = { topologyId: "wc-1-1", component: "lines", code: "SL-KAFKA-OFFSET", what: { en: "boom", zh: "砰" } };
+const store = (error: object) => ({ lasting: { errors: { a: { ...rewound, ...error } }, acknowledged: null } });
+const earlierLoss = store({ topologyId: "wc-0-0", component: "b-0", loss: late(7)[0] });
+const stateful = { conf: { "storm-lab.state.generation": 0 } };
+const acknowledged = { lasting: { errors: {}, acknowledged: { topologyId: "wc-1-1", losses: late(5) } } };
+
+const lastingCases: readonly Case[] = [
+  ["an error cannot heal", withTopology({}, store({})), "error RESULTS wc/lines", /get-errors wc --acknowledge/],
+  ["Apache's worker has passed it on, too", withTopology(report("lines", 40), store({})), "error RESULTS wc/lines"],
+  ["it is acknowledged", withTopology(report("lines", 2, { kind: "lasting" })), ""],
+  ["tuples came late", withTopology({ losses: late(5390) }), "error RESULTS wc/b-0", /"Split" has dropped 5,390 late/],
+  [
+    "the same in Java",
+    withTopology({ losses: [{ kind: "late-tuples", count: 3 }] }),
+    "error RESULTS wc",
+    /a window has dropped 3/,
+  ],
+  ["the loss is acknowledged", withTopology({ losses: late(5) }, acknowledged), ""],
+  ["more were lost since", withTopology({ losses: late(8) }, acknowledged), "error RESULTS wc/b-0", /dropped 3 late/],
+  [
+    "a new submit continues the state",
+    withTopology({ losses: late(2) }, { ...earlierLoss, ...stateful }),
+    "error RESULTS wc/b-0",
+    /dropped 9 late/,
+  ],
+  ["a new submit keeps no state", withTopology({}, earlierLoss), ""],
+  ["ZooKeeper does not tell", withTopology({}, { lasting: null }), "unknown UNREAD wc"],
+];
+
+const run = (...executors: ExecutorSummary[]) => withTopology({ executors });
+const tenth = { acked: 2700, failed: 300 };
+const newBolt = { ...createBolt(), uptime_secs: 50 };
+
+const tupleCases: readonly Case[] = [
+  [
+    "the second bolt never acks",
+    run(createSpout({ acked: 0, failed: 2800 }), createBolt(), createBolt({ id: "sink", input: "b-0", acked: 0 })),
+    "error TUPLES-FAILED wc/sink",
+    /^100% of the tuples of lines .*sink does not ack/,
+  ],
+  [
+    "a bolt forgets some acks",
+    run(createSpout(tenth), createBolt({ acked: 2690 })),
+    "warning TUPLES-FAILED wc/b-0",
+    /^10% .*not ack/,
+  ],
+  ["a bolt fails some", run(createSpout(tenth), createBolt(tenth)), "warning TUPLES-FAILED wc/b-0", /Split fails them/],
+  [
+    "that bolt reads another spout",
+    run(createSpout(tenth), createBolt({ ...tenth, input: "other" })),
+    "warning TUPLES-FAILED wc/lines",
+  ],
+  [
+    "a bolt is too slow",
+    run(createSpout(tenth), createBolt({ ms: 99 })),
+    "error TUPLES-FAILED wc/b-0",
+    /max\.spout\.pending to 70,/,
+  ],
+  [
+    "acks have just stopped",
+    run(createSpout(tenth, { failing_secs: 4 }), createBolt()),
+    "error TUPLES-FAILED wc/lines",
+  ],
+  [
+    "a rebalance has moved a bolt",
+    run(createSpout(tenth, { failure_age_secs: 10 }), newBolt),
+    "resolved TUPLES-FAILED wc/lines",
+  ],
+  [
+    "failures outlast that",
+    run(createSpout(tenth, { failure_age_secs: 1 }), { ...newBolt, uptime_secs: 90 }),
+    "warning TUPLES-FAILED wc/lines",
+  ],
+  ["tuples come close to the timeout", run(createSpout({ latencyMs: 20_000 })), "warning TUPLES-LATE wc/lines"],
+  ["batches fail", run({ ...createSpout(tenth), component_id: "$mastercoord-bg0" }), "warning BATCHES-FAILED wc"],
+];
+
+const cases = {
+  daemons: daemonCases,
+  workers: workerCases,
+  errors: errorCases,
+  results: lastingCases,
+  tuples: tupleCases,
+};
+
+for (const [group, list] of Object.entries(cases))
+  describe(`the diagnosis of ${group}`, () => {
+    for (const [title, facts, expected, text] of list)
+      it(`${title}: ${expected || "no problem"}`, () => {
+        const { problems } = buildHealthReport(facts, "--cluster c");
+        const found = problems.map(({ severity, code, subject }) => {
+          const name = "role" in subject ? (subject.daemon ?? subject.role) : Object.values(subject).join("/");
+          return `${severity} ${code.replace("SL-DOCTOR-", "")} ${name}`;
+        });
+        assert.equal(found.join(", "), expected);
+        if (text !== undefined)
+          assert.match(problems.map(({ what, next }) => `${what.en}\n${next?.en}`).join("\n"), text);
+        for (const { what, next, severity } of problems) {
+          assert.equal(next === null, severity === "resolved");
+          assert.match(what.zh, /\p{Script=Han}/u);
+          assert.doesNotMatch([what.en, what.zh, next?.en, next?.zh].join(), /\{\w+\}|undefined|null|NaN/);
+        }
+      });
+  });
+
+it("has a case for each code", () => {
+  const tested = Object.values(cases).flatMap((list) =>
+    list.flatMap(([, facts]) => findProblems(facts).map(({ code }) => code)),
+  );
+  assert.deepEqual(new Set(tested), new Set(Object.keys(problemTexts)));
+});
+
+it("calls nothing an error if this machine reaches no daemon and no host", () => {
+  const severities = findProblems(withDaemons(/./, lost, noNimbus)).map(({ severity }) => severity);
+  assert.deepEqual(new Set(severities), new Set(["unknown"]));
+});

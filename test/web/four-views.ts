@@ -1,0 +1,152 @@
+/** A table of faults, and the check that `status`, `doctor`, the dashboard and the page agree on each. */
+import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
+import { type Severity, type Subject, severityMarks } from "../../src/storm/health/report.ts";
+import { eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
+import type { TestTerminal } from "../tui/terminal.ts";
+import type { Page } from "./browser.ts";
+
+export interface Fault {
+  /** The command lines that cause it. `FILE` stands for the faulty topology. */
+  readonly commands: readonly string[];
+  /** The command line that ends it. */
+  readonly repair: string;
+  readonly severity: Severity;
+  readonly subject: Subject;
+  /** A pattern for a part of the problem's sentence. */
+  readonly sentence: string;
+  /** What stands after the subject's mark in the overviews. */
+  readonly label: string;
+}
+
+export interface Views {
+  readonly start: (args: readonly string[]) => RunningProcess;
+  /** The arguments of `submit` that name the faulty topology. */
+  readonly file: readonly string[];
+  readonly dashboard: TestTerminal;
+  readonly page: Page;
+}
+
+/** No sentence is wrapped on a screen of this size. */
+export const dashboardSize = { columns: 240, rows: 60 };
+
+function breakDaemon(how: string, daemon: string, node: string, label: string): Fault {
+  const subject = { role: daemon.slice(0, -1), daemon, node };
+  const commands = [`fault ${how} ${how === "partition" ? node : daemon}`];
+  return { commands, repair: "fault heal", severity: "error", subject, sentence: daemon, label };
+}
+
+function submit(mistake: string, severity: Severity, sentence: string, options = ""): Fault {
+  const subject = mistake === "good" ? { topology: mistake } : { topology: mistake, component: "sink" };
+  const commands = [`submit --no-wait ${options} FILE ${mistake}`];
+  return { commands, repair: `kill ${mistake} -w 0`, severity, subject, sentence, label: "ACTIVE" };
+}
+
+export const faults = {
+  "a bolt never acks": submit("no-ack", "error", "100% of the tuples of numbers .*sink does not ack"),
+  "a bolt fails every tenth tuple": submit("fails", "warning", "% of the tuples of numbers .*sink fails them"),
+  "a bolt throws": submit("throws", "error", "sink of throws failed .*no such table"),
+  "a bolt misses a file": submit("no-file", "error", "misses a file .*words.txt"),
+  "an error is over": submit("once", "resolved", "has recovered .*one bad line"),
+  "a window has dropped a tuple": submit("late", "error", "results of late may be wrong.* 1 late tuple"),
+  "there are too few slots": submit("good", "warning", "2 of the 3 workers", "--conf topology.workers=3"),
+  "a topology names a wrong host": submit("good", "error", "only on nowhere", "--conf storm-lab.topology.host=nowhere"),
+  "DRPC is killed": breakDaemon("kill", "drpc1", "node1", "DRPC"),
+  "DRPC is paused": breakDaemon("pause", "drpc1", "node1", "DRPC"),
+  "a supervisor is killed": breakDaemon("kill", "supervisor2", "node3", "supervisor"),
+  "a supervisor is paused": breakDaemon("pause", "supervisor1", "node2", "supervisor"),
+  "a node is cut off": breakDaemon("partition", "supervisor2", "node3", "supervisor"),
+  "nimbus is killed": breakDaemon("kill", "nimbus1", "node1", "nimbus"),
+  "nimbus is paused": breakDaemon("pause", "nimbus1", "node1", "nimbus"),
+  "a ZooKeeper server is killed": breakDaemon("kill", "zookeeper2", "node2", "ZooKeeper"),
+  "ZooKeeper has no majority": {
+    commands: ["fault kill zookeeper2", "fault kill zookeeper3"],
+    repair: "fault heal",
+    severity: "error",
+    subject: { role: "zookeeper" },
+    sentence: "1 of 3 ZooKeeper servers run",
+    label: "ZooKeeper",
+  },
+} satisfies Record<string, Fault>;
+
+/** Causes the fault, checks all views, repairs it, and waits until no view shows a problem. */
+export async function testFault(views: Views, fault: Fault): Promise<void> {
+  for (const command of fault.commands) await runCommand(views, command);
+  try {
+    await assertShown(views, fault);
+  } finally {
+    await runCommand(views, fault.repair);
+  }
+  await waitUntilHealthy(views);
+}
+
+export function runCommand({ start, file }: Views, line: string): Promise<string> {
+  return waitForOutput(
+    start(line.split(/ +/).flatMap((word) => (word === "FILE" ? file : word))),
+    timeouts.largeCluster,
+  );
+}
+
+export async function assertShown(views: Views, fault: Omit<Fault, "commands" | "repair">): Promise<void> {
+  const { dashboard, page } = views;
+  const { severity, subject, sentence, label } = fault;
+  const mark = severityMarks[severity];
+  const markedLabel = `${severity === "resolved" ? "●" : mark} ${label}`;
+  await dashboard.waitFor(
+    new RegExp(`┌ problems ─[^└]*│ ${mark} .*${sentence}.*\\n${severity === "resolved" ? "" : "│ → "}`),
+  );
+  await dashboard.waitFor(new RegExp(markedLabel));
+  if ("component" in subject && severity !== "resolved")
+    await dashboard.waitFor(new RegExp(`${mark} ${subject.component} +│`));
+  await page
+    .locator(`.problem.${severity}`, { hasText: new RegExp(sentence) })
+    .first()
+    .waitFor();
+  const place =
+    "topology" in subject
+      ? page.locator("tr", { hasText: subject.topology })
+      : page.locator(".node", { hasText: subject.node ?? "node1" });
+  await place.locator(".badge", { hasText: markedLabel }).waitFor();
+  for (const command of ["status", "doctor"] as const) {
+    const exitCode = await waitForProblems(views, command, (problems) =>
+      problems.some(
+        (each) =>
+          each.severity === severity &&
+          isDeepStrictEqual(each.subject, subject) &&
+          new RegExp(sentence).test(each.what),
+      ),
+    );
+    assert.equal(exitCode !== 0, severity === "error", `${command} has the exit code ${exitCode}`);
+  }
+}
+
+export async function waitUntilHealthy(views: Views): Promise<void> {
+  await views.dashboard.waitFor(/^(?![\s\S]*┌ problems ─)[\s\S]*● DRPC/);
+  await views.page.locator(".problems").waitFor({ state: "detached" });
+  assert.equal(await waitForProblems(views, "status", ({ length }) => length === 0), 0);
+}
+
+interface PrintedProblem {
+  readonly severity: Severity;
+  readonly subject?: Subject;
+  readonly what: string;
+}
+
+/** Returns the exit code of the first run whose problems fit. */
+async function waitForProblems(
+  { start }: Views,
+  command: "status" | "doctor",
+  fit: (problems: readonly PrintedProblem[]) => boolean,
+) {
+  let output = "";
+  const look = async () => {
+    await using child = start([command, "-o", "json", ...(command === "status" ? ["--exit-code"] : [])]);
+    const { code } = await child.exit(timeouts.cluster);
+    output = child.stdout + child.stderr;
+    const { problems, findings } = JSON.parse(child.stdout) as Record<string, PrintedProblem[]>;
+    return fit(problems ?? findings ?? assert.fail(output)) ? code : undefined;
+  };
+  return eventually(look, timeouts.cluster, command).catch((error: unknown) =>
+    assert.fail(`${String(error)}\n${output}`),
+  );
+}

@@ -1,0 +1,53 @@
+/** Breaks a real cluster in many ways, while a terminal shows the dashboard and a browser the page. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { must } from "../../src/platform/base/index.ts";
+import { createClusterHome } from "../e2e/cluster-processes.ts";
+import { repositoryRoot } from "../kit/index.ts";
+import { openDashboard } from "../tui/dashboard-terminal.ts";
+import { assertAccessible, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
+import {
+  assertShown,
+  dashboardSize,
+  faults,
+  runCommand,
+  testFault,
+  type Views,
+  waitUntilHealthy,
+} from "./four-views.ts";
+
+describe("status, doctor, the dashboard and the page agree", { skip: webSkipped }, () => {
+  const resources = new AsyncDisposableStack();
+  let views: Views;
+  before(async () => {
+    const lab = resources.use(await createClusterHome());
+    await writeFile(lab.directory.join("small.yaml"), "name: classroom\nsupervisors: { count: 2, slots: 1 }\n");
+    await lab.up("--file", "small.yaml");
+    const [url] = must(/http:\S+/.exec(await lab.run(["status"])), "the address of the page");
+    views = {
+      start: (args) => lab.start(args),
+      file: [join(repositoryRoot, "test/kit/faulty-topology/topology.ts")],
+      dashboard: resources.use(openDashboard(lab, [], { size: dashboardSize })),
+      page: await resources.use(await TestBrowser.launch()).open(url),
+    };
+    await waitUntilHealthy(views);
+  });
+  after(() => resources.disposeAsync());
+
+  for (const [title, fault] of Object.entries(faults)) it(`when ${title}`, () => testFault(views, fault));
+
+  it("that a loss stays after a restart, until the printed command acknowledges it", async () => {
+    const fault = faults["a window has dropped a tuple"];
+    await runCommand(views, "submit FILE late");
+    await assertShown(views, fault);
+    await runCommand(views, "restart nimbus");
+    await assertShown(views, fault);
+    await assertAccessible(views.page);
+    await takeScreenshot(views.page, "problems", "seen");
+    const [, command = ""] = must(/ {3}storm-lab (get-errors .*?) {3}/.exec(views.dashboard.text), "the next step");
+    assert.match(await runCommand(views, command), /^Acknowledged: .* 1 late tuple/);
+    await waitUntilHealthy(views);
+  });
+});
