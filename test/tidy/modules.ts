@@ -355,7 +355,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/teaching/classroom",
     job: "a class: the progress that students report, and the teacher's board",
-    mayImport: ["base", "runtime", "i18n", "lab-engine"],
+    mayImport: ["base", "runtime", "i18n", "lab-engine", "health"],
     entryPoints: ["index.ts"],
   },
   {

@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
 import { eventually, findFreePort, getStormLabCommand, startStormLab, timeouts } from "../kit/index.ts";
+import { large, openDashboard } from "./dashboard-terminal.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
 describe("the class board", { skip: tuiSkipped }, () => {
@@ -41,5 +42,23 @@ describe("the class board", { skip: tuiSkipped }, () => {
     terminal.type("q");
     assert.equal(await terminal.exit(), 0);
     assert.ok(!terminal.isAlternate && !terminal.hasMouse);
+  });
+
+  it("shows the worst problem of a student's cluster, until she has fixed it", async () => {
+    await using teacher = await createClusterHome();
+    await using anna = await createClusterHome();
+    const port = String(await findFreePort());
+    await using server = teacher.start(["class", "serve", "--address", "127.0.0.1", "--port", port, "-o", "json"]);
+    const [, joinCode = ""] = await server.waitForLine(/"class-open","word":"([^"]+)"/, timeouts.command);
+    const env = { STORM_LAB_HOME: teacher.home, STORM_LAB_LANG: "zh" };
+    await using board = new TestTerminal([...getStormLabCommand(), "class", "board"], env, large);
+    await anna.up("--zookeeper", "1");
+    await anna.run(["class", "join", joinCode, "--name", "Anna"]);
+    await anna.run(["lab", "start", "1", "--manual"]);
+    await anna.run(["fault", "kill", "drpc1"]);
+    await using _dashboard = openDashboard(anna);
+    await board.waitFor(/Anna .*✗ node1 上的 drpc1 没有运行/);
+    await anna.run(["start"]);
+    await board.waitFor(/Anna [^✗\n]*\n/);
   });
 });

@@ -4,6 +4,7 @@
  * Every message gets a short answer, and no message can make anything grow without end.
  */
 import { createHash } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
 import { isSameSecret } from "../../platform/base/index.ts";
 import { FsError, type RequestHandler, type Runtime } from "../../runtime/index.ts";
 import { Attendance } from "./attendance.ts";
@@ -138,7 +139,7 @@ async function takeEvents(
   { clock }: Runtime,
   store: ClassStore,
   student: Student,
-  { nowMs, log, from, events, note }: ClassRequest & { readonly ask: "events" },
+  { nowMs, log, from, events, note, problem }: ClassRequest & { readonly ask: "events" },
 ): Promise<Reply> {
   const isNewLog = log !== student.log;
   const next = isNewLog ? 0 : student.next;
@@ -151,6 +152,9 @@ async function takeEvents(
     return from > next || n < next || n >= eventsMax ? [] : [{ v: 1, line: "event", n, event: adjusted }];
   });
   const all: StudentLine[] = isNewLog ? [{ v: 1, line: "log", log }, ...lines] : lines;
+  const hasChanged = problem !== undefined && !isDeepStrictEqual(problem, student.problem ?? null);
+  if (hasChanged && (problem === null || (student.problemChanges ?? 0) < eventsMax))
+    all.push({ v: 1, line: "problem", problem });
   if (all.length > 0) await store.add(student.id, all);
   const known = store.findStudent(student.id)?.next ?? 0;
   return { v: 1, said: "heard", next: known, ...listNotesAfter(store, note, clock.nowMs()) };

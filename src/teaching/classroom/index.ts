@@ -16,4 +16,5 @@ export { ClassMember, type MemberContext } from "./member.ts";
 export { type ClassFault, classFaults, type Note, noteLength, type SentNote } from "./note.ts";
 export { openJoinedClass, openServedClass, readBoardLabs } from "./open-class.ts";
 export { forgetClasses, serveClass } from "./server.ts";
+export type { SharedProblem } from "./shared-event.ts";
 export { createLocalStudent, type Student } from "./student.ts";

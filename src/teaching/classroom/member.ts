@@ -19,7 +19,7 @@ import {
 } from "./messages.ts";
 import type { SentNote } from "./note.ts";
 import { readRecord, writeRecord } from "./record-file.ts";
-import { parseCount, parseToken, toSharedEvent } from "./shared-event.ts";
+import { parseCount, parseToken, type SharedProblem, toSharedEvent, toSharedProblem } from "./shared-event.ts";
 import { parseJson } from "./student.ts";
 
 /** The student's identity in every class. */
@@ -131,8 +131,9 @@ export class ClassMember implements AsyncDisposable {
   /**
    * Sends all new events, and receives new notes.
    * Other commands of the student may show the same notes again until `keepNotes`.
+   * `problem`: the worst one of the cluster, or null. By default the class keeps what it knows.
    */
-  async sync(timeoutMs: number): Promise<SyncResult> {
+  async sync(timeoutMs: number, problem?: SharedProblem | null): Promise<SyncResult> {
     const { clock } = this.#context.runtime;
     const endMs = clock.monotonicMs() + timeoutMs;
     if (!(await this.#isStillIn())) return { kind: "left" };
@@ -145,7 +146,7 @@ export class ClassMember implements AsyncDisposable {
     for (;;) {
       const before = this.#next;
       const note = this.#note;
-      const reply = await this.#request(this.#buildEventsRequest(), endMs - clock.monotonicMs());
+      const reply = await this.#request(this.#buildEventsRequest(problem), endMs - clock.monotonicMs());
       if (reply?.said === "refused") return { kind: "refused", why: reply.why };
       if (reply?.said !== "heard")
         return notes.length > 0 ? this.#toSyncResult(notes) : { kind: "away", waiting: this.#waiting };
@@ -249,7 +250,7 @@ export class ClassMember implements AsyncDisposable {
   }
 
   /** Sends no events the first time; the answer says which are wanted. */
-  #buildEventsRequest(): RequestBody {
+  #buildEventsRequest(worst: SharedProblem | null | undefined): RequestBody {
     const { runtime, home } = this.#context;
     const from = this.#next ?? 0;
     const events: unknown[] = [];
@@ -262,7 +263,8 @@ export class ClassMember implements AsyncDisposable {
     }
     const [first = ""] = this.#lines;
     const log = first === "" ? "" : createHash("sha256").update(first).digest("hex").slice(0, 16);
-    return { ask: "events", nowMs: runtime.clock.nowMs(), log, from, events, note: this.#note };
+    const problem = worst && toSharedProblem(worst, home);
+    return { ask: "events", nowMs: runtime.clock.nowMs(), log, from, events, note: this.#note, problem };
   }
 
   async #request(question: RequestBody, timeoutMs: number): Promise<Reply | null> {

@@ -5,7 +5,7 @@
 import { isRecord } from "../../platform/base/index.ts";
 import { type LabOffer, parseOffer } from "./handout.ts";
 import { parseNote, type SentNote } from "./note.ts";
-import { parseCount, parseToken, shortenText } from "./shared-event.ts";
+import { parseCount, parseToken, type SharedProblem, shortenText, toSharedProblem } from "./shared-event.ts";
 import { nameLength, parseJson } from "./student.ts";
 
 /** The largest frame in both directions. Whoever sends more is disconnected. */
@@ -23,6 +23,8 @@ export type ClassRequest = { readonly v: 1; readonly id: string; readonly key: s
       readonly events: readonly unknown[];
       /** The last note that the student has. */
       readonly note: number;
+      /** Null means that the cluster has no problem. Undefined means that the sender has not looked. */
+      readonly problem?: SharedProblem | null | undefined;
     }
   /** Asks for what the class stores of the student, a few lines at a time. */
   | { readonly ask: "data"; readonly from: number }
@@ -61,6 +63,7 @@ export function parseRequest(frame: Uint8Array): ClassRequest | null {
   const nowMs = parseCount(value.nowMs);
   const note = parseCount(value.note);
   const log = parseToken(value.log);
+  const problem = value.problem === undefined ? undefined : toSharedProblem(value.problem);
   switch (value.ask) {
     case "join":
       return typeof value.name === "string"
@@ -69,7 +72,7 @@ export function parseRequest(frame: Uint8Array): ClassRequest | null {
     case "events":
       return from === null || nowMs === null || note === null || log === null || !Array.isArray(value.events)
         ? null
-        : { ...head, ask: "events", nowMs, log, from, events: value.events, note };
+        : { ...head, ask: "events", nowMs, log, from, events: value.events, note, problem };
     case "data":
     case "lab":
       return from === null ? null : { ...head, ask: value.ask, from };

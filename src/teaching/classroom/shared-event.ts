@@ -4,6 +4,8 @@
  * This code is pure.
  */
 import { escapeControls, isRecord } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { type Severity, severities } from "../../storm/health/report.ts";
 import type { LabEvent } from "../lab-engine/index.ts";
 
 const seenLength = 400;
@@ -39,16 +41,34 @@ export function toSharedEvent(value: unknown, home = ""): LabEvent | null {
       const reality = parseToken(value.reality);
       const broken = parseToken(value.broken);
       const optionalFields = { ...(reality === null ? {} : { reality }), ...(broken === null ? {} : { broken }) };
-      const sanitize = (text: string) => shortenText(home === "" ? text : text.replaceAll(home, "~"), seenLength);
       const texts = {
-        seen: typeof seen === "string" ? sanitize(seen) : "",
-        ...(typeof seenZh === "string" ? { seenZh: sanitize(seenZh) } : {}),
+        seen: typeof seen === "string" ? sanitize(seen, home) : "",
+        ...(typeof seenZh === "string" ? { seenZh: sanitize(seenZh, home) } : {}),
       };
       return { ...head, event, step, met: met === true, ...texts, ...optionalFields };
     }
     default:
       return null;
   }
+}
+
+/** The worst problem of a student's cluster. */
+export interface SharedProblem {
+  readonly severity: Severity;
+  readonly what: Text;
+}
+
+/** Returns null when the value is no problem. Its next step stays with the student, since it names the cluster. */
+export function toSharedProblem(value: unknown, home = ""): SharedProblem | null {
+  if (!isRecord(value) || !isRecord(value.what)) return null;
+  const severity = severities.find((each) => each === value.severity);
+  const { en, zh } = value.what;
+  if (severity === undefined || typeof en !== "string" || typeof zh !== "string") return null;
+  return { severity, what: { en: sanitize(en, home), zh: sanitize(zh, home) } };
+}
+
+function sanitize(text: string, home: string): string {
+  return shortenText(home === "" ? text : text.replaceAll(home, "~"), seenLength);
 }
 
 /** Returns one line of at most `length` characters that cannot control a terminal. */

@@ -4,7 +4,14 @@
  */
 import { isRecord } from "../../platform/base/index.ts";
 import { applyEvent, type LabEvent, noProgress, type Progress } from "../lab-engine/index.ts";
-import { parseCount, parseToken, shortenText, toSharedEvent } from "./shared-event.ts";
+import {
+  parseCount,
+  parseToken,
+  type SharedProblem,
+  shortenText,
+  toSharedEvent,
+  toSharedProblem,
+} from "./shared-event.ts";
 
 export type StudentLine = { readonly v: 1 } & (
   | {
@@ -21,6 +28,7 @@ export type StudentLine = { readonly v: 1 } & (
   | { readonly line: "event"; readonly n: number; readonly event: LabEvent | null }
   /** From here on, the lines belong to another file of the student. `log` is its id. */
   | { readonly line: "log"; readonly log: string }
+  | { readonly line: "problem"; readonly problem: SharedProblem | null }
   | { readonly line: "left"; readonly atMs: number }
   /** `silent`: the student's machine has sent nothing since this time. `heard`: it sends again. */
   | { readonly line: "silent" | "heard"; readonly atMs: number }
@@ -42,6 +50,10 @@ export interface Student {
   /** When the student's machine was last heard. Null means that it is heard now. */
   readonly silentSinceMs: number | null;
   readonly progress: Progress;
+  /** The worst problem of the student's cluster. Null or absent means that none is known. */
+  readonly problem?: SharedProblem | null;
+  /** How often the problem has changed. Default: 0. */
+  readonly problemChanges?: number;
 }
 
 export const nameLength = 24;
@@ -57,11 +69,14 @@ export function applyStudentLine(id: string, student: Student | null, line: Stud
   switch (line.line) {
     case "log":
       return { ...student, log: line.log, next: 0, progress: noProgress };
+    case "problem":
+      return { ...student, problem: line.problem, problemChanges: (student.problemChanges ?? 0) + 1 };
     case "left":
       return { ...student, hasLeft: true };
     case "silent":
+      return { ...student, silentSinceMs: line.atMs, problem: null };
     case "heard":
-      return { ...student, silentSinceMs: line.line === "silent" ? line.atMs : null };
+      return { ...student, silentSinceMs: null };
     case "event": {
       const { n, event } = line;
       if (n !== student.next) return student;
@@ -103,6 +118,7 @@ export function parseStudentLine(text: string): StudentLine | null {
   const log = parseToken(value.log);
   if (value.line === "event" && n !== null) return { v: 1, line: "event", n, event: toSharedEvent(value.event) };
   if (value.line === "log" && log !== null) return { v: 1, line: "log", log };
+  if (value.line === "problem") return { v: 1, line: "problem", problem: toSharedProblem(value.problem) };
   const timed = (["left", "silent", "heard"] as const).find((line) => line === value.line);
   if (timed !== undefined && atMs !== null) return { v: 1, line: timed, atMs };
   if (value.line !== "joined" || atMs === null || keyHash === null || typeof value.name !== "string") return null;

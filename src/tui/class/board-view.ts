@@ -4,6 +4,7 @@
  */
 import type { Board, BoardRow, StepState } from "../../teaching/classroom/index.ts";
 import { type Line, type Span, type Style, span } from "../cells.ts";
+import { toMark } from "../dashboard/problem-marks.ts";
 import { cell, type Row, type View } from "../dashboard/view.ts";
 import type { BoardTranslator } from "./messages.ts";
 
@@ -62,6 +63,7 @@ function formatMedian(ms: number | null): string {
 /** Shows a student's work step by step, with the evidence of the last check. */
 export function buildStudentView({ lab }: Board, row: BoardRow, { t, getName }: BoardViewContext): View {
   const progress = row.student.progress.labs.get(lab.id);
+  const remark = progress === undefined ? span(t("notBegun"), "dim") : renderProblem(row, t);
   const rows = lab.steps.map(({ id, title }, index): Row => {
     const step = progress?.steps.get(id);
     const [mark, style] = marks[row.cells[index] ?? "new"];
@@ -82,7 +84,7 @@ export function buildStudentView({ lab }: Board, row: BoardRow, { t, getName }: 
   });
   return {
     crumbs: [t("class"), `${lab.number} ${lab.title}`, getName(row)],
-    top: progress === undefined ? [[span(` ${t("notBegun")}`, "dim")], []] : [],
+    top: remark === null ? [] : [[span(" "), remark], []],
     columns: [
       { title: t("step") },
       { title: t("took"), align: "right" },
@@ -109,7 +111,10 @@ function buildStudentRow(row: BoardRow, { t, getName }: BoardViewContext): Row {
   const seen = broken === null ? checked : `${t("breaks", { promise: broken })} ${checked}`;
   const statusText =
     concern === null ? seen : `${t(concern.kind, { time: formatMinutes(concern.forMs, t) })} ${seen}`.trimEnd();
-  let state = cell(statusText, concern === null ? "plain" : "warn");
+  const problem = renderProblem(row, t);
+  let state = problem
+    ? cell(`${problem.text}  ${statusText}`.trimEnd(), problem.style)
+    : cell(statusText, concern === null ? "plain" : "warn");
   if (student.hasLeft) state = cell(t("hasLeft"), "dim");
   else if (isFinished) state = cell(t("isFinished"), "dim");
   const presence = student.hasLeft ? "dim" : "plain";
@@ -122,6 +127,12 @@ function buildStudentRow(row: BoardRow, { t, getName }: BoardViewContext): Row {
       state,
     ],
   };
+}
+
+function renderProblem({ student: { problem } }: BoardRow, t: BoardTranslator): Span | null {
+  if (!problem) return null;
+  const [mark, style] = toMark(problem.severity);
+  return span(`${mark} ${problem.what[t.language]}`, style);
 }
 
 function buildPinnedRow(title: string, numbers: readonly string[]): Row {

@@ -16,6 +16,7 @@ import {
 import { runTool } from "../../../tools/index.ts";
 import { createMemberContext } from "../class/class-context.ts";
 import { getCurrentSession, type LabContext, loadLabTexts, openCluster } from "./lab-context.ts";
+import { ProblemWatch } from "./problem-watch.ts";
 
 /** A command waits at most this long. */
 const timeoutMs = 700;
@@ -26,12 +27,16 @@ const minuteMs = 60_000;
 
 /**
  * Sends the progress once, and shows the teacher's messages. By default they go to standard error, so they do not mix
- * with a command's output.
+ * with a command's output. A caller that repeats this passes `problems`.
  */
-export async function syncWithClass(labContext: LabContext, show = createNotePrinter(labContext)): Promise<void> {
+export async function syncWithClass(
+  labContext: LabContext,
+  show = createNotePrinter(labContext),
+  problems?: ProblemWatch,
+): Promise<void> {
   await using member = await ClassMember.open(createMemberContext(labContext.runtime));
   if (member === null) return;
-  for (const received of await receiveNotes(labContext, member, show)) {
+  for (const received of await receiveNotes(labContext, member, show, problems)) {
     const text = await handleNote(labContext, member, received);
     if (text !== null) show(text);
   }
@@ -73,10 +78,12 @@ export class ClassLink implements AsyncDisposable {
   /** The student may also join a class while the lab runs. */
   async #run(): Promise<void> {
     const { signal } = this.#closed;
+    const problems = new ProblemWatch();
+    const show = createNotePrinter(this.#labContext);
     while (!signal.aborted) {
       this.#member ??= await ClassMember.open(createMemberContext(this.#labContext.runtime));
       if (this.#member !== null)
-        pushAll(this.#notes, await receiveNotes(this.#labContext, this.#member, createNotePrinter(this.#labContext)));
+        pushAll(this.#notes, await receiveNotes(this.#labContext, this.#member, show, problems));
       await pause(this.#labContext.runtime.timers, syncEveryMs, signal);
     }
   }
@@ -84,11 +91,13 @@ export class ClassLink implements AsyncDisposable {
 
 /** A lab goes on even if the class cannot be reached. */
 async function receiveNotes(
-  { runtime, t }: LabContext,
+  labContext: LabContext,
   member: ClassMember,
   show: (text: string) => void,
+  problems: ProblemWatch | undefined,
 ): Promise<readonly SentNote[]> {
-  const response = await member.sync(timeoutMs).catch((error: unknown) => {
+  const { runtime, t } = labContext;
+  const response = await member.sync(timeoutMs, problems?.poll(labContext)).catch((error: unknown) => {
     if (!isStormLabError(error)) throw error;
     runtime.log.debug(`your progress was not sent to the class: ${error.message}`);
     return null;

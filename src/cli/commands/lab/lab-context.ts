@@ -108,7 +108,10 @@ export async function openCluster(labContext: LabContext, lab: Lab): Promise<Lab
   return new LabCluster(provisionContext, layout, context.interrupted);
 }
 
-async function loadLabLayout({ namedCluster, provisionContext, file }: LabContext, lab: Lab): Promise<ClusterLayout> {
+export async function loadLabLayout(
+  { namedCluster, provisionContext, file }: LabContext,
+  lab: Lab,
+): Promise<ClusterLayout> {
   const own = file.progress.labs.get(lab.id)?.cluster ?? null;
   return loadCluster(provisionContext, namedCluster ?? own ?? (await resolveCluster(provisionContext, null, null)));
 }

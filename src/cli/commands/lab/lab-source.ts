@@ -7,10 +7,12 @@ import type { CommandContext } from "../../command.ts";
 import { syncWithClass } from "./class-link.ts";
 import { createSession, loadLabTexts, openLabContext } from "./lab-context.ts";
 import { getLabsHome, openLabCatalog } from "./open-catalog.ts";
+import { ProblemWatch } from "./problem-watch.ts";
 
 export async function openLabSource(context: CommandContext, cluster: string): Promise<LabSource> {
   const labContext = await openLabContext(context, cluster);
   const texts = new Map<string, Promise<LabText>>();
+  const problems = new ProblemWatch();
   let { catalog } = labContext;
   let catalogFor = labContext.file.progress.current;
   // Commands in other processes change the progress, too, and a start may add a teacher's lab.
@@ -23,7 +25,7 @@ export async function openLabSource(context: CommandContext, cluster: string): P
   return {
     syncWithClass: async () => {
       const notes: string[] = [];
-      await syncWithClass(await reopen(), (text) => notes.push(stripVTControlCharacters(text)));
+      await syncWithClass(await reopen(), (text) => notes.push(stripVTControlCharacters(text)), problems);
       return notes;
     },
     read: async () => {
