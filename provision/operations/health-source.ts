@@ -1,5 +1,5 @@
 /** Tells the diagnosis which daemons a cluster should have, and gives it access to their processes. */
-import { isService, serviceTitles } from "../../src/platform/base/index.ts";
+import { isService, serviceTitles } from "../../src/services/index.ts";
 import {
   type ExpectedDaemon,
   getRoleTitle,

@@ -1,6 +1,7 @@
 /** Summarizes the daemons of a cluster, in one line for each role. The problems decide its mark. This code is pure. */
-import { serviceTitles } from "../../src/platform/base/index.ts";
+
 import type { Text } from "../../src/platform/i18n/index.ts";
+import { serviceTitles } from "../../src/services/index.ts";
 import {
   findSeverity,
   type HealthFacts,

@@ -274,7 +274,7 @@ export const modules: readonly Module[] = [
     job: "what shows a cluster: Storm's REST API and the event stream",
     mayImport: [
       "base", "runtime", "i18n", "conf", "wire", "http", "logviewer", "metrics", "zookeeper", "cluster-state", "client", "results",
-      "rpc", "connectors", "topology", "services",
+      "rpc", "connectors", "topology", "services", "health",
     ],
     entryPoints: ["index.ts", "log-service.ts"],
   },
@@ -398,6 +398,7 @@ export const modules: readonly Module[] = [
     job: "what needs a terminal: the wizard that plans a cluster, the dashboard that shows one, the board of a class",
     mayImport: [
       "base", "runtime", "conf", "i18n", "client", "results", "tools", "provision", "doctor", "lab-engine", "classroom", "services",
+      "health",
     ],
     entryPoints: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
   },

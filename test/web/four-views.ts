@@ -108,13 +108,17 @@ export async function assertShown(views: Views, fault: Omit<Fault, "commands" | 
       : page.locator(".node", { hasText: subject.node ?? "node1" });
   await place.locator(".badge", { hasText: markedLabel }).waitFor();
   for (const command of ["status", "doctor"] as const) {
-    const exitCode = await waitForProblems(views, command, (problems) =>
-      problems.some(
-        (each) =>
-          each.severity === severity &&
-          isDeepStrictEqual(each.subject, subject) &&
-          new RegExp(sentence).test(each.what),
-      ),
+    const exitCode = await waitForProblems(
+      views,
+      command,
+      (problems) =>
+        problems.every((each) => each.severity !== "unknown") &&
+        problems.some(
+          (each) =>
+            each.severity === severity &&
+            isDeepStrictEqual(each.subject, subject) &&
+            new RegExp(sentence).test(each.what),
+        ),
     );
     assert.equal(exitCode !== 0, severity === "error", `${command} has the exit code ${exitCode}`);
   }

@@ -76,9 +76,12 @@ export function withLastingLosses({ transactional, topologyId, topologyName }: R
 /** Rejects with ZooKeeper's errors. */
 export async function readLastingRecords(state: TransactionalState, topologyName: string): Promise<LastingRecords> {
   const folder = getFolder(topologyName);
-  const [acknowledged, names] = await Promise.all([state.get(folder), state.list(folder)]);
+  const [acknowledged, names] = await Promise.all([
+    state.get(`${folder}/acknowledged`),
+    state.list(`${folder}/errors`),
+  ]);
   const entries = names.map(async (name) => {
-    const text = await state.get(`${folder}/${name}`);
+    const text = await state.get(`${folder}/errors/${name}`);
     return text ? [[name, JSON.parse(text) as LastingError] as const] : [];
   });
   return {
@@ -97,8 +100,8 @@ export async function clearLastingErrors(
   { errors, acknowledged }: LastingRecords,
 ): Promise<void> {
   const folder = getFolder(topologyName);
-  if (acknowledged !== null) await state.set(folder, JSON.stringify(acknowledged));
-  for (const name of Object.keys(errors)) await state.remove(`${folder}/${name}`);
+  if (acknowledged !== null) await state.set(`${folder}/acknowledged`, JSON.stringify(acknowledged));
+  for (const name of Object.keys(errors)) await state.remove(`${folder}/errors/${name}`);
 }
 
 function getFolder(topologyName: string): string {
@@ -106,5 +109,5 @@ function getFolder(topologyName: string): string {
 }
 
 function getErrorPath(topologyName: string, key: string): string {
-  return `${getFolder(topologyName)}/${encodeURIComponent(key)}`;
+  return `${getFolder(topologyName)}/errors/${encodeURIComponent(key)}`;
 }
