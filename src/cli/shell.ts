@@ -4,6 +4,14 @@ import { formatAliasCommand, formatTypedCommand, must, shellKind } from "../plat
 import { join } from "../platform/base/paths.ts";
 import { getSelfCommand, listPathFolders, listProgramFiles } from "../runtime/index.ts";
 
+/** The dashboard gives this to the commands that it runs. */
+export const dashboardEnvironment = { STORM_LAB_IN_DASHBOARD: "1" };
+
+/** True means that the dashboard shows this command's output. It has no room for suggestions, and no shell. */
+export function isInDashboard(): boolean {
+  return process.env.STORM_LAB_IN_DASHBOARD === dashboardEnvironment.STORM_LAB_IN_DASHBOARD;
+}
+
 /** Returns the real file of the program. npx uses a link in a cache that may be deleted. */
 export function getProgramFile(): string {
   return must(getSelfCommand().at(-1), "a program that can be started");
@@ -27,7 +35,9 @@ export function isUserCommand(path = process.env.PATH ?? ""): boolean {
  * It is never npx, which would ask the npm registry for the name.
  */
 export function getShellCommand(): string {
-  return isUserCommand() ? "storm-lab" : formatTypedCommand(listTypedCommand(getProgramFile()), process.env);
+  return isInDashboard() || isUserCommand()
+    ? "storm-lab"
+    : formatTypedCommand(listTypedCommand(getProgramFile()), process.env);
 }
 
 /** Returns an alias that makes `storm-lab` a command in every folder. Returns null if it already is one. */

@@ -30,6 +30,7 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
     terminal.type("7");
     await terminal.waitFor(/✓ seen +2 workers, \d+ words counted/);
     await terminal.waitFor(/counts: \w+ \d+/);
+    assert.doesNotMatch(terminal.text, /storm-lab results/, "submit gives no advice for a shell");
     terminal.type("nc");
     await terminal.waitFor(/Your prediction: C/);
     terminal.type(":results --watch\r");
@@ -37,7 +38,7 @@ describe("a lab in the dashboard", { skip: tuiSkipped }, () => {
     terminal.type(ctrlC);
     await terminal.waitFor(/--watch {2}stopped by Ctrl-C/);
     terminal.type("!");
-    await terminal.waitFor(/Type exit to return/);
+    await terminal.waitFor(/What will happen.*Type exit to return/s);
     assert.deepEqual([terminal.isAlternate, terminal.hasMouse], [false, false]);
     terminal.type("storm='a shell'; echo in $storm; ls\r");
     await terminal.waitFor(/in a shell[\s\S]*topology\.ts/);

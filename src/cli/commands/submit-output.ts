@@ -8,6 +8,7 @@ import type { SubmitEvent, SubmittedTopology, TupleFlow } from "../../storm/subm
 import type { ComponentNames } from "../../storm/topology/index.ts";
 import type { ForeignAddon } from "../../storm/user-code/index.ts";
 import type { CommandContext } from "../command.ts";
+import { isInDashboard } from "../shell.ts";
 import type { ConfInput } from "./storm-conf.ts";
 import { printDryRun } from "./submit-dry-run.ts";
 import { printStateEvent } from "./submit-state.ts";
@@ -133,6 +134,7 @@ function groupByWorker(
 }
 
 export function printNextCommands(context: CommandContext, topology: string, { config }: ConfInput["options"]): void {
+  if (isInDashboard()) return;
   // `status` looks at a cluster that `up` made.
   const suggestions = ["list", ...(config === undefined ? ["status"] : []), `kill ${quoteTypedArg(topology)} -w 0`];
   const commands = suggestions.map((suggestion) => context.formatCommand(`storm-lab ${suggestion}`));

@@ -3,7 +3,7 @@
 import { createTranslator, type Language } from "../../platform/i18n/index.ts";
 import { type Runtime, systemFeatures } from "../../runtime/index.ts";
 import { UiClient } from "../../storm/client/index.ts";
-import { findKeyAt, paintLine, type Theme } from "../cells.ts";
+import { findKeyAt, paintLine, type Theme, toPlainText } from "../cells.ts";
 import { buildClassViews } from "../class/class-views.ts";
 import { getBoardTranslator } from "../class/messages.ts";
 import type { ClassSnapshot } from "../class/state.ts";
@@ -21,6 +21,7 @@ import type { Effect, KeyResult } from "./key-result.ts";
 import { LabController } from "./lab/controller.ts";
 import { dependsOnLab } from "./lab/lab-keys.ts";
 import type { LabSource } from "./lab/snapshot.ts";
+import { buildTextRows } from "./lab/text-rows.ts";
 import { TypeAhead } from "./lab/type-ahead.ts";
 import { dashboardMessages } from "./messages.ts";
 import { type ClusterModel, createEmptyModel } from "./model.ts";
@@ -278,7 +279,10 @@ class Dashboard implements Disposable {
   #openShell(): Promise<void> {
     const { shell, cluster, alias } = this.#options;
     const greeting = this.#t("inShell", { cluster }) + (alias === null ? "" : `\n${this.#t("aliasFirst", { alias })}`);
-    return this.#lendTerminal(shell, [], greeting);
+    // The shell covers the step, whose commands the student wants to type.
+    const lab = this.#state.view === "lab" ? this.#feed.model.lab?.activeLab : null;
+    const task = lab == null ? [] : [...buildTextRows(lab.body).map(({ cells }) => toPlainText(cells)), ""];
+    return this.#lendTerminal(shell, [], [...task, greeting].join("\n"));
   }
 
   async #openEditor(file: string): Promise<void> {

@@ -7,7 +7,7 @@ import { pause } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../full-screen.ts";
-import { buildAlias, getProgramFile } from "../../shell.ts";
+import { buildAlias, dashboardEnvironment, getProgramFile } from "../../shell.ts";
 import { findUiUrl } from "./open.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
@@ -90,7 +90,7 @@ export async function showDashboard(
     openLabs: async () => (await import("../lab/lab-source.ts")).openLabSource(context, layout.spec.name),
     readClass: await createClassReader(provisionContext.runtime, context.globals.language),
     commands: commandTable.filter(({ hidden }) => hidden !== true).map(({ name }) => name),
-    environment: (await import("./open-hosts.ts")).getSshPasswordEnv(),
+    environment: { ...dashboardEnvironment, ...(await import("./open-hosts.ts")).getSshPasswordEnv() },
     signal: context.interrupted,
     onOpen: createRestoreHook(context),
   });

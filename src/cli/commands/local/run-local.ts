@@ -2,6 +2,7 @@
  * Runs a topology and shows it: as a live table on a terminal, else as plain lines.
  * With JSON output it prints one object at the end.
  */
+
 import { escapeControls, isStormLabError, joinCommands, quoteTypedArg } from "../../../platform/base/index.ts";
 import { type Runtime, type Timer, waitForAbort } from "../../../runtime/index.ts";
 import { debuggerConf, parseOverrides } from "../../../storm/conf/index.ts";
@@ -16,7 +17,7 @@ import { lossKinds } from "../../../storm/topology/index.ts";
 import { createZeromqLinks } from "../../../storm/transport/index.ts";
 import { waitForLocalRun } from "../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { getShellCommand } from "../../shell.ts";
+import { getShellCommand, isInDashboard } from "../../shell.ts";
 import { captureOutput } from "../../user-code-output.ts";
 import { listOwnTopics } from "../kafka-sources.ts";
 import type { ServiceRequest } from "../service-options.ts";
@@ -231,7 +232,7 @@ function showProgress({ flow }: LocalRun, screen: Screen): ProgressOptions {
 
 function renderSummary(localArgs: LocalArgs, seconds: number, isStopped: boolean, t: CommandTranslator): string[] {
   const lines = [t(isStopped ? "stoppedAfter" : "doneIn", { seconds: seconds.toFixed(1) }), ""];
-  if (isStopped || localArgs.isDev === true) return lines;
+  if (isStopped || localArgs.isDev === true || isInDashboard()) return lines;
   return [
     ...lines,
     `${t("next")}:`,

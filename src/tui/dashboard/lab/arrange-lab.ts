@@ -52,6 +52,11 @@ export function arrangeLab(context: ArrangeContext, topology: TopologySummary | 
   const room = height - (below?.rows ?? 0) - (values?.rows ?? 0);
   const graph =
     topology !== null && lab.topologies.includes(topology.name) ? createVerticalGraphPane(topology, room) : null;
-  const side = stack(values, graph, room - (graph?.rows ?? 0) < eventRowsMin ? null : createEventsPane(model, t));
+  const events = model.events.filter(({ atMs }) => atMs >= lab.startedMs);
+  const side = stack(
+    values,
+    graph,
+    room - (graph?.rows ?? 0) < eventRowsMin ? null : createEventsPane({ ...model, events }, t),
+  );
   return stack(placeSideBySide([main, side], [stepWidth, sideWidth]), below);
 }

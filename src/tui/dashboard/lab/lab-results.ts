@@ -27,7 +27,7 @@ export function findLabResults(
   columns: number,
   t: DashboardTranslator,
 ): LabResults | null {
-  if (lab.choices.length > 0 && lab.prediction === null) return null;
+  if (lab.choices.length > 0) return null;
   const calls = model.commands
     .filter(({ text, atMs }) => text.startsWith(callPrefix) && atMs >= lab.startedMs)
     .slice(0, callsMax)
@@ -39,13 +39,14 @@ export function findLabResults(
   const table = [...results.tables, ...tabulatePrintedCounts(results)].find(({ rows }) => rows.length > 0);
   if (table === undefined) return null;
   const rows = table.rows.slice(0, countsMax);
-  const lines = formatResultsView(
+  // The first line has the total, which the student has to predict in lab 2.
+  const [, ...lines] = formatResultsView(
     { ...results, tables: [{ ...table, rows }], printed: [], notes: [] },
     { language: t.language, columns },
   );
   const summary = `${table.name}: ${rows.map(({ cells }) => cells.join(" ")).join(" · ")}`;
   return {
-    title: t("results"),
+    title: escapeControls(table.name),
     lines: lines.map(renderResultLine),
     summary: [span(escapeControls(summary), "accent")],
   };

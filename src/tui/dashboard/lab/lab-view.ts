@@ -49,13 +49,15 @@ function buildStepView(
   const markOpenStep = (index: number) => (index === step - 1 ? "▸" : "·");
   const marks = steps.map((done, index) => (done ? "✓" : markOpenStep(index))).join("");
   const buildHeading = (text: string): Row[] => [{ cells: [cell("")] }, { cells: [cell(text, "heading")] }];
+  // After a prediction, that text only leads to the next step.
+  const whyHeading = lab.choices.length > 0 ? [{ cells: [cell("")] }] : buildHeading(t("whyItMatters"));
   const bodyRows = [
     ...buildTextRows(lab.body, lab.choices),
     ...hints.flatMap((hint, index) => [
       ...buildHeading(t("hintOf", { hint: index + 1, hints: hintsMax })),
       ...buildTextRows(hint),
     ]),
-    ...(isDone && why !== "" ? [...buildHeading(t("whyItMatters")), ...buildTextRows(why)] : []),
+    ...(isDone && why !== "" ? [...whyHeading, ...buildTextRows(why)] : []),
   ];
   // After an edit, the commands have to run again.
   const command = findNextCommand(
