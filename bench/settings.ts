@@ -55,7 +55,7 @@ const settings: Readonly<Record<string, readonly string[]>> = {
   ],
   cluster: [workers, acked, unacked, ...recorded],
   dashboard: ["for the word count, topology.workers 2", acked, fixedRate, "enough slots for all topologies"],
-  "lab-view": [],
+  "lab-view": ["free ports"],
   drpc: ["no HTTP port"],
   "drpc-topology": [workers],
   felt: ["for the nearly idle topology, topology.workers 2", ...recorded],

@@ -67,7 +67,7 @@ and the last lines that they have printed.
 View 7 lists the [labs](labs.md), or shows your current one. The wizard of \`storm-lab init\` goes on to it.
 It checks the step every two seconds. In other views, \`7✓\` shows that the step is done.
 The step's next command is marked: \`enter\` puts it on the command line, and a second \`enter\` runs it in the lab's folder. Its output
-appears below the step, until the step changes. \`+\` shows only the output, then hides it, and \`esc\` returns.
+appears below the step, until the step changes. \`+\` shows only the check and the output, then hides the output.
 \`h\` shows a hint, \`n\` goes on, and the letter of an answer makes a prediction. \`:lab start 6\` changes to another lab.
 From 110 columns on, the lab's topology is drawn beside the step, with its counts or your last DRPC calls. A narrower screen has
 these results in one line.

@@ -52,7 +52,6 @@ const expectedScreens: Readonly<Record<string, RegExp>> = {
   "1 up": /supervisor2 +node3 +(running|运行)/,
   "1 count": /▇.*sentences \(1\).*▼.*split \(2\).*▼.*count \(2\)/s,
   "2 once": /the +7 +▇/,
-  "6 answer": /→ hello!/,
   "2 log": /\w+=\d+, \w+=\d+/,
   "6 once": /→ 8340 /,
   "24 send": /\w+,\d/,

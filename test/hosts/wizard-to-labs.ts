@@ -52,6 +52,14 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
       await terminal.waitFor(/▸ 1 {2}Five minutes/);
     });
 
+    if (target === "ssh")
+      it("ends the forwarding of :open with Ctrl-C, and stays", async () => {
+        terminal.type(`:open${enter}`);
+        await terminal.waitFor(/┌ output.*Ctrl-C/s);
+        terminal.type("\u0003");
+        await terminal.waitFor(/open {2}stopped by Ctrl-C/);
+      });
+
     for (const number of hasPipeline ? [1, 2, 6, 24] : [1, 2, 6])
       it(`finishes lab ${number} in the dashboard`, async () => {
         assert.match(terminal.text, /Enter starts a lab/, "the part before this lab has failed");

@@ -116,12 +116,6 @@ function testWithCluster(): void {
     assert.match(await (await fetch(`${url}api/v1/topology/summary`)).text(), /"name":"exclaim"/);
     await using dashboard = windows.openTerminal("dashboard");
     await dashboard.waitFor(/exclaim/);
-    dashboard.type("7:lab start 15\re");
-    await dashboard.waitFor(/acker\.ts is open in notepad/);
-    dashboard.type(":results exclaim --watch\r");
-    await dashboard.waitFor(/┌ output/);
-    dashboard.type("\u0003");
-    await dashboard.waitFor(/stopped by Ctrl-C/);
     dashboard.type("q");
     assert.equal(await dashboard.exit(), 0);
   });

@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { stripVTControlCharacters } from "node:util";
 import { parseLabText, selectLabText } from "../../src/teaching/lab-engine/index.ts";
-import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { startWindows, stormLabCommand, type Windows, windowsSkipped } from "./windows.ts";
 
 describe("the labs on Windows", { skip: windowsSkipped }, () => {
@@ -30,6 +31,24 @@ describe("the labs on Windows", { skip: windowsSkipped }, () => {
     await windows.run(["cmd", "/c", "typed.cmd"], { cwd });
     assert.ok(existsSync(join(cwd, "zoo.cfg")));
     assert.equal(readFileSync(join(cwd, "zk-data/8001/data/myid"), "utf8").trim(), "1");
+  });
+
+  // Wine's console gives no Ctrl-C to a program that reads single keys, so that key cannot be tested here.
+  it("opens Notepad from the dashboard, and runs a command meanwhile", async () => {
+    await windows.stormLab("up", "--yes", "--ports", "free");
+    await using dashboard = windows.openTerminal("dashboard");
+    // Wine's console breaks lines anywhere.
+    const isPrinted = (text: string) =>
+      stripVTControlCharacters(dashboard.raw).replaceAll(/\s/g, "").includes(text.replaceAll(" ", ""));
+    const waitForText = (text: string) => eventually(() => isPrinted(text) || undefined, timeouts.cluster, text);
+    await waitForText("overview");
+    dashboard.type("7:lab start 15\re");
+    await waitForText("acker.ts is open in notepad");
+    dashboard.type(":results none --watch\r");
+    await waitForText("┌ output");
+    dashboard.type("q");
+    assert.equal(await dashboard.exit(), 0);
+    await windows.stormLab("down", "--yes");
   });
 
   for (const lab of ["11", "13"])

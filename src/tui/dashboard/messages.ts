@@ -243,6 +243,7 @@ export const dashboardMessages = {
   keyRedraw: { en: "draw anew", zh: "重画" },
   keyInterrupt: { en: "end the running command", zh: "结束正在执行的命令" },
   keyLab: { en: "lab: edit, hint, next", zh: "实验：编辑，提示，下一步" },
+  keyFiles: { en: "lab: edit any file", zh: "实验：编辑任意文件" },
   keyQuit: { en: "quit; the cluster stays up", zh: "退出；集群继续运行" },
   keyHelp: { en: "these keys", zh: "按键帮助" },
 } as const satisfies Catalogue;
@@ -278,6 +279,7 @@ export const dashboardKeys: readonly (readonly [keys: string, word: DashboardMes
   ["t", "keyTheme"],
   ["R", "keyReadOnly"],
   ["e h n", "keyLab"],
+  ["E", "keyFiles"],
   ["ctrl-c", "keyInterrupt"],
   ["ctrl-l", "keyRedraw"],
   ["?", "keyHelp"],

@@ -119,6 +119,13 @@ describe("a step in the lab view", () => {
     assert.doesNotMatch(screen, /`/);
   });
 
+  it("shows all of a long check after +", () => {
+    const evidence = { met: false, seen: "word ".repeat(60), expected: "the end", where: "" };
+    const model = withStep({ body: "long\n\n".repeat(30), evidence });
+    assert.match(renderScreen(model, opened), /\+ more(?!.*the end)/s);
+    assert.match(renderScreen(model, pressKeys(["+"], opened, model).state), /the end/);
+  });
+
   it("scrolls to a new hint", () => {
     const model = withStep({ body: "long\n\n".repeat(30), hints: ["Look at the top."] });
     assert.doesNotMatch(renderScreen(model, opened), /Look at the top/);

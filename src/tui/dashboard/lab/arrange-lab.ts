@@ -1,5 +1,5 @@
 /** Divides the lab view among its panes. The step's text gets its rows first. This code is pure. */
-import { fitLine } from "../../cells.ts";
+import { fitLine, span } from "../../cells.ts";
 import type { ArrangeContext } from "../panes/arrange.ts";
 import {
   createTextPane,
@@ -31,22 +31,27 @@ export function arrangeLab(context: ArrangeContext, topology: TopologySummary | 
   const { model, state, view, width, height, t } = context;
   const lab = model.lab?.activeLab ?? null;
   const output = createOutputPane(model, width, t);
-  if (state.zoom === "below" && output !== null) return output.pane;
+  const [title = [], ...evidence] = view.bottom ?? [];
+  if (state.zoom === "below" && (lab !== null || output !== null))
+    return stack(lab && createTextPane({ title }, evidence, width), output?.pane ?? null);
   if (lab === null) return stack(list.pane, output && limitRows(output, Math.floor(height / 2)));
   const sideWidth = width - stepWidth >= sideWidthMin ? width - stepWidth : 0;
   const step = createStepPane(context, lab, width - sideWidth);
   const results = findLabResults(model, lab, sideWidth - frameSize, t);
   const summary = sideWidth === 0 ? (results?.summary ?? []) : [];
   const footer = fitLine(summary, Math.min(measure(summary), width - 2 * frameSize));
-  const [title = [], ...evidence] = view.bottom ?? [];
-  const check = createTextPane({ title, footer }, evidence, width - sideWidth);
+  const check = createTextPane({ title }, evidence, width - sideWidth);
   const outputRows = state.zoom === "rows" ? 0 : (output?.rows ?? 0);
   const spare = height - step.rowsMin;
   const checkRows = Math.min(check.rows, Math.max(checkRowsMin, spare - Math.min(outputRows, outputRowsMin)));
   // The panes at the side need half of the screen.
   const outputRowsMax = Math.min(spare - checkRows, sideWidth > 0 ? Math.floor(height * 0.45) : height);
   const below = output && limitRows(output, Math.min(outputRows, Math.max(outputRowsMin, outputRowsMax)));
-  const main = stack(step.pane, limitRows(check, checkRows));
+  const note = checkRows < check.rows ? [span(`+ ${t("moreText")}`, "warn")] : [];
+  const main = stack(
+    step.pane,
+    limitRows(createTextPane({ title, note, footer }, evidence, width - sideWidth), checkRows),
+  );
   if (sideWidth === 0) return stack(main, below);
   const values = results && createTextPane({ title: results.title }, results.lines, sideWidth);
   const room = height - (below?.rows ?? 0) - (values?.rows ?? 0);

@@ -4,7 +4,6 @@ import { type KeyResult, type LabAction, withoutEffects } from "../key-result.ts
 import { getSelectedRow, type KeyContext, releaseLabRow } from "../navigation.ts";
 import { type UiState, viewKeys } from "../state.ts";
 import type { Target } from "../view.ts";
-import type { ActiveLab } from "./snapshot.ts";
 
 /** In the order in which `lab start` offers them. */
 export const labLanguages = ["java", "typescript"] as const;
@@ -22,7 +21,8 @@ export function handleLabKey(state: UiState, key: string, around: KeyContext): K
     effects: [{ kind: "lab", action }],
   });
   if (key === "h") return act({ name: "hint" });
-  if (key === "e") return chooseFile(state, lab, around);
+  if (key === "e" || key === "E")
+    return chooseFile(state, key === "e" && lab.stepFiles.length > 0 ? lab.stepFiles : lab.files, around);
   if (target?.to === "answer") return act({ name: "predict", answer: target.answer });
   if (key === "n" || (key === "enter" && lab.canAdvance && target === undefined)) return act({ name: "next" });
   const index = answerKeys.indexOf(key.toLowerCase());
@@ -52,10 +52,9 @@ function chooseLab(state: UiState, { number, language }: Target & { to: "lab" },
   return withoutEffects({ ...state, menu: { kind: "language", lab: number, items, chosen: 0 } });
 }
 
-function chooseFile(state: UiState, { stepFiles, files }: ActiveLab, { t }: KeyContext): KeyResult {
+function chooseFile(state: UiState, items: readonly string[], { t }: KeyContext): KeyResult {
   // An editor can start a shell.
   if (state.isReadOnly) return withoutEffects({ ...state, message: t("refusedReadOnly", { command: "e" }) });
-  const items = stepFiles.length > 0 ? stepFiles : files;
   const [file] = items;
   if (file === undefined) return withoutEffects({ ...state, message: t("noFiles") });
   if (items.length === 1) return { state, effects: [{ kind: "edit", file }] };

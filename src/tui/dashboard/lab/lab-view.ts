@@ -104,7 +104,10 @@ function renderNextAction(lab: ActiveLab, hasCommandLeft: boolean, t: DashboardT
 }
 
 /** The most important line comes first, since a small screen cuts the others. */
-function renderCheckResult({ evidence, choices, prediction, compared }: ActiveLab, t: DashboardTranslator): Line[] {
+function renderCheckResult(
+  { evidence, choices, prediction, compared, isDone }: ActiveLab,
+  t: DashboardTranslator,
+): Line[] {
   const names = Math.max(...[t("expected"), t("seen"), t("look")].map(displayWidth));
   const renderField = (mark: string, name: string, text: string, style: Style): Line[] =>
     renderInlineCode(
@@ -117,10 +120,12 @@ function renderCheckResult({ evidence, choices, prediction, compared }: ActiveLa
     answer: formatAnswer(compared.answer, compared.choices),
     reality: formatAnswer(compared.reality, compared.choices),
   };
+  const comparison = letters === null ? [] : [[span(t("compared", letters), "bold")]];
   return [
+    ...(isDone ? comparison : []),
     ...(prediction === null ? [] : [[span(t("predicted", { answer: formatAnswer(prediction, choices) }))]]),
     ...(evidence === null ? [] : renderField(isMet ? "✓" : "·", t("seen"), evidence.seen, isMet ? "good" : unmetStyle)),
-    ...(letters === null ? [] : [[span(t("compared", letters), "bold")]]),
+    ...(isDone ? [] : comparison),
     ...(evidence === null || isMet ? [] : renderField("·", t("expected"), evidence.expected, "plain")),
     ...(evidence === null || isMet ? [] : renderField("·", t("look"), evidence.where, "plain")),
   ];
