@@ -36,7 +36,7 @@ async function reap(runFile: string): Promise<void> {
   for (let search = 0; search < searchesMax && killProcesses(runFile) > 0; search++) await pause(searchPauseMs);
   const folders = readFileSync(runFile, "utf8").split("\n").slice(0, -1);
   for (const path of [runFile, ...folders]) rmSync(path, { recursive: true, force: true, maxRetries: 3 });
-  for (const cgroup of globSync(`/sys/fs/cgroup/{,unified/}${basename(runFile)}-*`)) {
+  for (const cgroup of globSync(`/sys/fs/cgroup/{,unified/,cpu/}${basename(runFile)}-*`)) {
     // This loads the table of time limits, which the runner must not do before it has set their factor.
     const { removeCgroup } = await import("../test/hosts/cgroups.ts");
     await removeCgroup(basename(cgroup));

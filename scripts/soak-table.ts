@@ -197,6 +197,13 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: "every step",
     env: { STORM_LAB_EVERY_STEP: "1" },
   },
+  "slow-labs": {
+    what: "labs in Java give no wrong verdict while the cluster and the lab share a quarter of a core",
+    kind: "interop",
+    tests: "interop/labs/slow-machine",
+    measure: `every step of labs ${process.env.STORM_LAB_CASES ?? "1,2,6"}`,
+    env: { STORM_LAB_CASES: process.env.STORM_LAB_CASES ?? "1,2,6" },
+  },
   "lab-targets": {
     what: "lab verify of each lab with a cluster: here, in containers and on hosts; labs 1, 2 and 6 on Apache Storm",
     kind: "hosts",

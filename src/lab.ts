@@ -11,7 +11,7 @@ export {
   type Check,
   type CheckContext,
   type ClusterLab,
-  createLocalRun,
+  createLocalCheck,
   describeError,
   describeResubmit,
   describeScheduling,

@@ -155,12 +155,18 @@ async function checkWorkersBack({ cluster, baselines }: CheckContext): Promise<E
   const before = getKilledWorkers(baselines);
   const now = await listWorkerSlots(cluster);
   const fresh = now.filter((worker) => !before.map(formatWorker).includes(formatWorker(worker)));
-  const met = fresh.length > 0 && now.length >= expectedWorkers;
+  const haveProcesses = fresh.length > 0 && now.length >= expectedWorkers;
+  // A worker has a process long before it works.
+  const met = haveProcesses && (await cluster.readPublished(now[0]?.topologyId ?? "")).length >= expectedWorkers;
   const isWhereItWas = fresh.every(({ place }) => before.some((worker) => worker.place === place));
   const addresses = now.map(formatWorker).join(", ");
   return {
     met,
-    expected: { en: "2 workers, at least one of them a new process", zh: "2 个 worker，其中至少一个是新进程" },
+    isUnfinished: haveProcesses && !met,
+    expected: {
+      en: "2 workers count, at least one of them a new process",
+      zh: "2 个 worker 在计数，其中至少一个是新进程",
+    },
     seen: {
       en: `${now.length} of ${expectedWorkers} workers run${addresses === "" ? "" : `: ${addresses}`}`,
       zh: `${expectedWorkers} 个 worker 中有 ${now.length} 个在运行${addresses === "" ? "" : `：${addresses}`}`,

@@ -1,5 +1,5 @@
 /** The first step of lab 2: the student completes a small topology, and runs it without a cluster. */
-import { type Check, createLocalRun, type EditAction } from "storm-lab/lab";
+import { type Check, createLocalCheck, type EditAction } from "storm-lab/lab";
 
 /** Source: starter/first-topology.ts. */
 const expectedLines = ["HELLO STORM", "A SPOUT EMITS TUPLES", "A BOLT PROCESSES THEM"];
@@ -28,9 +28,8 @@ export function editFirst(from: string, to: string): EditAction {
 
 /** The arguments are those of `storm-lab local`. */
 export function createFirstCheck(...args: readonly string[]): Check {
-  const runLocally = createLocalRun(args);
-  return async (context) => {
-    const lines = await runLocally(context);
+  const expected = { en: "PrintBolt gets the three sentences, in capital letters", zh: "PrintBolt 收到三个大写的句子" };
+  return createLocalCheck(args, expected, (lines) => {
     const printed = lines.flatMap((line) => /\bgot: (.*)$/.exec(line)?.[1] ?? []);
     const error = lines.find((line) => /SL-|Exception/.test(line));
     const shown = printed.map((line) => `"${line}"`).join(", ");
@@ -40,9 +39,7 @@ export function createFirstCheck(...args: readonly string[]): Check {
         : { en: `PrintBolt has got ${shown}`, zh: `PrintBolt 收到了 ${shown}` };
     return {
       met: printed.toSorted().join() === expectedLines.toSorted().join(),
-      expected: { en: "PrintBolt gets the three sentences, in capital letters", zh: "PrintBolt 收到三个大写的句子" },
       seen: error === undefined ? seen : { en: `${seen.en}; ${error}`, zh: `${seen.zh}；${error}` },
-      where: `storm-lab local ${args.join(" ")}`,
     };
-  };
+  });
 }

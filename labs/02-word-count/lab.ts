@@ -25,6 +25,10 @@ const whereToLook = "storm-lab status   storm-lab logs wordcount2   storm-lab op
 /** Java workers log their settings in braces, too, but not all of those are numbers. */
 const printedMap = /\{\S+=\d+(, \S+=\d+)*\}$/m;
 const notRunningText = { en: "no topology wordcount2 runs", zh: "没有名为 wordcount2 的 topology 在运行" };
+const lateAcks = {
+  en: "; the bolts have acked every tuple, so the lines may have timed out on a busy machine. Submit it again",
+  zh: "；bolt 已经 ack 了所有 tuple，这些行可能是因为机器太忙而超时的。请重新提交",
+};
 
 export const wordCountTraps: ClusterLab = {
   id: "word-count",
@@ -205,14 +209,15 @@ async function checkFieldsGrouping(context: CheckContext): Promise<Evidence> {
   const example = torn[0] === undefined ? "" : ` ("${torn[0]}")`;
   // Global grouping, and a field that is the same in all tuples, keep each word in one place, too.
   const isOneTask = tasks.filter((task) => Object.keys(task).length > 0).length === 1;
-  const advice = isOneTask
-    ? {
-        en: "; but one task counts all words. Keep 2 tasks, and group by the field word",
-        zh: "；但所有单词都由一个 task 计数。请保留 2 个 task，并按字段 word 分组",
-      }
-    : { en: "", zh: "" };
   // While the text is being read, a word may not have reached its second task yet.
   const isComplete = sumCounts(tasks) >= (await countText(context)).words;
+  const advice =
+    isOneTask && isComplete
+      ? {
+          en: "; but one task counts all words. Keep 2 tasks, and group by the field word",
+          zh: "；但所有单词都由一个 task 计数。请保留 2 个 task，并按字段 word 分组",
+        }
+      : { en: "", zh: "" };
   return {
     met: torn.length === 0 && isComplete && !isOneTask && grouping.startsWith("FIELDS"),
     expected,
@@ -240,11 +245,16 @@ async function checkAllAcked(context: CheckContext): Promise<Evidence> {
   const pending = sum((task) => task.pending);
   const areLinesAcked = acked === lines && failed === 0 && pending === 0 && running.isComplete;
   // Lines are acked also when no word is anchored to them, or when the ack comes before the words.
-  const bolts = acked > 0 ? await readBoltAcks(context.cluster, running.page) : [];
+  const bolts = acked + failed > 0 ? await readBoltAcks(context.cluster, running.page) : [];
   const untracked = bolts.find(({ acksEarly, tracked }) => acksEarly || (areLinesAcked && tracked === 0));
-  const gap = describeUntracked(untracked);
+  // Each worker reports at its own time.
+  const isUnreported = untracked?.executed === 0;
+  const wasLate =
+    failed > 0 && untracked === undefined && bolts.every((bolt) => bolt.executed > 0 && bolt.acked === bolt.executed);
+  const gap = wasLate ? lateAcks : describeUntracked(isUnreported ? undefined : untracked);
   return {
     met: areLinesAcked && untracked === undefined,
+    isUnfinished: isUnreported || wasLate,
     expected,
     seen: {
       en: `${acked} of ${lines} lines acked, ${failed} failed, ${pending} waiting${gap.en}`,

@@ -14,15 +14,14 @@ export interface WordCounts {
 /** What the tasks of a bolt have acked. `tracked` counts the tuples that belonged to a tuple tree. */
 export interface BoltAcks {
   readonly id: string;
+  readonly executed: number;
   readonly acked: number;
   readonly tracked: number;
   /** True: it anchors to tuples that it has acked before. Storm's own worker does not tell that. */
   readonly acksEarly: boolean;
 }
 
-/**
- * A Java spout that has emitted nothing for this time has nothing to read. Before, its worker may still be starting.
- */
+/** A Java spout that has emitted nothing for this time after its activation has nothing to read. */
 const silentSecs = 30;
 
 export async function readCounts(cluster: LabCluster, running: UiTopology): Promise<WordCounts> {
@@ -44,26 +43,31 @@ export async function readBoltAcks(cluster: LabCluster, { id, bolts }: UiTopolog
     const own = tasks.filter(({ componentId }) => componentId === boltId);
     const tracked = own.reduce((sum, { trackedAcks = 0 }) => sum + trackedAcks, 0);
     const acksEarly = own.some(({ emitsAfterAck = 0 }) => emitsAfterAck > 0);
-    return { id: boltId, acked: own.reduce((sum, { acked }) => sum + acked, 0), tracked, acksEarly };
+    const executed = own.reduce((sum, task) => sum + task.executed, 0);
+    return { id: boltId, executed, acked: own.reduce((sum, { acked }) => sum + acked, 0), tracked, acksEarly };
   });
 }
 
 /** A bolt tells the acker of each tuple that belongs to a tree. */
 async function readJavaAcks(cluster: LabCluster, topologyId: string, id: string): Promise<BoltAcks> {
   const { inputStats = [], outputStats } = await cluster.ui.getComponent(topologyId, id, { query: { sys: "true" } });
-  const acked = inputStats.find(({ stream }) => stream === "default")?.acked ?? 0;
+  const { executed = 0, acked = 0 } = inputStats.find(({ stream }) => stream === "default") ?? {};
   const tracked = outputStats.find(({ stream }) => stream === "__ack_ack")?.emitted ?? 0;
-  return { id, acked, tracked, acksEarly: false };
+  return { id, executed, acked, tracked, acksEarly: false };
 }
 
 async function readJavaCounts(cluster: LabCluster, running: UiTopology): Promise<WordCounts> {
   const { id, spouts } = running;
-  const log = await cluster.readTopologyLog(running);
+  const logs = (await cluster.readWorkerLogs(running)).map(({ text }) => text);
+  const activations = new Map(logs.flatMap(parseActivations));
+  const hasBegun = (executor: { readonly id: string; readonly emitted: number; readonly uptimeSeconds: number }) =>
+    executor.emitted > 0 ||
+    executor.uptimeSeconds > (activations.get(Number(/\d+/.exec(executor.id))) ?? Infinity) + silentSecs;
   const pages = await Promise.all(
     spouts.map(({ spoutId }) => cluster.ui.getComponent(id, spoutId, { query: { sys: "true" } })),
   );
   return {
-    counts: parsePrintedCounts(log),
+    counts: parsePrintedCounts(logs.join("\n")),
     spouts: pages.map(({ outputStats }) => {
       const findStream = (name: string) => outputStats.find(({ stream }) => stream === name);
       const { emitted = 0, acked = 0, failed = 0 } = findStream("default") ?? {};
@@ -79,6 +83,11 @@ async function readJavaCounts(cluster: LabCluster, running: UiTopology): Promise
   };
 }
 
-function hasBegun({ emitted, uptimeSeconds }: Readonly<Record<"emitted" | "uptimeSeconds", number>>): boolean {
-  return emitted > 0 || uptimeSeconds > silentSecs;
+/** Returns how long after its worker's start each spout task was activated. That is minutes on a busy machine. */
+export function parseActivations(log: string): [task: number, seconds: number][] {
+  const launch = [...log.matchAll(/^(\S+ \S+) .*Launching worker for/gm)].at(-1);
+  if (launch === undefined) return [];
+  return [...log.slice(launch.index).matchAll(/^(\S+ \S+) .*Activating spout \S+:\[?(\d+)/gm)].map(
+    ([, time = "", task]) => [Number(task), (Date.parse(time) - Date.parse(launch[1] ?? "")) / 1000],
+  );
 }

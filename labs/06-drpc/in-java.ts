@@ -1,7 +1,7 @@
 /** What differs when lab 6 is done in Java. */
 import { type JavaParts, javaEdit } from "storm-lab/lab";
-import { checkOutlivesWorkers, createLocalRunCheck } from "./lab.ts";
-import { mistakes } from "./mistakes.ts";
+import { checkOutlivesWorkers, createHelloCheck } from "./lab.ts";
+import { callReach, mistakes } from "./mistakes.ts";
 
 const exclamation = [".", "Exclamation"] as const;
 const reach = ["submit", ".", "ReachTopology"];
@@ -21,7 +21,7 @@ export const functionCallsInJava: JavaParts = {
   },
   steps: {
     here: {
-      check: createLocalRunCheck(...exclamation),
+      check: createHelloCheck(...exclamation),
       proof: { fails: /^Results for 'hello': hello$/, solution: [mark] },
     },
     answer: {
@@ -34,7 +34,7 @@ export const functionCallsInJava: JavaParts = {
       proof: {
         starter: [reach],
         fails: /^0 of 4 tasks have counted/,
-        solution: [["drpc", "call", "reach", "http://baidu.com"]],
+        solution: [callReach],
       },
     },
     once: {

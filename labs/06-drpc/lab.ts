@@ -6,7 +6,7 @@ import {
   type Check,
   type CheckContext,
   type ClusterLab,
-  createLocalRun,
+  createLocalCheck,
   type Evidence,
   formatProcess,
   pluralize,
@@ -39,7 +39,7 @@ export const functionCalls: ClusterLab = {
     {
       id: "here",
       kind: "do",
-      check: createLocalRunCheck("exclamation.ts"),
+      check: createHelloCheck("exclamation.ts"),
       proof: { fails: /^Results for 'hello': hello$/, solution: ["solution"] },
     },
     { id: "guess-nobody", kind: "predict", choices: ["1", "2", "3"] },
@@ -97,19 +97,22 @@ export const functionCalls: ClusterLab = {
 };
 
 /** The arguments are those of `storm-lab local`. */
-export function createLocalRunCheck(...args: readonly string[]): Check {
+export function createHelloCheck(...args: readonly string[]): Check {
   const expected = "Results for 'hello': hello!";
-  const runLocally = createLocalRun(args);
-  return async (context) => {
-    const lines = await runLocally(context);
+  return createLocalCheck(args, { en: expected, zh: expected }, (lines) => {
     const seen =
       lines.find((line) => line.startsWith("Results")) ??
       lines.find((line) => /SL-|Exception/.test(line)) ??
       lines[0] ??
       "";
-    const where = `storm-lab local ${args.join(" ")}`;
-    return { met: seen === expected, expected: { en: expected, zh: expected }, seen: { en: seen, zh: seen }, where };
-  };
+    return { met: seen === expected, seen: { en: seen, zh: seen } };
+  });
+}
+
+/** A call without an answer does not show whether the function is right. */
+function reportNoAnswer(fn: string, expected: Evidence["expected"], where: string): Evidence {
+  const seen = { en: `${fn} was called, and no answer has come yet`, zh: `调用了 ${fn}，但还没有得到结果` };
+  return { met: false, isUnfinished: true, expected, seen, where };
 }
 
 function describeNotRunning(name: string): Evidence["seen"] {
@@ -134,12 +137,12 @@ async function checkExclamation({ cluster }: CheckContext): Promise<Evidence> {
   if ((await cluster.findTopology(exclamation)) === null)
     return { met: false, expected, seen: describeNotRunning(exclamation), where };
   const answer = await cluster.call("exclamation", "hello");
-  const seen =
-    answer === null
-      ? { en: "it was called, and no answer came", zh: "调用了，但没有结果" }
-      : { en: `exclamation("hello") is ${answer}`, zh: `exclamation("hello") 的结果是 ${answer}` };
-  const other = answer === "hello!" ? await cluster.call("exclamation", "storm") : null;
-  if (other === null || other === "storm!") return { met: other !== null, expected, seen, where };
+  if (answer === null) return reportNoAnswer("exclamation", expected, where);
+  const seen = { en: `exclamation("hello") is ${answer}`, zh: `exclamation("hello") 的结果是 ${answer}` };
+  if (answer !== "hello!") return { met: false, expected, seen, where };
+  const other = await cluster.call("exclamation", "storm");
+  if (other === null) return reportNoAnswer("exclamation", expected, where);
+  if (other === "storm!") return { met: true, expected, seen, where };
   const fixed = {
     en: `${seen.en}, but exclamation("storm") is ${other}. The answer must come from the argument`,
     zh: `${seen.zh}，但 exclamation("storm") 的结果是 ${other}。结果必须由参数得出`,
@@ -186,6 +189,7 @@ async function checkCountsOnce({ cluster }: CheckContext): Promise<Evidence> {
   const running = await cluster.findTopology(reach);
   if (running === null) return { met: false, expected, seen: describeNotRunning(reach), where };
   const answer = await cluster.call("reach", url);
+  if (answer === null) return reportNoAnswer("reach", expected, where);
   const tasks = running.bolts.find(({ boltId }) => boltId === uniquer)?.tasks ?? 0;
   const isRight = answer === String(people) && tasks > 1;
   // Grouped by the request id alone, the answer is right, but one task counts the whole call.
@@ -200,11 +204,8 @@ async function checkCountsOnce({ cluster }: CheckContext): Promise<Evidence> {
     met: isRight,
     expected,
     seen: {
-      en:
-        answer === null
-          ? "reach was called, and no answer came"
-          : `reach says ${answer}, by ${pluralize(tasks, "task")}`,
-      zh: answer === null ? "调用了 reach，但没有结果" : `reach 的结果是 ${answer}，由 ${tasks} 个 task 计数`,
+      en: `reach says ${answer}, by ${pluralize(tasks, "task")}`,
+      zh: `reach 的结果是 ${answer}，由 ${tasks} 个 task 计数`,
     },
     where,
   };
@@ -236,24 +237,32 @@ export async function checkOutlivesWorkers(
   const ended = (before?.pids ?? []).filter((pid) => !now.pids.includes(pid));
   const late = now.late - (before?.late ?? 0);
   const failed = now[bad] - (before?.[bad] ?? 0);
+  const expected = {
+    en: "workers end while reach is called, and new ones answer",
+    zh: "reach 正在被调用时 worker 结束了，之后新的 worker 能回答调用",
+  };
+  const unmet = { met: false, expected, where: "storm-lab ps" };
+  if ((await context.cluster.findTopology(reach)) === null) return { ...unmet, seen: describeNotRunning(reach) };
+  if (ended.length === 0)
+    return { ...unmet, seen: { en: "no worker of reach-drpc has ended", zh: "reach-drpc 的 worker 都还在" } };
+  const describe = (en = "", zh = "") => ({
+    en: `${pluralize(ended.length, "worker")} ended; calls that were answered late: ${late}, that failed: ${failed}${en}`,
+    zh: `${ended.length} 个 worker 结束了；${late} 个调用晚了一些才得到结果，${failed} 个失败${zh}`,
+  });
   // Java answers its first calls late even without a fault.
-  const met = ended.length > 0 && (bad === "lost" ? failed : late + failed) > 0;
-  const unmetAdvice = {
-    en: ". A call that hangs counts only after its timeout. If none was running, repeat the step",
-    zh: "。卡住的调用要等到超时才会被计入。如果当时没有调用在进行，请重做这一步",
-  };
-  const advice = met ? { en: "", zh: "" } : unmetAdvice;
-  return {
-    met,
-    expected: { en: "workers end while reach is called", zh: "reach 正在被调用时，worker 结束了" },
-    seen:
-      ended.length === 0
-        ? { en: "no worker of reach-drpc has ended", zh: "reach-drpc 的 worker 都还在" }
-        : {
-            en: `${pluralize(ended.length, "worker")} ended; calls that were answered late: ${late}, that failed: ${failed}${advice.en}`,
-            zh: `${ended.length} 个 worker 结束了；${late} 个调用晚了一些才得到结果，${failed} 个失败${advice.zh}`,
-          },
-    where: "storm-lab ps",
-    ...(met ? { reality: failed > 0 ? "3" : "2" } : {}),
-  };
+  if ((bad === "lost" ? failed : late + failed) <= 0) {
+    const seen = describe(
+      ". A call that hangs counts only after its timeout. If none was running, repeat the step",
+      "。卡住的调用要等到超时才会被计入。如果当时没有调用在进行，请重做这一步",
+    );
+    return { ...unmet, seen };
+  }
+  // An earlier call of the check would count as one of the student's.
+  if (now.pids.length === 0 || (await context.cluster.call("reach", url)) === null)
+    return {
+      ...unmet,
+      isUnfinished: true,
+      seen: describe(". No new worker has answered yet", "。新的 worker 还没有回答"),
+    };
+  return { ...unmet, met: true, seen: describe(), reality: failed > 0 ? "3" : "2" };
 }

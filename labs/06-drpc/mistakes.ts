@@ -1,6 +1,8 @@
 /** The half-right answers that students give in lab 6. `lab verify` proves that each one fails. */
 import type { Action, Mistakes } from "storm-lab/lab";
 
+/** Java workers need minutes to start on a busy machine. */
+export const callReach: Action = ["drpc", "call", "reach", "http://baidu.com", "--timeout", "600"];
 const killReach: Action = ["kill", "reach-drpc", "-w", "0"];
 const answerWith = (value: string): Action => ({
   edit: "exclaim-bolt.ts",
@@ -47,8 +49,8 @@ export const mistakes: Mistakes = {
       name: "kills while nobody calls",
       actions: [["fault", "kill", "worker"]],
       fails: /If none was running/,
-      // The answer shows that the workers are back. They get as long as `lab verify` gives any other stage.
-      undo: [["drpc", "call", "reach", "http://baidu.com", "--timeout", "120"]],
+      // The answer shows that the workers are back.
+      undo: [callReach],
       resetsStep: true,
     },
   ],

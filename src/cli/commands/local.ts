@@ -119,7 +119,8 @@ export const localCommand = defineCommand({
     const { parseOverrides } = await import("../../storm/conf/index.ts");
     const given = parseOverrides(overrides)["topology.workers"];
     const workers = typeof given === "number" ? Math.min(given, workersMax) : input.options.workers;
-    return await runLocal(context, { file, args: input.rest, workers, overrides, request, until, opensDebugger });
+    await runLocal(context, { file, args: input.rest, workers, overrides, request, until, opensDebugger });
+    return undefined;
   },
 });
 

@@ -47,7 +47,8 @@ export interface WorkerLog {
   readonly text: string;
 }
 
-const callMs = 10_000;
+/** After this time Storm fails the tuples of a call by default. */
+const callMs = 30_000;
 /** A check sees the last entries of all logs of a topology. A Java worker writes some hundreds at each start. */
 const logEntriesMax = 20_000;
 
@@ -101,6 +102,12 @@ export class LabCluster {
     const running = await this.findTopology(topology);
     if (running === null) return [];
     return (await this.listProcesses()).filter((row) => row.topology === running.id && row.state !== "stopped");
+  }
+
+  /** Returns true if the topology has worker processes, but nimbus has not heard from all its workers yet. */
+  async isStarting(topology: string): Promise<boolean> {
+    const workers = (await this.findTopology(topology))?.workers ?? [];
+    return workers.some(({ uptimeSeconds }) => uptimeSeconds === 0) && (await this.listWorkers(topology)).length > 0;
   }
 
   /** Returns true if the components are written in Java. They publish nothing, so checks read their logs. */
@@ -179,14 +186,14 @@ export class LabCluster {
     });
   }
 
-  /** Returns the result of a function call; null when the topology gave none. Rejects with SL-DRPC-NO-SERVER. */
+  /** Returns the result of a function call; null when none came in time. Rejects with SL-DRPC-NO-SERVER. */
   async call(fn: string, argument: string): Promise<string | null> {
     const { nodes, ports } = this.layout;
     await using client = new DRPCClient(nodes[0]?.address ?? "127.0.0.1", ports.drpc, {
       runtime: this.context.runtime,
     });
     try {
-      return await client.execute(fn, argument, { timeoutMs: callMs });
+      return await client.execute(fn, argument, { timeoutMs: callMs, signal: this.#signal });
     } catch (error) {
       if (isStormLabError(error, "SL-DRPC-NO-SERVER")) throw error;
       return null;

@@ -1,35 +1,112 @@
-/** Runs the student's program with `storm-lab local`, as the student does. */
-import { stretchTimeout } from "../../runtime/index.ts";
-import type { FolderCheckContext } from "./lab.ts";
+/** Checks the student's program by running it with `storm-lab local`, as the student does. */
+import { exitCodes } from "../../platform/base/index.ts";
+import { toSlashes } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { getLabHome, stretchTimeout, waitFor, withTimeout } from "../../runtime/index.ts";
+import { labRunVariable, listLocalRuns } from "../../tools/index.ts";
+import type { Check, Evidence, FolderCheckContext } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 
-/** A program may wait for ever. Java needs a quarter of this time on a busy machine. */
-const runTimeoutMs = 120_000;
+/** The limit of the first run. It doubles whenever a run reaches it, so that a slow machine gets a verdict, too. */
+const timeoutMs = { first: 120_000, max: 960_000 } as const;
+/** `local` gets this time to end its Java after Ctrl-C. */
+const stopMs = 30_000;
+const pollMs = 500;
 const linesMax = 1000;
 
+/** Why a run gives no verdict. */
+const interruptions = {
+  late: {
+    en: "the run did not finish in time; this machine may be busy. The next check runs it again",
+    zh: "这次运行没有按时结束，本机可能太忙。下次检查会重新运行",
+  },
+  killed: {
+    en: "the run was ended from outside. The next check runs it again",
+    zh: "这次运行被外部终止了。下次检查会重新运行",
+  },
+  edited: { en: "a file was saved during the run", zh: "运行期间有文件被保存了" },
+  ownRun: {
+    en: "your own storm-lab local is still running. The check runs when it has ended",
+    zh: "你自己的 storm-lab local 还在运行。等它结束后再检查",
+  },
+} as const satisfies Record<string, Text>;
+
+interface Run {
+  readonly lines: readonly string[];
+  /** `gaveUp`: `local` has reached a time limit of its own. */
+  readonly ending: "finished" | "gaveUp" | keyof typeof interruptions;
+}
+
 /**
- * Returns a function that gives the lines of a run.
- * Checks come every two seconds, so it runs the program again only after an edit.
+ * Returns a check that runs `storm-lab local` with `args`, and gives the printed lines to `judge`.
+ * A verdict is kept until the next edit. A run that does not finish gives none, and the next check runs it again.
+ * While the student runs Java from the lab's folder, the check ends its own run and starts no other.
  */
-export function createLocalRun(args: readonly string[]): (context: FolderCheckContext) => Promise<readonly string[]> {
-  let last = { folder: "", editMs: 0, lines: [] as readonly string[] };
+export function createLocalCheck(
+  args: readonly string[],
+  expected: Text,
+  judge: (lines: readonly string[]) => Pick<Evidence, "met" | "seen">,
+): Check<FolderCheckContext> {
+  const where = `storm-lab local ${args.join(" ")}`;
+  let last: { readonly folder: string; readonly editMs: number; readonly evidence: Evidence } | null = null;
+  let limitMs: number = timeoutMs.first;
   return async (context) => {
     const { runtime, folder } = context;
     const editMs = await findLastEditMs(runtime, folder);
-    if (last.folder !== folder || last.editMs !== editMs) last = { folder, editMs, lines: await run(context, args) };
-    return last.lines;
+    if (last?.folder === folder && last.editMs === editMs) return last.evidence;
+    const { lines, ending } = await run(context, args, editMs, limitMs);
+    const evidence = { ...judge(lines), expected, where };
+    if (ending === "finished" || (ending === "gaveUp" && evidence.met)) {
+      last = { folder, editMs, evidence };
+      return evidence;
+    }
+    if (ending === "late") limitMs = Math.min(2 * limitMs, timeoutMs.max);
+    const seen = interruptions[ending === "gaveUp" ? "late" : ending];
+    return { met: false, isUnfinished: true, expected, seen, where };
   };
 }
 
-async function run({ runtime, folder }: FolderCheckContext, args: readonly string[]): Promise<string[]> {
+async function run(
+  context: FolderCheckContext,
+  args: readonly string[],
+  editMs: number,
+  limitMs: number,
+): Promise<Run> {
+  const { runtime, folder } = context;
   const { processes, timers } = runtime;
-  const child = await processes.spawn({ program: "storm-lab", args: ["local", ...args], cwd: folder, output: "pipe" });
   const lines: string[] = [];
+  if (await isStudentRunning(context)) return { lines, ending: "ownRun" };
+  const child = await processes.spawn({
+    program: "storm-lab",
+    args: ["local", ...args],
+    cwd: folder,
+    env: { [labRunVariable]: "1" },
+    output: "pipe",
+  });
   child.onOutput((_stream, line) => {
     if (lines.length < linesMax) lines.push(line);
   });
-  const limit = timers.after(stretchTimeout(timers, runTimeoutMs), () => child.signal("SIGINT"));
-  await child.exited;
-  limit.cancel();
-  return lines;
+  const exit = new AbortController();
+  const exited = child.exited.then(() => exit.abort());
+  try {
+    const wait = { what: "the local run", intervalMs: pollMs, timeoutMs: limitMs, signal: exit.signal };
+    const interruption = await waitFor<Run["ending"]>(runtime, wait, async () => {
+      if (await isStudentRunning(context)) return "ownRun";
+      return editMs !== (await findLastEditMs(runtime, folder)) && "edited";
+    });
+    return { lines, ending: interruption ?? (exit.signal.aborted ? toEnding((await child.exited).code) : "late") };
+  } finally {
+    if (!exit.signal.aborted) child.signal("SIGINT");
+    await withTimeout(timers, stretchTimeout(timers, stopMs), exited, () => void child.signal("SIGKILL"));
+  }
+}
+
+function toEnding(exitCode: number | null): Run["ending"] {
+  if (exitCode === null || exitCode === exitCodes.interrupted) return "killed";
+  return exitCode === exitCodes.deadline ? "gaveUp" : "finished";
+}
+
+async function isStudentRunning({ runtime, folder }: FolderCheckContext): Promise<boolean> {
+  const real = toSlashes((await runtime.fs.realPath(folder)) ?? folder);
+  return (await listLocalRuns(runtime, getLabHome())).some((path) => `${toSlashes(path)}/`.startsWith(`${real}/`));
 }

@@ -2,10 +2,10 @@
  * Leads a student through a lab: begin, check, predict, hint, go on, begin again.
  * It records what happens and asks the cluster, but prints nothing.
  */
-import { getErrorMessage, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
-import { localize } from "../../platform/i18n/index.ts";
+import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { createCheckContext, type OpenCluster } from "./check-context.ts";
+import { explainEvidence, toErrorEvidence } from "./explain-evidence.ts";
 import type { CheckContext, Evidence, Lab, LabStep } from "./lab.ts";
 import { findLastEditMs } from "./lab-files.ts";
 import type { LabProgress, StepProgress } from "./progress.ts";
@@ -196,8 +196,7 @@ export class LabSession {
       }
       const given = await this.#createContext();
       const evidence = await (check as NonNullable<LabStep["check"]>)(given);
-      if (evidence.met || this.lab.needs === null) return evidence;
-      return withError(evidence, await given.cluster.findNewestError(this.lab.topologies));
+      return await explainEvidence(this.lab, given.cluster, evidence);
     } catch (error) {
       if (!isStormLabError(error)) throw error;
       return toErrorEvidence(this.lab, error);
@@ -209,25 +208,4 @@ export class LabSession {
     const baselines = new Map([...steps].map(([id, { baseline }]) => [id, baseline]));
     return createCheckContext(this.lab, { runtime: this.#runtime, folder, baselines }, this.#open);
   }
-}
-
-/** A topology that fails does not get to what the step waits for. */
-function withError(evidence: Evidence, error: string | null): Evidence {
-  const { en, zh } = evidence.seen;
-  if (error === null || en.includes(error)) return evidence;
-  return { ...evidence, seen: { en: `${en}; newest error: ${error}`, zh: `${zh}；最近的错误：${error}` } };
-}
-
-/** The cluster could not be asked; the error says why. */
-function toErrorEvidence({ needs }: Lab, { code, message, messages, hint, retriable }: StormLabError): Evidence {
-  const expected =
-    needs === null ? { en: "an answer", zh: "有应答" } : { en: "a cluster that answers", zh: "一个有应答的集群" };
-  const seen =
-    code === "SL-UI-AWAY"
-      ? {
-          en: `${message}; is the cluster restarting?`,
-          zh: `集群没有应答，可能正在重启（${localize("zh", messages.what)}）`,
-        }
-      : { en: message, zh: localize("zh", messages.what) };
-  return { met: false, expected, seen, where: hint, ...(retriable && { isUnfinished: true }) };
 }

@@ -92,7 +92,7 @@ export async function proveLab(proving: ProofContext): Promise<boolean> {
     // The baseline is taken when the step begins, before anything of it is done.
     baselines.set(step.id, await step.baseline?.(await getContext()));
     if (proof === undefined) continue;
-    const isIntended = (evidence: Evidence) => !evidence.met && proof.fails.test(evidence.seen.en);
+    const isIntended = (evidence: Evidence) => isRefusal(evidence, proof.fails);
     const limitMs = proof.once === true ? 0 : stageTimeoutMs;
     if (!(await runStage(proving, step, getContext, "starter", isIntended, limitMs))) return false;
     const mistakes = lab.mistakes[step.id] ?? [];
@@ -183,13 +183,18 @@ async function proveMistake(
   await waitFor(runtime, wait, async (waitedMs) => {
     evidence = await runCheck(step, given);
     const nowMs = runtime.clock.monotonicMs();
-    sinceMs = !evidence.met && fails.test(evidence.seen.en) ? (sinceMs ?? nowMs) : null;
+    sinceMs = isRefusal(evidence, fails) ? (sinceMs ?? nowMs) : null;
     ok = sinceMs !== null && nowMs - sinceMs >= holdMs;
     return ok || evidence.met || (sinceMs === null && waitedMs >= timeoutMs);
   });
   const { seen, isUndecided = false } = evidence;
   onStage({ lab: lab.id, step: step.id, stage: `mistake "${name}"`, ok, seen: seen.en, isUndecided });
   return ok && !interrupted.aborted;
+}
+
+/** A check that did not finish has refused nothing. */
+function isRefusal({ met, isUnfinished = false, seen }: Evidence, words: RegExp): boolean {
+  return !met && !isUnfinished && words.test(seen.en);
 }
 
 async function runCheck(step: LabStep, given: () => Promise<CheckContext>): Promise<Evidence> {

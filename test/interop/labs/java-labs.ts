@@ -12,7 +12,7 @@ export type Files = ReadonlyMap<string, Uint8Array>;
 const root = `${repositoryRoot}/labs`;
 const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
 const shipped = new Map(labFolders.map((name) => [Number.parseInt(name, 10), `${root}/${name}`]));
-const { builtIn } = await LabCatalog.open(runtime, { compiled: labTable, shipped, home: `${root}/none` });
+export const { builtIn } = await LabCatalog.open(runtime, { compiled: labTable, shipped, home: `${root}/none` });
 
 export const javaLabs: readonly Lab[] = builtIn.flatMap(({ java }) => java ?? []);
 

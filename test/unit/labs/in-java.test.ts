@@ -65,7 +65,7 @@ describe("the checks of a word count in Java", () => {
       { stream: "__ack_init", emitted: tracked },
       { stream: "__ack_ack", emitted: anchored },
     ];
-    const inputStats = [{ stream: "default", acked: 59 }];
+    const inputStats = [{ stream: "default", executed: 59, acked: 59 }];
     const cluster = {
       context: { runtime },
       isJava: async () => true,
@@ -76,7 +76,6 @@ describe("the checks of a word count in Java", () => {
         bolts: [{ boltId: "count" }],
       }),
       readWorkerLogs: async () => [{ slot: "node2:6700", text: log }],
-      readTopologyLog: async () => log,
       ui: { getComponent: async () => ({ executors, inputStats, outputStats, executorStats: [{ emitted: 8 }] }) },
     } as unknown as LabCluster;
     const found = must(getJavaLab("word-count").steps.find(({ id }) => id === step)?.check, "a check");

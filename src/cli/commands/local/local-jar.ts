@@ -1,5 +1,5 @@
 /** Runs `storm-lab local APP.jar CLASS`: it shows the run of the program that `prepareLocalJar` returns. */
-import { escapeControls } from "../../../platform/base/index.ts";
+import { escapeControls, exitCodes } from "../../../platform/base/index.ts";
 import { relative } from "../../../platform/base/paths.ts";
 import { getLabHome } from "../../../runtime/index.ts";
 import { parseOverrides } from "../../../storm/conf/index.ts";
@@ -14,6 +14,7 @@ import {
   TraceFilter,
 } from "../../../storm/java/local/index.ts";
 import { findWorkingFolder } from "../../../storm/java/sources/index.ts";
+import { labRunVariable, recordLocalRun } from "../../../tools/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { prepareJavaProgram } from "../java-build.ts";
 import { printBuildEvent } from "../java-output.ts";
@@ -48,21 +49,24 @@ export async function startStandby(
 
 /**
  * `file`: a jar, a source file or a folder. `args`: the class with `main`, which sources may leave out,
- * and its arguments. Without `given`, Java starts while sources are compiled.
+ * and its arguments. Without `given`, Java starts while sources are compiled. Returns the exit code.
  */
 export async function runLocalJar(
   context: CommandContext,
   localArgs: LocalArgs,
   given: LocalStandby | null = null,
-): Promise<void> {
+): Promise<number> {
   const { file: path, args: argv, overrides = [] } = localArgs;
   const conf = parseOverrides(overrides);
+  const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
+  const isRunByLab = process.env[labRunVariable] !== undefined;
+  await using _record = isRunByLab ? null : await recordLocalRun(runtime, getLabHome(), path);
   await using standby = given ?? (path.endsWith(".jar") ? null : await startStandby(context, localArgs));
   await using services = new ProgramServices(context, localArgs);
   let program: JavaProgram | null = null;
   let traces = null as TraceFilter | null;
+  let hasGivenUp = false;
   const load: RunLoader = async (screen, _, onBusy) => {
-    const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
     const stormHome = process.env.STORM_HOME;
     const built = await prepareJavaProgram(context, runtime, {
       command: "local",
@@ -89,7 +93,10 @@ export async function runLocalJar(
         onStaying: (event) => printStayEvent(screen, event, services.isKafkaHere),
         onConnection: (text) => screen.printNote(escapeControls(text[screen.t.language])),
         onOutput: (stream, line) => (stream === "stderr" ? traces?.add(line) : screen.printed(stream, line)),
-        onEnding: ({ isComplete, reason }) => screen.printNote(`${isComplete ? "" : "! "}${reason[screen.t.language]}`),
+        onEnding: ({ isComplete, isTimeLimit = false, reason }) => {
+          hasGivenUp ||= isTimeLimit;
+          screen.printNote(`${isComplete ? "" : "! "}${reason[screen.t.language]}`);
+        },
         onWarning: (text) => {
           if (!traces?.isFailing) screen.printNote(`! ${escapeControls(text[screen.t.language])}`);
         },
@@ -118,10 +125,12 @@ export async function runLocalJar(
     if (problem) warn(context, escapeControls(problem[context.globals.language]));
   } catch (error) {
     traces?.noteError(error);
-    throw error;
+    // That no spout has emitted, for example, then follows from the time limit.
+    if (!(isRunByLab && hasGivenUp)) throw error;
   } finally {
     // Ctrl-C may come before there is a topology.
     await (program as JavaProgram | null)?.stop();
     traces?.flush();
   }
+  return isRunByLab && hasGivenUp ? exitCodes.deadline : exitCodes.done;
 }

@@ -14,6 +14,8 @@ export interface Ending {
   readonly kind: "end";
   /** False means that the run gives up although work is left. */
   readonly isComplete: boolean;
+  /** True means that it gives up because it has waited too long. */
+  readonly isTimeLimit?: boolean;
   readonly reason: Text;
 }
 
@@ -162,5 +164,5 @@ function giveUp(afterMs: number, { en, zh }: Text): Ending {
     en: `the run ends after ${seconds} s without movement, although ${en}`,
     zh: `已有 ${seconds} 秒没有数据流动，运行结束，但是${zh}`,
   };
-  return { kind: "end", isComplete: false, reason };
+  return { kind: "end", isComplete: false, isTimeLimit: true, reason };
 }

@@ -1,0 +1,35 @@
+/** Adds the cluster's reasons to a check that has not succeeded: an error, workers that start, or no answer. */
+import type { StormLabError } from "../../platform/base/index.ts";
+import { localize } from "../../platform/i18n/index.ts";
+import type { Evidence, Lab } from "./lab.ts";
+import type { LabCluster } from "./lab-cluster.ts";
+
+/** A topology that fails, or that is still starting, has not got to what the step waits for. */
+export async function explainEvidence(lab: Lab, cluster: LabCluster, evidence: Evidence): Promise<Evidence> {
+  if (evidence.met || lab.needs === null) return evidence;
+  const { en, zh } = evidence.seen;
+  const error = await cluster.findNewestError(lab.topologies);
+  if (error !== null) {
+    const seen = { en: `${en}; newest error: ${error}`, zh: `${zh}；最近的错误：${error}` };
+    return en.includes(error) ? evidence : { ...evidence, seen };
+  }
+  // Some steps stop nimbus, and their evidence holds without it.
+  const answers = await Promise.allSettled(lab.topologies.map((name) => cluster.isStarting(name)));
+  if (!answers.some((answer) => answer.status === "fulfilled" && answer.value)) return evidence;
+  const seen = { en: `${en}; the workers are still starting`, zh: `${zh}；worker 还在启动` };
+  return { ...evidence, isUnfinished: true, seen };
+}
+
+/** The cluster could not be asked; the error says why. */
+export function toErrorEvidence({ needs }: Lab, { code, message, messages, hint, retriable }: StormLabError): Evidence {
+  const expected =
+    needs === null ? { en: "an answer", zh: "有应答" } : { en: "a cluster that answers", zh: "一个有应答的集群" };
+  const seen =
+    code === "SL-UI-AWAY"
+      ? {
+          en: `${message}; is the cluster restarting?`,
+          zh: `集群没有应答，可能正在重启（${localize("zh", messages.what)}）`,
+        }
+      : { en: message, zh: localize("zh", messages.what) };
+  return { met: false, expected, seen, where: hint, ...(retriable && { isUnfinished: true }) };
+}

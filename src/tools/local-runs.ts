@@ -1,0 +1,38 @@
+/**
+ * Records the user's local runs of Java, so that a lab's check starts none beside them.
+ * Each run has a file in storm-lab's home for as long as it lasts.
+ */
+import { FsError, listFolderIfExists, type Runtime, readTextIfExists, replaceFile } from "../runtime/index.ts";
+
+/**
+ * A lab's check sets this variable for its own `storm-lab local`. Such a run is not recorded,
+ * and it has the exit code of a deadline if it gives up while work is left.
+ */
+export const labRunVariable = "STORM_LAB_RUN_BY_LAB";
+
+/** `path`: the program's file or folder. Disposal removes the record. A home that is read-only gets none. */
+export async function recordLocalRun(runtime: Runtime, home: string, path: string): Promise<AsyncDisposable | null> {
+  const { fs, processes } = runtime;
+  const file = `${home}/local-run-${processes.pid}`;
+  try {
+    await listLocalRuns(runtime, home);
+    await replaceFile(fs, file, Buffer.from(`${processes.getIdentity(processes.pid)}\n${await fs.realPath(path)}`));
+    return { [Symbol.asyncDispose]: () => fs.remove(file) };
+  } catch (error) {
+    if (error instanceof FsError) return null;
+    throw error;
+  }
+}
+
+/** Returns the real paths of the programs that run. Removes the records of runs that were killed. */
+export async function listLocalRuns({ fs, processes }: Runtime, home: string): Promise<string[]> {
+  const paths: string[] = [];
+  for (const name of await listFolderIfExists(fs, home)) {
+    const pid = /^local-run-(\d+)$/.exec(name)?.[1];
+    if (pid === undefined) continue;
+    const [identity, path = ""] = ((await readTextIfExists(fs, `${home}/${name}`)) ?? "").split("\n");
+    if (processes.getIdentity(Number(pid)) === identity) paths.push(path);
+    else await fs.remove(`${home}/${name}`);
+  }
+  return paths;
+}

@@ -1,0 +1,106 @@
+/**
+ * Solves labs while the cluster, the commands and the checks share a quarter of a core, and examines the result of
+ * every check. By default it does the first step of lab 2. STORM_LAB_CASES names whole labs, such as `1,2,6`.
+ */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { loadCluster, type ProvisionContext } from "../../../provision/index.ts";
+import { isStormLabError, must } from "../../../src/platform/base/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { explainEvidence, toErrorEvidence } from "../../../src/teaching/lab-engine/explain-evidence.ts";
+import { type Check, type ClusterLab, type Evidence, LabCluster } from "../../../src/teaching/lab-engine/index.ts";
+import { proveLab, type StageReport } from "../../../src/teaching/lab-engine/verify.ts";
+import { createClusterHome } from "../../e2e/cluster-processes.ts";
+import { limitCpu } from "../../hosts/cpu-quota.ts";
+import { getStormLabCommand, repositoryRoot } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { shareStorm } from "../shared-storm.ts";
+import { builtIn } from "./java-labs.ts";
+
+const wholeLabs = process.env.STORM_LAB_CASES?.split(",").map(Number);
+const skip = interopSkipped || (process.getuid?.() !== 0 && "needs root, for a cgroup");
+
+/** Besides "did not finish", a step that was done right may only get these reports of progress, which blame nothing. */
+const progress = [
+  /^\d supervisors?, /,
+  /^\d workers?, \d+ words counted$/,
+  /^[01] of 2 workers run/,
+  /^wordcount2 is ACTIVE, without an error$/,
+  /^0 different words counted$/,
+  /^printed in worker.log of 0 /,
+  /^[1-5]?\d words counted, the text has 59$/,
+  /^0 of \d+ words are counted in two places; grouping FIELDS$/,
+  /^\d of 8 lines acked, 0 failed, \d waiting$/,
+  /^calls of exclamation that wait: 0$/,
+  /^[01] of \d tasks have counted$/,
+  /A call that hangs counts only after its timeout/,
+];
+
+describe("a lab on a quarter of a core", { skip }, () => {
+  for (const number of wholeLabs ?? [2])
+    it(`gives no wrong verdict: lab ${number}`, async (t) => {
+      const found = must(
+        builtIn.find((each) => each.number === number),
+        `lab ${number}`,
+      );
+      // Lab 1 has no code of the student's, so it is the same in both languages.
+      const lab = (found.java ?? found) as ClusterLab;
+      await using cluster = await createClusterHome();
+      const { home } = cluster;
+      await shareStorm(home);
+      // The commands, the daemons and the checks have a student's time limits. Only the proof waits longer.
+      Object.assign(process.env, { STORM_LAB_HOME: home, STORM_LAB_TIMEOUT_FACTOR: "1" });
+      const program = getStormLabCommand();
+      const real = createRealRuntime({ name: "test", self: { command: program }, level: "error" });
+      const withFactor = (timeoutFactor: number) => ({ ...real, timers: { ...real.timers, timeoutFactor } });
+      const runtime = withFactor(1);
+      // A cluster on this machine needs no hosts.
+      const context = { runtime, home, program } as unknown as ProvisionContext;
+      const results: Evidence[] = [];
+      const record =
+        (check: Check): Check =>
+        async (given) => {
+          const evidence = await check({ ...given, runtime }).catch((error: unknown) => {
+            if (isStormLabError(error)) return toErrorEvidence(lab, error);
+            throw error;
+          });
+          results.push(await explainEvidence(lab, given.cluster, evidence));
+          return evidence;
+        };
+      const wrong: string[] = [];
+      const onStage = ({ step, stage, ok, seen }: StageReport) => {
+        const all = results.splice(0);
+        const verdicts = all.filter(({ isUnfinished }) => isUnfinished !== true);
+        const isWrong = ({ met, seen: { en } }: Evidence) =>
+          stage === "solution" ? !met && !progress.some((words) => words.test(en)) : met;
+        const texts = new Set([...verdicts.filter(isWrong).map((each) => each.seen.en), ...(ok ? [] : [seen])]);
+        wrong.push(...[...texts].map((text) => `${step} ${stage}: ${text}`));
+        t.diagnostic(`${step} ${stage}: ${all.length} checks, ${all.length - verdicts.length} did not finish; ${seen}`);
+      };
+      const steps = (wholeLabs === undefined ? lab.steps.slice(0, 1) : lab.steps).map((step) =>
+        step.check === undefined ? step : { ...step, check: record(step.check) },
+      );
+      await using quota = limitCpu(0.25);
+      try {
+        await cluster.run(["up", "--yes", "--ports", "free"]);
+        await proveLab({
+          runtime: withFactor(5),
+          lab: { ...lab, steps },
+          root: `${repositoryRoot}/labs`,
+          folder: cluster.directory.join("lab"),
+          env: {},
+          move: 0,
+          intervalMs: 2000,
+          open: async () => new LabCluster(context, await loadCluster(context, "classroom"), t.signal),
+          interrupted: t.signal,
+          onStage,
+          onHands: () => assert.fail("these labs need no person"),
+        });
+      } finally {
+        // The group can be removed only when it is empty.
+        await cluster.run(["down", "--yes"]);
+      }
+      assert.ok(quota.countThrottles() > 0, "the quota has limited the processes");
+      assert.deepEqual(wrong, []);
+    });
+});
