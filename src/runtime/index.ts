@@ -64,7 +64,7 @@ export { openRotatingFile, type RotatingFile } from "./real/rotating-file.ts";
 export { getPackageFolder, getSelfCommand, isSingleFile } from "./real/self-command.ts";
 export { parseSubnet } from "./real/subnet.ts";
 export { releaseMemory } from "./real/v8-flags.ts";
-export { startLoopWatchdog, waitForInspector } from "./real/watchdogs.ts";
+export { startCpuWatchdog, startLoopWatchdog, waitForInspector } from "./real/watchdogs.ts";
 export { makeDurableDirectory, replaceFile } from "./replace-file.ts";
 export { RunningClock } from "./running-clock.ts";
 export {
@@ -106,3 +106,4 @@ export { diskFullText, toShortageError } from "./shortage.ts";
 export { type SystemFeatures, systemFeatures } from "./system-features.ts";
 export type { MemoryUsage, ThreadEnd, Threads } from "./threads.ts";
 export { stretchTimeout, waitFor } from "./wait-for.ts";
+export { type Overrun, startWorkLimit } from "./work-limit.ts";

@@ -1,6 +1,6 @@
 /** `storm-lab check FILE` finds out which guarantee a topology really has. */
 import { suggestCommand } from "../../platform/base/index.ts";
-import { startLoopWatchdog } from "../../runtime/index.ts";
+import { startCpuWatchdog } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { captureOutput } from "../user-code-output.ts";
 import { fluxOptions } from "./flux-options.ts";
@@ -172,7 +172,7 @@ export const checkWorkerCommand = defineCommand({
       capturePrints: (onLine) =>
         captureOutput(process, (stream, line) => (stream === "stdout" ? onLine(line) : undefined)),
       claimErrors: context.claimErrors,
-      watchLoop: startLoopWatchdog,
+      watchLoop: startCpuWatchdog,
     });
   },
 });

@@ -34,6 +34,10 @@ const messages = {
     en: "You had changed grades.csv. Your version is now {file}",
     zh: "你改过 grades.csv，你的版本现在是 {file}",
   },
+  unchecked: {
+    en: "Those with the status unfinished have no points yet. Close other programs, and run the same command again.",
+    zh: "状态为 unfinished 的作业还没有得分。请关闭其他程序，再运行同一条命令。",
+  },
   review: {
     en: "You decide the points of those with the status review or unreadable. Their cells in the table are empty.",
     zh: "状态为 review 或 unreadable 的作业由你决定得分。表格里它们的格子是空的。",
@@ -131,6 +135,7 @@ function printGrades(
     ...["", counts, t("files", files)],
     ...(keptTable === null ? [] : [t("kept", { file: keptTable })]),
     ...(statuses.has("review") || statuses.has("unreadable") ? [t("review")] : []),
+    ...(statuses.has("unfinished") ? [t("unchecked")] : []),
     ...(unlisted.length === 0 ? [] : [t("unlisted", { names: unlisted.join(", ") })]),
     ...(statuses.has("pending") ? [t("unfinished")] : []),
   ];
@@ -150,7 +155,8 @@ function printGrades(
 /** Only a submission without points is red. */
 function renderMark(context: CommandContext, status: Status): string {
   const { stdout, globals } = context;
-  if (status === "review" || status === "unreadable") return stdout.style("yellow", globals.ascii ? "??" : "?");
+  if (["review", "unreadable", "unfinished"].includes(status))
+    return stdout.style("yellow", globals.ascii ? "??" : "?");
   if (status === "partial") return globals.ascii ? "+-" : "◐";
   return renderStatusMark(context, status === "passed");
 }

@@ -54,8 +54,8 @@ export const gradeCommand = defineCommand({
       flags: "--timeout <seconds>",
       type: integer(1, 86_400),
       summary: {
-        en: "the time for one input; default: 120, and 600 for Java",
-        zh: "每份输入的时间限制；默认 120，Java 为 600",
+        en: "the processor time for one input; default: 120, and 600 for Java",
+        zh: "每份输入的 CPU 时间限制；默认 120，Java 为 600",
       },
     },
     {

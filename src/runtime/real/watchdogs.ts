@@ -51,6 +51,21 @@ export function startLoopWatchdog(blocked: (secs: number) => void, paused?: () =
   startThread(checkScript, pulse);
 }
 
+/** Like `startLoopWatchdog`, but counts this thread's processor time, so a busy machine does not lengthen a call. */
+export function startCpuWatchdog(blocked: (cpuSecs: number) => void): void {
+  let last = { secs: Infinity, cpuSecs: 0 };
+  let startSecs = 0;
+  startLoopWatchdog((secs) => {
+    const { user, system } = process.threadCpuUsage();
+    const cpuSecs = (user + system) / 1e6;
+    const isNew = secs <= last.secs;
+    if (isNew) startSecs = cpuSecs;
+    // A time that has not grown would look like the beginning of another call.
+    if (isNew || cpuSecs > last.cpuSecs) blocked(cpuSecs - startSecs);
+    last = { secs, cpuSecs };
+  });
+}
+
 /**
  * The first number counts the looks since the event loop has run.
  * The second one is 1 while a call is on its way, or nobody takes it.

@@ -96,8 +96,18 @@ export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limit
   const what = shorten(`${error.code} ${error.message}`);
   const why = shorten(error.why);
   const rest = [...error.hints.map((hint) => hint.text), ...error.trace].map(shorten);
-  const kind = notStartedCodes.test(error.code) ? "files" : "error";
+  const kind = toFailureKind(error.code);
   return { kind, sentence: { en: `${what}: ${why}`, zh: `${what}：${why}` }, output: [what, why, ...rest] };
+}
+
+function toFailureKind(code: string): Failure["kind"] {
+  if (code === "SL-CHECK-UNFINISHED") return "unfinished";
+  return notStartedCodes.test(code) ? "files" : "error";
+}
+
+/** Returns true if the check did not finish. Such a result is never kept. */
+export function isUnfinished(report: JudgedReport | Failure | null): boolean {
+  return report !== null && "kind" in report && report.kind === "unfinished";
 }
 
 /** Returns what happened and why, as one line. */
@@ -121,8 +131,12 @@ function parseReport(stdout: readonly string[]): JudgedReport | null {
 function describeLimit(limit: ExceededLimit, { timeoutSecs, memoryMb }: Limits): Text {
   return {
     time: {
-      en: `The check did not end in ${timeoutSecs} s. Look for a loop without an end.`,
-      zh: `检查在 ${timeoutSecs} 秒内没有结束。找找有没有死循环。`,
+      en: `The check did not end in ${timeoutSecs} s of processor time. Look for a loop without an end.`,
+      zh: `检查用了 ${timeoutSecs} 秒 CPU 时间仍没有结束。找找有没有死循环。`,
+    },
+    unfinished: {
+      en: "The check did not finish in time. This machine may be too busy; this is no verdict on the code.",
+      zh: "检查没有按时完成。本机可能太忙；这不代表代码有错。",
     },
     memory: {
       en: `The code took more than ${memoryMb} MB of memory. Look for a loop that adds or prints without end.`,

@@ -15,7 +15,7 @@ import {
   type Mistakes,
   withJava,
 } from "../lab-engine/index.ts";
-import { describeErrorAndCause } from "./check-output.ts";
+import { describeErrorAndCause, isUnfinished } from "./check-output.ts";
 import { type FileTree, hashFiles, readFolder } from "./file-tree.ts";
 import {
   type CheckName,
@@ -132,7 +132,7 @@ function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
       const checkInput = createInputChecker(runtime, homework, files, inputs, ownCode);
       return async (input) => {
         const report = reports.get(`${hash} ${input}`) ?? (await checkInput(input));
-        reports.set(`${hash} ${input}`, report);
+        if (!isUnfinished(report)) reports.set(`${hash} ${input}`, report);
         return report;
       };
     };
@@ -154,7 +154,13 @@ function createCheck(
     });
     const expected = checkTitles[homework.checks[index]?.name ?? "result"];
     if (isStormLabError(judged))
-      return { met: false, expected, seen: describeErrorAndCause(judged), where: judged.hint };
+      return {
+        met: false,
+        isUnfinished: judged.retriable,
+        expected,
+        seen: describeErrorAndCause(judged),
+        where: judged.hint,
+      };
     const { judgement, files } = judged;
     // A step includes those before it, so that nobody finishes the lab with a wrong result.
     const results = judgement.checks.slice(0, index + 1);
@@ -166,6 +172,8 @@ function createCheck(
       program === null || input === null
         ? context.folder
         : `storm-lab check ${[...options, ...program, `inputs/${input}`].map(quoteTypedArg).join(" ")}`;
+    if (judgement.failure?.kind === "unfinished")
+      return { met: false, isUnfinished: true, expected, seen: judgement.failure.sentence, where };
     const diagram = run === null ? {} : { diagram: { en: draw(run, name, "en"), zh: draw(run, name, "zh") } };
     const isUndecided = verdict === "unknown" && judgement.failure === null;
     return { met: verdict === "holds", isUndecided, expected, seen: describeCheck(result), where, ...diagram };

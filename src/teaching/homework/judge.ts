@@ -5,7 +5,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
 import type { Run } from "../checker/index.ts";
 import type { CheckReport, PropertyName } from "../topology-check/index.ts";
-import type { Failure, JudgedReport } from "./check-output.ts";
+import { type Failure, isUnfinished, type JudgedReport } from "./check-output.ts";
 import {
   describeDifference,
   describeMissingResult,
@@ -100,7 +100,8 @@ export async function judgeTopology(
   });
   const failures = inputs.flatMap(({ report }) => ("kind" in report ? [report] : []));
   // A limit comes first, since the teacher can raise it.
-  return { failure: failures.find(({ kind }) => kind !== "error") ?? failures[0] ?? null, checks };
+  const failure = failures.find(isUnfinished) ?? failures.find(({ kind }) => kind !== "error") ?? failures[0] ?? null;
+  return { failure, checks };
 }
 
 /** Returns the judgement of files that cannot be read. It has no points, not even 0. */
@@ -139,7 +140,7 @@ function judgeInput(
 }
 
 function toProblem({ kind, sentence }: Failure): Problem {
-  return { verdict: kind === "files" ? "unknown" : "fails", cause: null, sentence, run: null };
+  return { verdict: kind === "files" || kind === "unfinished" ? "unknown" : "fails", cause: null, sentence, run: null };
 }
 
 /** `check` makes no parallel run if the first run does not end. */

@@ -1,16 +1,17 @@
 /**
  * Runs a command with limits on its time, memory, output and number of processes. It ends with all that it has started.
  */
-import { listProcessTree, type Runtime, type SpawnOptions } from "../../runtime/index.ts";
+import { listProcessTree, type Runtime, type SpawnOptions, startWorkLimit } from "../../runtime/index.ts";
 
 export interface Limits {
-  /** Time on the clock, not on the processor. */
+  /** A command that gets too little processor time may take longer; see `startWorkLimit`. */
   readonly timeoutSecs: number;
   /** The resident memory of all processes together. */
   readonly memoryMb: number;
 }
 
-export type ExceededLimit = "time" | "memory" | "output" | "processes";
+/** `time`: it has used its limit as processor time. `unfinished`: it was stopped without having had that much. */
+export type ExceededLimit = "time" | "unfinished" | "memory" | "output" | "processes";
 
 export interface LimitedRun {
   /** Null means that the command has ended by itself. */
@@ -32,11 +33,12 @@ const pollIntervalMs = 200;
  * Rejects with the signal's reason after it has aborted, since the command's end then says nothing about the command.
  */
 export async function runLimited(
-  { processes, timers }: Runtime,
+  runtime: Runtime,
   command: Omit<SpawnOptions, "output">,
   limits: Limits,
   signal?: AbortSignal,
 ): Promise<LimitedRun> {
+  const { processes, timers } = runtime;
   signal?.throwIfAborted();
   const child = await processes.spawn({ ...command, output: "pipe" });
   const stdout: string[] = [];
@@ -69,7 +71,13 @@ export async function runLimited(
     else if (stream === "stdout") stdout.push(line);
     else if (stderr.push(line) > errorLinesMax) stderr.shift();
   });
-  const deadline = timers.after(limits.timeoutSecs * 1000, () => stop("time"));
+  // A command that seems idle may wait for children that are not seen, as on Windows.
+  const deadline = startWorkLimit(
+    runtime,
+    limits.timeoutSecs * 1000,
+    () => [...seen.keys()],
+    (overrun) => stop(overrun === "busy" ? "time" : "unfinished"),
+  );
   const poll = timers.every(pollIntervalMs, () => {
     const pids = listLiving();
     const bytes = pids.reduce((sum, pid) => sum + (processes.getResidentBytes(pid) ?? 0), 0);

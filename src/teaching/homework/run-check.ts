@@ -4,7 +4,7 @@ import { join, toSlashes } from "../../platform/base/paths.ts";
 import type { Language, Text } from "../../platform/i18n/index.ts";
 import { createTemporaryFolder, type Runtime, type SpawnOptions } from "../../runtime/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
-import { type Failure, type JudgedReport, parseCheckOutput } from "./check-output.ts";
+import { type Failure, isUnfinished, type JudgedReport, parseCheckOutput } from "./check-output.ts";
 import { describeMissingResult, findResult } from "./compare-results.ts";
 import { type FileTree, writeFolder } from "./file-tree.ts";
 import type { Homework } from "./homework-file.ts";
@@ -91,7 +91,7 @@ function getTupleLimit(input: Uint8Array = new Uint8Array()): string[] {
   return ["--tuples", String(Math.max(tuples, usualTuples))];
 }
 
-/** Returns the solution's report and result for each input. Throws SL-GRADE-SOLUTION. */
+/** Returns the solution's report and result for each input. Throws SL-GRADE-SOLUTION and SL-CHECK-UNFINISHED. */
 export async function runSolution(
   homework: Homework,
   inputs: Iterable<string>,
@@ -101,6 +101,11 @@ export async function runSolution(
   const reports = new Map<string, JudgedReport>();
   for (const input of inputs) {
     const report = await checkInput(input);
+    if (isUnfinished(report))
+      throw (await import("../topology-check/index.ts")).unfinishedError({
+        en: `the lab's own solution took too long on ${input}`,
+        zh: `实验自己的答案在 ${input} 上用时太长`,
+      });
     if ("kind" in report) throw solutionError(homework, input, report.sentence);
     const result = findResult(report.outcome, homework.result);
     if (result === undefined)

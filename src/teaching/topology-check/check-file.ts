@@ -9,11 +9,12 @@ import {
   type Runtime,
   Scope,
   spawnChild,
+  startWorkLimit,
   stretchTimeout,
   waitForAbort,
 } from "../../runtime/index.ts";
 import type { CheckContext, CheckOptions } from "./check.ts";
-import { outsideRefusedError, workerEndedError } from "./errors.ts";
+import { outsideRefusedError, overrunError, silentProcess, workerEndedError } from "./errors.ts";
 import type { SimulationResult, Simulator, SimulatorListener } from "./node/messages.ts";
 import type { TopologyFile } from "./node/user-code-host.ts";
 import type { CheckReport } from "./report.ts";
@@ -28,7 +29,10 @@ export const checkWorkerCommand = "check-worker";
 /** One simulated run may take this long. */
 const silenceMsMax = 120_000;
 
-/** Throws SL-CHECK-OUTSIDE, SL-CHECK-STOPPED, the errors of the user's code, and the signal's reason. */
+/**
+ * Throws SL-CHECK-OUTSIDE, SL-CHECK-STOPPED, SL-CHECK-UNFINISHED, the errors of the user's code,
+ * and the signal's reason.
+ */
 export async function checkFile(
   runtime: Runtime,
   given: Omit<TopologyFile, "calls" | "folder">,
@@ -63,6 +67,7 @@ async function simulate(
   let errorLine = "";
   const handlers: SimulatorListener = {
     onProgress: (progress) => {
+      if (scope.signal.aborted) return;
       silence.cancel();
       silence = watchSilence();
       onProgress(progress);
@@ -77,8 +82,14 @@ async function simulate(
     toExitError: (status) => workerEndedError(status, errorLine),
   });
   const watchSilence = () =>
-    scope.after(stretchTimeout(runtime.timers, silenceMsMax), () => channel.close(workerEndedError(null)));
+    startWorkLimit(
+      runtime,
+      stretchTimeout(runtime.timers, silenceMsMax),
+      () => [child.pid],
+      (overrun) => channel.close(overrunError(silentProcess, overrun)),
+    );
   let silence = watchSilence();
+  scope.defer(() => silence.cancel());
   child.onOutput((stream, line) => {
     if (stream === "stderr" && errorLine === "" && /error/i.test(line)) errorLine = line.trim();
   });

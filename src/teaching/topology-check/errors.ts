@@ -1,9 +1,9 @@
 /** The errors of a check. */
-import { defineError, exitCodes, quoteTypedArg, suggest } from "../../platform/base/index.ts";
-import type { Child } from "../../runtime/index.ts";
+import { defineError, exitCodes, quoteTypedArg, type StormLabError, suggest } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { Child, Overrun } from "../../runtime/index.ts";
 
-/** `status`: null if the process still runs, but does not answer. */
-export const workerEndedError = defineError({
+const stoppedError = defineError({
   code: "SL-CHECK-STOPPED",
   meaning: {
     en: "The process in which check runs the topology has ended, or does not answer.",
@@ -11,24 +11,69 @@ export const workerEndedError = defineError({
   },
   hint: suggest({ en: "see its output with: {0}", zh: "查看它的输出：{0}" }, "storm-lab local FILE"),
   exitCode: exitCodes.refused,
-  describe: (status: Awaited<Child["exited"]> | null, lastLine: string = "") => {
-    const how = status?.signal ?? `exit code ${status?.code}`;
-    const said = lastLine === "" ? "" : `: ${lastLine}`;
-    return {
-      what:
-        status === null
-          ? { en: "the process that runs the topology does not answer", zh: "运行 topology 的进程没有应答" }
-          : {
-              en: `the process that runs the topology has ended (${how})${said}`,
-              zh: `运行 topology 的进程结束了（${how}）${said}`,
-            },
-      why: {
-        en: "the topology's code waits for ever, calls process.exit, or takes too much memory",
-        zh: "topology 的代码一直在等待、调用了 process.exit，或者占用了太多内存",
-      },
-    };
-  },
+  describe: (what: Text, why: Text) => ({ what, why }),
 });
+
+export function workerEndedError({ signal, code }: Awaited<Child["exited"]>, lastLine = ""): StormLabError {
+  const how = signal ?? `exit code ${code}`;
+  const said = lastLine === "" ? "" : `: ${lastLine}`;
+  return stoppedError(
+    {
+      en: `the process that runs the topology has ended (${how})${said}`,
+      zh: `运行 topology 的进程结束了（${how}）${said}`,
+    },
+    {
+      en: "the topology's code calls process.exit, or takes too much memory",
+      zh: "topology 的代码调用了 process.exit，或者占用了太多内存",
+    },
+  );
+}
+
+export const silentProcess = {
+  en: "the process that runs the topology does not answer",
+  zh: "运行 topology 的进程没有应答",
+};
+
+/** `what` has lasted too long. Only its processor time can show that the user's code is the cause. */
+export function overrunError(what: Text, overrun: Overrun): StormLabError {
+  if (overrun === "starved") return unfinishedError(what);
+  const why = {
+    busy: {
+      en: "it keeps computing, although it has had enough processor time; look for an endless loop",
+      zh: "它已经得到足够的 CPU 时间，却还在不停地计算；找找有没有死循环",
+    },
+    idle: {
+      en: "it uses no processor time, so the code waits for something that does not come",
+      zh: "它没有使用 CPU，说明代码在等一个一直没有到来的东西",
+    },
+  }[overrun];
+  return stoppedError(what, why);
+}
+
+export const unfinishedError = defineError({
+  code: "SL-CHECK-UNFINISHED",
+  meaning: {
+    en: "check has reached a time limit, and nothing shows that the topology is the cause. There is no verdict.",
+    zh: "check 达到了时间限制，但没有迹象表明是 topology 的问题，所以没有结论。",
+  },
+  hint: {
+    en: "close other programs, and run the same command again; on a slow machine, set STORM_LAB_TIMEOUT_FACTOR to 3",
+    zh: "关闭其他程序，再运行同一条命令；机器很慢时，把 STORM_LAB_TIMEOUT_FACTOR 设为 3",
+  },
+  exitCode: exitCodes.deadline,
+  retriable: true,
+  describe: ({ en, zh }: Text) => ({
+    what: { en: `the check did not finish: ${en}`, zh: `检查没有完成：${zh}` },
+    why: {
+      en: "this machine may be too busy; this is no verdict on the code",
+      zh: "本机可能太忙；这不代表代码有错",
+    },
+  }),
+});
+
+export function lateRunError(): StormLabError {
+  return unfinishedError({ en: "a run did not end in time", zh: "有一次运行没有按时结束" });
+}
 
 export const outsideRefusedError = defineError({
   code: "SL-CHECK-OUTSIDE",

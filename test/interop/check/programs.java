@@ -117,3 +117,13 @@ class CountsLetters {
         new LocalCluster().submitTopology("letters", new Config(), builder.createLocalTopology(new LocalDRPC()));
     }
 }
+
+class Loops extends LastBolt {
+    public void execute(Tuple tuple, BasicOutputCollector collector) {
+        while (true) {}
+    }
+
+    public static void main(String[] args) throws Exception {
+        new Loops().submit();
+    }
+}

@@ -37,6 +37,7 @@ const messages = {
   error: { en: "error", zh: "出错" },
   unreadable: { en: "unreadable", zh: "无法读取" },
   timeout: { en: "timeout", zh: "超时" },
+  unfinished: { en: "unfinished", zh: "检查未完成" },
   memory: { en: "memory", zh: "内存超限" },
   processes: { en: "processes", zh: "进程过多" },
   tooMuchOutput: { en: "output", zh: "输出过多" },
@@ -54,6 +55,7 @@ const statusClasses: Partial<Record<Status, string>> = {
   review: "open",
   pending: "open",
   unreadable: "open",
+  unfinished: "open",
   missing: "open",
 };
 

@@ -119,6 +119,9 @@ export async function gradeSubmissions(
   try {
     const expected = waiting.length === 0 ? new Map() : await solveHidden(context, solution, callbacks.onSolution);
     await settleAll(Array.from({ length: options.jobs }, () => gradeWaiting(expected)));
+    // The jobs may have taken the processor from each other, so these get a second try, one at a time.
+    waiting.push(...submissions.filter((each) => judgements.get(each)?.failure?.kind === "unfinished"));
+    await gradeWaiting(expected);
   } catch (error) {
     if (!signal.aborted) throw error;
   }
@@ -183,8 +186,9 @@ async function gradeOne(
   const checkInput = createInputChecker(runtime, homework, files, inputs, checkOptions);
   const judgement = await judgeTopology(homework, expected, checkInput).catch((error) => toUnreadable(homework, error));
   const kind = judgement.failure?.kind;
-  // The teacher may install what is missing, and try again.
-  if (kind !== "files") await folder.save(kind === "time" || kind === "memory" ? limitedKey : key, judgement);
+  // The teacher may install what is missing, or close other programs, and try again.
+  if (kind !== "files" && kind !== "unfinished")
+    await folder.save(kind === "time" || kind === "memory" ? limitedKey : key, judgement);
   return judgement;
 }
 

@@ -35,6 +35,7 @@ export function getStatus({ judgement, isMissing }: Grade): Status {
   if (judgement === null) return isMissing === true ? "missing" : "pending";
   const kind = judgement.failure?.kind;
   if (kind === "files") return "unreadable";
+  if (kind === "unfinished") return kind;
   const shares = judgement.checks.map(({ share }) => share);
   if (shares.includes(null)) return "review";
   if (kind !== undefined) return kind === "time" ? "timeout" : kind;

@@ -1,13 +1,13 @@
 /** The errors of a check that only a Java program meets. */
 import { defineError, exitCodes, quoteTypedArg, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
+import type { Overrun } from "../../../runtime/index.ts";
+import { overrunError, unfinishedError } from "../errors.ts";
+import type { LongCall } from "./messages.ts";
 
-/** `limitMs`: the time for which `main` has run. Null means that it has returned. */
-export function noTopologyError(mainClass: string, limitMs: number | null): StormLabError {
-  const within =
-    limitMs === null ? { en: "", zh: "" } : { en: ` within ${limitMs / 1000} s`, zh: `在 ${limitMs / 1000} 秒内` };
+export function noTopologyError(mainClass: string): StormLabError {
   return createError(
-    { en: `${mainClass} has submitted no topology${within.en}`, zh: `${mainClass} ${within.zh}没有提交任何 topology` },
+    { en: `${mainClass} has submitted no topology`, zh: `${mainClass} 没有提交任何 topology` },
     {
       en: "check takes the first topology that main gives to a LocalCluster or to StormSubmitter",
       zh: "check 检查的是 main 交给 LocalCluster 或 StormSubmitter 的第一个 topology",
@@ -19,22 +19,32 @@ export function noTopologyError(mainClass: string, limitMs: number | null): Stor
   );
 }
 
-export function workerLateError(limitMs: number): StormLabError {
-  return createError(
-    {
-      en: `a Java worker has not started within ${limitMs / 1000} s`,
-      zh: `Java worker 在 ${limitMs / 1000} 秒内没有启动`,
-    },
-    { en: "this machine is too busy, or a worker hook does not return", zh: "本机太忙，或者某个 worker hook 没有返回" },
-    { en: "close other programs, and run the same command again", zh: "关闭其他程序，再运行同一条命令" },
-  );
+export function mainLateError(mainClass: string): StormLabError {
+  return unfinishedError({
+    en: `${mainClass} has not submitted a topology in time`,
+    zh: `${mainClass} 没有按时提交 topology`,
+  });
+}
+
+export function workerLateError(): StormLabError {
+  return unfinishedError({ en: "a Java worker has not started in time", zh: "Java worker 没有按时启动" });
+}
+
+export function longCallError(component: string, { frame, elapsedMs }: LongCall, overrun: Overrun): StormLabError {
+  const secs = Math.floor(elapsedMs / 1000);
+  const at = frame === "" ? "" : ` ${frame}`;
+  const what = {
+    en: `the call${at} of component "${component}" has not returned for ${secs} s`,
+    zh: `组件“${component}”的调用${at} 已经 ${secs} 秒没有返回`,
+  };
+  return overrunError(what, overrun);
 }
 
 const createError = defineError({
   code: "SL-CHECK-JAVA",
   meaning: {
-    en: "The Java program submits no topology, or its workers do not start.",
-    zh: "Java 程序没有提交 topology，或者它的 worker 没有启动。",
+    en: "The Java program submits no topology.",
+    zh: "Java 程序没有提交 topology。",
   },
   hint: {
     en: "Name the class that submits the topology. To run it without faults: storm-lab local APP.jar CLASS",

@@ -3,6 +3,7 @@
 import { findMax } from "../../../platform/base/index.ts";
 import { pause, type Runtime, stretchTimeout } from "../../../runtime/index.ts";
 import { formatJavaException, mainFailed, readJavaException } from "../../../storm/java/program/index.ts";
+import { lateRunError } from "../errors.ts";
 import { FailureCounts } from "../failure-counts.ts";
 import { limits } from "../limits.ts";
 import {
@@ -17,6 +18,7 @@ import {
 } from "../runner.ts";
 import { workerLateError } from "./errors.ts";
 import { type JavaProcess, sendCommand } from "./java-process.ts";
+import { explainLateRun, hasClosedOrHangs, refuseEndlessLoop } from "./long-calls.ts";
 import type {
   CheckListener,
   Command,
@@ -71,7 +73,7 @@ const probeMs = { quick: 5, slow: 20, quickFor: 100 } as const;
 const startMsMax = 180_000;
 /** The runner gives up when the workers have run for this time, besides the timeouts of their tuples. */
 const runMsMax = 120_000;
-/** The time for `cleanup` and `close` of all tasks. */
+/** The time for `cleanup` and `close` after a run that was given up. */
 const closeMsMax = 15_000;
 /** A topology that emits or prints without end must not fill the memory. */
 const charactersMax = 256_000_000;
@@ -113,6 +115,8 @@ export class JavaRun {
   #startedMs = 0;
   #spoutActiveMs = 0;
   #commandMs = 0;
+  /** When a worker has ended by itself. */
+  #exitedMs = Infinity;
 
   constructor(options: JavaRunOptions, scenario: Scenario) {
     this.#options = options;
@@ -125,13 +129,13 @@ export class JavaRun {
     this.#slots = Array.from({ length: workers }, () => ({ java: null, isReady: false, inbox: [], status: null }));
   }
 
-  /** No worker is left when it settles. Rejects with the signal's reason, with SL-JAR-FAILED and with SL-CHECK-JAVA. */
+  /** No worker is left when it settles. Rejects with the signal's reason, with SL-JAR-FAILED and with SL-CHECK-*. */
   async run(signal: AbortSignal): Promise<RunRecord> {
     try {
       for (const worker of this.#slots.keys()) this.#restart(worker);
       const ending = await this.#watch(signal);
       this.#isOver = true;
-      await this.#close(signal);
+      await this.#close(ending, signal);
       const limitedSpouts = new Set(
         this.#tasks.filter(({ id }) => this.#limited.has(id)).map((task) => task.component),
       );
@@ -148,17 +152,25 @@ export class JavaRun {
     let activity = "";
     let activeMs = this.#now();
     let wasIdle = false;
+    let tasks: readonly TaskStatus[] = [];
     for (;;) {
       const statuses = await this.#probe(signal);
       const nowMs = this.#now();
       const isStarting = this.#slots.some(({ isReady }) => !isReady);
       if (isStarting && nowMs - this.#startedMs > stretchTimeout(this.#options.runtime.timers, startMsMax))
-        throw workerLateError(startMsMax);
+        throw workerLateError();
       if (isStarting) {
         wasIdle = false;
         activity = "";
       } else if (this.#isExhausted()) return "unfinished";
+      else if (this.#isLate()) {
+        // After a fault, such a run only leaves a doubt, and the findings of other runs stay.
+        if (isDisturbed(this.#scenario)) return "unfinished";
+        throw explainLateRun(tasks);
+      }
       if (statuses === null) continue;
+      tasks = statuses.flatMap((status) => status.tasks);
+      refuseEndlessLoop(tasks);
       const current = statuses.map((status) => status.activity).join();
       if (current !== activity) {
         activity = current;
@@ -173,7 +185,6 @@ export class JavaRun {
       // The next answers belong to a probe from before a command.
       wasIdle = false;
       if (this.#replays.length < this.#scenario.replays.length && this.#sendCopies()) continue;
-      const tasks = statuses.flatMap((status) => status.tasks);
       const step = chooseNextStep({
         ...{ tasks, flow, messageTimeoutMs, hasSteadySpouts, sent: this.#sent, hasExpiredHeld: this.#hasExpiredHeld },
         isDisturbed: isDisturbed(this.#scenario),
@@ -257,13 +268,17 @@ export class JavaRun {
   #isExhausted(): boolean {
     const { characters, exceptions, expiries } = this.#counts;
     if (this.#counts.checkpointFails >= checkpointFailsMax) return true;
-    const limitMs =
-      stretchTimeout(this.#options.runtime.timers, runMsMax) + (expiries + 1) * this.#options.messageTimeoutMs;
     const isFull = characters > charactersMax || this.#events.length > limits.events;
     const failsMax = limits.failures + this.#faults.length;
     const isFailing =
       this.#failures.greatest >= failsMax + (this.#hasBoltFailed ? limits.retries : 0) || expiries > failsMax;
-    return isFull || isFailing || exceptions > limits.errors || this.#now() - this.#startedMs > limitMs;
+    return isFull || isFailing || exceptions > limits.errors;
+  }
+
+  #isLate(): boolean {
+    const { runtime, messageTimeoutMs } = this.#options;
+    const limitMs = stretchTimeout(runtime.timers, runMsMax) + (this.#counts.expiries + 1) * messageTimeoutMs;
+    return this.#now() - this.#startedMs > limitMs;
   }
 
   /** Returns the answers of all workers to the last probe, and sends the next one. Returns null if some are missing. */
@@ -279,14 +294,18 @@ export class JavaRun {
     return statuses;
   }
 
-  async #close(signal: AbortSignal): Promise<void> {
+  /** The result of a complete run is whole only when its tasks have closed. */
+  async #close(ending: RunRecord["ending"], signal: AbortSignal): Promise<void> {
     this.#broadcast((java) => java.execute("close"));
-    const isClosed = (tasks: readonly TaskStatus[]) => tasks.every((task) => task.isClosed || task.isBlocked);
-    for (
-      const endMs = this.#now() + stretchTimeout(this.#options.runtime.timers, closeMsMax);
-      this.#now() < endMs && this.#slots.every(({ isReady }) => isReady);
-    )
-      if ((await this.#probe(signal))?.every(({ tasks }) => isClosed(tasks)) === true) return;
+    const limitMs = stretchTimeout(this.#options.runtime.timers, ending === "complete" ? runMsMax : closeMsMax);
+    for (const endMs = this.#now() + limitMs; this.#now() < endMs; ) {
+      if (this.#slots.some(({ isReady }) => !isReady)) return;
+      const statuses = await this.#probe(signal);
+      if (statuses?.every(({ tasks }) => tasks.every(hasClosedOrHangs)) === true) return;
+      // A `cleanup` may call System.exit, and then no round of answers is complete any more.
+      if (this.#now() - this.#exitedMs > closeMsMax) return;
+    }
+    if (ending === "complete") throw lateRunError();
   }
 
   #broadcast(send: Send): void {
@@ -312,7 +331,9 @@ export class JavaRun {
       slot.java = java;
       java.listen(this.#createListener(worker, slot));
       void java.exited.then((code) => {
-        if (slot.java === java) this.#fail(() => this.#options.explainFailure(code, java.errors.text));
+        if (slot.java !== java) return;
+        this.#exitedMs = this.#now();
+        this.#fail(() => this.#options.explainFailure(code, java.errors.text));
       });
       java.notify.start(this.#createStartCommand(worker));
     };

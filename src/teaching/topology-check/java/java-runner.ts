@@ -40,7 +40,7 @@ import {
   type TopologyGraph,
 } from "../runner.ts";
 import { addDeclarations } from "./declarations.ts";
-import { noTopologyError } from "./errors.ts";
+import { mainLateError, noTopologyError } from "./errors.ts";
 import { JavaRun } from "./java-run.ts";
 import { readSpoutTopics } from "./kafka-spouts.ts";
 import type { CapturedTopology, StartCommand } from "./messages.ts";
@@ -286,8 +286,8 @@ async function captureTopology(
   signal.throwIfAborted();
   if (topology === null || typeof topology !== "object") {
     showOutput(context, java.errors.text);
-    if (topology === 0 || topology === "late")
-      throw noTopologyError(run.mainClass, topology === 0 ? null : captureMsMax);
+    if (topology === 0) throw noTopologyError(run.mainClass);
+    if (topology === "late") throw mainLateError(run.mainClass);
     throw programFailedError(run, topology, java.errors.text);
   }
   return topology;

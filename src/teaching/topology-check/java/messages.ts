@@ -184,6 +184,7 @@ export interface TaskStatus {
   readonly isClosed: boolean;
   /** True means that the spout waits inside `nextTuple`, and has no pending tuples. */
   readonly isBlocked: boolean;
+  readonly longCall?: LongCall | null;
   /** True means that the spout had more tuples than `tuplesMax`. */
   readonly isLimited?: boolean;
   /** True means that a tuple has failed, and the spout has not emitted it again. */
@@ -203,4 +204,16 @@ export interface TaskStatus {
   readonly inWindows?: number;
   /** True means that Storm has not yet called the bolt's `initState`. */
   readonly awaitsState?: boolean;
+}
+
+/** A call of the user's code that has lasted for more than a second. */
+export interface LongCall {
+  /** The innermost line of the user's own classes; empty if there is none. */
+  readonly frame: string;
+  /** True for `nextTuple` and `execute`. */
+  readonly isWorking: boolean;
+  /** True means that the thread does not want the processor now. */
+  readonly isWaiting: boolean;
+  readonly elapsedMs: number;
+  readonly cpuMs: number;
 }

@@ -13,7 +13,7 @@ import { OutsideAccessError, SimulatedRunner } from "./simulated-runner.ts";
 import type { UserCodeHost } from "./user-code-host.ts";
 import { CheckWorkerProcess } from "./worker-process.ts";
 
-/** A call of the user's code that blocks this long ends the check, unless the topology's conf has another limit. */
+/** A call of the user's code that computes this long ends the check, unless the topology's conf has another limit. */
 const hangSecs = 10;
 const keepAliveMs = 60_000;
 

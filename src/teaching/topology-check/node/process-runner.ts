@@ -8,7 +8,7 @@ import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/inde
 import { WorkerGroup } from "../../../storm/local/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
 import { checkWorkerCommand } from "../check-file.ts";
-import { workerEndedError } from "../errors.ts";
+import { silentProcess, unfinishedError, workerEndedError } from "../errors.ts";
 import { RunFiles } from "../files/run-files.ts";
 import { RunKafka } from "../kafka/run-kafka.ts";
 import { type RecorderOptions, TopicRecorder } from "../kafka/topic-recorder.ts";
@@ -199,7 +199,7 @@ class RealWorkers implements WorkerProcesses, AsyncDisposable {
 
   #limit<T>(response: Promise<T>): Promise<T> {
     return withTimeout(this.#runtime.timers, stretchTimeout(this.#runtime.timers, responseTimeoutMs), response, () => {
-      throw workerEndedError(null);
+      throw unfinishedError(silentProcess);
     });
   }
 }

@@ -6,10 +6,11 @@ import { judgeFaultRun } from "../analysis/fault-judge.ts";
 import { judgeParallelRun } from "../analysis/parallel-causes.ts";
 import { RunSummary } from "../analysis/run-summary.ts";
 import type { CheckContext, CheckOptions, CheckProgress } from "../check.ts";
+import { lateRunError } from "../errors.ts";
 import { Findings, isNeeded } from "../findings.ts";
 import { listUserComponents } from "../graph.ts";
 import type { Guarantee } from "../report.ts";
-import type { ComponentNode, Runner, Scenario, TopologyGraph } from "../runner.ts";
+import { type ComponentNode, isDisturbed, type Runner, type Scenario, type TopologyGraph } from "../runner.ts";
 import { removeFaults, shrinkInput } from "./shrink.ts";
 
 export class CheckSession {
@@ -58,7 +59,9 @@ export class CheckSession {
     const mayWriteUnseen =
       this.topology.outside.length > (hasSubprocess ? 1 : 0) ||
       record.events.some((event) => event.kind === "write" && event.text === "socket");
-    return new RunSummary(this.nodes, scenario, { ...record, mayWriteUnseen });
+    const run = new RunSummary(this.nodes, scenario, { ...record, mayWriteUnseen });
+    if (this.engine === "processes" && isOnlyLate(run)) throw lateRunError();
+    return run;
   }
 
   /**
@@ -89,4 +92,11 @@ export class CheckSession {
     const { diagnosis } = judgeParallelRun(baseline, run, this.engine);
     return diagnosis === null || run.scenario.faults.length > 0 ? [] : [diagnosis];
   }
+}
+
+/** On real workers, tuples time out by the clock. Returns true if nothing else explains why the run was given up. */
+function isOnlyLate(run: RunSummary): boolean {
+  const { ending, events, limitedSpouts } = run.record;
+  if (ending === "complete" || isDisturbed(run.scenario) || limitedSpouts.length > 0) return false;
+  return !events.some(({ kind }) => kind === "fail" || kind === "error") && findMissingAcks(run).length === 0;
 }

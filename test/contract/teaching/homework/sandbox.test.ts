@@ -23,8 +23,14 @@ const runNode = (code: string, more = {}, signal?: AbortSignal) =>
 const idle = "setInterval(() => {}, 1000)";
 
 describe("a limited run", () => {
-  it("stops an endless loop", async () => {
+  it("stops an endless loop", async (t) => {
+    // The loop's real share of the processor depends on the other tests.
+    t.mock.method(runtime.processes, "getCpuMs", () => runtime.clock.monotonicMs());
     assert.equal((await runNode("for (;;);", { timeoutSecs: 0.3 })).exceeded, "time");
+  });
+
+  it("does not blame a command that has not had its processor time", async () => {
+    assert.equal((await runNode(idle, { timeoutSecs: 1 })).exceeded, "unfinished");
   });
 
   it("stops endless output", async () => {

@@ -57,6 +57,13 @@ async function grade(outputs: readonly string[], student = "anna", right: Result
 const getRow = async (...outputs: string[]) => renderCsv(context, [await grade(outputs)]).split("\r\n")[1];
 
 describe("a grade", () => {
+  it("has no points, not even 0, if the check of one input did not finish", async () => {
+    const check = async (input: string) =>
+      parseCheckOutput({ exceeded: input === "a" ? "time" : "unfinished", stdout: [], stderr: [] }, limits);
+    const judgement = await judgeTopology({ result: "sum", checks }, new Map(Object.entries({ a: 7, b: 7 })), check);
+    assert.match(renderCsv(context, [{ student: "anna", judgement }]), /\nanna,unfinished,,/);
+  });
+
   it("has a share of a check's points for each input on which it holds", async () => {
     assert.equal(await getRow(printReport(7, "hhhh"), printReport(7, "hhhh")), "anna,passed,7,7,1,2,4,");
     assert.equal(await getRow(printReport(7, "hhhh"), printReport(7, "hhhf")), "anna,partial,5,7,1,2,2,1: words");

@@ -389,7 +389,8 @@ final class WatchedSpout extends WatchedTask implements ISpout {
 
     @Override
     boolean isBlocked() {
-        return isWorking && pending.get() == 0 && System.nanoTime() - activeNs > BLOCKED_NS;
+        boolean isLong = isWorking && pending.get() == 0 && System.nanoTime() - activeNs > BLOCKED_NS;
+        return isLong && (callWatch.isWaiting() || callWatch.measureCpuNs() > BLOCKED_NS);
     }
 
     @Override

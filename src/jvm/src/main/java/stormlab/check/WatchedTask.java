@@ -63,6 +63,9 @@ public abstract class WatchedTask implements Serializable {
     volatile boolean isInUserCode;
     volatile boolean hasThreads;
 
+    /** It exists from the first call of the user's code on. */
+    transient CallWatch callWatch;
+
     /** True while a map state of Trident works. Its files are no result, since it is asked for its values. */
     boolean isInMapState;
 
@@ -182,6 +185,7 @@ public abstract class WatchedTask implements Serializable {
         status.put("hasTicks", tickSecs > 0);
         status.put("isClosed", isClosed);
         status.put("isBlocked", isBlocked());
+        status.put("longCall", isInUserCode ? callWatch.describe(isWorking) : null);
         return status;
     }
 
@@ -229,6 +233,10 @@ public abstract class WatchedTask implements Serializable {
 
     /** An exception ends the worker, as in Storm. Storm only logs one of close or cleanup. */
     void guard(Runnable userCode) {
+        if (callWatch == null) {
+            callWatch = new CallWatch();
+        }
+        callWatch.begin();
         isInUserCode = true;
         try {
             Activity.throwIfKilled();

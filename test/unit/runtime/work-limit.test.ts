@@ -1,0 +1,75 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { type Overrun, type Runtime, startWorkLimit } from "../../../src/runtime/index.ts";
+
+/** Returns how a limit of 100 s ends, and after how many of its samples. Each of them comes after `stepMs`. */
+function runOut(getCpuMs: (nowMs: number) => number | null, { isPaused = false, stepMs = 1000 } = {}) {
+  let nowMs = 0;
+  let sample = () => {};
+  let ending: Overrun | undefined;
+  const every = (_periodMs: number, callback: () => void) => {
+    sample = callback;
+    return { cancel: () => {} };
+  };
+  const processes = { getCpuMs: () => getCpuMs(nowMs), isPaused: () => isPaused };
+  const runtime = { clock: { monotonicMs: () => nowMs }, timers: { every }, processes } as unknown as Runtime;
+  startWorkLimit(
+    runtime,
+    100_000,
+    () => [1],
+    (overrun) => {
+      ending = overrun;
+    },
+  );
+  while (ending === undefined) {
+    nowMs += stepMs;
+    sample();
+  }
+  return [ending, nowMs / stepMs];
+}
+
+describe("a limit on the work of a process", () => {
+  it("calls it busy only when it has had the whole limit as processor time", () => {
+    assert.deepEqual(
+      runOut((ms) => ms),
+      ["busy", 101],
+    );
+    assert.deepEqual(
+      runOut((ms) => ms / 4),
+      ["busy", 401],
+    );
+    assert.deepEqual(
+      runOut((ms) => ms * 4),
+      ["busy", 100],
+    );
+  });
+
+  it("calls it idle when it has stopped working for as long as the limit", () => {
+    assert.deepEqual(
+      runOut((ms) => Math.min(ms, 30_000) + ms / 1000),
+      ["idle", 130],
+    );
+  });
+
+  it("does not blame one that gets little time, is paused, or cannot be measured", () => {
+    assert.deepEqual(
+      runOut((ms) => ms / 50),
+      ["starved", 500],
+    );
+    assert.deepEqual(
+      runOut(() => 0, { isPaused: true }),
+      ["starved", 500],
+    );
+    assert.deepEqual(
+      runOut(() => null),
+      ["starved", 500],
+    );
+  });
+
+  it("does not count the time in which the machine sleeps", () => {
+    assert.deepEqual(
+      runOut(() => 0, { stepMs: 3_600_000 }),
+      ["idle", 101],
+    );
+  });
+});
