@@ -4,11 +4,12 @@
  * Over SSH, she types inside the first of her course's old machines. In Java, she has a bundle there, and does lab 24.
  */
 import assert from "node:assert/strict";
-import { readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { LabLanguage } from "../../src/teaching/lab-engine/index.ts";
-import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
+import { readReadmeExample } from "../e2e/readme-topology.ts";
+import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import type { TestTerminal } from "../tui/terminal.ts";
 import { type CourseMachines, startCourseMachines } from "./course-machines.ts";
 import { doLab } from "./dashboard-student.ts";
@@ -90,13 +91,10 @@ export function describeWizardToLabs(target: "ssh" | "containers", language: Lab
     });
 
     it("runs the topology of the README, with the output that is printed there", async () => {
-      const readme = await readFile(join(repositoryRoot, "README.md"), "utf8");
-      const [, code = "", submit = "", call = "", output] =
-        /```js\n(.*?)```.*?\$ storm-lab (.*?)\n.*?\$ storm-lab (.*?)\n(.*?\n)/s.exec(readme) ?? [];
+      const { code, submit, call, output } = readReadmeExample();
       await writeFile(join(machine.home, "words.mjs"), code);
-      await run(machine.program, ...submit.split(" "));
-      const isAnswered = async () => (await run(machine.program, ...call.split(" "))) === output || undefined;
-      await eventually(isAnswered, timeouts.cluster, `the answer ${output}`);
+      await run(machine.program, ...submit);
+      assert.equal(await run(machine.program, ...call), output);
     });
 
     it("shows no log of an earlier topology of the same name from another node", async () => {

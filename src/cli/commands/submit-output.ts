@@ -32,6 +32,18 @@ const flowTexts = {
   },
 } as const;
 
+const firstBatchTexts = {
+  awaited: { en: "waiting for the first batch of {name}", zh: "正在等待 {name} 的第一个 batch" },
+  committed: {
+    en: "{name} has committed its first batch, so DRPC calls can query it",
+    zh: "{name} 已提交第一个 batch，可以用 DRPC 查询了",
+  },
+  missing: {
+    en: "{name} has committed no batch yet, so a DRPC call may find nothing; see: storm-lab status",
+    zh: "{name} 还没有提交任何 batch，DRPC 调用可能查不到数据；请查看：storm-lab status",
+  },
+} as const;
+
 /** `cluster` is what people call it. */
 export function printSubmitEvent(context: CommandContext, cluster: string, event: SubmitEvent): void {
   const translate = getCommandTranslator(context);
@@ -68,6 +80,12 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
       printText(
         context,
         `${createTranslator(flowTexts, language)("awaitsTuples", { name: escapeControls(event.name) })}\n`,
+      );
+      break;
+    case "firstBatch":
+      printText(
+        context,
+        `${createTranslator(firstBatchTexts, language)(event.state, { name: escapeControls(event.name) })}\n`,
       );
       break;
     case "tupleFlow":

@@ -68,6 +68,7 @@ export type SubmitEvent =
   | StateEvent
   | { readonly type: "dryRun"; readonly topology: DryRun }
   | { readonly type: "waitingForTuples"; readonly name: string }
+  | { readonly type: "firstBatch"; readonly name: string; readonly state: "awaited" | "committed" | "missing" }
   | { readonly type: "tupleFlow"; readonly name: string; readonly flow: TupleFlow }
   | { readonly type: "submitted"; readonly topology: SubmittedTopology; readonly names: ComponentNames };
 

@@ -33,6 +33,7 @@ import {
 } from "../user-code/index.ts";
 import { waitForAssignment } from "./assignment.ts";
 import type { SubmitContext, SubmittedTopology } from "./context.ts";
+import { hasBatchesAndCalls, waitForFirstBatch } from "./first-batch.ts";
 import { requireFreeName } from "./free-name.ts";
 import { canReplace, killForReplacement, type ReplaceFilter } from "./replace.ts";
 import { listUnsavedComponents, type RestoredTopology } from "./savepoint/fit.ts";
@@ -63,8 +64,8 @@ export interface SubmitFileOptions extends SubmissionArguments {
   /** True means that a state may begin empty, or be given up. Default: such a submit is refused with SL-STATE-LOSS. */
   readonly acceptStateLoss?: boolean;
   /**
-   * False means that it does not wait until the topology has slots, and on Apache Storm until its tuples flow.
-   * Default: true.
+   * False means that it does not wait until the topology has slots, on Apache Storm until its tuples flow,
+   * and for Trident with DRPC until its first batch. Default: true.
    */
   readonly wait?: boolean;
   /** True means that each topology is checked and reported, without a call to nimbus. Default: false. */
@@ -201,6 +202,9 @@ async function submitTopology(
   if (isApache && hasSlots && !isInactive) {
     onEvent({ type: "waitingForTuples", name });
     onEvent({ type: "tupleFlow", name, flow: await waitForTuples(context, name) });
+  } else if (hasSlots && !isInactive && hasBatchesAndCalls(description)) {
+    onEvent({ type: "firstBatch", name, state: "awaited" });
+    onEvent({ type: "firstBatch", name, state: (await waitForFirstBatch(context, name)) ? "committed" : "missing" });
   }
   return { name, codeBytes, info, topology };
 }

@@ -1,0 +1,16 @@
+/** Types the README's example as it is printed, without a pause and without a second try. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { it } from "node:test";
+import { createClusterHome } from "./cluster-processes.ts";
+import { readReadmeExample } from "./readme-topology.ts";
+
+it("the README's call has the printed answer right after submit", async () => {
+  const example = readReadmeExample();
+  assert.deepEqual(readReadmeExample("README.zh.md"), example);
+  await using lab = await createClusterHome();
+  await lab.run(["up", "--yes", "--ports", "free"]);
+  await writeFile(lab.directory.join("words.mjs"), example.code);
+  assert.match(await lab.run(example.submit), /words has committed its first batch/);
+  assert.equal(await lab.run(example.call), example.output);
+});
