@@ -29,6 +29,7 @@ export {
   type LabCluster,
   type LabDefinition,
   type LabStep,
+  labUnfinishedError,
   type Mistake,
   type Mistakes,
   parsePrintedCounts,

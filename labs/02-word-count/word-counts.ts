@@ -84,7 +84,7 @@ async function readJavaCounts(cluster: LabCluster, running: UiTopology): Promise
 }
 
 /** Returns how long after its worker's start each spout task was activated. That is minutes on a busy machine. */
-export function parseActivations(log: string): [task: number, seconds: number][] {
+function parseActivations(log: string): [task: number, seconds: number][] {
   const launch = [...log.matchAll(/^(\S+ \S+) .*Launching worker for/gm)].at(-1);
   if (launch === undefined) return [];
   return [...log.slice(launch.index).matchAll(/^(\S+ \S+) .*Activating spout \S+:\[?(\d+)/gm)].map(

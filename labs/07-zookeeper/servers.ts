@@ -20,9 +20,13 @@ export interface ServerStatus {
 
 const responseTimeoutMs = 2000;
 
-/** Returns null when nothing answers. */
+/** Returns null when nothing listens. Rejects if a server takes the connection and is slow, since it is not dead. */
 export async function queryServer(runtime: Runtime, port: number, word: string): Promise<string | null> {
-  return sendFourLetterWord(runtime, { host: "127.0.0.1", port }, word, responseTimeoutMs).catch(() => null);
+  return sendFourLetterWord(runtime, { host: "127.0.0.1", port }, word, responseTimeoutMs).catch((error: Error) => {
+    // An error of the connection has a cause.
+    if ("code" in error && error.code === "SL-ZK-UNREACHABLE" && error.cause === undefined) throw error;
+    return null;
+  });
 }
 
 export async function fetchMode(runtime: Runtime, port: number): Promise<Mode> {
@@ -41,9 +45,9 @@ export function isServing({ mode }: ServerStatus): boolean {
   return mode === "leader" || mode === "follower";
 }
 
-/** Reads a node's text from one server that answers clients. Null: there is no such node, or no answer in time. */
+/** Reads a node's text from one server that answers clients. Null: there is no such node. */
 export async function readNode(runtime: Runtime, port: number, path: string): Promise<string | null> {
   await using client = openZooKeeper(runtime, { servers: `127.0.0.1:${port}`, connectionTimeoutMs: responseTimeoutMs });
-  const node = await client.getData(path).catch(() => null);
+  const node = await client.getData(path);
   return node === null ? null : (node.data ?? "").toString();
 }

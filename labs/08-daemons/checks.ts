@@ -157,15 +157,18 @@ export async function checkWorkersMoved({ cluster, baselines }: CheckContext): P
   const left = before.filter((node) => orphaned.includes(node));
   const addresses = workers.map(({ id }) => id.replace("worker ", "")).join(", ");
   const isElsewhere = workers.every(({ node }) => !orphaned.includes(node));
-  const met = left.length > 0 && isElsewhere && workers.length >= before.length;
+  const haveMoved = left.length > 0 && isElsewhere && workers.length >= before.length;
+  // A worker has a process long before it works.
+  const met = haveMoved && (await cluster.readPublished(workers[0]?.topology ?? "")).length >= before.length;
   const advice =
     orphaned.length === 0
       ? { en: ". Every supervisor lives: kill supervisor1 first", zh: "。所有 supervisor 都活着：请先杀掉 supervisor1" }
       : { en: "", zh: "" };
   return {
     met,
+    isUnfinished: haveMoved && !met,
     expected: { en: "all workers where a supervisor lives", zh: "所有 worker 都在有 supervisor 的节点上" },
-    seen: met
+    seen: haveMoved
       ? { en: `moved away from ${left.join(", ")}: ${addresses}`, zh: `已从 ${left.join("、")} 搬走：${addresses}` }
       : {
           en: `no worker has moved; running: ${addresses || "none"}${advice.en}`,

@@ -106,11 +106,15 @@ async function checkCounting(runtime: Runtime, folder: string): Promise<Evidence
 /** The work has moved to the other machine. */
 export async function checkFailover({ runtime }: FolderCheckContext): Promise<Evidence> {
   const { trouble } = await runRemote(runtime, "node3", "true");
-  const hosts = (await fetchTopology(runtime))?.workers.map(({ host }) => host).sort() ?? [];
-  const met = trouble !== null && hosts.length === expectedWorkers && !hosts.includes("node3");
+  const workers = (await fetchTopology(runtime))?.workers ?? [];
+  const hosts = workers.map(({ host }) => host).sort();
+  const isReassigned = trouble !== null && hosts.length === expectedWorkers && !hosts.includes("node3");
+  // A worker has its slot long before it runs.
+  const met = isReassigned && workers.every(({ uptimeSeconds }) => uptimeSeconds > 0);
   const life = trouble === null ? { en: "node3 is on", zh: "node3 开着" } : { en: "node3 is off", zh: "node3 已关机" };
   return {
     met,
+    isUnfinished: isReassigned && !met,
     expected: { en: "node3 is off, both workers run on node2", zh: "node3 已关机，两个 worker 都在 node2 上" },
     seen: { en: `${life.en}; workers on ${hosts.join(", ")}`, zh: `${life.zh}；worker 在 ${hosts.join("、")}` },
     where: "storm-lab ps --cluster three",

@@ -98,10 +98,12 @@ async function checkEngine(cluster: LabCluster, expected: "storm-lab" | "apache-
   const running = await cluster.findTopology(wordsTopology);
   const counted = running === null ? 0 : await cluster.sumPublished("counted", running.id);
   // Without a topology, the call would wait for one.
-  const answer = (await cluster.findTopology(shouting)) === null ? null : await cluster.call("exclamation", "hello");
+  const isCalled = (await cluster.findTopology(shouting)) !== null;
+  const answer = isCalled ? await cluster.call("exclamation", "hello") : null;
   const isAnswered = answer === "hello!";
   return {
     met: engine === expected && counted > 0 && isAnswered,
+    isUnfinished: engine === expected && isCalled && answer === null,
     expected: {
       en: `engine ${expected}; topology words counts, exclamation answers hello!`,
       zh: `引擎是 ${expected}；单词有计数，exclamation 回答 hello!`,

@@ -53,10 +53,12 @@ export async function readLockState(
   port: number,
   turnsPath: string,
 ): Promise<LockState | null> {
-  const ask = (word: string) => sendFourLetterWord(runtime, { host, port }, word, timeoutMs).catch(() => "");
-  const watchCount = /^zk_watch_count\t(\d+)/m.exec(await ask("mntr"))?.[1];
+  const ask = (word: string) => sendFourLetterWord(runtime, { host, port }, word, timeoutMs).catch(() => null);
+  const watchCount = /^zk_watch_count\t(\d+)/m.exec((await ask("mntr")) ?? "")?.[1];
   if (watchCount === undefined) return null;
-  const watches = parseWatches(await ask("wchp"));
+  const watchList = await ask("wchp");
+  if (watchList === null) return null;
+  const watches = parseWatches(watchList);
   await using client = openZooKeeper(runtime, { servers: `${host}:${port}`, connectionTimeoutMs: timeoutMs });
   const nodes = await readChildren(client, "/lock");
   const isWatched = (name: string, by: bigint) =>

@@ -1,5 +1,5 @@
 /** Reads the orders from the cluster's Kafka, and the totals from its Redis. */
-import type { CheckContext } from "storm-lab/lab";
+import { type CheckContext, labUnfinishedError } from "storm-lab/lab";
 import { parseHash, parseState, type Stored } from "./totals.ts";
 
 type Cluster = CheckContext["cluster"];
@@ -11,7 +11,7 @@ export async function listSilentServices(cluster: Cluster): Promise<string[]> {
   return (await cluster.openServices()).findSilent(["kafka", "redis"]);
 }
 
-/** Returns all records of the topic, and none if it is missing. Throws SL-KAFKA-AWAY. */
+/** Returns all records of the topic, and none if it is missing. Throws SL-KAFKA-AWAY and SL-LAB-UNFINISHED. */
 export async function readOrders(cluster: Cluster): Promise<string[]> {
   const services = await cluster.openServices();
   const lines: string[] = [];
@@ -20,7 +20,7 @@ export async function readOrders(cluster: Cluster): Promise<string[]> {
   await services.readRecords({ topic, follow: false, signal }, (records) => {
     for (const { value } of records) lines.push(value ?? "");
   });
-  signal.throwIfAborted();
+  if (signal.aborted) throw labUnfinishedError({ en: `reading the topic ${topic}`, zh: `读取 topic ${topic} ` });
   return lines;
 }
 

@@ -6,6 +6,7 @@ export { describeScheduling } from "../../platform/i18n/storm-texts.ts";
 export { pause, type SystemFeatures, systemFeatures } from "../../runtime/index.ts";
 export { findJavaLab, findLab, findLabLanguage, listLabLanguages } from "./catalog.ts";
 export { describeError } from "./error-text.ts";
+export { labUnfinishedError } from "./errors.ts";
 export { addJavaLines, type JavaParts, javaEdit, withJava } from "./java-lab.ts";
 export type {
   Action,

@@ -57,9 +57,10 @@ describe("the checks of a word count in Java", () => {
   function check(
     step: string,
     log: string,
-    stats: { acked?: number; tracked?: number; anchored?: number; executors?: number } = {},
+    stats: { acked?: number; tracked?: number; anchored?: number; executors?: number; silentSecs?: number } = {},
   ) {
-    const { acked = 0, tracked = 0, anchored = 59, executors = 1 } = stats;
+    const { acked = 0, tracked = 0, anchored = 59, executors = 1, silentSecs = 0 } = stats;
+    const silent = silentSecs === 0 ? [] : [{ id: "[4-4]", emitted: 0, uptimeSeconds: silentSecs }];
     const outputStats = [
       { stream: "default", emitted: 8, acked },
       { stream: "__ack_init", emitted: tracked },
@@ -76,7 +77,9 @@ describe("the checks of a word count in Java", () => {
         bolts: [{ boltId: "count" }],
       }),
       readWorkerLogs: async () => [{ slot: "node2:6700", text: log }],
-      ui: { getComponent: async () => ({ executors, inputStats, outputStats, executorStats: [{ emitted: 8 }] }) },
+      ui: {
+        getComponent: async () => ({ executors, inputStats, outputStats, executorStats: [{ emitted: 8 }, ...silent] }),
+      },
     } as unknown as LabCluster;
     const found = must(getJavaLab("word-count").steps.find(({ id }) => id === step)?.check, "a check");
     return found({ runtime, cluster, folder: `${root}/02-word-count/text`, baselines: new Map() });
@@ -93,6 +96,17 @@ describe("the checks of a word count in Java", () => {
     assert.equal((await check("once", printed, { executors: 2 })).met, false);
   });
 
+  it("do not take a spout that starts slowly for one that has nothing to read", async () => {
+    const launched = `2027-01-01 07:00:00.000 o.a.s.d.w.Worker main [INFO] Launching worker for w\n${printed}`;
+    const activated = `${launched}2027-01-01 07:01:00.000 o.a.s.e.s.SpoutExecutor [INFO] Activating spout lines:[4]`;
+    const isMet = async (log: string, silentSecs: number) =>
+      (await check("once", log, { executors: 2, silentSecs })).met;
+    assert.deepEqual(
+      [await isMet(launched, 100), await isMet(activated, 70), await isMet(activated, 100)],
+      [false, false, true],
+    );
+  });
+
   it("distinguish lines without message ids from lines that wait for acks", async () => {
     assert.equal((await check("acked", "")).seen.en, "0 of 8 lines acked, 0 failed, 0 waiting");
     assert.equal((await check("acked", "", { tracked: 8 })).seen.en, "0 of 8 lines acked, 0 failed, 8 waiting");
@@ -103,5 +117,26 @@ describe("the checks of a word count in Java", () => {
     const { met, seen } = await check("acked", "", { tracked: 8, acked: 8, anchored: 0 });
     assert.equal(met, false);
     assert.match(seen.en, /the tuples of count are not anchored/);
+  });
+});
+
+describe("the last step of lab 6 in Java", () => {
+  it("passes only when a new worker has answered", async () => {
+    const check = must(getJavaLab("drpc").steps.at(-1)?.check, "a check");
+    const ask = async (pids: readonly number[], answer: string | null) => {
+      const cluster = {
+        findTopology: async () => ({}),
+        listWorkers: async () => pids.map((pid) => ({ pid, node: "node2" })),
+        fetchDrpcCounts: async () => ({ late: 0, failed: 0, executed: 4, answered: 0, waiting: 0 }),
+        call: async () => answer,
+      } as unknown as LabCluster;
+      const baselines = new Map([["kill", { pids: ["1 (node2)"], late: 0, failed: 0, lost: 0 }]]);
+      const { met, isUnfinished } = await check({ runtime, cluster, folder: root, baselines });
+      return isUnfinished === true ? "unfinished" : met;
+    };
+    assert.deepEqual(
+      [await ask([1], "8340"), await ask([], null), await ask([2], null), await ask([2], "8340")],
+      [false, "unfinished", "unfinished", true],
+    );
   });
 });

@@ -1,0 +1,99 @@
+import assert from "node:assert/strict";
+import { readdir, writeFile } from "node:fs/promises";
+import { describe, it } from "node:test";
+import { exitCodes } from "../../../../src/platform/base/index.ts";
+import { createRealRuntime, type Runtime } from "../../../../src/runtime/index.ts";
+import { createLocalCheck } from "../../../../src/teaching/lab-engine/index.ts";
+import { recordLocalRun } from "../../../../src/tools/index.ts";
+import { createTemporaryDirectory } from "../../../kit/index.ts";
+
+const real = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+const blame = { en: "the bolt got nothing", zh: "" };
+
+/** One `storm-lab local`. It prints nothing, and ends after `secs` of virtual time. */
+interface PlannedRun {
+  readonly secs: number;
+  readonly code?: number | null;
+  readonly onStart?: () => Promise<unknown>;
+}
+
+/** Each start of `local` takes the first of `runs` away. */
+function createCheck(folder: string, runs: PlannedRun[]) {
+  process.env.STORM_LAB_HOME = folder;
+  let nowMs = 0;
+  let onTime = () => {};
+  const signals: string[] = [];
+  const spawn = async () => {
+    const { secs, code = 0, onStart } = runs.shift() ?? assert.fail("one run too many");
+    const { promise: exited, resolve } = Promise.withResolvers();
+    const endMs = nowMs + secs * 1000;
+    onTime = () => void (nowMs >= endMs && resolve({ code }));
+    await onStart?.();
+    const signal = (name: string) => {
+      signals.push(name);
+      resolve({ code: 0 });
+    };
+    return { exited, signal, onOutput: () => {} };
+  };
+  const after = (delayMs: number, callback: () => void) => {
+    const immediate = setImmediate(() => {
+      nowMs += delayMs;
+      onTime();
+      callback();
+    });
+    return { cancel: () => clearImmediate(immediate) };
+  };
+  const processes = { spawn, getIdentity: (pid: number) => real.processes.getIdentity(pid) };
+  const runtime = { ...real, processes, timers: { after }, clock: { monotonicMs: () => nowMs } } as unknown as Runtime;
+  const check = createLocalCheck(["."], blame, () => ({ met: false, seen: blame }));
+  const ask = async () => {
+    const { isUnfinished, seen } = await check({ runtime, folder, baselines: new Map() });
+    assert.equal(isUnfinished === true, seen !== blame);
+    return seen.en;
+  };
+  return { ask, signals };
+}
+
+describe("a check that runs the student's program", () => {
+  it("gives no verdict at its time limit, tries again with more time, and keeps only the verdict", async () => {
+    await using folder = await createTemporaryDirectory();
+    const { ask } = createCheck(folder.path, [{ secs: 130 }, { secs: 130 }]);
+    assert.match(await ask(), /did not finish/);
+    assert.deepEqual([await ask(), await ask()], [blame.en, blame.en]);
+  });
+
+  it("gives none if local gives up, or is killed", async () => {
+    await using folder = await createTemporaryDirectory();
+    const { ask } = createCheck(folder.path, [
+      { secs: 1, code: exitCodes.deadline },
+      { secs: 1, code: null },
+    ]);
+    assert.match(await ask(), /did not finish/);
+    assert.match(await ask(), /ended from outside/);
+  });
+
+  it("ends its run when the student starts one, and waits for the end of that", async () => {
+    await using folder = await createTemporaryDirectory();
+    await using students = new AsyncDisposableStack();
+    const onStart = async () => students.use(await recordLocalRun(real, folder.path, folder.path));
+    const { ask, signals } = createCheck(folder.path, [{ secs: 60, onStart }, { secs: 1 }]);
+    assert.match(await ask(), /your own/);
+    assert.match(await ask(), /your own/);
+    assert.deepEqual(signals, ["SIGINT"]);
+    await students.disposeAsync();
+    assert.equal(await ask(), blame.en);
+  });
+
+  it("does not wait for a run that was killed", async () => {
+    await using folder = await createTemporaryDirectory();
+    await writeFile(folder.join(`local-run-${process.pid}`), `an earlier process\n${folder.path}`);
+    assert.equal(await createCheck(folder.path, [{ secs: 1 }]).ask(), blame.en);
+    assert.deepEqual(await readdir(folder.path), []);
+  });
+
+  it("ends its run when a file is saved", async () => {
+    await using folder = await createTemporaryDirectory();
+    const onStart = () => writeFile(folder.join("Main.java"), "");
+    assert.match(await createCheck(folder.path, [{ secs: 60, onStart }]).ask(), /saved/);
+  });
+});
