@@ -199,14 +199,24 @@ async function submitTopology(
   onEvent({ type: "submitted", topology: { name, codeBytes, info }, names });
   await reportState(context, name, description, { ...outcome, isFresh });
   const hasSlots = info !== null && info.executors.length > 0;
-  if (isApache && hasSlots && !isInactive) {
+  if (hasSlots && !isInactive) await reportFirstWork(context, name, topology, isApache);
+  return { name, codeBytes, info, topology };
+}
+
+async function reportFirstWork(
+  context: SubmitContext,
+  name: string,
+  { description }: StormTopology,
+  isApache: boolean,
+): Promise<void> {
+  const { onEvent } = context;
+  if (isApache) {
     onEvent({ type: "waitingForTuples", name });
     onEvent({ type: "tupleFlow", name, flow: await waitForTuples(context, name) });
-  } else if (hasSlots && !isInactive && hasBatchesAndCalls(description)) {
+  } else if (hasBatchesAndCalls(description)) {
     onEvent({ type: "firstBatch", name, state: "awaited" });
     onEvent({ type: "firstBatch", name, state: (await waitForFirstBatch(context, name)) ? "committed" : "missing" });
   }
-  return { name, codeBytes, info, topology };
 }
 
 async function reportForeignAddons({ client, onEvent }: SubmitContext, { addons = [] }: PackedCode): Promise<void> {

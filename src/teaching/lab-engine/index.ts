@@ -7,6 +7,7 @@ export { pause, type SystemFeatures, systemFeatures } from "../../runtime/index.
 export { findJavaLab, findLab, findLabLanguage, listLabLanguages } from "./catalog.ts";
 export { describeError } from "./error-text.ts";
 export { labUnfinishedError } from "./errors.ts";
+export { explainEvidence, toErrorEvidence } from "./explain-evidence.ts";
 export { addJavaLines, type JavaParts, javaEdit, withJava } from "./java-lab.ts";
 export type {
   Action,
@@ -66,4 +67,5 @@ export { describeResubmit } from "./resubmit.ts";
 export { hintsPerStep, LabSession } from "./session.ts";
 export { requireCapacity, startLab } from "./start.ts";
 export { stepMessages } from "./step-messages.ts";
+export { proveLab, type StageReport } from "./verify.ts";
 export { lintLabs, verifyLabs } from "./verify-labs.ts";

@@ -17,8 +17,8 @@ const linesMax = 1000;
 /** Why a run gives no verdict. */
 const interruptions = {
   late: {
-    en: "the run did not finish in time; this machine may be busy. The next check runs it again",
-    zh: "这次运行没有按时结束，本机可能太忙。下次检查会重新运行",
+    en: "the run did not finish in time; this machine may be busy. The next check tries again. Run it yourself to see how far it gets",
+    zh: "这次运行没有按时结束，本机可能太忙。下次检查会重试。你也可以自己运行，看看它进行到了哪里",
   },
   killed: {
     en: "the run was ended from outside. The next check runs it again",

@@ -7,9 +7,16 @@ import { describe, it } from "node:test";
 import { loadCluster, type ProvisionContext } from "../../../provision/index.ts";
 import { isStormLabError, must } from "../../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { explainEvidence, toErrorEvidence } from "../../../src/teaching/lab-engine/explain-evidence.ts";
-import { type Check, type ClusterLab, type Evidence, LabCluster } from "../../../src/teaching/lab-engine/index.ts";
-import { proveLab, type StageReport } from "../../../src/teaching/lab-engine/verify.ts";
+import {
+  type Check,
+  type ClusterLab,
+  type Evidence,
+  explainEvidence,
+  LabCluster,
+  proveLab,
+  type StageReport,
+  toErrorEvidence,
+} from "../../../src/teaching/lab-engine/index.ts";
 import { createClusterHome } from "../../e2e/cluster-processes.ts";
 import { limitCpu } from "../../hosts/cpu-quota.ts";
 import { getStormLabCommand, repositoryRoot } from "../../kit/index.ts";

@@ -119,10 +119,7 @@ export async function runLocalJar(
   };
   try {
     await runLocal(context, { ...localArgs, isJava: true }, load);
-    warnOfLoss(context, { kind: "late-tuples", count: (program as JavaProgram | null)?.lateTuples ?? 0 });
-    // The first warning may have scrolled away.
-    const problem = await (program as JavaProgram | null)?.describeFirstProblem();
-    if (problem) warn(context, escapeControls(problem[context.globals.language]));
+    await printLastWarnings(context, program);
   } catch (error) {
     traces?.noteError(error);
     // That no spout has emitted, for example, then follows from the time limit.
@@ -133,4 +130,11 @@ export async function runLocalJar(
     traces?.flush();
   }
   return isRunByLab && hasGivenUp ? exitCodes.deadline : exitCodes.done;
+}
+
+async function printLastWarnings(context: CommandContext, program: JavaProgram | null): Promise<void> {
+  warnOfLoss(context, { kind: "late-tuples", count: program?.lateTuples ?? 0 });
+  // The first warning may have scrolled away.
+  const problem = await program?.describeFirstProblem();
+  if (problem) warn(context, escapeControls(problem[context.globals.language]));
 }
