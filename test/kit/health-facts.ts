@@ -10,10 +10,10 @@ const slot = { executor_info: { task_start: 1, task_end: 1 }, host: "node2", por
 const noStats = { emitted: new Map(), transferred: new Map(), rate: 1 };
 
 export function createSpout(
-  { acked = 3000, failed = 0, latencyMs = 20 } = {},
+  { acked = 3000, failed = 0, latencyMs = 20, window = "600" } = {},
   more: Partial<ExecutorStats> = {},
 ): ExecutorSummary {
-  const count = (value: number) => new Map([["600", new Map([["default", value]])]]);
+  const count = (value: number) => new Map([[window, new Map([["default", value]])]]);
   const spout = { acked: count(acked), failed: count(failed), complete_ms_avg: count(latencyMs) };
   return { ...slot, component_id: "lines", stats: { ...noStats, ...more, specific: { spout } } };
 }
@@ -93,7 +93,18 @@ export function withTopology(
       supervisors: [{ ...healthySupervisor, ...supervisor }],
       topologies: [summary],
     },
-    topologies: [{ summary, info, conf: {}, names: new Map([["b-0", "Split"]]), missingBlobs: [], lasting, ...more }],
+    topologies: [
+      {
+        summary,
+        info,
+        conf: {},
+        names: new Map([["b-0", "Split"]]),
+        windowedBolts: [],
+        missingBlobs: [],
+        lasting,
+        ...more,
+      },
+    ],
     stateFiles: [],
     lostCode: [],
     otherNimbus: null,

@@ -192,6 +192,7 @@ export const modules: readonly Module[] = [
       " (`states/`); takes and restores savepoints (`savepoint/`)",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "tools", "stateful",
+      "health",
     ],
     entryPoints: ["index.ts", "apache.ts"],
   },

@@ -20,11 +20,16 @@ const texts = {
 } as const;
 const options = { num_err_choice: "ONE" } as const;
 
-export async function printErrors(context: CommandContext, client: ClusterClient, name: string): Promise<void> {
+export async function printErrors(
+  context: CommandContext,
+  client: ClusterClient,
+  name: string,
+  clusterOption: string,
+): Promise<void> {
   const info = await client.calls.getTopologyInfoByNameWithOpts({ name, options });
   const names = await fetchComponentNames(client.calls, info.id);
   const byName = new Map([...info.errors].map(([id, own]) => [names.getName(id), own]));
-  const lasting = (await fetchLastingProblems(client, name)).map((problem) => describeProblem(problem, ""));
+  const lasting = (await fetchLastingProblems(client, name)).map((problem) => describeProblem(problem, clusterOption));
   const text = formatComponentErrors(context, byName, Date.now()) + formatProblems(context, lasting);
   context.stdout.write(
     text || `${getCommandTranslator(context)("noComponentErrors", { name: escapeControls(name) })}\n`,

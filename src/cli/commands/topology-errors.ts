@@ -2,6 +2,8 @@
  * `storm-lab get-errors NAME` prints the newest error of each component, and whatever may have changed the results:
  * readable on a terminal, and otherwise as Storm's JSON.
  */
+
+import { quoteTypedArg } from "../../platform/base/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { withNimbus } from "./nimbus-call.ts";
 import { clientOptions } from "./storm-conf.ts";
@@ -37,8 +39,17 @@ export const getErrorsCommand = defineCommand({
   run: async (context, input) => {
     const { acknowledgeErrors, printErrors, printErrorsAsJson } = await import("./topology-errors-run.ts");
     const print = context.stdout.interactive && context.globals.output === "text" ? printErrors : printErrorsAsJson;
+    const { cluster, config } = input.options;
+    const clusterOption = Object.entries({ cluster, config })
+      .flatMap(([key, value]) => (value ? `--${key} ${quoteTypedArg(value)}` : []))
+      .join(" ");
     await withNimbus(context, input, "get-errors", (calls, runtime, { conf }) =>
-      (input.options.acknowledge ? acknowledgeErrors : print)(context, { calls, runtime, conf }, input.args.name),
+      (input.options.acknowledge ? acknowledgeErrors : print)(
+        context,
+        { calls, runtime, conf },
+        input.args.name,
+        clusterOption,
+      ),
     );
   },
 });

@@ -3,8 +3,8 @@ import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusCalls } from "../client/index.ts";
 import { getTransactionalSettings, type StormConf } from "../conf/index.ts";
 import { clearLastingErrors } from "../topology/states.ts";
-import { findLastingProblems } from "./error-rules.ts";
 import type { Problem } from "./problem.ts";
+import { findLastingProblems } from "./result-rules.ts";
 import { queryTransactional } from "./state-query.ts";
 import { fetchTopologyFacts } from "./topology-facts.ts";
 
@@ -32,8 +32,9 @@ export async function acknowledgeProblems({ runtime, conf, calls }: ClusterClien
       (query) => query(state),
       await calls.getTopologySummaryByName({ name }),
     );
-    const { id: topologyId, losses } = facts.info;
-    const acknowledged = losses === undefined ? null : { topologyId, losses };
+    const { id: topologyId, losses = [], errors } = facts.info;
+    const errorTimeSecs = Math.max(0, ...[...errors.values()].flat().map(({ error_time_secs }) => error_time_secs));
+    const acknowledged = { topologyId, losses, errorTimeSecs };
     await clearLastingErrors(state, name, { errors: facts.lasting?.errors ?? {}, acknowledged });
     return findLastingProblems(facts);
   } finally {

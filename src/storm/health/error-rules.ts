@@ -1,11 +1,11 @@
-/** Judges the errors that a topology has reported: whether they go on, are over, or cannot heal. This code is pure. */
-import { escapeControls, getErrorHeadline, must, quoteTypedArg } from "../../platform/base/index.ts";
+/** Judges the errors that a topology has reported: whether they go on, or are over. This code is pure. */
+import { escapeControls, getErrorHeadline, quoteTypedArg } from "../../platform/base/index.ts";
 import { freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import type { ErrorInfo, TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { formatRaiseArgs, parseMemoryError } from "../conf/index.ts";
-import { describeLoss, lossCodes, stateKeys } from "../topology/states.ts";
 import type { HealthFacts, TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
+import { isLasting } from "./result-rules.ts";
 import { hasOnlyFailures } from "./tuple-rules.ts";
 import { isStarting, listSilentSlots } from "./worker-rules.ts";
 
@@ -40,10 +40,6 @@ export function listRecentErrors(info: TopologyInfo, nowSecs: number): RecentErr
 
 /** Returns the problems of the errors that can heal. */
 export function findErrorProblems(topology: TopologyFacts, facts: HealthFacts): Problem[] {
-  const stored = Object.values(topology.lasting?.errors ?? {});
-  // Apache's workers pass on only the text of an error, so it is compared with the stored copy.
-  const isLasting = ({ kind, error }: RecentError) =>
-    kind === "lasting" || stored.some(({ what }) => error.includes(what.en));
   return listRecentErrors(topology.info, facts.nowSecs)
     .filter((error) => !isLasting(error))
     .flatMap((error) => judgeError(error, topology, facts) ?? []);
@@ -87,56 +83,4 @@ function isOver({ secondsAgo }: RecentError, { info: { executors } }: TopologyFa
   if (executors.length === 0 || executors.some(hasOnlyFailures)) return false;
   const hasJustStarted = executors.some(({ uptime_secs }) => uptime_secs < recoveredSecs);
   return secondsAgo >= (hasJustStarted ? restartSecs : recoveredSecs);
-}
-
-/**
- * Returns true if the topology may continue the state of an earlier submit, and so inherits its lasting errors.
- * Only storm-lab's nimbus, which tells its time, marks the topologies that keep a state.
- */
-export function mayContinueState({ conf, info }: Pick<TopologyFacts, "conf" | "info">): boolean {
-  return conf[stateKeys.generation] !== undefined || info.now_secs === undefined;
-}
-
-/** Returns a problem for whatever may have changed the results, and is not acknowledged. */
-export function findLastingProblems(topology: TopologyFacts): Problem[] {
-  const { info, lasting, names } = topology;
-  const whole = { topology: info.name };
-  const report = (code: string, component: string | undefined, error: Problem["values"][string]) => {
-    const text = {
-      en: `check the results, then   {0}   (storm-lab explain ${code} says more)`,
-      zh: `先核对结果，再运行   {0}   （storm-lab explain ${code} 有详细说明）`,
-    };
-    const commands = [`get-errors ${quoteTypedArg(info.name)} --acknowledge`];
-    const subject = component === undefined ? whole : { ...whole, component };
-    return createProblem("error", "SL-DOCTOR-RESULTS", subject, { ...whole, error, cause: code }, { text, commands });
-  };
-  const stored = Object.values(lasting?.errors ?? {}).filter(
-    ({ topologyId }) => topologyId === info.id || mayContinueState(topology),
-  );
-  const acknowledged = lasting?.acknowledged?.topologyId === info.id ? lasting.acknowledged.losses : [];
-  const counts = [
-    ...(info.losses ?? []),
-    ...acknowledged.map((loss) => ({ ...loss, count: -loss.count })),
-    ...stored.flatMap(({ loss, component, topologyId }) =>
-      loss && topologyId !== info.id ? { ...loss, component } : [],
-    ),
-  ];
-  const losses = [...Map.groupBy(counts, ({ kind, component }) => `${kind} ${component}`).values()]
-    .map((same) => ({ ...must(same[0], "a loss"), count: same.reduce((sum, { count }) => sum + count, 0) }))
-    .filter(({ count }) => count > 0);
-  return [
-    ...stored
-      .filter(({ loss }) => loss === undefined)
-      .map(({ code, component, what }) => report(code, component, what)),
-    ...losses.map(({ kind, component, count }) =>
-      report(
-        lossCodes[kind],
-        component,
-        describeLoss({ kind, count, component: names.get(component ?? "") ?? component }),
-      ),
-    ),
-    ...(lasting === null
-      ? [createProblem("unknown", "SL-DOCTOR-UNREAD", whole, { ...whole, daemon: "ZooKeeper" })]
-      : []),
-  ];
 }

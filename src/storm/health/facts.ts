@@ -51,6 +51,8 @@ export interface TopologyFacts {
   readonly conf: Conf;
   /** The readable names of components, by id. An id that is missing is its own name. */
   readonly names: ReadonlyMap<string, string>;
+  /** The ids of the bolts that hold their tuples on purpose, until a window has passed. */
+  readonly windowedBolts: readonly string[];
   /** The keys of `topology.blobstore.map` that nimbus does not have. */
   readonly missingBlobs: readonly string[];
   /** Null means that ZooKeeper has not answered. */

@@ -1,9 +1,10 @@
 /** The one diagnosis of a cluster. `status`, `doctor`, the dashboard and the page only show it. This code is pure. */
 import { findDaemonProblems } from "./daemon-rules.ts";
-import { findErrorProblems, findLastingProblems } from "./error-rules.ts";
+import { findErrorProblems } from "./error-rules.ts";
 import { type HealthFacts, isHalted } from "./facts.ts";
 import { createProblem, describeProblem, type Problem } from "./problem.ts";
 import { type HealthReport, severities } from "./report.ts";
+import { findLastingProblems } from "./result-rules.ts";
 import { findTupleProblems } from "./tuple-rules.ts";
 import { findWorkerProblems, isStarting } from "./worker-rules.ts";
 

@@ -1,14 +1,21 @@
 /** Asks nimbus and ZooKeeper about one topology. A healthy one without a state costs two requests. */
-import type { TopologyInfo, TopologySummary } from "../../platform/wire/thrift/index.ts";
+import type { TopologySummary } from "../../platform/wire/thrift/index.ts";
 import type { NimbusCalls } from "../client/index.ts";
 import { listMappedBlobs } from "../conf/index.ts";
-import { type Conf, readLastingRecords, stateKeys, topologyHostKey } from "../topology/states.ts";
-import { findLastingProblems, mayContinueState } from "./error-rules.ts";
+import { type Conf, readLastingRecords, savepointKeys, stateKeys, topologyHostKey } from "../topology/states.ts";
 import type { TopologyFacts } from "./facts.ts";
+import { findLastingProblems } from "./result-rules.ts";
 import type { StateQuery } from "./source.ts";
 import { findTupleProblems } from "./tuple-rules.ts";
 
-const confKeys = ["topology.workers", "topology.message.timeout.secs", topologyHostKey, stateKeys.generation];
+const confKeys = [
+  "topology.workers",
+  "topology.message.timeout.secs",
+  topologyHostKey,
+  stateKeys.earlierComponents,
+  savepointKeys.restoreId,
+];
+const windowKeyPrefix = "topology.bolts.window.length.";
 
 /** Rejects with the errors of nimbus, such as NotAliveException. */
 export async function fetchTopologyFacts(
@@ -24,17 +31,26 @@ export async function fetchTopologyFacts(
   for (const { key } of listMappedBlobs(wholeConf))
     if (!(await calls.isRemoteBlobExists({ blobKey: key }))) missingBlobs.push(key);
   const hasErrors = info.losses !== undefined || [...info.errors.values()].some(({ length }) => length > 0);
+  // Our nimbus gives each topology with a state a generation. Apache's, which tells no time, does not.
+  const mayKeepState = stateKeys.generation in wholeConf || info.now_secs === undefined;
   const lasting =
-    hasErrors || mayContinueState({ conf, info })
+    hasErrors || mayKeepState
       ? await queryState((state) => readLastingRecords(state, name))
       : { errors: {}, acknowledged: null };
-  const facts = { summary, info, conf, missingBlobs, lasting, names: new Map() };
-  const needsNames = hasErrors || findLastingProblems(facts).length > 0 || findTupleProblems(facts).length > 0;
-  return needsNames ? { ...facts, names: await fetchNames(calls, info) } : facts;
+  const facts = { summary, info, conf, missingBlobs, lasting, names: new Map(), windowedBolts: [] };
+  const hasProblems = hasErrors || findLastingProblems(facts).length > 0 || findTupleProblems(facts).length > 0;
+  return hasProblems ? { ...facts, ...(await fetchComponents(calls, id)) } : facts;
 }
 
-async function fetchNames(calls: NimbusCalls, { id, executors }: TopologyInfo): Promise<TopologyFacts["names"]> {
-  const { fetchComponentNames } = await import("../client/index.ts");
-  const names = await fetchComponentNames(calls, id);
-  return new Map(executors.map(({ component_id }) => [component_id, names.getName(component_id)]));
+async function fetchComponents(
+  calls: NimbusCalls,
+  topologyId: string,
+): Promise<Pick<TopologyFacts, "names" | "windowedBolts">> {
+  const { nameComponents } = await import("../client/index.ts");
+  const { spouts, bolts } = await calls.getUserTopology({ id: topologyId });
+  const names = nameComponents({ spouts, bolts });
+  return {
+    names: new Map([...spouts.keys(), ...bolts.keys()].map((id) => [id, names.getName(id)])),
+    windowedBolts: [...bolts].flatMap(([id, { common }]) => (common.json_conf?.includes(windowKeyPrefix) ? id : [])),
+  };
 }

@@ -1,4 +1,4 @@
-/** Adds up the counters of the last ten minutes for each component. This code is pure. */
+/** Adds up the counters of each component. This code is pure. */
 import type { ExecutorSummary } from "../../platform/wire/thrift/index.ts";
 import { isSystemId } from "../topology/topology-id.ts";
 
@@ -15,23 +15,28 @@ export interface TupleCounts {
   readonly latencyMs: number;
   /** The highest share of its time that an executor has spent in `execute`. */
   readonly capacity: number;
+  readonly window: StatsWindow;
   /** The time that the counters cover. */
   readonly seconds: number;
 }
 
-/** The shortest window of Storm's statistics. */
-const windowSecs = 600;
-const window = String(windowSecs);
+/** Two of the windows of Storm's statistics. Ten minutes are the shortest. */
+type StatsWindow = "600" | ":all-time";
 
 /** Leaves out Storm's own components and streams, such as ackers and ticks. */
-export function countTuples(executors: readonly ExecutorSummary[]): TupleCounts[] {
+export function countTuples(executors: readonly ExecutorSummary[], window: StatsWindow): TupleCounts[] {
   const reporting = executors.filter(({ component_id, stats }) => stats !== undefined && !isSystemId(component_id));
-  return [...Map.groupBy(reporting.map(countExecutor), ({ id }) => id).values()].map((same) => same.reduce(add));
+  return [
+    ...Map.groupBy(
+      reporting.map((each) => countExecutor(each, window)),
+      ({ id }) => id,
+    ).values(),
+  ].map((same) => same.reduce(add));
 }
 
-export function countExecutor(executor: ExecutorSummary): TupleCounts {
+export function countExecutor(executor: ExecutorSummary, window: StatsWindow): TupleCounts {
   const { spout, bolt } = executor.stats?.specific ?? {};
-  const seconds = Math.max(1, Math.min(windowSecs, executor.uptime_secs));
+  const seconds = Math.max(1, window === "600" ? Math.min(600, executor.uptime_secs) : executor.uptime_secs);
   const ofSpout = (key: keyof NonNullable<typeof spout>) => [...(spout?.[key].get(window)?.values() ?? [])];
   const byInput = (key: keyof NonNullable<typeof bolt>) =>
     (bolt?.[key].get(window) ?? []).filter(([{ streamId }]) => !isSystemId(streamId));
@@ -48,6 +53,7 @@ export function countExecutor(executor: ExecutorSummary): TupleCounts {
     failed: sum([...ofSpout("failed"), ...ofBolt("failed")]),
     latencyMs: Math.max(0, ...ofSpout("complete_ms_avg"), ...ofBolt("process_ms_avg")),
     capacity: busyMs / (seconds * 1000),
+    window,
     seconds,
   };
 }

@@ -6,7 +6,7 @@ import { isBatchCoordinatorId } from "../topology/topology-id.ts";
 import type { TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
 import type { Severity } from "./report.ts";
-import { causeTexts } from "./texts/cause-texts.ts";
+import { causeTexts, periodTexts } from "./texts/cause-texts.ts";
 import { countExecutor, countTuples, listDownstream, type TupleCounts } from "./tuple-counts.ts";
 
 interface Cause {
@@ -16,25 +16,38 @@ interface Cause {
 
 /** A replay after one lost worker is acked within this time. */
 const failingSecsMin = 4;
+/** A spout without an ack or a failure for two of Storm's default timeouts is idle. */
+const idleSecs = 60;
+/** Java counts one tuple in 20, so two counts of the same tuples differ by up to this much for each executor. */
+const samplingErrorMax = 40;
 /** From this capacity on, a bolt cannot keep up. */
 const fullCapacity = 0.8;
-/** Heartbeats are sent at different moments, so the uptimes of workers that started together differ by this much. */
-const sameStartSecs = 3;
+/** Workers that were started together come up within this time of each other. */
+const sameStartSecs = 15;
 /** Java workers do not tell when a tuple last failed. A restart explains at most this share of failures. */
 const restartShareMax = 0.25;
 
 export function findTupleProblems(topology: TopologyFacts): Problem[] {
   if (topology.summary.status !== "ACTIVE") return [];
-  const counts = countTuples(topology.info.executors);
-  return counts
-    .filter(({ isSpout }) => isSpout)
-    .flatMap((spout) => (spout.failed > 0 ? reportFailures(spout, counts, topology) : checkLatency(spout, topology)));
+  const recent = countTuples(topology.info.executors, "600");
+  const allTime = countTuples(topology.info.executors, ":all-time");
+  const checkSpout = (spout: TupleCounts) => {
+    if (spout.failed > 0) return reportFailures(spout, recent, topology);
+    // A spout may have ended its input long ago, without a single ack.
+    const total = allTime.find(({ id, acked, failed }) => id === spout.id && acked === 0 && failed > 0);
+    if (total !== undefined) return reportFailures(total, allTime, topology);
+    return listDownstream(spout, recent).some((bolt) => isWindowed(bolt, topology))
+      ? []
+      : checkLatency(spout, topology);
+  };
+  return recent.filter(({ isSpout }) => isSpout).flatMap(checkSpout);
 }
 
 /** Returns true for a spout's executor whose tuples fail while none is acked. Java shows only the last ten minutes. */
 export function hasOnlyFailures(executor: ExecutorSummary): boolean {
-  const { isSpout, acked, failed } = countExecutor(executor);
-  return isSpout && failed > 0 && (acked === 0 || (executor.stats?.failing_secs ?? 0) >= failingSecsMin);
+  const { isSpout, acked, failed } = countExecutor(executor, "600");
+  const { failing_secs: failingSecs = 0, failure_age_secs: ageSecs = 0 } = executor.stats ?? {};
+  return isSpout && failed > 0 && (acked === 0 || (failingSecs >= failingSecsMin && ageSecs < idleSecs));
 }
 
 function reportFailures(spout: TupleCounts, counts: readonly TupleCounts[], topology: TopologyFacts): Problem {
@@ -42,7 +55,7 @@ function reportFailures(spout: TupleCounts, counts: readonly TupleCounts[], topo
   const cause = findCause(spout, listDownstream(spout, counts), topology);
   const severity = rateFailures(spout, cause, topology);
   const percent = Math.floor(100 * getFailedShare(spout)) || "<1";
-  const values = { topology: info.name, percent, failed: spout.failed };
+  const values = { topology: info.name, percent, failed: spout.failed, period: periodTexts[spout.window] };
   if (isBatchCoordinatorId(spout.id)) {
     const text = {
       en: "{0}   shows the errors; if there are none, make the batches smaller or raise the timeout",
@@ -66,20 +79,28 @@ function reportFailures(spout: TupleCounts, counts: readonly TupleCounts[], topo
 function findCause(spout: TupleCounts, bolts: readonly TupleCounts[], topology: TopologyFacts): Cause {
   const failing = bolts.find(({ failed }) => failed > 0 && 2 * failed >= spout.failed);
   if (failing !== undefined) return { kind: "failed", bolt: failing };
+  const plain = bolts.filter((bolt) => !isWindowed(bolt, topology));
+  const forgetful = plain.find((bolt) => lacksAcks(bolt, spout));
+  if (forgetful !== undefined) return { kind: "unacked", bolt: forgetful };
   if (followsRestart(spout, topology)) return { kind: "restart" };
-  // Counts may be samples, and some tuples are under way. So a bolt must lack about as many acks as tuples have failed.
-  const slow = findSlowBolt(bolts, topology);
-  const forgetful = bolts.find(
-    ({ executed, acked, failed }) => executed - acked - failed >= Math.max(0.8 * spout.failed, 0.05 * executed),
-  );
-  if (forgetful !== undefined && (forgetful !== slow || forgetful.acked === 0))
-    return { kind: "unacked", bolt: forgetful };
+  const slow = plain.findLast((bolt) => bolt.capacity >= fullCapacity || isNearTimeout(bolt, topology));
   if (slow !== undefined) return { kind: "slow", bolt: slow };
-  return { kind: "timeout" };
+  const windowed = bolts.find((bolt) => isWindowed(bolt, topology));
+  return { kind: windowed === undefined ? "timeout" : "window", bolt: windowed };
 }
 
-function findSlowBolt(bolts: readonly TupleCounts[], topology: TopologyFacts): TupleCounts | undefined {
-  return bolts.findLast((bolt) => bolt.capacity >= fullCapacity || isNearTimeout(bolt, topology));
+/** Returns true if the bolt lacks about as many acks as tuples have failed, apart from the tuples that it works on. */
+function lacksAcks(
+  { executed, acked, failed, latencyMs, seconds, executors }: TupleCounts,
+  spout: TupleCounts,
+): boolean {
+  const tolerance =
+    acked === 0 ? 0 : samplingErrorMax * executors.length + (2 * executed * latencyMs) / (seconds * 1000);
+  return executed - acked - failed > Math.max(tolerance, 0.8 * spout.failed);
+}
+
+function isWindowed({ id }: TupleCounts, { windowedBolts }: TopologyFacts): boolean {
+  return windowedBolts.includes(id);
 }
 
 /** The tuples that were in a worker when it ended fail within two timeouts, as Storm's RotatingMap expires them. */
@@ -88,12 +109,12 @@ function followsRestart(spout: TupleCounts, topology: TopologyFacts): boolean {
   if (spout.acked === 0 || restartSecs + sameStartSecs >= spout.seconds) return false;
   const ageSecs = getFailureAgeSecs(spout);
   if (ageSecs === null) return getFailedShare(spout) <= restartShareMax;
-  return restartSecs - ageSecs <= 2 * getTimeoutSecs(topology) + sameStartSecs;
+  return restartSecs - ageSecs <= 2 * getTimeoutSecs(topology);
 }
 
 /** Replays may have counted twice, so only those that a restart must cause are no problem. */
 function rateFailures(spout: TupleCounts, { kind }: Cause, topology: TopologyFacts): Severity {
-  if (spout.executors.some(hasOnlyFailures)) return "error";
+  if (spout.acked === 0 || spout.executors.some(hasOnlyFailures)) return "error";
   if (kind === "restart") return "resolved";
   const isOver = (getFailureAgeSecs(spout) ?? 0) > 2 * getTimeoutSecs(topology);
   // A replayed batch counts once.

@@ -4,7 +4,7 @@
  */
 import { defineError, isStormLabError, type ReportableError } from "../../platform/base/index.ts";
 import type { Database } from "../../runtime/index.ts";
-import type { Conf } from "../topology/index.ts";
+import { type Conf, replacesState } from "../topology/index.ts";
 import type { StateStore } from "./state-store.ts";
 
 /**
@@ -22,7 +22,7 @@ export async function checkStormRedisState(
   store: StateStore & Partial<Pick<Database, "run">>,
   componentId: string,
 ): Promise<ReportableError | null> {
-  if (!/redis/i.test(String(conf["topology.state.provider"]))) return null;
+  if (replacesState(conf) || !/redis/i.test(String(conf["topology.state.provider"]))) return null;
   const keys = Array.from({ length: taskIdMax }, (_, index) => `${componentId}-${index + 1}$txid`);
   const replies = await store.run?.([["EXISTS", ...keys]]).catch((error: unknown) => {
     // The user may have no right to these keys.

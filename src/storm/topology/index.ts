@@ -66,7 +66,7 @@ export type {
 export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
 export { createKafkaSourceConf, type KafkaSource, kafkaSourcesKey, listKafkaSources } from "./kafka-sources.ts";
 export { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "./keys.ts";
-export { keepIfLasting, withLastingLosses } from "./lasting-errors.ts";
+export { isLastingError, keepIfLasting, lastingProblemCode, withLastingLosses } from "./lasting-errors.ts";
 export {
   countBatchLoss,
   type Loss,

@@ -2,7 +2,7 @@
  * Keeps the errors that may have changed a topology's results. They belong to the topology's name, as its state does,
  * and stay until the user acknowledges them or resets the state (docs/decisions/164).
  */
-import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import { getErrorMessage, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type Runtime, waitFor } from "../../runtime/index.ts";
 import type { Loss, LossKind, LossStore } from "./loss-counter.ts";
@@ -23,8 +23,16 @@ export interface LastingError {
 export interface LastingRecords {
   /** The errors by the names of their znodes. */
   readonly errors: Readonly<Record<string, LastingError>>;
-  /** The counts that the user has last acknowledged. Null means none. */
-  readonly acknowledged: { readonly topologyId: string; readonly losses: readonly Loss[] } | null;
+  /** Null means that the user has acknowledged nothing. */
+  readonly acknowledged: Acknowledgement | null;
+}
+
+/** What nimbus showed of a topology when the user last acknowledged its errors. */
+interface Acknowledgement {
+  readonly topologyId: string;
+  readonly losses: readonly Loss[];
+  /** The time of the newest error, since 1970. */
+  readonly errorTimeSecs: number;
 }
 
 interface Reporter {
@@ -38,6 +46,14 @@ interface Reporter {
 const writeTimeoutMs = 3_600_000;
 const retryMs = 1000;
 
+/** The code of the problem that a lasting error becomes. */
+export const lastingProblemCode = "SL-DOCTOR-RESULTS";
+
+/** Returns true if what a task has reported cannot heal. */
+export function isLastingError(thrown: unknown): thrown is StormLabError {
+  return isStormLabError(thrown) && thrown.canHeal === false;
+}
+
 /** Stores a reported error if it cannot heal. A component keeps its first error of each code. Never rejects. */
 export async function keepIfLasting(
   { runtime, transactional, topologyId, topologyName }: Reporter,
@@ -45,7 +61,7 @@ export async function keepIfLasting(
   thrown: unknown,
   signal?: AbortSignal,
 ): Promise<void> {
-  if (!isStormLabError(thrown) || thrown.canHeal !== false) return;
+  if (!isLastingError(thrown)) return;
   const error: LastingError = { topologyId, component, code: thrown.code, what: thrown.messages.what };
   const path = getErrorPath(topologyName, `${topologyId}-${component}-${error.code}`);
   const wait = { what: "ZooKeeper", intervalMs: retryMs, timeoutMs: writeTimeoutMs, signal };
@@ -86,7 +102,7 @@ export async function readLastingRecords(state: TransactionalState, topologyName
   });
   return {
     errors: Object.fromEntries((await Promise.all(entries)).flat()),
-    acknowledged: acknowledged ? (JSON.parse(acknowledged) as LastingRecords["acknowledged"]) : null,
+    acknowledged: acknowledged ? (JSON.parse(acknowledged) as Acknowledgement) : null,
   };
 }
 

@@ -4,8 +4,9 @@
  */
 export type { Conf } from "./config.ts";
 export { topologyHostKey } from "./data-host.ts";
-export { clearLastingErrors, type LastingRecords, readLastingRecords } from "./lasting-errors.ts";
+export { clearLastingErrors, type LastingRecords, lastingProblemCode, readLastingRecords } from "./lasting-errors.ts";
 export { describeLoss, lossCodes } from "./loss-texts.ts";
+export { savepointKeys } from "./savepoint-parts.ts";
 export {
   describeMissingFile,
   findAwaitedFiles,

@@ -1,4 +1,12 @@
-/** The likely causes of failed tuples, each with the next step. */
+/** Parts of the sentence about failed tuples. */
+
+/** By the window of Storm's statistics. */
+export const periodTexts = {
+  "600": { en: "within ten minutes", zh: "十分钟内" },
+  ":all-time": { en: "since the worker started", zh: "worker 启动以来" },
+} as const;
+
+/** The likely causes, each with the next step. */
 export const causeTexts = {
   failed: {
     what: { en: "{bolt} fails them", zh: "是 {bolt} 让它们失败的" },
@@ -19,6 +27,13 @@ export const causeTexts = {
     next: {
       en: "set topology.max.spout.pending to {pending}, or give {bolt} more executors; replays may have counted twice",
       zh: "把 topology.max.spout.pending 设为 {pending}，或者给 {bolt} 增加 executor；重发的 tuple 可能已被重复计算",
+    },
+  },
+  window: {
+    what: { en: "probably they time out in a window of {bolt}", zh: "很可能是它们在 {bolt} 的窗口里等到了超时" },
+    next: {
+      en: "raise topology.message.timeout.secs above the time that a window stays open",
+      zh: "把 topology.message.timeout.secs 调得比窗口保持打开的时间更长",
     },
   },
   restart: {

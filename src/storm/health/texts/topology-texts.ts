@@ -126,8 +126,8 @@ export const topologyTexts = {
   },
   "SL-DOCTOR-BATCHES-FAILED": {
     what: {
-      en: "{percent}% of the batches of {topology} failed ({failed} within ten minutes)",
-      zh: "{topology} 有 {percent}% 的批次失败（十分钟内 {failed} 次）",
+      en: "{percent}% of the batches of {topology} failed ({failed} {period})",
+      zh: "{topology} 有 {percent}% 的批次失败（{period} {failed} 次）",
     },
     why: {
       en: "an operation or a state threw an error, a worker died, or a batch took longer than topology.message.timeout.secs",
@@ -140,8 +140,8 @@ export const topologyTexts = {
   },
   "SL-DOCTOR-TUPLES-FAILED": {
     what: {
-      en: "{percent}% of the tuples of {component} in {topology} failed ({failed} within ten minutes): {cause}",
-      zh: "{topology} 中 {component} 有 {percent}% 的 tuple 失败（十分钟内 {failed} 个）：{cause}",
+      en: "{percent}% of the tuples of {component} in {topology} failed ({failed} {period}): {cause}",
+      zh: "{topology} 中 {component} 有 {percent}% 的 tuple 失败（{period} {failed} 个）：{cause}",
     },
     why: {
       en: "a bolt does not ack, fails tuples, or is slower than topology.message.timeout.secs",

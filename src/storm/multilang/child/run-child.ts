@@ -6,7 +6,14 @@ import { getErrorMessage, type StormLabError } from "../../../platform/base/inde
 import { type ChildMessage, type Handshake, logLevels } from "../../../platform/wire/multilang/index.ts";
 import { type Runtime, stretchTimeout, type Timer } from "../../../runtime/index.ts";
 import { type ComponentFailure, Loop, type TaskEnvironment, type TaskMetrics } from "../../executor/index.ts";
-import { type AnyComponent, keepIfLasting, type Published, type StormTopology } from "../../topology/index.ts";
+import {
+  type AnyComponent,
+  isLastingError,
+  keepIfLasting,
+  lastingProblemCode,
+  type Published,
+  type StormTopology,
+} from "../../topology/index.ts";
 import { ChildBolt } from "./child-bolt.ts";
 import { ChildContext, type KnownWorker, type TaskDirectories } from "./child-context.ts";
 import type { ChildTuple } from "./child-outputs.ts";
@@ -223,7 +230,9 @@ export class ComponentProcess {
     const { errors } = this.#options;
     const { thisComponentId: componentId, thisTaskId: taskId } = this.#context;
     void keepIfLasting(this.#context, componentId, thrown);
-    this.#send({ command: "error", msg: errors.format(errors.toReportedError({ componentId, taskId, thrown })) });
+    const text = errors.format(errors.toReportedError({ componentId, taskId, thrown }));
+    // Apache's workers pass on only a text, so it carries the code for the diagnosis.
+    this.#send({ command: "error", msg: isLastingError(thrown) ? `${text}\n${lastingProblemCode}` : text });
   }
 
   #createEnvironment(): TaskEnvironment {

@@ -3,10 +3,16 @@
  * All checks come before the old topology stops.
  */
 import type { Text } from "../../../platform/i18n/index.ts";
+import { awaitStateQuery } from "../../health/index.ts";
 import { parseEntries, type SavepointFile } from "../../savepoint/index.ts";
 import { listSpoutsWithoutPosition, type StateSpec, toSqliteFileKey } from "../../stateful/identity/index.ts";
 import { type Conf, hidePassword, isSameMachine } from "../../topology/index.ts";
-import { clearLastingErrors, isFileOfTopology, readLastingRecords } from "../../topology/states.ts";
+import {
+  clearLastingErrors,
+  isFileOfTopology,
+  type LastingRecords,
+  readLastingRecords,
+} from "../../topology/states.ts";
 import type { StateAccess, SubmitContext } from "../context.ts";
 import { findMissingStates, type MissingState } from "../missing-state.ts";
 import { createEmptySavepoint } from "../savepoint/empty-savepoint.ts";
@@ -70,8 +76,7 @@ export async function submitWithStates(
     inspection,
   };
   const { transactional } = access.savepoints;
-  const isReset = (submit.isFresh || submit.from !== undefined) && inspection.records !== null;
-  const lasting = isReset ? await readLastingRecords(transactional, name) : null;
+  const lasting = submit.isFresh || submit.from !== undefined ? await tryReadLasting(access, name) : null;
   const outcome = submit.from === undefined ? await submitWithoutFile(submit) : await restoreFile(submit, submit.from);
   if (lasting !== null) await clearLastingErrors(transactional, name, lasting);
   // Without its identity, a dropped state is refused if it comes back.
@@ -84,6 +89,11 @@ export async function submitWithStates(
   const files = (inspection.records?.files ?? []).filter((file) => isFileOfTopology(file, name));
   const earlier = { files: outcome.start === "continued" ? files : [], supervisorHosts: inspection.placement.hosts };
   return { ...outcome, missing: findMissingStates(earlier, inspection, inspection.conf, submit.isFresh) };
+}
+
+/** Best effort: a client may reach nimbus, but not ZooKeeper. The errors then stay until they are acknowledged. */
+function tryReadLasting({ savepoints }: StateAccess, name: string): Promise<LastingRecords | null> {
+  return awaitStateQuery(savepoints.runtime, readLastingRecords(savepoints.transactional, name));
 }
 
 async function restoreFile(submit: Submit, file: SavepointFile): Promise<StateOutcome> {

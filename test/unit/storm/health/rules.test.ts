@@ -149,13 +149,24 @@ const late = (count: number) => [{ kind: "late-tuples", component: "b-0", count 
 const rewound = { topologyId: "wc-1-1", component: "lines", code: "SL-KAFKA-OFFSET", what: { en: "boom", zh: "砰" } };
 const store = (error: object) => ({ lasting: { errors: { a: { ...rewound, ...error } }, acknowledged: null } });
 const earlierLoss = store({ topologyId: "wc-0-0", component: "b-0", loss: late(7)[0] });
-const stateful = { conf: { "storm-lab.state.generation": 0 } };
-const acknowledged = { lasting: { errors: {}, acknowledged: { topologyId: "wc-1-1", losses: late(5) } } };
+const stateful = { conf: { "storm-lab.state.earlier.components": ["lines"] } };
+const acknowledged = {
+  lasting: { errors: {}, acknowledged: { topologyId: "wc-1-1", losses: late(5), errorTimeSecs: nowSecs - 2 } },
+};
 
 const lastingCases: readonly Case[] = [
   ["an error cannot heal", withTopology({}, store({})), "error RESULTS wc/lines", /get-errors wc --acknowledge/],
-  ["Apache's worker has passed it on, too", withTopology(report("lines", 40), store({})), "error RESULTS wc/lines"],
-  ["it is acknowledged", withTopology(report("lines", 2, { kind: "lasting" })), ""],
+  [
+    "Apache's worker has passed it on, too",
+    withTopology(report("lines", 40, { error: "x\nSL-DOCTOR-RESULTS" }), store({})),
+    "error RESULTS wc/lines",
+  ],
+  ["it is acknowledged", withTopology(report("lines", 2, { kind: "lasting" }), acknowledged), ""],
+  [
+    "its worker has ended before it was stored",
+    withTopology(report("lines", 900, { kind: "lasting" })),
+    "error RESULTS wc/lines",
+  ],
   ["tuples came late", withTopology({ losses: late(5390) }), "error RESULTS wc/b-0", /"Split" has dropped 5,390 late/],
   [
     "the same in Java",
@@ -218,6 +229,33 @@ const tupleCases: readonly Case[] = [
     "failures outlast that",
     run(createSpout(tenth, { failure_age_secs: 1 }), { ...newBolt, uptime_secs: 90 }),
     "warning TUPLES-FAILED wc/lines",
+  ],
+  [
+    "a bolt that has started late forgets acks",
+    run(createSpout(tenth), { ...createBolt({ acked: 2690 }), uptime_secs: 250 }),
+    "warning TUPLES-FAILED wc/b-0",
+  ],
+  [
+    "the last tuple of an idle spout has failed",
+    run(createSpout({ failed: 1 }, { failing_secs: 300, failure_age_secs: 300 })),
+    "warning TUPLES-FAILED wc/lines",
+  ],
+  [
+    "all tuples of a file have failed long ago",
+    run(createSpout({ acked: 0, failed: 9, window: ":all-time" })),
+    "error TUPLES-FAILED wc/lines",
+    /9 since the worker started/,
+  ],
+  [
+    "a window holds its tuples",
+    withTopology({ executors: [createSpout({ latencyMs: 20_000 }), createBolt()] }, { windowedBolts: ["b-0"] }),
+    "",
+  ],
+  [
+    "it holds them too long",
+    withTopology({ executors: [createSpout(tenth), createBolt({ acked: 2690 })] }, { windowedBolts: ["b-0"] }),
+    "warning TUPLES-FAILED wc/b-0",
+    /in a window of Split/,
   ],
   ["tuples come close to the timeout", run(createSpout({ latencyMs: 20_000 })), "warning TUPLES-LATE wc/lines"],
   ["batches fail", run({ ...createSpout(tenth), component_id: "$mastercoord-bg0" }), "warning BATCHES-FAILED wc"],

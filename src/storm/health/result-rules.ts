@@ -1,0 +1,91 @@
+/** Finds whatever may have changed a topology's results, and is not acknowledged. This code is pure. */
+import { getErrorHeadline, must, quoteTypedArg } from "../../platform/base/index.ts";
+import type { TextValue } from "../../platform/i18n/index.ts";
+import type { ErrorInfo } from "../../platform/wire/thrift/index.ts";
+import {
+  describeLoss,
+  type LastingRecords,
+  lastingProblemCode,
+  lossCodes,
+  savepointKeys,
+  stateKeys,
+} from "../topology/states.ts";
+import type { TopologyFacts } from "./facts.ts";
+import { createProblem, type Problem } from "./problem.ts";
+
+/** One reason to doubt the results. */
+interface Doubt {
+  readonly code: string;
+  readonly component?: string | undefined;
+  readonly what: TextValue;
+}
+
+type Records = Pick<LastingRecords, "acknowledged"> & { readonly stored: readonly LastingRecords["errors"][string][] };
+
+export function findLastingProblems(topology: TopologyFacts): Problem[] {
+  const { info, lasting } = topology;
+  const stored = Object.values(lasting?.errors ?? {}).filter(
+    ({ topologyId }) => topologyId === info.id || continuesState(topology),
+  );
+  const records = { stored, acknowledged: lasting?.acknowledged?.topologyId === info.id ? lasting.acknowledged : null };
+  const doubts = [
+    ...stored.filter(({ loss }) => loss === undefined),
+    ...listUnstored(topology, records),
+    ...sumLosses(topology, records),
+  ];
+  const problems = doubts.map((doubt) => reportDoubt(info.name, doubt));
+  if (lasting !== null) return problems;
+  const subject = { topology: info.name };
+  return [...problems, createProblem("unknown", "SL-DOCTOR-UNREAD", subject, { ...subject, daemon: "ZooKeeper" })];
+}
+
+/** Returns true for an error that cannot heal. One from Apache's workers has the code in its text. */
+export function isLasting({ kind, error }: Pick<ErrorInfo, "kind" | "error">): boolean {
+  return kind === "lasting" || error.includes(lastingProblemCode);
+}
+
+/**
+ * A topology that continues the state of an earlier submit inherits its lasting errors. `--replace` carries a state in
+ * memory over by a restore. Apache's nimbus, which tells no time, does not say either.
+ */
+function continuesState({ conf, info }: TopologyFacts): boolean {
+  const hasRunBefore = [conf[stateKeys.earlierComponents] ?? []].flat().length > 0;
+  return hasRunBefore || conf[savepointKeys.restoreId] !== undefined || info.now_secs === undefined;
+}
+
+/** A worker may have ended after it has reported an error, and before it has stored it. */
+function listUnstored({ info }: TopologyFacts, { stored, acknowledged }: Records): Doubt[] {
+  return [...info.errors].flatMap(([component, [newest]]) => {
+    if (newest === undefined || !isLasting(newest) || newest.error_time_secs <= (acknowledged?.errorTimeSecs ?? 0))
+      return [];
+    if (stored.some((each) => each.component === component)) return [];
+    return [{ code: lastingProblemCode, component, what: getErrorHeadline(newest.error) }];
+  });
+}
+
+/** Adds the losses of earlier submits to those that nimbus counts, and takes the acknowledged ones off. */
+function sumLosses({ info, names }: TopologyFacts, { stored, acknowledged }: Records): Doubt[] {
+  const losses = [
+    ...(info.losses ?? []),
+    ...(acknowledged?.losses ?? []).map((loss) => ({ ...loss, count: -loss.count })),
+    ...stored.flatMap(({ loss, component, topologyId }) =>
+      loss && topologyId !== info.id ? { ...loss, component } : [],
+    ),
+  ];
+  return [...Map.groupBy(losses, ({ kind, component }) => `${kind} ${component}`).values()].flatMap((same) => {
+    const { kind, component } = must(same[0], "a loss");
+    const count = same.reduce((sum, loss) => sum + loss.count, 0);
+    const what = describeLoss({ kind, count, component: names.get(component ?? "") ?? component });
+    return count > 0 ? [{ code: lossCodes[kind], component, what }] : [];
+  });
+}
+
+function reportDoubt(topology: string, { code, component, what }: Doubt): Problem {
+  const text = {
+    en: `check the results, then   {0}   (storm-lab explain ${code} says more)`,
+    zh: `先核对结果，再运行   {0}   （storm-lab explain ${code} 有详细说明）`,
+  };
+  const commands = [`get-errors ${quoteTypedArg(topology)} --acknowledge`];
+  const subject = component === undefined ? { topology } : { topology, component };
+  return createProblem("error", lastingProblemCode, subject, { topology, error: what }, { text, commands });
+}
