@@ -64,6 +64,8 @@ export interface DashboardOptions {
 
 /** Changes within this time are painted together. */
 const paintMs = 30;
+/** These commands of `lab` change the step, so keys wait for their end. */
+const stepCommands = ["start", "next", "reset"];
 const clockMs = 1000;
 const classMs = 1000;
 /** The rows of the screen that do not belong to a view's table. */
@@ -254,7 +256,8 @@ class Dashboard implements Disposable {
         break;
       case "run":
         if (this.#commands.isFull) this.#updateState({ message: this.#t("busy") });
-        else if (effect.args[0] === "lab") this.#changeLab(this.#runCommand(effect.args));
+        else if (effect.args[0] === "lab" && stepCommands.includes(effect.args[1] ?? ""))
+          this.#changeLab(this.#runCommand(effect.args));
         else void this.#runCommand(effect.args);
         break;
     }

@@ -31,8 +31,9 @@ export function handleLabKey(state: UiState, key: string, around: KeyContext): K
   return answer === undefined ? withoutEffects(state) : act({ name: "predict", answer });
 }
 
-/** False for Ctrl-C and the keys that leave the lab view. They also work while a lab starts. */
-export function dependsOnLab({ view, prompt }: UiState, key: string): boolean {
+/** False for Ctrl-C, its menu, and the keys that leave the lab view. They also work while a lab starts. */
+export function dependsOnLab({ view, prompt, menu }: UiState, key: string): boolean {
+  if (menu?.kind === "interrupt") return false;
   return view === "lab" && key !== "C-c" && (prompt !== null || !(key in viewKeys || key === "tab" || key === "q"));
 }
 
