@@ -14,12 +14,16 @@ const extensionMax = 5;
 const idleShareMax = 0.005;
 const sampleMsMax = 1000;
 
-/** Calls `onOverrun` once, after `limitMs` at the earliest. Time in which this process is paused does not count. */
+/**
+ * Calls `onOverrun` once, after `limitMs` at the earliest. Time in which this process is paused does not count.
+ * Unless `listsAll`, processes that seem idle may wait for others, so they get the time of starved ones.
+ */
 export function startWorkLimit(
   { clock, timers, processes }: Pick<Runtime, "clock" | "timers" | "processes">,
   limitMs: number,
   listPids: () => readonly number[],
   onOverrun: (overrun: Overrun) => void,
+  listsAll = true,
 ): Timer {
   const sampleMs = Math.min(sampleMsMax, limitMs);
   const running = new RunningClock(clock, sampleMs);
@@ -44,7 +48,7 @@ export function startWorkLimit(
     const isUnknown = atMs < 2 * sampleMs || cpuMsByPid.size === 0 || listPids().some((pid) => processes.isPaused(pid));
     if (isUnknown || cpuMs - active.cpuMs > idleShareMax * limitMs) active = { atMs, cpuMs };
     if (atMs >= limitMs && cpuMs >= limitMs) return "busy";
-    if (atMs - active.atMs >= limitMs) return "idle";
+    if (listsAll && atMs - active.atMs >= limitMs) return "idle";
     return atMs >= extensionMax * limitMs ? "starved" : null;
   };
   const timer = timers.every(sampleMs, () => {

@@ -1,7 +1,13 @@
 /**
  * Runs a command with limits on its time, memory, output and number of processes. It ends with all that it has started.
  */
-import { listProcessTree, type Runtime, type SpawnOptions, startWorkLimit } from "../../runtime/index.ts";
+import {
+  listProcessTree,
+  type Runtime,
+  type SpawnOptions,
+  startWorkLimit,
+  systemFeatures,
+} from "../../runtime/index.ts";
 
 export interface Limits {
   /** A command that gets too little processor time may take longer; see `startWorkLimit`. */
@@ -77,6 +83,7 @@ export async function runLimited(
     limits.timeoutSecs * 1000,
     () => [...seen.keys()],
     (overrun) => stop(overrun === "busy" ? "time" : "unfinished"),
+    systemFeatures.hasProcessTree,
   );
   const poll = timers.every(pollIntervalMs, () => {
     const pids = listLiving();

@@ -20,6 +20,11 @@ const interruptions = {
     en: "the run did not finish in time; this machine may be busy. The next check tries again. Run it yourself to see how far it gets",
     zh: "这次运行没有按时结束，本机可能太忙。下次检查会重试。你也可以自己运行，看看它进行到了哪里",
   },
+  /** `local` has reached a time limit of its own. */
+  gaveUp: {
+    en: "the run did not finish: nothing moved for a long time. Run it yourself, and it says what it waits for",
+    zh: "这次运行没有完成：很长时间没有数据流动。请自己运行一次，它会说明在等什么",
+  },
   killed: {
     en: "the run was ended from outside. The next check runs it again",
     zh: "这次运行被外部终止了。下次检查会重新运行",
@@ -33,8 +38,7 @@ const interruptions = {
 
 interface Run {
   readonly lines: readonly string[];
-  /** `gaveUp`: `local` has reached a time limit of its own. */
-  readonly ending: "finished" | "gaveUp" | keyof typeof interruptions;
+  readonly ending: "finished" | keyof typeof interruptions;
 }
 
 /**
@@ -61,7 +65,7 @@ export function createLocalCheck(
       return evidence;
     }
     if (ending === "late") limitMs = Math.min(2 * limitMs, timeoutMs.max);
-    const seen = interruptions[ending === "gaveUp" ? "late" : ending];
+    const seen = interruptions[ending];
     return { met: false, isUnfinished: true, expected, seen, where };
   };
 }
