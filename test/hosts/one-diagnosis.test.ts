@@ -36,7 +36,7 @@ describe("on hosts, status, doctor, the dashboard and the page agree", { skip: h
     const env = { HOME: lab.localHome, STORM_LAB_HOME: join(lab.localHome, ".storm-lab"), STORM_LAB_LANG: "en" };
     views = {
       start: (args) => startStormLab(lab, ...args),
-      file: [join(repositoryRoot, "test/kit/faulty-topology/Faulty.java"), "Faulty"],
+      file: join(repositoryRoot, "test/kit/faulty-topology/Faulty.java"),
       dashboard: resources.use(new TestTerminal([program, "dashboard"], env, dashboardSize, lab.localHome)),
       page: await resources.use(await TestBrowser.launch()).open(url),
     };

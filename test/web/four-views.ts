@@ -21,8 +21,8 @@ export interface Fault {
 
 export interface Views {
   readonly start: (args: readonly string[]) => RunningProcess;
-  /** The arguments of `submit` that name the faulty topology. */
-  readonly file: readonly string[];
+  /** The path of the faulty topology. */
+  readonly file: string;
   readonly dashboard: TestTerminal;
   readonly page: Page;
 }
@@ -82,7 +82,7 @@ export async function testFault(views: Views, fault: Fault): Promise<void> {
 
 export function runCommand({ start, file }: Views, line: string): Promise<string> {
   return waitForOutput(
-    start(line.split(/ +/).flatMap((word) => (word === "FILE" ? file : word))),
+    start(line.split(/ +/).map((word) => (word === "FILE" ? file : word))),
     timeouts.largeCluster,
   );
 }

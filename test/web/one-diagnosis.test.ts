@@ -28,7 +28,7 @@ describe("status, doctor, the dashboard and the page agree", { skip: webSkipped 
     const [url] = must(/http:\S+/.exec(await lab.run(["status"])), "the address of the page");
     views = {
       start: (args) => lab.start(args),
-      file: [join(repositoryRoot, "test/kit/faulty-topology/topology.ts")],
+      file: join(repositoryRoot, "test/kit/faulty-topology/topology.ts"),
       dashboard: resources.use(openDashboard(lab, [], { size: dashboardSize })),
       page: await resources.use(await TestBrowser.launch()).open(url),
     };
