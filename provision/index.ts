@@ -160,8 +160,10 @@ export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
 }
 export { opensPorts } from "./access/opening.ts";
 export type { AllowChange } from "./cluster/allow-list.ts";
+export { hideServicePasswords } from "./cluster/external-servers.ts";
 export { getHostName, getNodeHostName, toNodeName } from "./cluster/node-part.ts";
 export { hostLeftError } from "./hosts/errors.ts";
+export { listListeners } from "./hosts/listeners.ts";
 export { javaFrame } from "./machine/exit-reason.ts";
 export { listLaxHosts } from "./operations/change-allow-list.ts";
 export { findCodeCopies, forgetTopology, restoreCode } from "./operations/restore-code.ts";

@@ -26,8 +26,17 @@ const noOrders = { en: `the topic ${topic} has no orders`, zh: `topic ${topic} �
 export async function checkServices({ cluster }: CheckContext): Promise<Evidence> {
   const expected = { en: "Kafka and Redis answer", zh: "Kafka 和 Redis 都有响应" };
   const silent = await listSilentServices(cluster);
-  const missing = { en: `no answer from ${silent.join(" and ")}`, zh: `${silent.join(" 和 ")} 没有响应` };
-  return { met: silent.length === 0, expected, seen: silent.length === 0 ? expected : missing, where: "storm-lab ps" };
+  const absent = silent.filter((service) => !cluster.hasService(service));
+  const missing =
+    absent.length > 0
+      ? { en: `the cluster's services lack ${absent.join(" and ")}`, zh: `集群的服务里还没有 ${absent.join(" 和 ")}` }
+      : { en: `no answer from ${silent.join(" and ")}`, zh: `${silent.join(" 和 ")} 没有响应` };
+  return {
+    met: silent.length === 0,
+    expected,
+    seen: silent.length === 0 ? expected : missing,
+    where: "storm-lab status",
+  };
 }
 
 export async function checkSent(context: CheckContext): Promise<Evidence> {

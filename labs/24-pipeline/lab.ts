@@ -32,7 +32,10 @@ export const pipelineLab: ClusterLab = {
       id: "services",
       kind: "do",
       check: checkServices,
-      proof: { fails: /^no answer from kafka and redis/, solution: [["up", "--with", "kafka,redis", "--yes"]] },
+      proof: {
+        fails: /^the cluster's services lack kafka and redis/,
+        solution: [["up", "--with", "kafka,redis", "--yes"]],
+      },
     },
     { id: "send", kind: "do", check: checkSent, proof: { fails: /has no orders/, solution: [sendMonday] } },
     {

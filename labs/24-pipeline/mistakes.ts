@@ -10,7 +10,11 @@ export const sendsWithoutKill: Mistake = {
 
 export const mistakes: Mistakes = {
   services: [
-    { name: "starts only Redis", actions: [["up", "--with", "redis", "--yes"]], fails: /^no answer from kafka$/ },
+    {
+      name: "starts only Redis",
+      actions: [["up", "--with", "redis", "--yes"]],
+      fails: /^the cluster's services lack kafka$/,
+    },
   ],
   send: [{ name: "names another topic", actions: [["kafka", "send", "order", "monday.txt"]], fails: /has no orders/ }],
   count: [

@@ -7,7 +7,7 @@ type Cluster = CheckContext["cluster"];
 export const topic = "orders";
 const readTimeoutMs = 30_000;
 
-export async function listSilentServices(cluster: Cluster): Promise<string[]> {
+export async function listSilentServices(cluster: Cluster) {
   return (await cluster.openServices()).findSilent(["kafka", "redis"]);
 }
 

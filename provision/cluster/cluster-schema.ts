@@ -7,7 +7,7 @@ import * as z from "zod";
 import { pluralize } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { serviceNames } from "../../src/runtime/index.ts";
-import { allServices } from "../../src/services/index.ts";
+import { addressPattern, allServices, listExternalServers } from "../../src/services/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import { versionPattern } from "../../src/tools/index.ts";
 import { allowSourceRule, isAllowSource } from "./allow-list.ts";
@@ -20,6 +20,7 @@ import {
   portsInBlock,
   supervisorsMax,
 } from "./cluster-spec.ts";
+import { findServerMistake } from "./external-servers.ts";
 import { countNodes } from "./layout.ts";
 
 /** One mistake: its place, and a sentence. */
@@ -95,6 +96,21 @@ const allowEntry = z.preprocess(
     services: z.array(z.enum(serviceNames, serviceList), serviceList).min(1, serviceList).optional(),
   }),
 );
+
+const addressMessage = encodeMessage({
+  en: "must be host:port, such as node1:6379",
+  zh: "必须写成 主机:端口，例如 node1:6379",
+});
+const loginText = z.string(
+  encodeMessage({ en: "must be a text; put a number in quotes", zh: "必须是文本；数字请加上引号" }),
+);
+const serviceName = z.enum(allServices, servicesMessage);
+const externalServer = section({
+  name: serviceName,
+  address: z.string(addressMessage).regex(addressPattern, addressMessage),
+  user: loginText.optional(),
+  password: loginText.optional(),
+});
 
 const schema = z.strictObject(
   {
@@ -215,9 +231,9 @@ const schema = z.strictObject(
       .optional()
       .describe("file: write files for Prometheus and Grafana. server: also run this machine's Prometheus."),
     services: z
-      .array(z.enum(allServices, servicesMessage), servicesMessage)
+      .array(z.union([serviceName, externalServer], servicesMessage), servicesMessage)
       .optional()
-      .describe("Servers that run beside the cluster, on node1. Every node reaches them at 127.0.0.1."),
+      .describe("A name starts that server on node1; an address is a server of your own. Topologies use 127.0.0.1."),
     apache: section({
       storm: softwareSource(defaultSpec.apache.storm).describe(
         "A version of Apache Storm, its archive, or its folder.",
@@ -247,12 +263,27 @@ export function checkClusterFile(value: unknown): ClusterSpec | readonly SchemaI
     const { target, hosts, supervisors } = result.data;
     const count = supervisors.count ?? getDefaultSupervisorCount({ target, hosts: hosts.length });
     const spec: ClusterSpec = { ...result.data, supervisors: { ...supervisors, count } };
-    return checkHosts(spec) ?? checkNimbus(spec) ?? checkScheduler(spec) ?? spec;
+    return checkHosts(spec) ?? checkNimbus(spec) ?? checkScheduler(spec) ?? checkServices(spec) ?? spec;
   }
-  return result.error.issues.map((issue) => ({
+  return result.error.issues.flatMap(explainServiceIssue).map((issue) => ({
     path: issue.path.filter((part): part is string | number => typeof part !== "symbol"),
     message: JSON.parse(issue.message) as Text,
   }));
+}
+
+/** The union of a name and a server would hide which key of the server is wrong. */
+function explainServiceIssue(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
+  if (issue.code !== "invalid_union" || issue.path[0] !== "services") return [issue];
+  const ofKeys = (issue.errors[1] ?? []).filter(({ path }) => path.length > 0);
+  return ofKeys.length === 0 ? [issue] : ofKeys.map((each) => ({ ...each, path: [...issue.path, ...each.path] }));
+}
+
+function checkServices(spec: ClusterSpec): readonly SchemaIssue[] | null {
+  const issues = listExternalServers(spec.services).flatMap((server) => {
+    const message = findServerMistake(spec, server);
+    return message === null ? [] : [{ path: ["services", spec.services?.indexOf(server) ?? 0], message }];
+  });
+  return issues.length === 0 ? null : issues;
 }
 
 function checkNimbus(spec: ClusterSpec): readonly SchemaIssue[] | null {

@@ -1,7 +1,7 @@
 /** Describes a cluster as its owner has written it: the contents of cluster.yaml, with all defaults. */
 
 import type { AllowEntry } from "../../src/runtime/index.ts";
-import type { Service } from "../../src/services/index.ts";
+import type { ServiceEntry } from "../../src/services/index.ts";
 import { apacheStormVersion } from "../../src/tools/index.ts";
 import { getTraits, type Target } from "./target-traits.ts";
 
@@ -74,8 +74,8 @@ export interface ClusterSpec {
    * `server`: it also runs Prometheus, if the cluster is on this machine.
    */
   readonly prometheus?: "file" | "server" | undefined;
-  /** The servers that run beside the cluster, on node1. Default: none. */
-  readonly services?: readonly Service[] | undefined;
+  /** The servers that storm-lab runs on node1, and the user's own. Default: none. */
+  readonly services?: readonly ServiceEntry[] | undefined;
   /**
    * Where Apache's programs come from, if the cluster needs any: a version, the path or URL of an archive, or a folder.
    */

@@ -7,6 +7,7 @@ import { clusterLogging, type DesiredFile, workerLogging } from "../../src/tools
 import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/files.ts";
 import { buildAllowList } from "./allow-list.ts";
 import { startContainersScript, stopContainersScript } from "./container-scripts.ts";
+import { buildServersFile, hasServicePassword } from "./external-servers.ts";
 import { buildFirewallScript, getFirewallScriptPath } from "./firewall-script.ts";
 import { buildFormatFile } from "./folder-format.ts";
 import { startHostsScript, stopHostsScript } from "./hosts-scripts.ts";
@@ -31,19 +32,22 @@ export function buildClusterFiles(
 ): DesiredFile[] {
   const { folder } = layout;
   const { clientYaml } = part;
+  const privacy = getPrivacy(clusterFile);
   const isKept = part !== layout;
   const keepRunning = { path: getKeepRunningPath(folder), text: keepRunningScript(part, program), executable: true };
   const node = {
+    ...privacy,
     path: getNodePartPath(folder),
     text: `${writeJson({ ...part, secret: null, schedulerCode: undefined }, 2)}\n`,
   };
   return [
-    { path: `${folder}/cluster.yaml`, text: clusterFile },
+    { path: `${folder}/cluster.yaml`, text: clusterFile, ...privacy },
     buildFormatFile(folder),
     ...(part === layout ? [] : [node]),
     ...buildAccessFiles(layout),
     ...buildEnsembleFiles(layout.ensemble, program, part.ensemble.servers, isKept),
     ...part.nodes.flatMap((each) => buildStormFiles(layout, each)),
+    buildServersFile(layout.spec, folder),
     ...buildServiceFiles(layout, part.daemons),
     ...(part === layout ? buildMonitoringFiles(layout, folder) : []),
     { path: clientYaml, text: buildClientStormYaml({ ...layout, clientYaml }), isPrivate: true },
@@ -52,6 +56,10 @@ export function buildClusterFiles(
     ...(isKept ? [keepRunning] : []),
     ...buildBatchFiles(layout, folder, program),
   ];
+}
+
+function getPrivacy(clusterFile: string): Pick<DesiredFile, "isPrivate"> {
+  return hasServicePassword(clusterFile) ? { isPrivate: true } : {};
 }
 
 /** No daemon has them among its `configFiles`, so a change restarts nothing. */
@@ -110,11 +118,12 @@ export function buildClientFiles(
   program: readonly string[],
 ): DesiredFile[] {
   const { name } = layout.spec;
+  const privacy = getPrivacy(clusterFile);
   const [start, stop] = getTraits(layout.spec).usesHostList
     ? [startHostsScript(layout), stopHostsScript(layout)]
     : [startContainersScript(name, program), stopContainersScript(name, program)];
   return [
-    { path: `${folder}/cluster.yaml`, text: clusterFile },
+    { path: `${folder}/cluster.yaml`, text: clusterFile, ...privacy },
     buildFormatFile(folder),
     { path: layout.clientYaml, text: buildClientStormYaml(layout), isPrivate: true },
     ...buildMonitoringFiles(layout, folder),

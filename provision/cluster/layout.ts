@@ -20,6 +20,7 @@ import {
   layoutEnsemble,
 } from "../zookeeper-ensemble/layout.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
+import { getServersFilePath } from "./external-servers.ts";
 import { describeUse, type PortUse } from "./port-uses.ts";
 import { createProxyDaemon, createServiceDaemon } from "./service-daemons.ts";
 import { getTraits } from "./target-traits.ts";
@@ -152,7 +153,7 @@ export function layoutCluster(
   const daemons = [
     ...ensemble.servers.map((server) => createZooKeeperDaemon(folder, ensemble, server)),
     ...services.map((service) => createServiceDaemon(folder, service, kafka.home, zooKeepers)),
-    ...proxied.map((node) => createProxyDaemon(folder, node, services, buildFaultEnv(folder, node.name))),
+    ...proxied.map((node) => createProxyDaemon(folder, node, services, buildNodeEnv(folder, node.name))),
     ...createDaemons(1, spec.nimbus.count, "nimbus", storm),
     ...createDaemons(firstSupervisorNode, spec.supervisors.count, "supervisor", storm),
     ...createDaemons(1, spec.drpc.count, "drpc"),
@@ -291,7 +292,7 @@ function createZooKeeperDaemon(folder: string, ensemble: EnsembleLayout, server:
     outputFile: server.outputFile,
     pidFile: server.pidFile,
     configFiles: [server.configFile],
-    env: buildFaultEnv(folder, `node${server.id}`),
+    env: buildNodeEnv(folder, `node${server.id}`),
     ports: [
       { host, port: server.clientPort, use: describeUse("clients", server.id) },
       { host, port: server.quorumPort, use: describeUse("quorum", server.id), isInner: true },
@@ -354,7 +355,7 @@ function createStormDaemon(
     outputFile: `${node.folder}/logs/${role}.log`,
     pidFile: `${folder}/run/${id}.pid`,
     configFiles: [node.stormYaml],
-    env: buildFaultEnv(folder, node.name),
+    env: buildNodeEnv(folder, node.name),
     ports: listPlannedPorts(node, ports, storm === null)[role].map((port) => ({ host: node.address, ...port })),
   };
 }
@@ -404,6 +405,10 @@ export function getFaultFilePath(folder: string): string {
   return `${folder}/run/faults.json`;
 }
 
-function buildFaultEnv(folder: string, node: string): Record<string, string> {
-  return { STORM_LAB_FAULTS: getFaultFilePath(folder), STORM_LAB_NODE: node };
+function buildNodeEnv(folder: string, node: string): Record<string, string> {
+  return {
+    STORM_LAB_FAULTS: getFaultFilePath(folder),
+    STORM_LAB_NODE: node,
+    STORM_LAB_SERVERS: getServersFilePath(folder),
+  };
 }

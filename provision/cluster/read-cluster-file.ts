@@ -12,9 +12,11 @@ export async function parseClusterFile(text: string, file: string | null): Promi
   const [fault] = yaml.faults;
   if (fault !== undefined) {
     const location = `${file}:${fault.line}:${fault.column}`;
+    // After its colon, the parser quotes the text. That may be a password which begins with * or |.
+    const message = /\bpassword\b/.test(text) ? fault.message.replace(/: .*/s, "") : fault.message;
     throw invalidFileError({
-      en: `${location} is not YAML: ${fault.message}`,
-      zh: `${location} 不是合法的 YAML：${fault.message}`,
+      en: `${location} is not YAML: ${message}`,
+      zh: `${location} 不是合法的 YAML：${message}`,
     });
   }
   const checked = checkClusterFile(yaml.value);

@@ -9,10 +9,12 @@ import { platform } from "../../src/runtime/index.ts";
 import { workerFolderProperty } from "../machine/apache-workers.ts";
 import { buildLockLines } from "../machine/keep-script.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
+import { getServersFilePath } from "./external-servers.ts";
 import type { ClusterLayout, Daemon } from "./layout.ts";
 
 /** It needs `pidFileFunctions` and the lines of `buildProgramLines`. */
 export const startFunction = `export STORM_LAB_FAULTS=$PWD/run/faults.json
+export STORM_LAB_SERVERS="${getServersFilePath("$PWD")}"
 # The daemons find the JDK and the servers that storm-lab has installed in this folder.
 case $PWD in */clusters/*) export STORM_LAB_HOME=\${PWD%/clusters/*} ;; esac
 # start NODE NAME PIDFILE FOLDER OUTPUT WORDS…: in the background, unless it runs.

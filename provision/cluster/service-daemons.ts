@@ -9,6 +9,7 @@ import {
   getService,
   getServiceAddress,
   isService,
+  listExternalServers,
   type Service,
   serviceHost,
   servicePorts,
@@ -28,13 +29,16 @@ export interface ClusterServices {
   readonly zooKeeper: string;
 }
 
-/** Returns the services that the cluster's file names, whether they run at the moment or not. */
+/** Returns the services that storm-lab runs for the cluster, whether they run at the moment or not. */
 export function getClusterServices({ daemons, zooKeepers }: ClusterLayout): ClusterServices {
   return { services: listServiceDaemons(daemons).map(({ role }) => role), zooKeeper: formatServers(zooKeepers) };
 }
 
 /** Says where programs find a service. */
 export function describeServiceAddress({ spec }: ClusterLayout, service: Service): Text {
+  const external = listExternalServers(spec.services).find(({ name }) => name === service);
+  if (external !== undefined)
+    return { en: `${external.address} (your own server)`, zh: `${external.address}（你自己的服务器）` };
   const address = getServiceAddress(service);
   if (getTraits(spec).sharesMachine) return verbatim(address);
   return { en: `${address} on every node; it runs on node1`, zh: `每个节点上的 ${address}；它运行在 node1 上` };

@@ -1,6 +1,8 @@
 /** Writes cluster.yaml like a person would, with every key, its value and its meaning. This code is pure. */
 
 import { writeJson } from "../../src/platform/base/index.ts";
+import { allServices, listExternalServers, listManagedServices } from "../../src/services/index.ts";
+import { formatYaml } from "../../src/storm/conf/index.ts";
 import { type ClusterSpec, getDefaultSupervisorCount } from "./cluster-spec.ts";
 import { getTraits } from "./target-traits.ts";
 
@@ -67,7 +69,10 @@ function formatExistingServers({ zookeeper: { existing } }: ClusterSpec): string
 
 function formatServices({ services }: ClusterSpec): string {
   if (services === undefined) return "";
-  return `# Servers beside the cluster: kafka, redis, mysql.\nservices: [${services.join(", ")}]\n\n`;
+  const comment = `# Servers beside the cluster: ${allServices.join(", ")}.`;
+  if (listExternalServers(services).length === 0)
+    return `${comment}\nservices: [${listManagedServices(services).join(", ")}]\n\n`;
+  return `${comment} One with an address is your own.\n${formatYaml({ services })}\n`;
 }
 
 function formatPrometheus({ prometheus }: ClusterSpec): string {

@@ -4,7 +4,14 @@
  */
 
 import { findSecrets } from "../../src/platform/base/index.ts";
-import { type ClusterLayout, createSite, getClusterFilePath, logSources, type ProvisionContext } from "../index.ts";
+import {
+  type ClusterLayout,
+  createSite,
+  getClusterFilePath,
+  hideServicePasswords,
+  logSources,
+  type ProvisionContext,
+} from "../index.ts";
 import { readTail } from "./file-tail.ts";
 import { maskText } from "./mask.ts";
 
@@ -75,7 +82,7 @@ export function maskTexts({ configs, logs }: ClusterTexts, homes: readonly strin
   const secrets = new Set(configs.flatMap(({ text }) => findSecrets(text)));
   return [...configs, ...logs].map(({ name, text }) => ({
     name: maskText(name, homes),
-    text: maskText(text, homes, secrets),
+    text: maskText(name.endsWith("/cluster.yaml") ? hideServicePasswords(text) : text, homes, secrets),
   }));
 }
 

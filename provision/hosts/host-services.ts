@@ -3,6 +3,7 @@
  * machine needs no open port there, and no client of MariaDB.
  */
 import { PassThrough, pipeline, Readable } from "node:stream";
+import { hasService } from "../../src/services/index.ts";
 import type { Lines, ServiceCalls, ServiceClient } from "../../src/services/servers.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { extractNodeLayout } from "../cluster/node-part.ts";
@@ -22,9 +23,9 @@ export function createHostServices({ hosts }: ProvisionContext, cluster: Cluster
     (async (...args: unknown[]) =>
       callNode(await getHost(), { do: "service", layout, method, args })) as ServiceCalls[Method];
   return {
-    // A server that somebody else has started on node1 has no proxies, so it serves no worker.
+    // Workers on other nodes do not find a server on node1 that cluster.yaml does not name.
     findSilent: async (services) => {
-      const own = services.filter((service) => spec.services?.includes(service));
+      const own = services.filter((service) => hasService(spec.services, service));
       const silent = own.length === 0 ? [] : await bind("findSilent")(own);
       return services.filter((service) => !own.includes(service) || silent.includes(service));
     },

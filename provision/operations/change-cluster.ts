@@ -5,6 +5,7 @@
 
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import type { Service } from "../../src/services/index.ts";
+import { hasService } from "../../src/services/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import { type ClusterSpec, defaultSpec } from "../cluster/cluster-spec.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";
@@ -180,8 +181,8 @@ async function resolveRequest(
     edits.push([schedulerKey, scheduler === "default" ? defaultScheduler : resolve(scheduler)]);
   if (prometheus !== undefined)
     edits.push([["prometheus"], getTraits(spec).canRunPrometheus && prometheus.isInstalled ? "server" : "file"]);
-  const services = [...new Set([...(spec.services ?? []), ...(request.services ?? [])])];
-  if (request.services?.some((service) => !spec.services?.includes(service))) edits.push([["services"], services]);
+  const added = (request.services ?? []).filter((service) => !hasService(spec.services, service));
+  if (added.length > 0) edits.push([["services"], [...(spec.services ?? []), ...added]]);
   const text = edits.reduce((before, [path, value]) => editClusterFile(before, path, value), base.text);
   await parseClusterFile(text, null);
   if (edits.length > 0) return { name, file: { text, source: base.source, isEdited: true } };

@@ -1,10 +1,13 @@
 /** Finds the text that describes a cluster, for `up`, `scale` and all others that change it. */
 import { resolve } from "../../src/platform/base/paths.ts";
-import { readTextIfExists } from "../../src/runtime/index.ts";
+import { readTextIfExists, systemFeatures } from "../../src/runtime/index.ts";
+import { hasServicePassword } from "../cluster/external-servers.ts";
 import { type ClusterFile, readCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import type { Plan } from "../plan/actions.ts";
 import { getClusterFilePath, type ProvisionContext } from "../site/provision-context.ts";
+
+const readableByOthers = 0o004;
 
 /** Returns the file of the cluster as it runs, even if the person's own file has changed since. */
 export async function readRunningFile(provisionContext: ProvisionContext, name: string): Promise<ClusterFile> {
@@ -47,16 +50,20 @@ export async function resolveClusterFile(
   return { text, source: isOurs ? source : null };
 }
 
-/** Adds to the plan that the person's own file is written, if it was edited. */
+/** Adds to the plan that the person's own file is written, if it was edited or others can read a password in it. */
 export async function withSource(
   context: ProvisionContext,
   plan: Plan,
   { text, source, isEdited = false }: ClusterFile,
 ): Promise<Plan> {
-  if (source === null || !isEdited) return plan;
+  if (source === null) return plan;
+  const isPrivate = systemFeatures.hasFileModes && hasServicePassword(text);
+  const isExposed = isPrivate && (((await context.runtime.fs.stat(source))?.mode ?? 0) & readableByOthers) !== 0;
+  if (!isEdited && !isExposed) return plan;
   const before = await readText(context, source);
-  if (before === text) return plan;
-  return { ...plan, actions: [{ kind: "file", path: source, text, before }, ...plan.actions] };
+  if (before === text && !isExposed) return plan;
+  const file = { path: source, text: isEdited ? text : before, ...(isPrivate && { isPrivate }) };
+  return { ...plan, actions: [{ kind: "file", ...file, before }, ...plan.actions] };
 }
 
 /** Returns the absolute path of cluster.yaml in the working directory. Null means that there is none. */

@@ -1,5 +1,11 @@
 /** Tells the diagnosis which daemons a cluster should have, and gives it access to their processes. */
-import { isService, serviceTitles } from "../../src/services/index.ts";
+import {
+  type ExternalServer,
+  isService,
+  listExternalServers,
+  serviceTitles,
+  toEndpoint,
+} from "../../src/services/index.ts";
 import {
   type ExpectedDaemon,
   getRoleTitle,
@@ -40,13 +46,17 @@ export async function openHealthSource(context: ProvisionContext, layout: Cluste
         existing.map(({ host, clientPort: port }) => ({ host, port })),
       ),
       ...whole.daemons.map((daemon) => toExpectedDaemon(daemon, getHost(daemon.node))),
+      ...listExternalServers(whole.spec.services).map(toExternalDaemon),
     ],
     isInside: isPart,
     clusterOption: `--cluster ${layout.spec.name}`,
     queryState: (query) => queryClusterTransactional(context, layout, query),
     listProcesses: async () => (await site.list()).map((row) => toProcessFacts(row, getHost(row.node))),
     probeServices: async () => {
-      const { services } = getClusterServices(layout);
+      const services = [
+        ...getClusterServices(layout).services,
+        ...listExternalServers(layout.spec.services).map(({ name }) => name),
+      ];
       const silent = services.length === 0 ? null : await fetchSilentServices(context, layout);
       return new Map(silent === null ? [] : services.map((service) => [service, !silent.includes(service)]));
     },
@@ -63,6 +73,22 @@ function toExpectedDaemon(daemon: Daemon, host: string): ExpectedDaemon {
   const address = ["zookeeper", "nimbus", "ui"].includes(role) ? ports[0] : drpc;
   const title = isService(role) ? serviceTitles[role] : getRoleTitle(role);
   return { id, role, title, node, host, address: address ?? null, isManaged: true };
+}
+
+/** `probeServices` asks it, so it needs no `address`. */
+function toExternalDaemon(server: ExternalServer): ExpectedDaemon {
+  const { name, address } = server;
+  const { host } = toEndpoint(server);
+  return {
+    id: `${name}1`,
+    role: name,
+    title: serviceTitles[name],
+    node: host,
+    host,
+    address: null,
+    isManaged: false,
+    externalAddress: address,
+  };
 }
 
 function toProcessFacts({ id, state, topology, ports: [port = 0], isJava }: ProcessRow, host: string): ProcessFacts {

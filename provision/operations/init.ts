@@ -3,6 +3,8 @@
 import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import { FsError } from "../../src/runtime/index.ts";
+import { makePrivate } from "../../src/tools/index.ts";
+import { hasServicePassword } from "../cluster/external-servers.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
@@ -58,7 +60,10 @@ export async function requireCreatable(context: ProvisionContext, path: string):
 
 async function writeClusterFile(context: ProvisionContext, { name, text, path }: InitRequest): Promise<ClusterFile> {
   if (path === null) return { text, source: null };
-  await context.runtime.fs.writeFile(path, Buffer.from(text));
+  const { runtime } = context;
+  const isPrivate = hasServicePassword(text);
+  if (isPrivate && (await runtime.fs.stat(path)) !== null) await makePrivate(runtime, path);
+  await runtime.fs.writeFile(path, Buffer.from(text), isPrivate ? 0o600 : undefined);
   return resolveClusterFile(context, name, path, text);
 }
 

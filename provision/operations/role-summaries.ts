@@ -1,7 +1,7 @@
 /** Summarizes the daemons of a cluster, in one line for each role. The problems decide its mark. This code is pure. */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { serviceTitles } from "../../src/services/index.ts";
+import { allServices, serviceTitles } from "../../src/services/index.ts";
 import {
   findSeverity,
   type HealthFacts,
@@ -10,7 +10,7 @@ import {
   type Severity,
 } from "../../src/storm/health/index.ts";
 import { type ClusterLayout, listUiUrls } from "../cluster/layout.ts";
-import { describeServiceAddress, listServiceDaemons } from "../cluster/service-daemons.ts";
+import { describeServiceAddress } from "../cluster/service-daemons.ts";
 
 export interface RoleSummary {
   /** Null means that the role has no problem. */
@@ -46,9 +46,7 @@ export function summarizeRoles(
     summarize("supervisor", describeSupervisors(facts, countUp("supervisor"), count("supervisor")), summary !== null),
     ...(count("drpc") === 0 ? [] : [summarize("drpc", drpc)]),
     ...(urls === "" ? [] : describeAddress("ui", "UI", { en: urls, zh: urls })),
-    ...listServiceDaemons(layout.daemons).flatMap(({ role }) =>
-      describeAddress(role, serviceTitles[role], describeServiceAddress(layout, role)),
-    ),
+    ...allServices.flatMap((role) => describeAddress(role, serviceTitles[role], describeServiceAddress(layout, role))),
     ...(processes.every(({ state }) => state === "running") ? [{ severity: null, text: running }] : []),
   ];
 }

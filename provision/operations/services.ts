@@ -1,6 +1,6 @@
 /** Finds and asks the services of a cluster, wherever it runs. */
 import { isStormLabError } from "../../src/platform/base/index.ts";
-import { getLocalEndpoint, type Service } from "../../src/services/index.ts";
+import { getLocalEndpoint, hasService, listExternalServers, type Service } from "../../src/services/index.ts";
 import type { ServiceClient } from "../../src/services/servers.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { getClusterServices } from "../cluster/service-daemons.ts";
@@ -11,9 +11,13 @@ import { createSite } from "./create-site.ts";
 /** Returns the cluster's services that do not serve. Null means that node1 could not be asked. */
 export async function fetchSilentServices(context: ProvisionContext, layout: ClusterLayout): Promise<Service[] | null> {
   const site = createSite(context, layout);
-  if (site.localLayout !== null) return findSilentServices(context.runtime, layout.daemons);
+  const external = listExternalServers(layout.spec.services).map(({ name }) => name);
+  const ask = async (services: Service[]) =>
+    services.length === 0 ? [] : (await site.openServices()).findSilent(services);
+  if (site.localLayout !== null)
+    return (await Promise.all([findSilentServices(context.runtime, layout.daemons), ask(external)])).flat();
   try {
-    return await (await site.openServices()).findSilent(getClusterServices(layout).services);
+    return await ask([...getClusterServices(layout).services, ...external]);
   } catch (error) {
     if (!isStormLabError(error)) throw error;
     return null;
@@ -29,7 +33,7 @@ export async function openKafkaServices(context: ProvisionContext, named: string
   const { createServiceClient, isListening } = await import("../../src/services/servers.ts");
   const names = (await isListening(context.runtime, getLocalEndpoint("kafka"))) ? [] : await listClusterNames(context);
   const layouts = await Promise.all(names.map((name) => loadCluster(context, name)));
-  const [first, ...others] = layouts.filter(({ spec }) => spec.services?.includes("kafka"));
+  const [first, ...others] = layouts.filter(({ spec }) => hasService(spec.services, "kafka"));
   if (others.length > 0) await requireOnlyCluster(context);
   return first === undefined ? createServiceClient(context.runtime) : createSite(context, first).openServices();
 }

@@ -3,6 +3,8 @@
 import { buildShellArgv, defineError, exitCodes, isStormLabError } from "../../src/platform/base/index.ts";
 import { delimiter } from "../../src/platform/base/paths.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
+import { redirectRedis } from "../../src/runtime/index.ts";
+import { findExternalEndpoint } from "../../src/services/index.ts";
 import type { ServiceClient } from "../../src/services/servers.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
@@ -193,7 +195,9 @@ export class LocalSite implements Site {
 
   /** No node has a machine of its own. */
   async probeData(_address: string, request: ProbeRequest): Promise<ProbeResponse> {
-    return (await import("./probe-data.ts")).probeData(this.#context.runtime, request);
+    const redis = findExternalEndpoint(this.#layout.spec.services, "redis");
+    const databases = request.databases.map((each) => ({ ...each, address: redirectRedis(each.address, redis) }));
+    return (await import("./probe-data.ts")).probeData(this.#context.runtime, { ...request, databases });
   }
 
   async readResults(topologyId: string): Promise<WorkerReport[]> {
@@ -201,7 +205,10 @@ export class LocalSite implements Site {
   }
 
   async openServices(): Promise<ServiceClient> {
-    return (await import("../../src/services/servers.ts")).createServiceClient(this.#context.runtime);
+    return (await import("../../src/services/servers.ts")).createServiceClient(
+      this.#context.runtime,
+      this.#layout.spec.services,
+    );
   }
 
   examineNodes(): Promise<never[]> {

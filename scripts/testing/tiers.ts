@@ -17,7 +17,10 @@ type Pattern = string | RegExp;
 /** The first row with a matching pattern decides. */
 const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["quick", inFolder("e2e", "cli conf-value first-error local-conf run-program")],
-  ["quick", inFolder("contract/runtime", "databases file-system links lost-reader net processes requests timers")],
+  [
+    "quick",
+    inFolder("contract/runtime", "databases file-system links lost-reader net old-redis processes requests timers"),
+  ],
   ["quick", inFolder("contract/storm/transport", "inprocess rings simulated-links zeromq-tcp")],
   ["quick", ["contract/zookeeper/standalone"]],
 
@@ -47,6 +50,7 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   // Access, lost states and the wizard's whole path never rotate.
   ["full", [/^(e2e|hosts|interop)\/.*(access|allow-list|lost-state|state-loss)/]],
   ["full", ["e2e/cluster-identity", "e2e/state-identity", "hosts/two-users", "hosts/ssh-login", "hosts/ssh-services"]],
+  ["full", ["hosts/own-servers", "interop/services/own-servers", "e2e/made-up-service"]],
   ["full", [/^hosts\/wizard-to-labs-java$/, "interop/storm/java/local-mode"]],
   // One file for each other main behaviour. First migration, outages and kills.
   ["full", ["interop/engines/migrate-states", "hosts/ssh-outages", "e2e/cluster-kills", "interop/kafka/pipeline"]],

@@ -1,6 +1,7 @@
 /** Says why a service cannot be started or used. */
 import { defineError, exitCodes, listPortsCommand, suggest, verbatim } from "../platform/base/index.ts";
 import type { Text } from "../platform/i18n/index.ts";
+import { getService, type Service } from "./index.ts";
 
 export const serviceMissingError = defineError({
   code: "SL-SERVICE-MISSING",
@@ -68,8 +69,6 @@ export const servicePortError = defineError({
   }),
 });
 
-const stopSystemRedis = "sudo systemctl disable --now redis-server";
-
 export const serviceRunsError = defineError({
   code: "SL-SERVICE-RUNS",
   meaning: {
@@ -77,44 +76,37 @@ export const serviceRunsError = defineError({
     zh: "集群无法启动它的 Kafka、Redis 或 MySQL，因为别的程序占用了那个端口。",
   },
   hint: {
-    en: "End that program. Or leave the service out of the cluster: topologies can use the server that runs.",
-    zh: "结束那个程序。或者不把这个服务加入集群：topology 可以使用正在运行的那台服务器。",
+    en: "If that is your own server, give its address under services in cluster.yaml. Otherwise end that program.",
+    zh: "如果那是你自己的服务器，请在 cluster.yaml 的 services 里写上它的地址；否则结束那个程序。",
   },
   exitCode: exitCodes.conflict,
   /** `host`: the machine. Default: this one. */
-  describe: (title: string, address: string, host?: string) => ({
-    what: {
-      en: `the cluster cannot start ${title}, because a program already listens at ${address}`,
-      zh: `集群无法启动 ${title}，因为已经有程序在监听 ${address}`,
-    },
-    why: {
-      en: `it may be the ${title} of the system, of another cluster, or of a local or dev that still runs`,
-      zh: `它可能是系统自己的 ${title}，也可能属于另一个集群，或仍在运行的 local 或 dev`,
-    },
-    hint:
-      host !== undefined
-        ? describeEndOnHost(title, host)
-        : suggest(
-            {
-              en: "{0}   shows which program it is. End it; or leave the service out of the cluster, and let topologies use that server",
-              zh: "{0}   显示是哪个程序。结束它；或者不把这个服务加入集群，让 topology 使用那台服务器",
-            },
-            listPortsCommand,
-          ),
-  }),
+  describe: (service: Service, address: string, host?: string) => {
+    const { title, hasLogin } = getService(service);
+    const entry = `services: [{ name: ${service}, address: "${address}"${hasLogin ? ', password: "…"' : ""} }]`;
+    const use = {
+      en: `to use your own ${title}, run {0}   or write in cluster.yaml: ${entry}   Otherwise end that program;`,
+      zh: `要使用你自己的 ${title}，请运行 {0}   或在 cluster.yaml 里写：${entry}   否则请结束那个程序；`,
+    };
+    const find = host === undefined ? listPortsCommand : "sudo ss -ltnp";
+    const where = host === undefined ? { en: "", zh: "" } : { en: `on ${host}, `, zh: `在 ${host} 上用 ` };
+    return {
+      what: {
+        en: `the cluster cannot start ${title}, because a program already listens at ${address}`,
+        zh: `集群无法启动 ${title}，因为已经有程序在监听 ${address}`,
+      },
+      why: {
+        en: `it may be your own ${title}, that of another cluster, or that of a local or dev that still runs`,
+        zh: `它可能是你自己的 ${title}，也可能属于另一个集群，或仍在运行的 local 或 dev`,
+      },
+      hint: suggest(
+        { en: `${use.en} ${where.en}{1}   names it`, zh: `${use.zh}${where.zh}{1}   查看是哪个程序` },
+        "storm-lab init --edit",
+        find,
+      ),
+    };
+  },
 });
-
-function describeEndOnHost(title: string, host: string): Text {
-  const find = {
-    en: `end it on ${host}; there, sudo ss -ltnp   names it`,
-    zh: `在 ${host} 上结束它；在那里用 sudo ss -ltnp   查看是哪个程序`,
-  };
-  if (title !== "Redis") return find;
-  return {
-    en: `${find.en}. For the Redis of Debian or Ubuntu: ${stopSystemRedis}`,
-    zh: `${find.zh}。如果是 Debian 或 Ubuntu 自带的 Redis：${stopSystemRedis}`,
-  };
-}
 
 export const serviceStartError = defineError({
   code: "SL-SERVICE-START",

@@ -6,6 +6,18 @@ import type { Endpoint, ServiceDefinition } from "./service-definition.ts";
 export { formatEndpoint, serviceHost } from "./endpoint.ts";
 export type { Endpoint, ResultsQuery, ServiceContents, ServiceResults } from "./service-definition.ts";
 
+export {
+  addressPattern,
+  type ExternalServer,
+  findExternalEndpoint,
+  getEntryName,
+  hasService,
+  listExternalServers,
+  listManagedServices,
+  type ServiceEntry,
+  toEndpoint,
+} from "./service-entry.ts";
+
 export type Service = keyof typeof definitions;
 
 /** The service Kafka comes with a ZooKeeper. */
@@ -40,13 +52,4 @@ export function getLocalEndpoint(server: Server): Endpoint {
 /** The same as a text, such as `127.0.0.1:9092`. */
 export function getServiceAddress(server: Server): string {
   return formatEndpoint(getLocalEndpoint(server));
-}
-
-/** True means that a program's `address` is the service's usual port on loopback, or that of `server`. */
-export function isAddressOf(address: Endpoint, service: Service, server?: Endpoint): boolean {
-  const normalize = (each: Endpoint) =>
-    formatEndpoint(each)
-      .toLowerCase()
-      .replace(/^localhost:/, `${serviceHost}:`);
-  return [getLocalEndpoint(service), server].some((each) => each && normalize(each) === normalize(address));
 }

@@ -1,7 +1,15 @@
 /** What commands and labs do with the services, wherever these run. Arguments and results can be sent as JSON. */
 
 import type { Runtime } from "../runtime/index.ts";
-import { type Endpoint, getLocalEndpoint, getService, type Service, type ServiceContents } from "./index.ts";
+import {
+  type Endpoint,
+  findExternalEndpoint,
+  getLocalEndpoint,
+  getService,
+  type Service,
+  type ServiceContents,
+  type ServiceEntry,
+} from "./index.ts";
 import {
   type Lines,
   type ReadOptions,
@@ -24,7 +32,7 @@ const nameLengthMax = 80;
 
 /** The calls with one answer. The functions of the same names say what they do and throw. */
 export interface ServiceCalls {
-  /** Returns those that do not serve. */
+  /** Returns those that do not serve, or refuse the login. */
   findSilent(services: readonly Service[]): Promise<Service[]>;
   listContents(service: Service): Promise<ServiceContents>;
   listTopics(): Promise<readonly string[]>;
@@ -43,14 +51,20 @@ export interface ServiceClient extends ServiceCalls {
   readRecords(options: ReadOptions, onRecords: (records: readonly TopicRecord[]) => void): Promise<void>;
 }
 
-/** Returns the client of the services on this machine's loopback. It keeps no connection open. */
-export function createServiceClient(runtime: Runtime): ServiceClient {
-  const locate = getLocalEndpoint;
+/** Returns a client that keeps no connection open. A service is on loopback, unless `entries` give it an address. */
+export function createServiceClient(runtime: Runtime, entries: readonly ServiceEntry[] = []): ServiceClient {
+  const locate = (service: Service) => findExternalEndpoint(entries, service) ?? getLocalEndpoint(service);
+  const isUsable = async (service: Service) => {
+    const external = findExternalEndpoint(entries, service);
+    return external === undefined
+      ? isServing(runtime, service, locate(service))
+      : isExternalUsable(runtime, service, external);
+  };
   const kafka = locate("kafka");
   const mysql = locate("mysql");
   return {
     findSilent: async (services) => {
-      const serving = await Promise.all(services.map((service) => isServing(runtime, service, locate(service))));
+      const serving = await Promise.all(services.map(isUsable));
       return services.filter((_, index) => !serving[index]);
     },
     listContents: (service) => listContents(runtime, service, locate(service)),
@@ -72,4 +86,10 @@ async function listContents(runtime: Runtime, service: Service, endpoint: Endpoi
   const { count, names } = await (await getService(service).loadServer()).listContents(runtime, endpoint, namesMax);
   const shorten = (name: string) => (name.length > nameLengthMax ? `${name.slice(0, nameLengthMax)}…` : name);
   return { count, names: names.toSorted().slice(0, namesMax).map(shorten) };
+}
+
+/** MySQL blocks a host whose connections keep ending before the login, so a server with logins gets nothing else. */
+async function isExternalUsable(runtime: Runtime, service: Service, endpoint: Endpoint): Promise<boolean> {
+  const driver = await getService(service).loadServer();
+  return driver.canLogIn?.(runtime, endpoint) ?? driver.isServing(runtime, endpoint);
 }

@@ -1,6 +1,6 @@
 /** What defines a service. See docs/decisions/168-a-service-is-defined-once.md. */
 import type { Text } from "../platform/i18n/index.ts";
-import type { Runtime } from "../runtime/index.ts";
+import type { Endpoint, Runtime } from "../runtime/index.ts";
 import type { PackageSetName } from "../tools/conda/index.ts";
 import type { ChartInput, ReadLimits } from "./tables/table.ts";
 
@@ -15,6 +15,8 @@ export interface ServiceDefinition {
   readonly contentUnit: Text;
   /** Matches the start of the class names of its Java clients. */
   readonly clientClasses: RegExp;
+  /** True means that storm-lab can log in to a server of the user's. Default: false. */
+  readonly hasLogin?: boolean;
   /** Default: it has no native programs. */
   readonly programs?: ServicePrograms;
   /** A file in the server's folder. `zooKeeper`: as in `ServerOptions`. Default: none. */
@@ -44,13 +46,7 @@ export interface ServicePrograms {
   readonly downloadPage: string;
 }
 
-/** Where a server listens, and how to log in. */
-export interface Endpoint {
-  readonly host: string;
-  readonly port: number;
-  readonly user?: string | undefined;
-  readonly password?: string | undefined;
-}
+export type { Endpoint };
 
 export interface ServerDriver {
   /** Returns the path of the server's program. Throws if this machine lacks it. */
@@ -59,6 +55,8 @@ export interface ServerDriver {
   prepare(runtime: Runtime, options: ServerOptions): Promise<ServerCommand>;
   /** True means that such a server answers. With its working `folder`, it must also have loaded the data there. */
   isServing(runtime: Runtime, endpoint: Endpoint, folder?: string): Promise<boolean>;
+  /** True means that the server answers, and accepts the login. Only services with `hasLogin` have it. */
+  canLogIn?(runtime: Runtime, endpoint: Endpoint): Promise<boolean>;
   /** Names at least `namesMax` items, if there are so many. Throws if the server does not answer. */
   listContents(runtime: Runtime, endpoint: Endpoint, namesMax: number): Promise<ServiceContents>;
 }

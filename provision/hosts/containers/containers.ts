@@ -7,6 +7,7 @@ import { createHash } from "node:crypto";
 import { getErrorMessage, isStormLabError, must } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { type Runtime, waitFor } from "../../../src/runtime/index.ts";
+import { listManagedServices } from "../../../src/services/index.ts";
 import { findServerPrograms } from "../../../src/services/programs/index.ts";
 import { javaMin, readLocalJavaFacts } from "../../../src/tools/index.ts";
 import { copiesLocalPrograms } from "../../cluster/image-system.ts";
@@ -93,7 +94,7 @@ function listPublishedPorts(layout: ClusterLayout, within: ClusterLayout, name: 
 /** The nodes get this machine's Java if it can run Java topologies. */
 async function findProgramsToCopy(runtime: Runtime, { spec, software }: ClusterLayout): Promise<CopiedPrograms> {
   const { java, javaNeeded = javaMin } = await readLocalJavaFacts(runtime, software);
-  const servers = await findServerPrograms(runtime, spec.services ?? []);
+  const servers = await findServerPrograms(runtime, listManagedServices(spec.services));
   if (typeof java === "string" || (software.length === 0 && java.version < javaMin)) return { servers };
   return { servers, javaHome: java.home, javaVersion: javaNeeded > javaMin ? java.version : undefined };
 }

@@ -1,5 +1,5 @@
 /** Checks, before anything changes, that the ports of the services are free on each node. */
-import { type Service, servicePorts, serviceTitles } from "../../../src/services/index.ts";
+import { type Service, servicePorts } from "../../../src/services/index.ts";
 import { serviceRunsError } from "../../../src/services/servers.ts";
 import type { ClusterLayout } from "../../cluster/layout.ts";
 import { getHostName } from "../../cluster/node-part.ts";
@@ -7,6 +7,7 @@ import { getClusterServices } from "../../cluster/service-daemons.ts";
 import type { HostPart } from "../../plan/actions.ts";
 import type { ProvisionContext } from "../../site/provision-context.ts";
 import { openPartHost } from "../cluster-parts.ts";
+import { listListeners } from "../listeners.ts";
 
 /** Throws SL-SERVICE-RUNS and the errors of hosts. */
 export async function requireServices(
@@ -19,7 +20,7 @@ export async function requireServices(
   for (const part of running) await requireFreePorts(context, part, services);
 }
 
-/** The ports of the services that the node's proxy already knows are the cluster's own. Source: proc_net_tcp(5). */
+/** The ports of the services that the node's proxy already knows are the cluster's own. */
 async function requireFreePorts(
   context: ProvisionContext,
   part: HostPart,
@@ -28,10 +29,9 @@ async function requireFreePorts(
   const config = part.layout.daemons.find(({ role }) => role === "proxy")?.configFiles[0];
   const write = part.actions.filter((action) => action.kind === "file").find(({ path }) => path === config);
   if (write === undefined) return;
-  const { stdout } = await (await openPartHost(context, part)).run(["cat", "/proc/net/tcp", "/proc/net/tcp6"]);
-  const taken = [...stdout.matchAll(/:([\dA-F]{4}) \S+ 0A /g)].map(([, port = ""]) => Number.parseInt(port, 16));
+  const taken = (await listListeners(await openPartHost(context, part))).map(({ port }) => port);
   const added = services.filter((service) => !write.before?.includes(`"${service}"`));
   const blocked = added.find((service) => taken.includes(servicePorts[service]));
   const host = getHostName(part);
-  if (blocked !== undefined) throw serviceRunsError(serviceTitles[blocked], `${host}:${servicePorts[blocked]}`, host);
+  if (blocked !== undefined) throw serviceRunsError(blocked, `${host}:${servicePorts[blocked]}`, host);
 }

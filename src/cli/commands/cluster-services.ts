@@ -1,8 +1,14 @@
 /** Gives the reader of stored results the services of a cluster that has a node on this machine. */
 import { dirname } from "../../platform/base/paths.ts";
 import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
-import { getLocalEndpoint, getService } from "../../services/index.ts";
-import { parseStormYaml, type StormConf } from "../../storm/conf/index.ts";
+import {
+  findExternalEndpoint,
+  getLocalEndpoint,
+  getService,
+  hasService,
+  type ServiceEntry,
+} from "../../services/index.ts";
+import { parseYaml, type StormConf } from "../../storm/conf/index.ts";
 import type { ClusterServices } from "../../storm/results/open-stored.ts";
 
 /** `conf`: a daemon's. One that `up` has not started finds no cluster.yaml, and so no services. */
@@ -12,16 +18,19 @@ export function openNodeServices(runtime: Runtime, conf: StormConf): ClusterServ
   // `up --with` adds services while the daemons go on.
   return openServices(runtime, async () => {
     const text = await readTextIfExists(runtime.fs, path);
-    return text === null ? [] : [parseStormYaml(text, path).values.services].flat();
+    return text === null
+      ? []
+      : ((parseYaml(text).value as { readonly services?: ServiceEntry[] } | null)?.services ?? []);
   });
 }
 
-/** `list` returns the names of the cluster's services. */
-export function openServices(runtime: Runtime, list: () => Promise<readonly unknown[]>): ClusterServices {
+/** `list` returns the entries of the cluster's services. */
+export function openServices(runtime: Runtime, list: () => Promise<readonly ServiceEntry[]>): ClusterServices {
   return {
     find: async (service) => {
-      const read = (await list()).includes(service) ? await getService(service).loadResults?.() : undefined;
-      const endpoint = getLocalEndpoint(service);
+      const entries = await list();
+      const read = hasService(entries, service) ? await getService(service).loadResults?.() : undefined;
+      const endpoint = findExternalEndpoint(entries, service) ?? getLocalEndpoint(service);
       return read === undefined ? null : { endpoint, readResults: (query) => read(runtime, endpoint, query) };
     },
   };

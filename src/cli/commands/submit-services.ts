@@ -10,7 +10,14 @@ import { escapeControls, quoteTypedArg, suggestCommand, wrongUsageError } from "
 import { relative } from "../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { allServices, getServiceAddress, type Service, serviceTitles } from "../../services/index.ts";
+import {
+  allServices,
+  getServiceAddress,
+  hasService,
+  listExternalServers,
+  type Service,
+  serviceTitles,
+} from "../../services/index.ts";
 import type { Mapping, Needs } from "../../storm/java/program/index.ts";
 import type { CommandContext } from "../command.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
@@ -58,13 +65,15 @@ export async function provideForJava(
   { needs, folder, sqlFiles, allowedHosts }: JavaNeeds,
 ): Promise<Mapping> {
   const own = getClusterServices(layout).services;
+  const external = listExternalServers(layout.spec.services).map(({ name, address }) => ({ name, address }));
+  const present = [...own, ...external.map(({ name }) => name)];
   const { checkNeeds } = await import("../../storm/java/program/index.ts");
   const { language } = context.globals;
   const t = createTranslator(texts, language);
   const print = (line: string) => context.stderr.write(`${escapeControls(line)}\n`);
   const formatTitles = (services: readonly Service[]) => services.map((each) => serviceTitles[each]).join(", ");
   // The files of other machines cannot be looked at.
-  const report = await checkNeeds(runtime, site.sharesDownloads ? needs : { ...needs, files: [] }, own, folder);
+  const report = await checkNeeds(runtime, site.sharesDownloads ? needs : { ...needs, files: [] }, present, folder);
   for (const text of report.warnings) warn(context, escapeControls(text[language]));
   if (report.wanted.length > 0) {
     print(t("absent", { titles: formatTitles(report.wanted) }));
@@ -88,7 +97,13 @@ export async function provideForJava(
         : t("unmapped", { addresses: own.map(getServiceAddress).join(", ") }),
     );
   const [zooKeeper] = layout.zooKeepers.map(({ host, clientPort }) => `${host}:${clientPort}`);
-  return { services: canMap ? own : [], zooKeeper, allowedHosts, ownsMysql: own.includes("mysql") };
+  return {
+    services: canMap ? own : [],
+    external: canMap ? external : [],
+    zooKeeper,
+    allowedHosts,
+    ownsMysql: own.includes("mysql"),
+  };
 }
 
 /**
@@ -117,15 +132,15 @@ export function requireMysql(layout: ClusterLayout | null, sqlFiles: readonly st
   if (sqlFiles.length === 0 || services.includes("mysql")) return;
   throw wrongUsageError({
     what: {
-      en: "--sql needs a cluster with MySQL, and this one has none",
-      zh: "--sql 需要带 MySQL 的集群，而这个集群没有",
+      en: "--sql needs a cluster with MySQL, and storm-lab runs none for this one",
+      zh: "--sql 需要带 MySQL 的集群，而 storm-lab 没有为这个集群运行 MySQL",
     },
     why: {
-      en: "a cluster has only the services that up has got with --with",
-      zh: "集群只带 up 的 --with 指定的那些服务",
+      en: "storm-lab loads files only into a MySQL that up has started with --with",
+      zh: "storm-lab 只把文件载入由 up 的 --with 启动的 MySQL",
     },
     hint:
-      layout === null
+      layout === null || hasService(layout.spec.services, "mysql")
         ? {
             en: "load the file with your server's own client, and leave --sql out",
             zh: "用你的服务器自己的客户端载入文件，并去掉 --sql",

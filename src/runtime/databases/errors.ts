@@ -151,6 +151,18 @@ export function databaseFenceRefusedError(shown: string, cause: unknown): StormL
   });
 }
 
+/** For an address from a topology's conf, in which the password is hidden. */
+export function unknownPasswordError(shown: string): StormLabError {
+  return databaseCommandError({
+    what: {
+      en: `The database ${shown} needs a password, and the services in cluster.yaml have none for this address.`,
+      zh: `数据库 ${shown} 需要密码，而 cluster.yaml 的 services 里没有这个地址的密码。`,
+    },
+    why: { en: "Only the topology's own code has the password.", zh: "只有 topology 自己的代码里有这个密码。" },
+    hint: { en: "Add this server to services, with its password.", zh: "把这台服务器和它的密码加到 services 里。" },
+  });
+}
+
 export function databaseEvictsError(shown: string, policy: string): StormLabError {
   return databaseCommandError({
     what: {

@@ -4,7 +4,7 @@
 
 import { randomUUID } from "node:crypto";
 import { Redis } from "ioredis";
-import { isStormLabError } from "../../platform/base/index.ts";
+import { hiddenText, isStormLabError } from "../../platform/base/index.ts";
 import type { RedisAddress } from "../databases/address.ts";
 import {
   databaseEvictsError,
@@ -14,6 +14,7 @@ import {
   databaseRefusedError,
   databaseTimeoutMs,
   databaseUnreachableError,
+  unknownPasswordError,
 } from "../databases/errors.ts";
 import { pause } from "../pause.ts";
 import type { Database, ScanPage, Statement } from "../runtime.ts";
@@ -61,7 +62,8 @@ export class RedisDatabase implements Database {
       .#request(({ redis }) => redis.ping())
       .catch(async (error: unknown) => {
         await database.close();
-        throw error;
+        const isHidden = address.password === hiddenText && isStormLabError(error, "SL-DATABASE-REFUSED");
+        throw isHidden ? unknownPasswordError(address.shown) : error;
       });
     return database;
   }
@@ -201,12 +203,24 @@ export class RedisDatabase implements Database {
     });
     try {
       await redis.connect();
-      await redis.select(this.#address.index);
+      await this.#select(redis);
       this.#evictionPolicy = await readEvictionPolicy(redis);
       this.#connection = redis;
     } catch (error) {
       redis.disconnect();
       throw failure ?? error;
+    }
+  }
+
+  /** Redis before 6.0 has no users, so it refuses AUTH with one. ioredis then goes on without a login. */
+  async #select(redis: Redis): Promise<void> {
+    const { index, password } = this.#address;
+    try {
+      await redis.select(index);
+    } catch (error) {
+      if (password === undefined || !isErrorReply(error) || !error.message.startsWith("NOAUTH")) throw error;
+      await redis.auth(password);
+      await redis.select(index);
     }
   }
 
@@ -220,7 +234,7 @@ export class RedisDatabase implements Database {
     return new Redis({
       host,
       port,
-      ...(user === undefined ? {} : { username: user }),
+      ...(user === undefined || user === "default" ? {} : { username: user }),
       ...(password === undefined ? {} : { password }),
       lazyConnect: true,
       enableOfflineQueue: false,

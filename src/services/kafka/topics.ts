@@ -1,11 +1,12 @@
 /** Lists and creates topics in Kafka. */
 
 import { commandValueError, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
-import { type Runtime, waitFor } from "../../runtime/index.ts";
+import { isAddressOf, type Runtime, waitFor } from "../../runtime/index.ts";
 import { noKafkaError, unknownTopicError } from "../errors.ts";
 import { type Endpoint, formatEndpoint } from "../index.ts";
 import { isListening } from "../probe.ts";
 import { type KafkaAdmin, kafkaUnreachableError, loadKafkaAdmin } from "./client/index.ts";
+import { kafkaPort } from "./port.ts";
 
 const leaderTimeoutMs = 20_000;
 const readyTimeoutMs = 5000;
@@ -51,7 +52,8 @@ export function createTopics(runtime: Runtime, endpoint: Endpoint, topics: reado
 /** A broker that has just started would name no topics, so it gets a moment. */
 async function withAdmin<T>(runtime: Runtime, endpoint: Endpoint, use: (admin: KafkaAdmin) => Promise<T>): Promise<T> {
   const address = formatEndpoint(endpoint);
-  if (!(await isListening(runtime, endpoint))) throw noKafkaError(address);
+  if (!(await isListening(runtime, endpoint)))
+    throw isAddressOf(endpoint, kafkaPort) ? noKafkaError(address) : kafkaUnreachableError(address, "no connection");
   const admin = await loadKafkaAdmin(address);
   try {
     await waitFor(runtime, { what: "Kafka", intervalMs: pollMs, timeoutMs: readyTimeoutMs }, () => admin.isServing([]));

@@ -10,6 +10,7 @@ export const mysql: ServiceDefinition = {
   memoryMb: 120,
   contentUnit: { en: "table", zh: "表" },
   clientClasses: /^(com\.mysql|org\.mariadb)\./,
+  hasLogin: true,
   programs: {
     product: "MariaDB",
     // MariaDB comes first, since the pinned MySQL gets no security updates.

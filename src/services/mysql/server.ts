@@ -18,6 +18,14 @@ export const mysqlServer: ServerDriver = {
     return { program, args: listMysqlArgs(program, options, runtime.clock.nowMs()) };
   },
   isServing: (runtime, endpoint) => isGreeting(runtime, endpoint, greeting),
+  canLogIn: (runtime, endpoint) =>
+    createMysqlQuery(
+      runtime,
+      endpoint,
+    )("SELECT 1").then(
+      () => true,
+      () => false,
+    ),
   listContents: async (runtime, endpoint, namesMax) => {
     const limits = { tables: namesMax, rows: 1, cellLength: 1 };
     const { count, tables } = await readMysqlTables(createMysqlQuery(runtime, endpoint), limits);

@@ -8,6 +8,7 @@ export const redis: ServiceDefinition = {
   contentUnit: { en: "key", zh: " key" },
   clientClasses:
     /^(redis\.clients|io\.lettuce|org\.redisson|org\.apache\.storm\.redis|org\.springframework\.data\.redis)\./,
+  hasLogin: true,
   programs: {
     product: "Redis",
     servers: ["redis-server"],

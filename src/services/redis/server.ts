@@ -25,6 +25,10 @@ export const redisServer: ServerDriver = {
     ],
   }),
   isServing: (runtime, endpoint) => isGreeting(runtime, endpoint, greeting),
+  // Opening needs the login, but would wait ten seconds for a server that is down.
+  canLogIn: async (runtime, endpoint) =>
+    (await isGreeting(runtime, endpoint, greeting)) &&
+    withRedis(runtime, endpoint, async () => true).catch(() => false),
   listContents: async (runtime, endpoint, namesMax) => {
     const limits = { tables: namesMax, rows: 1, cellLength: 1 };
     const { count, tables } = await withRedis(runtime, endpoint, (redis) => readRedisTables(redis, limits));

@@ -2,7 +2,7 @@
 
 import type { Runtime } from "../../runtime/index.ts";
 import { serviceRunsError } from "../errors.ts";
-import { getLocalEndpoint, getServiceAddress, type Service, servicePorts, serviceTitles } from "../index.ts";
+import { getLocalEndpoint, getServiceAddress, type Service, servicePorts } from "../index.ts";
 import { isListening } from "../probe.ts";
 import type { ServerCommand, ServerOptions } from "../service-definition.ts";
 import { isServing, prepareServer, requireServers } from "./drivers.ts";
@@ -38,5 +38,5 @@ export function isDaemonServing(runtime: Runtime, service: Service, folder: stri
 
 async function requireFreePort(runtime: Runtime, service: Service): Promise<void> {
   if (await isListening(runtime, getLocalEndpoint(service)))
-    throw serviceRunsError(serviceTitles[service], getServiceAddress(service));
+    throw serviceRunsError(service, getServiceAddress(service));
 }

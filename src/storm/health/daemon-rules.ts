@@ -58,6 +58,8 @@ function checkResponse(daemon: DaemonFacts, facts: HealthFacts): Problem[] {
   if (process === "lost")
     return [createProblem(isDown(daemon, facts) ? "error" : "unknown", "SL-DOCTOR-UNREACHED", subject, values)];
   if (responds !== false) return [];
+  const { title, externalAddress: address } = daemon;
+  if (address !== undefined) return [createProblem("error", "SL-DOCTOR-OWN-SERVER", subject, { title, address })];
   if (role === "supervisor" && process === "running")
     return [createProblem("error", "SL-DOCTOR-SUPERVISOR", subject, values, logs)];
   // Only a command can look at the processes of another host.

@@ -19,6 +19,8 @@ export interface ExpectedDaemon {
   readonly address: { readonly host: string; readonly port: number } | null;
   /** True means that storm-lab's commands can start it. */
   readonly isManaged: boolean;
+  /** The `host:port` of a service that the user runs. A node asks it, with the login from cluster.yaml. */
+  readonly externalAddress?: string;
 }
 
 /** `lost`: its host cannot be reached. `unknown`: the observer has no access to the processes of that host. */

@@ -27,6 +27,7 @@ import {
   suggestCommand,
 } from "../../platform/base/index.ts";
 import { isJavaTopology, type StormTopology } from "../../platform/wire/thrift/index.ts";
+import { hasService, type Service } from "../../services/index.ts";
 import {
   DRPCClient,
   type DRPCCounts,
@@ -75,6 +76,11 @@ export class LabCluster {
 
   get name(): string {
     return this.layout.spec.name;
+  }
+
+  /** True means that cluster.yaml names the service, whether storm-lab or the user runs it. */
+  hasService(service: Service): boolean {
+    return hasService(this.layout.spec.services, service);
   }
 
   /** Gives access to the Kafka, Redis and MySQL that the cluster's workers reach. */

@@ -11,7 +11,13 @@ import {
   type Footprint,
   formatClusterFile,
 } from "../../../provision/index.ts";
-import { isService, type Service } from "../../services/index.ts";
+import {
+  addressPattern,
+  type ExternalServer,
+  isService,
+  listManagedServices,
+  type ServiceEntry,
+} from "../../services/index.ts";
 import { parseHosts } from "./host-names.ts";
 import { nobody, withViewers } from "./viewers.ts";
 
@@ -38,6 +44,8 @@ export interface Answers {
   readonly ui: number;
   /** The services, in the form of `formatServices`. */
   readonly with: string;
+  /** The user's own servers with the passwords that were typed. No flag and no saved answer has them. */
+  readonly logins?: readonly ExternalServer[];
   /** Who may look, in the form of `formatViewers`. */
   readonly allow: string;
   readonly ending: FinalAction;
@@ -45,13 +53,21 @@ export interface Answers {
 
 export const noServices = "none";
 
-/** Returns a text such as `kafka,redis`, or `none`. */
-export function formatServices(services: readonly string[] = []): string {
-  return [...new Set(services)].join(",") || noServices;
+/** Returns a text such as `kafka,redis=node1:6379`, or `none`. It has no logins. */
+export function formatServices(entries: readonly ServiceEntry[] = []): string {
+  const words = entries.map((entry) => (typeof entry === "string" ? entry : `${entry.name}=${entry.address}`));
+  return [...new Set(words)].join(",") || noServices;
 }
 
-export function parseServices(text: string): Service[] {
-  return text.split(",").filter(isService);
+/** Leaves out words that are no entries. A server has the login of the first of `known` with its name and address. */
+export function parseServices(text: string, known: readonly ExternalServer[] = []): ServiceEntry[] {
+  return text.split(",").flatMap((word): ServiceEntry[] => {
+    const [name = "", address] = word.split("=");
+    if (!isService(name)) return [];
+    if (address === undefined) return [name];
+    if (!addressPattern.test(address)) return [];
+    return [known.find((each) => each.name === name && each.address === address) ?? { name, address }];
+  });
 }
 
 /** The answers for flags that are not given. */
@@ -92,7 +108,7 @@ export function toClusterSpec(answers: Answers, known: ClusterSpec["hosts"] = []
     supervisors: { count: supervisors, slots },
     drpc: { count: drpc },
     ui: { count: ui },
-    ...(answers.with === noServices ? {} : { services: parseServices(answers.with) }),
+    ...(answers.with === noServices ? {} : { services: parseServices(answers.with, answers.logins) }),
   };
 }
 
@@ -152,7 +168,7 @@ function listLocationKeys(target: Answers["target"]): readonly ("hosts" | "home"
 export function computeFootprint(answers: Answers): Footprint {
   const { zookeeper, nimbus, supervisors, slots, drpc, ui } = answers;
   const spec = toClusterSpec(answers);
-  const { services = [] } = spec;
+  const services = listManagedServices(spec.services);
   const proxy = services.length === 0 || answers.target === "processes" ? 0 : countNodes(spec);
   const counts = { zookeeper, nimbus, supervisor: supervisors, drpc, ui, proxy };
   return estimateFootprint({ ...counts, ...Object.fromEntries(services.map((service) => [service, 1])) }, slots, spec);

@@ -10,6 +10,7 @@ import {
   parseClusterFile,
   toAllowValue,
 } from "../../../provision/index.ts";
+import { listExternalServers, type ServiceEntry } from "../../services/index.ts";
 import { parseYaml } from "../../storm/conf/index.ts";
 import {
   type Answers,
@@ -77,7 +78,7 @@ export function createDraft(text: string, spec: ClusterSpec, file: string): Draf
       apache,
       ...(spec.services === undefined
         ? {}
-        : { services: answers.with === start.with ? spec.services : parseServices(answers.with) }),
+        : { services: answers.with === start.with ? spec.services : resolveServices(answers, spec) }),
       zookeeper: {
         ...spec.zookeeper,
         servers: answers.zookeeper,
@@ -109,8 +110,13 @@ function isRelevant(key: keyof typeof yamlPaths, { target }: Answers): boolean {
 
 function resolveValue(key: keyof typeof yamlPaths, answers: Answers, spec: ClusterSpec): unknown {
   if (key === "allow") return toAllowValue(withViewers(spec.allow, answers.allow));
-  if (key === "with") return parseServices(answers.with);
+  if (key === "with") return resolveServices(answers, spec);
   return key === "hosts" ? resolveHosts(answers, spec) : answers[key];
+}
+
+/** Each server keeps its login from the file. */
+function resolveServices({ with: text, logins = [] }: Answers, { services }: ClusterSpec): ServiceEntry[] {
+  return parseServices(text, [...logins, ...listExternalServers(services)]);
 }
 
 /** Each host keeps its other values from the file. */
@@ -163,7 +169,7 @@ const yamlPaths = {
   ui: ["ui", "count"],
   with: ["services"],
   allow: ["allow"],
-} as const satisfies Readonly<Record<Exclude<keyof Answers, "ending">, readonly string[]>>;
+} as const satisfies Readonly<Record<Exclude<keyof Answers, "ending" | "logins">, readonly string[]>>;
 const keys = Object.keys(yamlPaths) as (keyof typeof yamlPaths)[];
 
 function toAnswers(spec: ClusterSpec): Answers {

@@ -3,8 +3,7 @@
 import { allowSourceRule, findFreePortBlock } from "../../../provision/index.ts";
 import { commandValueError, padLatinStart, type StormLabError, wrongUsageError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { isService } from "../../services/index.ts";
-import { type Answers, formatServices, noServices } from "./answers.ts";
+import { type Answers, formatServices, noServices, parseServices } from "./answers.ts";
 import { formatHosts, parseHosts } from "./host-names.ts";
 import { parseViewers } from "./viewers.ts";
 
@@ -75,12 +74,13 @@ function parseAllowFlag(text: string): string {
 /** PowerShell passes such a list to a script with blanks instead of commas. */
 function parseWithFlag(text: string): string {
   const names = text.toLowerCase().split(/[, ]+/);
-  if (text === noServices || names.every(isService)) return formatServices(names);
+  const entries = parseServices(names.join(","));
+  if (text === noServices || entries.length === names.length) return formatServices(entries);
   throw commandValueError({
     what: { en: `--with cannot be ${text}`, zh: `--with 不能是 ${text}` },
     why: {
-      en: "it must be none, or some of kafka, redis and mysql",
-      zh: "它必须是 none，或者 kafka、redis、mysql 中的几个",
+      en: "it must be none, or some of kafka, redis and mysql; your own server is written like redis=node1:6379",
+      zh: "它必须是 none，或者 kafka、redis、mysql 中的几个；你自己的服务器写成 redis=node1:6379",
     },
     hint: {
       en: "run the command again with a value such as --with kafka,redis",

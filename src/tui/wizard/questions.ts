@@ -4,7 +4,13 @@
  */
 
 import { countNodes, needsMoreMachines } from "../../../provision/index.ts";
-import { isService, serviceTitles } from "../../services/index.ts";
+import {
+  hasService,
+  isService,
+  listExternalServers,
+  listManagedServices,
+  serviceTitles,
+} from "../../services/index.ts";
 import {
   type Answers,
   computeFootprint,
@@ -239,13 +245,20 @@ const extrasQuestion: Question = {
 };
 
 function formatExtras({ drpc, ui, with: services }: Answers): string {
-  return [...(drpc > 0 ? ["drpc"] : []), ...(ui > 0 ? ["ui"] : []), ...parseServices(services)].join(" ") || "none";
+  return (
+    [...(drpc > 0 ? ["drpc"] : []), ...(ui > 0 ? ["ui"] : []), ...listManagedServices(parseServices(services))].join(
+      " ",
+    ) || "none"
+  );
 }
 
 function withExtras(text: string, answers: Answers): Answers {
   const names = text.split(" ");
   const count = (name: string) => (names.includes(name) ? 1 : 0);
-  return { ...answers, drpc: count("drpc"), ui: count("ui"), with: formatServices(names.filter(isService)) };
+  // The user's own servers stay, whatever is chosen.
+  const external = listExternalServers(parseServices(answers.with));
+  const managed = names.filter(isService).filter((name) => !hasService(external, name));
+  return { ...answers, drpc: count("drpc"), ui: count("ui"), with: formatServices([...managed, ...external]) };
 }
 
 function formatExtrasLabel(text: string, t: WizardTranslator): string {

@@ -4,6 +4,7 @@
  */
 import { findFreePortBlock, getHomeForUser, type ProvisionContext } from "../../../provision/index.ts";
 import { type Language, wrapText } from "../../platform/i18n/index.ts";
+import { listManagedServices } from "../../services/index.ts";
 import type { Answers } from "./answers.ts";
 import { checkAnswer, checkEngine, checkProgram, listWarnings, type MachineLimits } from "./checks.ts";
 import type { Draft } from "./draft.ts";
@@ -12,6 +13,7 @@ import { HostLogins, type HostsOptions } from "./host-logins.ts";
 import { KeyRouter, type TerminalInput } from "./key-router.ts";
 import { choose, type PromptResult, promptText } from "./prompts.ts";
 import { type Choice, formatFootprint, getQuestion, isFault, type MachineState, type Question } from "./questions.ts";
+import { findRunningServers, offerServers } from "./running-servers.ts";
 import { deleteSavedAnswers, readKept, type SavedAnswers, saveAnswers } from "./saved-answers.ts";
 import { Screen, type WizardTerminal } from "./screen.ts";
 import { type Heading, SubPrompt } from "./sub-prompt.ts";
@@ -154,12 +156,22 @@ class Wizard implements AsyncDisposable {
     if (prompted.kind === "back") this.#flow = applyReply(this.#flow, { kind: "back" }, this.#t);
     if (prompted.kind !== "answer") return;
     const next = applyReply(this.#flow, { kind: "answer", text: prompted.text }, this.#t);
+    if (question.key === "extras" && next.fault === null) return this.#offerServers(next);
     const live = next.fault === null ? await this.#tryAnswer(question, next.answers) : null;
     this.#flow = live === null ? next : { ...this.#flow, fault: live === "" ? null : live };
     if (live === null && next.fault === null) return;
     this.#typed = prompted.text;
     if (question.key === "target") this.#pointed = prompted.text;
     this.#types = types;
+  }
+
+  /** Goes on to `next`, unless the person goes back. */
+  async #offerServers(next: Flow): Promise<void> {
+    const { context, clusterExists, draft } = this.#options;
+    const own = clusterExists ? listManagedServices(draft.toSpec(draft.start).services) : [];
+    const servers = await findRunningServers(context.runtime, this.#logins.hosts, next.answers, own);
+    const answers = await offerServers(this.#subPrompt, servers, next.answers, this.#t);
+    if (answers !== null) this.#flow = { ...next, answers };
   }
 
   /**

@@ -326,6 +326,21 @@ const texts = {
 
   planNode: { en: "node", zh: "节点" },
   planRuns: { en: "runs", zh: "运行" },
+  serverAsk: {
+    en: "{title} already runs at {address}. Use it?",
+    zh: "{address} 上已经有 {title} 在运行。要使用它吗？",
+  },
+  serverYes: { en: "Yes, use my own server", zh: "是，使用我自己的服务器" },
+  serverYesNote: {
+    en: "Topologies and labs use it. storm-lab never stops or empties it.",
+    zh: "topology 和实验会使用它。storm-lab 绝不会停止或清空它。",
+  },
+  serverNo: { en: "No", zh: "否" },
+  serverNoNote: {
+    en: "While it has that port, storm-lab cannot start another {title}.",
+    zh: "只要它占着那个端口，storm-lab 就无法再启动一个 {title}。",
+  },
+  serverPassword: { en: "The password of {title} (Enter if it has none)", zh: "{title} 的密码（没有就直接按 Enter）" },
   resumeAsk: { en: "You have answers from last time. Go on with them?", zh: "上次的回答还在。接着来吗？" },
   resumeYes: { en: "go on", zh: "接着来" },
   resumeYesNote: { en: "You go on at the question where you stopped.", zh: "从上次停下的那一题继续。" },

@@ -1,4 +1,6 @@
 /** Makes the lines that the wizard shows next to its questions. This code is pure. */
+
+import { hideServicePasswords } from "../../../provision/index.ts";
 import { displayWidth, padEnd, truncateLine, wrapText } from "../../platform/i18n/index.ts";
 import { type Answers, computeFootprint } from "./answers.ts";
 import type { Draft } from "./draft.ts";
@@ -110,6 +112,6 @@ const planRowsMax = 9;
 
 /** Leaves out comments and lines that never change. */
 function renderYamlLines(draft: Draft, answers: Answers): string[] {
-  const lines = draft.toFileText(answers).split("\n");
+  const lines = hideServicePasswords(draft.toFileText(answers)).split("\n");
   return lines.filter((line) => line.trim() !== "" && !/^\s*#|^target: processes$|^storm: \{\}$/.test(line));
 }

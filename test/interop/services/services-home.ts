@@ -28,6 +28,11 @@ export class ServicesHome extends ClusterHome {
     this.#network = network;
   }
 
+  /** A command after these words runs in the namespace. */
+  get enter(): readonly string[] {
+    return this.#network.enter;
+  }
+
   override start(args: readonly string[], input?: string): RunningProcess {
     return this.startProgram([...getStormLabCommand(), ...args], input);
   }

@@ -7,6 +7,7 @@ import {
   defaultSpec,
   getClusterFilePath,
   getTraits,
+  hideServicePasswords,
   listClusterNames,
   loadCluster,
   loadClusterJsonSchema,
@@ -176,7 +177,7 @@ export async function finish(
   const text = draft.toFileText(answers);
   const spec = await parseClusterFile(text, "cluster.yaml");
   if (answers.ending === "print") {
-    context.stdout.write(text);
+    context.stdout.write(hideServicePasswords(text));
     return exitCodes.done;
   }
   const { name } = answers;

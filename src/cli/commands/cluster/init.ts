@@ -102,8 +102,8 @@ export const initCommand = defineCommand({
     {
       flags: "--with <services>",
       summary: {
-        en: "kafka, redis or mysql on node1, with commas between several; or none",
-        zh: "在 node1 上运行 kafka、redis 或 mysql，多个之间用逗号分隔；none 表示都不要",
+        en: "kafka, redis or mysql on node1, with commas between several; redis=HOST:PORT for your own server; or none",
+        zh: "在 node1 上运行 kafka、redis 或 mysql，多个之间用逗号分隔；redis=主机:端口 表示你自己的服务器；none 表示都不要",
       },
     },
     {

@@ -24,7 +24,7 @@ import {
 } from "../../../../provision/index.ts";
 import { isStormLabError } from "../../../platform/base/index.ts";
 import { formatLeftTable, localize, type Text } from "../../../platform/i18n/index.ts";
-import { getServiceAddress, serviceTitles } from "../../../services/index.ts";
+import { getServiceAddress, listExternalServers, serviceTitles } from "../../../services/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
 import { getAccessTranslator } from "./access-texts.ts";
@@ -126,7 +126,9 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
   const zookeeper = ensemble.servers.map(({ host, clientPort }) => `${host}:${clientPort}`);
   const slots = spec.supervisors.count * spec.supervisors.slots;
   const { services } = getClusterServices(layout);
-  const addresses = Object.fromEntries(services.map((service) => [service, [getServiceAddress(service)]]));
+  const external = listExternalServers(spec.services);
+  const servers = [...services.map((name) => ({ name, address: getServiceAddress(name) })), ...external];
+  const addresses = Object.fromEntries(servers.map(({ name, address }) => [name, [address]]));
   const event = {
     v: 1,
     type: "up",
@@ -147,8 +149,8 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
     ["supervisor", [t("supervisors", { count: spec.supervisors.count, slots })]],
     ["DRPC", drpc],
     ["UI", ui],
-    ...services.map(
-      (service) =>
+    ...servers.map(
+      ({ name: service }) =>
         [serviceTitles[service], [describeServiceAddress(layout, service)[context.globals.language]]] as const,
     ),
     ["Prometheus", spec.prometheus === undefined ? [] : [...prometheus, "conf/prometheus.yml"]],

@@ -15,6 +15,9 @@ import {
   stringSerializers,
 } from "@platformatic/kafka";
 import { getErrorMessage } from "../../../platform/base/index.ts";
+import { isAddressOf, readExternalServer } from "../../../runtime/index.ts";
+import { formatEndpoint } from "../../endpoint.ts";
+import { kafkaPort } from "../port.ts";
 import { groupInUse } from "./errors.ts";
 import { fetchApi, isolationLevels, readFetchResponse, sendFetch } from "./fetch-request.ts";
 import type { KafkaAdmin } from "./kafka-admin.ts";
@@ -194,8 +197,13 @@ function decompress(codec: number, bytes: Buffer): Buffer {
   return algorithm.decompressSync(bytes);
 }
 
+/** In a cluster with the user's own Kafka, the usual address on loopback stands for that one. */
 function splitServers(bootstrapServers: string): string[] {
-  return bootstrapServers.split(",").map((server) => server.trim());
+  const external = readExternalServer("kafka");
+  return bootstrapServers.split(",").map((server) => {
+    const [host = "", port] = server.trim().split(":");
+    return external && isAddressOf({ host, port: Number(port) }, kafkaPort) ? formatEndpoint(external) : server.trim();
+  });
 }
 
 /** Leaves out partitions without a known offset, −1. */

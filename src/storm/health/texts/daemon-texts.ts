@@ -121,6 +121,20 @@ export const daemonTexts = {
     },
     hint: { en: "check that it runs, and read its log", zh: "确认它在运行，并查看它的日志" },
   },
+  "SL-DOCTOR-OWN-SERVER": {
+    what: {
+      en: "your {title} at {address} does not answer, or refuses the login",
+      zh: "你在 {address} 上的 {title} 没有应答，或者拒绝了登录",
+    },
+    why: {
+      en: "cluster.yaml names it as your own server, which storm-lab never starts",
+      zh: "cluster.yaml 里写明它是你自己的服务器，storm-lab 不会启动它",
+    },
+    hint: {
+      en: "start it; or correct its address, user or password in cluster.yaml, and run up again",
+      zh: "启动它；或者改正 cluster.yaml 里它的地址、用户名或密码，再运行一次 up",
+    },
+  },
   "SL-DOCTOR-UNREACHED": {
     what: { en: "the host of {process}, {node}, cannot be reached", zh: "连不上 {process} 所在的主机 {node}" },
     why: {

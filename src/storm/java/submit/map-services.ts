@@ -31,7 +31,7 @@ export async function mapServices(
   const code = await ProgramCode.read(toolchain.runtime.fs, { home: toolchain.stormHome, linked, run: toolchain });
   const needs = await code.findNeeds(toolchain.runtime.fs, argv.slice(1), workingFolder ?? ".");
   const mapping = await provide(needs);
-  if (mapping.services.length === 0) return none;
+  if (mapping.services.length === 0 && !mapping.external?.length) return none;
   const options = listMappingOptions(mapping);
   const jvmOptions = isLocal ? [...(await listAgentOptions(toolchain)), ...options] : [];
   return {

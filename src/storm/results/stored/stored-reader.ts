@@ -1,13 +1,14 @@
 /** Reads what topologies have stored, for all who look (docs/decisions/151). A caller never names an address. */
 import { hiddenText, isSecretName } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
+import { isAddressOf } from "../../../runtime/index.ts";
 import {
   allServices,
   type Endpoint,
-  isAddressOf,
   type ResultsQuery,
   type Service,
   type ServiceResults,
+  servicePorts,
   serviceTitles,
 } from "../../../services/index.ts";
 import type { ChartInput } from "../../../services/tables/index.ts";
@@ -49,7 +50,10 @@ const topologiesMax = 32;
 const foreign: Reading = {
   tables: [],
   isPartial: false,
-  problem: { en: "this cluster has no such service here", zh: "这个集群在这里没有该服务" },
+  problem: {
+    en: "this server is not among the services in cluster.yaml, or only the cluster's nodes reach it",
+    zh: "cluster.yaml 的 services 里没有这台服务器，或者只有集群的节点能访问它",
+  },
 };
 
 /** Its methods never reject, so that other results stay visible. What fails is a `problem` of their answer. */
@@ -121,7 +125,9 @@ async function readService(
   { addresses, keys, isTrident }: StoredSources,
 ): Promise<Reading> {
   const server = (await services?.find(service)) ?? null;
-  const used = addresses.filter((each) => each.service === service && isAddressOf(each, service, server?.endpoint));
+  const used = addresses.filter(
+    (each) => each.service === service && isAddressOf(each, servicePorts[service], server?.endpoint),
+  );
   if (server === null || used.length === 0) return foreign;
   const databases = used.flatMap(({ database }) => database || []);
   const read = await server.readResults({ databases, keys, stateKeyPattern, isTrident, limits, tablesMax });

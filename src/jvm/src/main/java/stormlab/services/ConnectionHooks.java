@@ -18,7 +18,8 @@ public final class ConnectionHooks {
     private static final boolean HAS_SERVICES = Server.isAnyProvided();
     private static final boolean IS_WORKER = System.getProperty("worker.id") != null;
     private static final Hosts HOSTS = new Hosts(
-            System.getProperty("storm-lab.allowed.hosts", ""), System.getProperty("storm-lab.cluster.hosts", ""));
+            System.getProperty("storm-lab.allowed.hosts", ""),
+            System.getProperty("storm-lab.cluster.hosts", "") + Server.listExternalHosts());
 
     /** Since Java 14, ZooKeeper's clients 3.4.13 and 3.4.14 take this for a part of the host's name. */
     private static final String UNRESOLVED = "/<unresolved>";
@@ -62,6 +63,9 @@ public final class ConnectionHooks {
         }
         InetSocketAddress address = (InetSocketAddress) endpoint;
         Server server = Server.find(caller, address.getPort());
+        if (server != null) {
+            address = server.redirectToExternal(address);
+        }
         boolean isInternal = HOSTS.isInternal(address);
         if (isInternal && (caller.isStorm() || isOtherZooKeeper(server, address))) {
             return address;

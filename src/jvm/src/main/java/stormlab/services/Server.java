@@ -41,7 +41,33 @@ enum Server {
 
     /** Returns where storm-lab's server is. It must be provided. */
     InetSocketAddress getAddress() {
-        String address = getProperty();
+        return parseAddress(getProperty());
+    }
+
+    /** Returns the hosts of the user's own servers, each with a comma before it. */
+    static String listExternalHosts() {
+        StringBuilder hosts = new StringBuilder();
+        for (Server each : values()) {
+            String address = each.getExternalProperty();
+            if (address != null) {
+                hosts.append(',').append(address, 0, address.lastIndexOf(':'));
+            }
+        }
+        return hosts.toString();
+    }
+
+    /** Only the usual port on loopback stands for the user's own server, since a Kafka may have several brokers. */
+    InetSocketAddress redirectToExternal(InetSocketAddress address) {
+        boolean isUsual =
+                address.getPort() == usualPort && address.getHostString().matches("localhost|127\\.0\\.0\\.1");
+        return isUsual && getExternalProperty() != null ? parseAddress(getExternalProperty()) : address;
+    }
+
+    private String getExternalProperty() {
+        return System.getProperty("storm-lab.external." + this);
+    }
+
+    private static InetSocketAddress parseAddress(String address) {
         int colon = address.lastIndexOf(':');
         return new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
     }

@@ -36,6 +36,7 @@ import stormlab.bytecode.Methods;
  *
  * <ul>
  *   <li>{@code storm-lab.service.NAME}: the address of a service that storm-lab provides.
+ *   <li>{@code storm-lab.external.NAME}: the address of the user's own server for a service.
  *   <li>{@code storm-lab.allowed.hosts}: the hosts that the user allows, with commas between them.
  *   <li>{@code storm-lab.cluster.hosts}: the hosts that count as this machine does.
  *   <li>{@code storm-lab.mysql.create}: true lets a driver create its database.

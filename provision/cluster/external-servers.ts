@@ -1,0 +1,60 @@
+/** Handles the user's own servers in a cluster's files (docs/decisions/169). This code is pure. */
+import { hiddenText } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+import { isLoopback } from "../../src/runtime/index.ts";
+import {
+  type ExternalServer,
+  getEntryName,
+  getService,
+  listExternalServers,
+  toEndpoint,
+} from "../../src/services/index.ts";
+import { editYaml, parseYaml } from "../../src/storm/conf/index.ts";
+import type { DesiredFile } from "../../src/tools/index.ts";
+import type { ClusterSpec } from "./cluster-spec.ts";
+import { getTraits } from "./target-traits.ts";
+
+/** Daemons and workers get this path as STORM_LAB_SERVERS. `folder`: that of the cluster. */
+export function getServersFilePath(folder: string): string {
+  return `${folder}/conf/servers.json`;
+}
+
+/** No daemon has it among its `configFiles`, so a change restarts nothing. */
+export function buildServersFile({ services }: ClusterSpec, folder: string): DesiredFile {
+  const endpoints = Object.fromEntries(listExternalServers(services).map((each) => [each.name, toEndpoint(each)]));
+  return { path: getServersFilePath(folder), text: `${JSON.stringify(endpoints, null, 2)}\n`, isPrivate: true };
+}
+
+/** Returns what is wrong with this entry of the cluster's services, or null. */
+export function findServerMistake(spec: ClusterSpec, server: ExternalServer): Text | null {
+  const { title, hasLogin = false } = getService(server.name);
+  if (spec.services?.some((other) => other !== server && getEntryName(other) === server.name))
+    return { en: `names ${server.name}, as another entry does`, zh: `和另一项都写了 ${server.name}` };
+  if (!hasLogin && (server.user ?? server.password) !== undefined)
+    return {
+      en: `must have no user or password: storm-lab cannot log in to ${title}`,
+      zh: `不能写用户名和密码：storm-lab 不支持登录 ${title}`,
+    };
+  if (getTraits(spec).sharesMachine || !isLoopback(toEndpoint(server).host)) return null;
+  return {
+    en: "must have an address that all nodes reach, not one on loopback",
+    zh: "的地址必须是所有节点都能访问的，不能是回环地址",
+  };
+}
+
+/** `text`: that of a cluster.yaml. */
+export function hasServicePassword(text: string): boolean {
+  return listPasswordPaths(text).length > 0;
+}
+
+/** Returns the text of a cluster.yaml as it may be shown. */
+export function hideServicePasswords(text: string): string {
+  return listPasswordPaths(text).reduce((before, path) => editYaml(before, path, hiddenText), text);
+}
+
+function listPasswordPaths(text: string): (string | number)[][] {
+  const { value, faults } = parseYaml(text);
+  const { services } = (value ?? {}) as { readonly services?: unknown };
+  if (faults.length > 0 || !Array.isArray(services)) return [];
+  return services.flatMap((entry, index) => (entry?.password === undefined ? [] : [["services", index, "password"]]));
+}

@@ -1,0 +1,34 @@
+/** Redirects a topology to a server that the user runs (docs/decisions/169). This code is pure. */
+import { hiddenText } from "../../platform/base/index.ts";
+import { redisPort } from "./errors.ts";
+
+/** Where a server listens, and how to log in. */
+export interface Endpoint {
+  readonly host: string;
+  readonly port: number;
+  readonly user?: string | undefined;
+  readonly password?: string | undefined;
+}
+
+/** True means that a program's `address` stands for `server`: it is that server's, or `usualPort` on loopback. */
+export function isAddressOf(address: Endpoint, usualPort: number, server?: Endpoint): boolean {
+  const format = ({ host, port }: Endpoint) => `${host.toLowerCase().replace(/^127\.0\.0\.1$/, "localhost")}:${port}`;
+  return [`localhost:${usualPort}`, server && format(server)].includes(format(address));
+}
+
+/**
+ * Returns the address of a database with the host and port of `server`, if it stands for that Redis. It also gets the
+ * server's login, unless it has a password of its own. Any other address stays as it is.
+ */
+export function redirectRedis(address: string, server: Endpoint | undefined): string {
+  if (server === undefined) return address;
+  const url = URL.parse(address);
+  if (url?.protocol !== "redis:") return address;
+  if (!isAddressOf({ host: url.hostname, port: Number(url.port || redisPort) }, redisPort, server)) return address;
+  url.host = `${server.host}:${server.port}`;
+  if (url.password === "" || url.password === hiddenText) {
+    url.username = encodeURIComponent(server.user ?? "");
+    url.password = encodeURIComponent(server.password ?? "");
+  }
+  return url.href;
+}
