@@ -48,8 +48,8 @@ export {
   setText,
 } from "./lab-text.ts";
 export { LineFile } from "./line-file.ts";
-export { parsePrintedCounts } from "./printed-counts.ts";
 export { createLocalCheck } from "./local-run.ts";
+export { parsePrintedCounts } from "./printed-counts.ts";
 export { isLabSupported } from "./programs.ts";
 export {
   applyEvent,
