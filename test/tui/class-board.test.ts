@@ -56,7 +56,9 @@ describe("the class board", { skip: tuiSkipped }, () => {
     await anna.run(["class", "join", joinCode, "--name", "Anna"]);
     await anna.run(["lab", "start", "1", "--manual"]);
     await anna.run(["fault", "kill", "drpc1"]);
-    await using _dashboard = openDashboard(anna);
+    await using dashboard = openDashboard(anna);
+    await dashboard.waitFor(/✗ DRPC/);
+    dashboard.type("7");
     await board.waitFor(/Anna .*✗ node1 上的 drpc1 没有运行/);
     await anna.run(["start"]);
     await board.waitFor(/Anna [^✗\n]*\n/);
