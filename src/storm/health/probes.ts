@@ -14,7 +14,8 @@ export interface ProbeResult extends Pick<DaemonFacts, "responds" | "mode" | "wa
 
 /** A daemon that starts is asked again soon, so a missing answer must not delay that. */
 const responseTimeoutMs = 2000;
-const metricsRequest = "GET /metrics HTTP/1.1\r\nHost: storm-lab\r\nConnection: close\r\n\r\n";
+/** A daemon refuses host names that are not its own, and each one answers to localhost. */
+const metricsRequest = "GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
 const responseLengthMax = 1024 * 1024;
 
 /** Never rejects. */
