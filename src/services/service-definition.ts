@@ -2,7 +2,9 @@
 import type { Text } from "../platform/i18n/index.ts";
 import type { Endpoint, Runtime } from "../runtime/index.ts";
 import type { PackageSetName } from "../tools/conda/index.ts";
-import type { ChartInput, ReadLimits } from "./tables/table.ts";
+import type { ResultTable } from "./tables/result-table.ts";
+import type { Scans } from "./tables/scans.ts";
+import type { ReadLimits } from "./tables/table.ts";
 
 /** Almost every command loads the definitions. So a definition holds plain facts, and loads its code on demand. */
 export interface ServiceDefinition {
@@ -98,12 +100,14 @@ export interface ResultsQuery {
   readonly stateKeyPattern: RegExp;
   readonly isTrident: boolean;
   readonly limits: ReadLimits;
-  /** The maximum number of tables that are shown. */
-  readonly tablesMax: number;
+  /** For a server that cannot rank. The scans continue from one reading to the next. */
+  readonly scans: Scans;
 }
 
 export interface ServiceResults {
-  readonly tables: readonly ChartInput[];
+  readonly tables: readonly ResultTable[];
+  /** They are shown above the tables. Default: none. */
+  readonly notes?: readonly Text[];
   /** True means that the server has further tables. */
   readonly isTruncated: boolean;
 }

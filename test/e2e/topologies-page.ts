@@ -18,6 +18,7 @@ export const testedExamples = [
   "Groupings in Java",
   "Results",
   "Results 2",
+  "Results in a database",
   "Results in Java",
   "Windows",
   "Joins",

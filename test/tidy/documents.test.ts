@@ -201,6 +201,7 @@ describe("docs/topologies.md", () => {
     assert.deepEqual([...readExamples().keys()], testedExamples);
     const tests = ["e2e", "interop/databases", "interop/client"]
       .map((folder) => read(`test/${folder}/topologies-page.test.ts`))
+      .concat(read("test/interop/storm/results/true-charts.test.ts"))
       .join();
     assertEvery(testedExamples, (name) => tests.includes(`getExample("${name}"`));
   });

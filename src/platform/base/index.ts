@@ -59,7 +59,7 @@ export { type Property, parseProperties } from "./properties.ts";
 export { BoundedQueue } from "./queue.ts";
 export { RotatingMap } from "./rotating-map.ts";
 export { isSameSecret } from "./same-secret.ts";
-export { findSecrets, hiddenText, isSecretName, redactSecrets } from "./secrets.ts";
+export { findSecrets, hiddenText, isPasswordName, isSecretName, redactSecrets } from "./secrets.ts";
 export { SerialQueue } from "./serial-queue.ts";
 export { suggestService } from "./services.ts";
 export { settleAll } from "./settle.ts";

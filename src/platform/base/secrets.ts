@@ -7,9 +7,13 @@
 /** The text shown in place of a secret; Storm's own logs use it, too. */
 export const hiddenText = "*****";
 
+/** `mima` is the pinyin of 密码. */
+const passwordNames = "pass(?:word|wd|phrase)|pwd|密码|口令|mima";
+const passwordName = new RegExp(`${passwordNames}|(?<![a-z])pass(?![a-z])`, "i");
 /** `auth` alone is a secret; `auth.scheme` and `auth.user` are not. */
 const names =
-  "secret|pass(?:word|wd|phrase)|(?<!by)pass(?![a-z])|pwd|token(?!iz)|cred(?:s|ential)|cookie|signature|private[._-]?key|access[._-]?key|" +
+  `${passwordNames}|[密秘私]钥|令牌|` +
+  "secret|(?<!by)pass(?![a-z])|token(?!iz)|cred(?:s|ential)|cookie|signature|private[._-]?key|access[._-]?key|" +
   "api[._-]?key|auth[\\w.-]*payload|auth(?![\\w.-])|authorization|super(?:acl|digest)";
 const secretName = new RegExp(names, "i");
 /** `a.password`, `"apiToken"`, `--db-password`, `-Dx.trustStorePassword`. JSON within JSON has `\"`. */
@@ -38,6 +42,11 @@ const inWebAddress = /(\bhttps?:\/\/)[^/\s"':]+@/g;
 
 export function isSecretName(name: string): boolean {
   return secretName.test(name);
+}
+
+/** A password is the kind of secret that people choose themselves, so it may be a plain number. */
+export function isPasswordName(name: string): boolean {
+  return passwordName.test(name);
 }
 
 /** `secrets` are hidden wherever they stand. */

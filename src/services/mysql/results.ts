@@ -1,12 +1,49 @@
-/** Reads what a topology has stored in MySQL. */
+/** Reads what a topology has stored in MySQL, and the views beside it. */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { stretchTimeout } from "../../runtime/index.ts";
 import type { ReadResults } from "../service-definition.ts";
-import { createMysqlQuery } from "./query.ts";
-import { readMysqlTables } from "./tables.ts";
+import type { ResultTable } from "../tables/result-table.ts";
+import { createMysqlQuery, isMysqlRefusal } from "./query.ts";
+import { readResultTable } from "./result-table.ts";
+import { listOutlines, type MysqlQuery } from "./tables.ts";
 
-export const readMysqlResults: ReadResults = async (runtime, endpoint, { databases, limits, tablesMax }) => {
-  const isWanted = ({ database }: { database: string }) =>
-    databases.length === 0 || databases.includes(database.toLowerCase());
-  const read = await readMysqlTables(createMysqlQuery(runtime, endpoint), { ...limits, tables: tablesMax }, isWanted);
-  const tables = read.tables.map((table) => ({ ...table, name: `${table.database}.${table.name} (MySQL)` }));
-  return { tables, isTruncated: read.isTruncated };
+/** The server ends a slow statement before the client gives up, so that none keeps running. */
+const statementMsMax = 4000;
+
+const example = "CREATE VIEW chart AS SELECT word, MAX(n) AS n FROM counts GROUP BY word;";
+const viewAdvice = {
+  en: `To chart a MySQL table, create a view with one key and one number, and a time column for curves. For example:\n${example}`,
+  zh: `要把 MySQL 的表画成图，请建一个只有一列 key 和一列数字的视图；再加一列时间就是曲线。例如：\n${example}`,
 };
+
+/** Views come first. A table that the server refuses is named in a note, and the others are still read. */
+export const readMysqlResults: ReadResults = async (runtime, endpoint, { databases, limits }) => {
+  const query = restrictQuery(createMysqlQuery(runtime, endpoint), stretchTimeout(runtime.timers, statementMsMax));
+  const wanted = (await listOutlines(query))
+    .filter(({ database }) => databases.length === 0 || databases.includes(database.toLowerCase()))
+    .sort((a, b) => Number(b.isView) - Number(a.isView));
+  const tables: ResultTable[] = [];
+  const notes = [];
+  for (const outline of wanted.slice(0, limits.tables)) {
+    const name = `${outline.database}.${outline.name} (MySQL)`;
+    try {
+      tables.push({ name, ...(await readResultTable(query, outline, limits)) });
+    } catch (error) {
+      if (!isMysqlRefusal(error)) throw error;
+      const reason = getErrorMessage((error as Error).cause);
+      notes.push({ en: `${name} cannot be read: ${reason}`, zh: `无法读取 ${name}：${reason}` });
+    }
+  }
+  const hasPlainTable = tables.some(({ order, size }) => size > 1 && !("valueAt" in order));
+  if (hasPlainTable && !wanted.some(({ isView }) => isView)) notes.push(viewAdvice);
+  return { tables, notes, isTruncated: wanted.length > limits.tables };
+};
+
+/**
+ * The statements of a call see one snapshot, and a function in a view cannot write.
+ * A server skips the comments that are meant for the other product, or for a later version.
+ */
+function restrictQuery(query: MysqlQuery, limitMs: number): MysqlQuery {
+  const limit = `/*M!100102 , max_statement_time = ${limitMs / 1000} */ /*!50708 , max_execution_time = ${limitMs} */`;
+  return (sql) => query(`SET autocommit = 0 ${limit}; START TRANSACTION /*!50605 READ ONLY */; ${sql}`);
+}

@@ -4,13 +4,15 @@ import { limitRows, type ReadLimits, type StoredColumn, type StoredTable, type S
 /** Runs statements, and returns the rows of all of them. Null is SQL's NULL. It throws if one of them fails. */
 export type MysqlQuery = (sql: string) => Promise<StoredTable["rows"]>;
 
-type Outline = Pick<StoredTable, "database" | "name" | "columns">;
+export interface Outline extends Pick<StoredTable, "database" | "name" | "columns"> {
+  readonly isView: boolean;
+}
 
-const columnsSql = `SELECT table_schema, table_name, column_name, data_type, column_key, extra, column_default
-  FROM information_schema.columns
-  WHERE table_schema NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')
-    AND (table_schema, table_name) NOT IN (SELECT table_schema, table_name FROM information_schema.views)
-  ORDER BY table_schema, table_name, ordinal_position;`;
+const ofUser = "table_schema NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')";
+/** A view has one more row, without a column. If its table is gone, it has only that row. */
+const outlinesSql = `SELECT table_schema, table_name, column_name, data_type, column_key, extra, column_default
+  FROM information_schema.columns WHERE ${ofUser} ORDER BY table_schema, table_name, ordinal_position;
+  SELECT table_schema, table_name FROM information_schema.views WHERE ${ofUser};`;
 
 /**
  * Returns the tables that `isWanted` accepts; by default, all. Rows come in the order of the primary key, and a long
@@ -24,18 +26,28 @@ export async function readMysqlTables(
   limits: ReadLimits,
   isWanted: (table: Pick<StoredTable, "database" | "name">) => boolean = () => true,
 ): Promise<StoredTables> {
-  const columnsByTable = Map.groupBy(await query(columnsSql), (row) => JSON.stringify(row.slice(0, 2)));
-  const wanted = [...columnsByTable.values()].map(toOutline).filter(isWanted);
+  const all = (await listOutlines(query)).filter(({ isView }) => !isView);
+  const wanted = all.filter(isWanted);
   const outlines = wanted.slice(0, limits.tables);
   const selects = outlines.map((outline, index) => formatSelect(outline, index, limits));
   const rowsByTable = Map.groupBy(selects.length === 0 ? [] : await query(selects.join("\n")), ([at]) => Number(at));
-  const tables = outlines.map((outline, index): StoredTable => {
+  const tables = outlines.map(({ database, name, columns }, index): StoredTable => {
     const cells = (rowsByTable.get(index) ?? []).map((row) => row.slice(1));
     const { rows, isTruncated } = limitRows(cells, limits);
-    const hasKey = outline.columns.some(({ isKey }) => isKey);
-    return { ...outline, type: "table", rows: hasKey ? rows.toReversed() : rows, isTruncated };
+    const hasKey = columns.some(({ isKey }) => isKey);
+    return { database, name, columns, type: "table", rows: hasKey ? rows.toReversed() : rows, isTruncated };
   });
-  return { tables, count: columnsByTable.size, isTruncated: wanted.length > tables.length };
+  return { tables, count: all.length, isTruncated: wanted.length > tables.length };
+}
+
+/** Returns the user's tables and views. Throws what `query` throws. */
+export async function listOutlines(query: MysqlQuery): Promise<Outline[]> {
+  return [...Map.groupBy(await query(outlinesSql), (row) => JSON.stringify(row.slice(0, 2))).values()].map(toOutline);
+}
+
+/** Returns the list of a SELECT. It asks for one more character than the limit, which shows whether a cell is cut. */
+export function formatCells(columns: readonly StoredColumn[], { cellLength }: ReadLimits): string {
+  return columns.map(({ name }) => `LEFT(${quoteMysqlName(name)}, ${cellLength + 1})`).join(", ");
 }
 
 /** Quotes a name, or the parts of one such as `shop`.`orders`. */
@@ -44,13 +56,15 @@ export function quoteMysqlName(...parts: readonly string[]): string {
 }
 
 function toOutline(rows: StoredTable["rows"]): Outline {
-  const columns = rows.map(([, , name, type, key, extra, fallback]) => ({
-    name: name ?? "",
-    type: toColumnType(type ?? ""),
-    isKey: key === "PRI",
-    isGenerated: /auto_increment|current_timestamp/i.test(`${extra} ${fallback}`),
-  }));
-  return { database: rows[0]?.[0] ?? "", name: rows[0]?.[1] ?? "", columns };
+  const columns = rows
+    .filter((row) => row.length > 2)
+    .map(([, , name, type, key, extra, fallback]) => ({
+      name: name ?? "",
+      type: toColumnType(type ?? ""),
+      isKey: key === "PRI",
+      isGenerated: /auto_increment|current_timestamp/i.test(`${extra} ${fallback}`),
+    }));
+  return { database: rows[0]?.[0] ?? "", name: rows[0]?.[1] ?? "", columns, isView: columns.length < rows.length };
 }
 
 function toColumnType(type: string): StoredColumn["type"] {
@@ -60,8 +74,8 @@ function toColumnType(type: string): StoredColumn["type"] {
 
 /** It asks for a little more than the limits, which shows whether there is more. */
 function formatSelect({ database, name, columns }: Outline, index: number, limits: ReadLimits): string {
-  const cells = columns.map((column) => `LEFT(${quoteMysqlName(column.name)}, ${limits.cellLength + 1})`);
+  const cells = formatCells(columns, limits);
   const keys = columns.filter(({ isKey }) => isKey).map((column) => `${quoteMysqlName(column.name)} DESC`);
   const order = keys.length === 0 ? "" : ` ORDER BY ${keys.join(", ")}`;
-  return `SELECT ${index}, ${cells.join(", ")} FROM ${quoteMysqlName(database, name)}${order} LIMIT ${limits.rows + 1};`;
+  return `SELECT ${index}, ${cells} FROM ${quoteMysqlName(database, name)}${order} LIMIT ${limits.rows + 1};`;
 }

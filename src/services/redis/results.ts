@@ -1,19 +1,44 @@
 /** Reads what a topology has stored in Redis. */
-import type { ReadResults } from "../service-definition.ts";
-import { groupRedisKeys } from "../tables/entries.ts";
-import { limitRows } from "../tables/table.ts";
+import type { Database } from "../../runtime/index.ts";
+import type { ReadResults, ServiceResults } from "../service-definition.ts";
+import type { ResultTable } from "../tables/result-table.ts";
 import { withRedis } from "./connection.ts";
-import { readRedisTables } from "./tables.ts";
+import { readCollection, type Selection, startHashScan, startKeyScan } from "./result-scans.ts";
+import { type Key, listDatabases, readTypes, selectDatabase } from "./tables.ts";
 
-export const readRedisResults: ReadResults = async (runtime, endpoint, query) => {
-  const { keys, stateKeyPattern, isTrident, limits, tablesMax } = query;
-  const isWanted = (key: string) => !stateKeyPattern.test(key);
-  const selection = { firstKeys: keys, isWanted, collectionsMax: tablesMax };
-  const read = await withRedis(runtime, endpoint, (redis) => readRedisTables(redis, limits, selection));
-  // Keys have become cells, so they are cut only now.
-  const tables = groupRedisKeys(read, isTrident).map((table) => {
-    const { rows, isTruncated } = limitRows(table.rows, limits);
-    return { ...table, rows, isTruncated: isTruncated || table.isTruncated };
+/** The scan of the keys leaves the rest of a reading to the hashes that it has found. */
+const keyScanShare = 0.5;
+
+export const readRedisResults: ReadResults = (runtime, endpoint, query) =>
+  withRedis(runtime, endpoint, async (redis) => {
+    const databases = await listDatabases(redis);
+    const all = await Promise.all(databases.map(({ database }) => readDatabase(redis, { ...query, database })));
+    return { tables: all.flatMap(({ tables }) => tables), isTruncated: all.some(({ isTruncated }) => isTruncated) };
   });
-  return { tables, isTruncated: read.isTruncated };
-};
+
+/** The collections that the topology names come first, and do not wait for the scan of all keys. */
+async function readDatabase(redis: Database, selection: Selection): Promise<ServiceResults> {
+  const { database, keys, scans, stateKeyPattern, limits } = selection;
+  const run = selectDatabase(redis, database);
+  const readOne = (key: Key, share: number) =>
+    key.type === "hash"
+      ? scans.advance(`${database} ${key.name}`, redis, () => startHashScan(key, selection), share)
+      : readCollection(run, key, selection);
+  const readAll = async (names: readonly string[], share = 1): Promise<ResultTable[]> => {
+    const collections = (await readTypes(run, names)).filter(({ type }) => type !== "string");
+    // One more than is shown tells that there are more.
+    const tables = await Promise.all(collections.slice(0, limits.tables + 1).map((key) => readOne(key, share)));
+    return tables.filter((table) => table !== null);
+  };
+  const [named, found] = await Promise.all([
+    readAll(
+      keys.filter((key) => !stateKeyPattern.test(key)),
+      keyScanShare,
+    ),
+    scans.advance(database, redis, () => startKeyScan(selection), keyScanShare),
+  ]);
+  if (found === null) return { tables: named, isTruncated: false };
+  const others = [...found.otherGroups, ...(await readAll(found.collections))];
+  others.sort((a, b) => (a.name < b.name ? -1 : 1));
+  return { tables: [...named, ...found.namedGroups, ...others], isTruncated: found.isTruncated };
+}

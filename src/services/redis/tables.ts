@@ -1,4 +1,5 @@
 /** Reads keys of Redis. The work of the server depends on the limits, not on how much it holds. */
+import { isStormLabError } from "../../platform/base/index.ts";
 import type { Database, Statement } from "../../runtime/index.ts";
 import { limitRows, type ReadLimits, type StoredColumn, type StoredTable, type StoredTables } from "../tables/table.ts";
 
@@ -11,20 +12,23 @@ export interface RedisSelection {
   readonly databases?: readonly number[];
   /** Redis looks at about so many keys of each database. Default: ten times the limit of tables. */
   readonly scannedKeysMax?: number;
-  /** Those of these keys that exist come first in their database, however many others it has. Default: none. */
-  readonly firstKeys?: readonly string[];
   /** The most keys that are no strings. Default: the limit of tables. */
   readonly collectionsMax?: number;
 }
 
-type Run = (commands: readonly Statement[]) => Promise<readonly unknown[]>;
-type Page = readonly [cursor: string, texts: string[]];
+export type Run = (commands: readonly Statement[]) => Promise<readonly unknown[]>;
+export type Page = readonly [cursor: string, texts: string[]];
 type RedisType = Exclude<StoredTable["type"], "table">;
-type Key = { readonly type: RedisType; readonly name: string };
+export type Key = { readonly type: RedisType; readonly name: string };
 
-const pageSize = 1000;
+export const pageSize = 1000;
 const collectionBytesMax = 4 * 1024 * 1024;
-const lengthCommands: Partial<Record<RedisType, string>> = { list: "LLEN", hash: "HLEN", set: "SCARD", zset: "ZCARD" };
+export const lengthCommands: Partial<Record<RedisType, string>> = {
+  list: "LLEN",
+  hash: "HLEN",
+  set: "SCARD",
+  zset: "ZCARD",
+};
 const bytesPerCharacterMax = 4;
 /** The magic word, the encoding, and three unused bytes. Source: hyperloglog.c of Redis. */
 const hyperLogLogHeaders = ["HYLL\0\0\0\0", "HYLL\u0001\0\0\0"];
@@ -54,14 +58,12 @@ export async function readRedisTables(
   limits: ReadLimits,
   selection: RedisSelection = {},
 ): Promise<StoredTables> {
-  const [keyspace] = await redis.run([["INFO", "keyspace"]]);
   const read = { tables: [] as StoredTable[], count: 0, isTruncated: false };
   let collectionsLeft = selection.collectionsMax ?? limits.tables;
-  for (const [, database = "0", size] of String(keyspace).matchAll(/^db(\d+):keys=(\d+)/gm)) {
-    read.count += Number(size);
+  for (const { database, size } of await listDatabases(redis)) {
+    read.count += size;
     if (selection.databases?.includes(Number(database)) === false) continue;
-    const run: Run = async (commands) =>
-      (await redis.run([["SELECT", database], ...commands, ["SELECT", "0"]])).slice(1, -1);
+    const run = selectDatabase(redis, database);
     const { keys, isTruncated } = await scanKeys(run, limits.tables - read.tables.length, selection);
     read.isTruncated ||= isTruncated;
     for (let at = 0; at < keys.length; at += pageSize) {
@@ -74,13 +76,28 @@ export async function readRedisTables(
   return read;
 }
 
+/** Returns the number of each database that has keys, and how many it has. */
+export async function listDatabases(redis: Pick<Database, "run">): Promise<{ database: string; size: number }[]> {
+  const [keyspace] = await redis.run([["INFO", "keyspace"]]);
+  return [...String(keyspace).matchAll(/^db(\d+):keys=(\d+)/gm)].map(([, database = "0", size]) => ({
+    database,
+    size: Number(size),
+  }));
+}
+
+/** The returned function runs commands in that database, and leaves the connection in database 0. */
+export function selectDatabase(redis: Pick<Database, "run">, database: string): Run {
+  return async (commands) =>
+    commands.length === 0 ? [] : (await redis.run([["SELECT", database], ...commands, ["SELECT", "0"]])).slice(1, -1);
+}
+
 async function scanKeys(run: Run, keysMax: number, selection: RedisSelection) {
   const { prefix = "", isWanted = () => true, scannedKeysMax = 10 * (keysMax + 1) } = selection;
   const pattern = `${prefix.replaceAll(/[\\*?[\]]/g, "\\$&")}*`;
   const step = Math.min(pageSize, scannedKeysMax);
   // SCAN may name a key twice, and may stop before it comes to the key that is the prefix itself.
-  const named = [prefix, ...(selection.firstKeys ?? [])].filter((key) => key !== "" && isWanted(key));
-  const first = named.length === 0 ? [] : (await readTypes(run, named)).map(({ name }) => name);
+  const named = [prefix].filter((key) => key !== "" && isWanted(key));
+  const first = (await readTypes(run, named)).map(({ name }) => name);
   const found = new Set(first);
   let cursor = "0";
   let scanned = 0;
@@ -94,13 +111,17 @@ async function scanKeys(run: Run, keysMax: number, selection: RedisSelection) {
   return { keys: [...ordered].slice(0, keysMax), isTruncated: cursor !== "0" || found.size > keysMax };
 }
 
-async function readTypes(run: Run, names: readonly string[]): Promise<Key[]> {
+export async function readTypes(run: Run, names: readonly string[]): Promise<Key[]> {
   const types = (await run(names.map((name) => ["TYPE", name]))) as RedisType[];
   // A key that is gone has the type "none".
   return types.flatMap((type, at) => (type in columnsByType ? [{ type, name: names[at] ?? "" }] : []));
 }
 
-async function readKeys(run: Run, keys: readonly Key[], asked: ReadLimits): Promise<Omit<StoredTable, "database">[]> {
+export async function readKeys(
+  run: Run,
+  keys: readonly Key[],
+  asked: ReadLimits,
+): Promise<Omit<StoredTable, "database">[]> {
   const getLimits = await limitBytes(run, keys, asked);
   const replies = await run(keys.map((key) => toCommand(key.type, key.name, getLimits(key))));
   const tables = [];
@@ -119,13 +140,22 @@ async function readKeys(run: Run, keys: readonly Key[], asked: ReadLimits): Prom
 }
 
 /** Redis sends the items of a collection whole, so one with large items gets fewer rows. */
-async function limitBytes(run: Run, keys: readonly Key[], limits: ReadLimits): Promise<(key: Key) => ReadLimits> {
+export async function limitBytes(
+  run: Run,
+  keys: readonly Key[],
+  limits: ReadLimits,
+): Promise<(key: Key) => ReadLimits> {
   const collections = keys.filter(({ type }) => type in lengthCommands);
   const commands = collections.flatMap(({ type, name }): Statement[] => [
     [lengthCommands[type] ?? "", name],
     ["MEMORY", "USAGE", name],
   ]);
-  const sizes = commands.length === 0 ? [] : (await run(commands)).map(Number);
+  const replies = await run(commands).catch((error: unknown) => {
+    // Redis before 4.0 has no MEMORY command. Only the limit of rows holds there.
+    if (isStormLabError(error, "SL-DATABASE-REFUSED")) return [];
+    throw error;
+  });
+  const sizes = replies.map(Number);
   return (key) => {
     const at = collections.indexOf(key);
     const [length = 0, bytes = 0] = at < 0 ? [] : sizes.slice(2 * at, 2 * at + 2);

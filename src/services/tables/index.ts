@@ -2,13 +2,8 @@
 
 export { readMysqlTables } from "../mysql/tables.ts";
 export { readRedisTables } from "../redis/tables.ts";
-export { type Entry, groupRedisKeys, splitStateKey, tabulateEntries } from "./entries.ts";
-export {
-  type ChartInput,
-  limitRows,
-  type ReadLimits,
-  type StoredColumn,
-  type StoredTable,
-  type StoredTables,
-} from "./table.ts";
-export { formatTime, parseTime, splitAtTime } from "./times.ts";
+export { EntryCollector } from "./entry-collector.ts";
+export { parseNumber, type ResultTable, type RowOrder } from "./result-table.ts";
+export { type Scan, type ScanProgress, Scans } from "./scans.ts";
+export type { ReadLimits, StoredColumn, StoredTable, StoredTables } from "./table.ts";
+export { parseTime } from "./times.ts";

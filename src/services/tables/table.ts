@@ -50,6 +50,3 @@ export function limitRows(rows: StoredTable["rows"], limits: ReadLimits): Pick<S
     isTruncated: rows.length > limits.rows || rows.some((row) => row.some(isLong)),
   };
 }
-
-/** A table as `results` shows it. */
-export type ChartInput = Pick<StoredTable, "name" | "columns" | "rows" | "isTruncated">;

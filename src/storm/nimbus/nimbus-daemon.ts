@@ -113,7 +113,7 @@ export class NimbusDaemon {
       ...createTopologyCalls(this.#context),
       ...createQueryCalls(this.#context),
       ...createPageCalls(this.#context),
-      ...createResultsCalls(this.#context, this.#services),
+      ...createResultsCalls(this.#context, this.#services, this.#scope.signal),
       ...createWorkerCalls(this.#context),
       ...this.#blobService.calls,
     });

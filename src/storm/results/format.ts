@@ -77,7 +77,8 @@ function formatResultTable(table: UiResultTable, options: FormatResultsOptions):
   const name = escapeControls(table.name);
   if (text !== null) return [`${name}: ${escapeControls(text)}`];
   const totalKey = isCut ? "inAllCut" : "inAll";
-  const rowsKey = size > rows.length ? "someRows" : "allRows";
+  const partKey = table.isNewestFirst ? "someNewestRows" : "someRows";
+  const rowsKey = size > rows.length ? partKey : "allRows";
   const key = total === null ? rowsKey : totalKey;
   const values = { name, total: total ?? "", count: size.toLocaleString("en-US"), shown: rows.length };
   const all = [...(head.length === 0 ? [] : [{ cells: head, share: null }]), ...rows];

@@ -6,11 +6,20 @@ export const texts = {
   inAllCut: { en: "{name}: {total} in all, up to {count} different", zh: "{name}：共 {total}，最多 {count} 种" },
   allRows: { en: "{name}:", zh: "{name}：" },
   someRows: { en: "{name}: the first {shown} of {count}", zh: "{name}：{count} 项中的前 {shown} 项" },
+  someNewestRows: { en: "{name}: the newest {shown} of {count} rows", zh: "{name}：{count} 行中最新的 {shown} 行" },
   newestRows: { en: "the newest {shown} of {count} rows:", zh: "{count} 行中最新的 {shown} 行：" },
   someSeries: { en: "the highest {shown} of {count} curves", zh: "{count} 条曲线中最高的 {shown} 条" },
   storedInPart: {
-    en: "Only a part of {source} was read, since it holds much. Larger or newer entries may be missing.",
-    zh: "{source} 里的数据很多，只读取了一部分。可能缺少更大或更新的条目。",
+    en: "{source} has more tables or keys than are shown.",
+    zh: "{source} 里还有更多的表或 key 没有显示。",
+  },
+  storedScanning: {
+    en: "{source} is still being scanned. A large table appears when all of it has been read.\n{command}   waits for it",
+    zh: "还在扫描 {source}。大表要全部读完才会显示。\n{command}   等待扫描结果",
+  },
+  storedRescanning: {
+    en: "{source} is being scanned again. Its large tables are from the scan that began at {time}.",
+    zh: "正在重新扫描 {source}。其中的大表来自 {time} 开始的那次扫描。",
   },
   storedUnread: {
     en: "{source} cannot be read, so its results are missing or old: {problem}\n{command}   shows what runs",
@@ -98,6 +107,7 @@ export function listNoteCommands(name: string): NoteCommands {
     listAll: `storm-lab results ${name} --all`,
     error: `storm-lab get-errors ${name}`,
     silent: `storm-lab logs ${name}`,
+    storedScanning: `storm-lab results ${name} --watch`,
     storedUnread: "storm-lab status",
     nothingStored: `storm-lab logs ${name}`,
     unreachable: "storm-lab status",

@@ -2,6 +2,7 @@
 
 import type { Text } from "../../platform/i18n/index.ts";
 import type { SchedulingDetail } from "../../platform/i18n/storm-texts.ts";
+import type { ScanProgress } from "../../services/tables/index.ts";
 import type { Engine, UiResultTable } from "../client/index.ts";
 import type { TopologyProgress } from "./progress.ts";
 import type { PublishedValues } from "./values.ts";
@@ -42,8 +43,12 @@ export interface StoredResult {
   /** Such as `MySQL`, or `counts (Redis)` for a state. */
   readonly source: string;
   readonly tables: readonly UiResultTable[];
-  /** True means that it holds more than was read. */
+  /** True means that it has further tables. */
   readonly isPartial: boolean;
+  /** Present while a scan is incomplete. Its tables are then missing, or are those of the last complete scan. */
+  readonly scan?: ScanProgress | undefined;
+  /** What the store says about single tables. Default: nothing. */
+  readonly notes?: readonly Text[] | undefined;
   /** Why it cannot be read now; the tables are then those that were read last. Null means that it was read. */
   readonly problem: Text | null;
 }

@@ -5,7 +5,7 @@ import { quoteTypedArg, truncateText } from "../../platform/base/index.ts";
 import { fillStoredText, type Text, type TextKey, type TextValues } from "../../platform/i18n/index.ts";
 import { describeAge, describeScheduling, freshErrorSecs } from "../../platform/i18n/storm-texts.ts";
 import type { UiResults } from "../client/index.ts";
-import { describeWatermark } from "../client/ui-snapshot.ts";
+import { describeWatermark, formatClockTime } from "../client/ui-snapshot.ts";
 import { tabulate } from "./tables.ts";
 import { listNoteCommands, texts } from "./texts.ts";
 import type { TaskOutput, TopologyResults, WorkerState } from "./types.ts";
@@ -58,7 +58,8 @@ function listNotes(results: TopologyResults): Note[] {
   const { stored = [] } = results;
   const sources = stored.map(({ source }) => source).join(", ");
   const isNothingStored = stored.every(
-    ({ tables, isPartial, problem }) => tables.length === 0 && !isPartial && !problem,
+    ({ tables, isPartial, problem, scan, notes = [] }) =>
+      tables.length + notes.length === 0 && !scan && !isPartial && !problem,
   );
   const isEmpty = isNothingStored && Object.keys(results.values).length === 0 && results.printed.length === 0;
   const reason = isEmpty ? explainEmpty(results) : null;
@@ -74,6 +75,12 @@ function listNotes(results: TopologyResults): Note[] {
     ...noteWorkers(results.engine === "apache-storm" ? "apacheElsewhere" : "unreachable", "unreachable"),
     ...stored.flatMap(({ source, problem }) => (problem === null ? [] : note("storedUnread", { source, problem }))),
     ...stored.flatMap(({ source, isPartial }) => (isPartial ? note("storedInPart", { source }) : [])),
+    ...stored.flatMap(({ source, scan }) => {
+      if (scan === undefined) return [];
+      if (scan.shownFromMs === null) return note("storedScanning", { source });
+      return note("storedRescanning", { source, time: formatClockTime(scan.shownFromMs) });
+    }),
+    ...stored.flatMap(({ notes = [] }) => notes.map((text) => ({ ...text, commands: [] }))),
     ...(cut.length === 0
       ? []
       : [{ ...listAll, en: `${cutNote.en}\n${listAll.en}`, zh: `${cutNote.zh}\n${listAll.zh}` }]),

@@ -264,7 +264,10 @@ class SupervisorDaemon {
     const runtime = this.#runtime;
     const loadTopology = (id: string) =>
       readSubmittedTopology(runtime, this.#options.conf, this.#code.getDirectory(id));
-    this.#results ??= new WorkerResultsReader(runtime, deferStoredReader({ runtime, loadTopology }));
+    this.#results ??= new WorkerResultsReader(
+      runtime,
+      deferStoredReader({ runtime, loadTopology, signal: this.#scope.signal }),
+    );
     // The code names the states. Until it is here, the worker counts as starting.
     const hasCode = this.#code.getState(topologyId) === "present";
     const asked = { ...parseRequest(request), ...(!hasCode && { states: undefined }) };

@@ -7,6 +7,7 @@ import { connect } from "node:net";
 import { json } from "node:stream/consumers";
 import { definitions } from "../../../src/services/definitions.ts";
 import type { Endpoint, ServiceDefinition } from "../../../src/services/service-definition.ts";
+import { EntryCollector } from "../../../src/services/tables/index.ts";
 
 const serverCode = `const counts = {};
 require("node:net").createServer({ allowHalfOpen: true }, (socket) => {
@@ -40,13 +41,10 @@ const tally: ServiceDefinition = {
       return { count: names.length, names };
     },
   }),
-  loadResults: async () => async (_runtime, endpoint) => {
-    const columns = [
-      { name: "word", type: "text", isKey: true, isGenerated: false },
-      { name: "count", type: "number", isKey: false, isGenerated: false },
-    ] as const;
-    const rows = (await readCounts(endpoint)).map((row) => row.map(String));
-    return { tables: [{ name: "words (Tally)", columns, rows, isTruncated: false }], isTruncated: false };
+  loadResults: async () => async (_runtime, endpoint, query) => {
+    const collector = new EntryCollector(query.limits);
+    for (const [word, count] of await readCounts(endpoint)) collector.add(word, `${count}`);
+    return { tables: [collector.finish("words (Tally)")], isTruncated: false };
   },
 };
 

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Scope } from "../../../src/runtime/index.ts";
-import { getService } from "../../../src/services/index.ts";
 import { createMysqlQuery, startPrivateServer } from "../../../src/services/servers.ts";
 import { readMysqlTables, readRedisTables, type StoredTables } from "../../../src/services/tables/index.ts";
 import { createRealHarness } from "../../contract/runtime/harness.ts";
@@ -49,8 +48,8 @@ describe("the reader of stored results", { skip: interopSkipped }, () => {
         ],
         ["f", [["2"]], false],
       ]);
-      const few = await readRedisTables(reader, limits, { firstKeys: ["missing", "e"], collectionsMax: 1 });
-      assert.deepEqual([few.tables.map(({ name }) => name), few.isTruncated], [["e", "a*", "f"], true]);
+      const few = await readRedisTables(reader, limits, { collectionsMax: 1 });
+      assert.deepEqual([few.tables.map(({ name }) => name), few.isTruncated], [["a*", "ab", "f"], true]);
       assert.equal((await readRedisTables(reader, limits, { prefix: "a*" })).tables.length, 1);
       assert.equal((await readRedisTables(reader, { ...limits, tables: 6 })).isTruncated, true);
       assert.equal((await readRedisTables(reader, { ...limits, tables: 7 })).isTruncated, false);
@@ -73,11 +72,6 @@ describe("the reader of stored results", { skip: interopSkipped }, () => {
       await assert.rejects(createMysqlQuery(runtime, { ...endpoint, port: 1 })("SELECT 1"), {
         code: "SL-SERVICE-QUERY",
       });
-      const readResults = await getService("mysql").loadResults?.();
-      const asked = { keys: [], stateKeyPattern: /^$/, isTrident: false, limits, tablesMax: 10 };
-      const countTables = async (database: string) =>
-        (await readResults?.(runtime, endpoint, { ...asked, databases: [database] }))?.tables.length;
-      assert.deepEqual([await countTables("shop"), await countTables("other")], [2, 0]);
       const read = await readMysqlTables(query, limits);
       assert.deepEqual(summarize(read), [
         [

@@ -7,7 +7,7 @@ const resultCurveShape = z.strictObject({
   /** The first and the last time. */
   from: z.string(),
   to: z.string(),
-  /** The number of series, also those that are left out. */
+  /** The number of series in the newest rows, also those that are left out. */
   seriesCount: z.number(),
   /** Oldest points first. `x` is 0 at `from`, and 1 at `to`. */
   series: z.array(
@@ -30,13 +30,15 @@ export const resultsShape = z.strictObject({
        * If the value is cut, a key may count once for each task that has it.
        */
       size: z.number(),
-      /** True means that only a part of the value was sent or read. */
+      /** True means that only a part of the value was sent. */
       isCut: z.boolean(),
       /** An empty value means that the columns have no names. */
       head: z.array(z.string()),
       /** `share` is the length of the row's bar, from 0 to 1. Null means that it has none. */
       rows: z.array(z.strictObject({ cells: z.array(z.string()), share: z.number().nullable() })),
-      /** Only stored rows with a time have it. They come newest first. */
+      /** True means that the rows are the newest ones of a stored table. Default: false. */
+      isNewestFirst: z.boolean().exactOptional(),
+      /** Only stored rows with a time have it. */
       curve: resultCurveShape.exactOptional(),
     }),
   ),

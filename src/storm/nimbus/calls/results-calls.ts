@@ -19,9 +19,9 @@ const bytesMax = 15_000_000;
 
 type ResultsArgs = Parameters<NimbusCalls["getWorkerResults"]>[0];
 
-export function createResultsCalls(context: NimbusContext, services: ClusterServices | undefined) {
+export function createResultsCalls(context: NimbusContext, services: ClusterServices | undefined, signal: AbortSignal) {
   const loadTopology = (id: string) => requireStored(context, id);
-  const openStored = deferStoredReader({ runtime: context.runtime, services, loadTopology });
+  const openStored = deferStoredReader({ runtime: context.runtime, services, loadTopology, signal });
   return {
     async getServiceResults({ id, rows_max: rowsMax }) {
       // The reader remembers topologies that are gone. Workers may have results even if nimbus has lost their code.

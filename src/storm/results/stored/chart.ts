@@ -1,98 +1,79 @@
-/** Chooses how a stored table is shown: numbers by key as bars, and rows with a time as a curve. This code is pure. */
+/** Draws a ranking as bars, and a timeline as curves. All else stays a table. This code is pure. */
 import { findMax } from "../../../platform/base/index.ts";
-import type { StoredColumn, StoredTable } from "../../../services/tables/index.ts";
-import { type ChartInput, formatTime, parseTime } from "../../../services/tables/index.ts";
+import { parseNumber, parseTime, type ResultTable, type RowOrder } from "../../../services/tables/index.ts";
 import type { UiResultCurve, UiResultTable } from "../../client/index.ts";
 
-type Row = StoredTable["rows"][number];
-type Column = StoredColumn & { readonly at: number };
+type Timeline = Extract<RowOrder, { kind: "timeline" }>;
 
-interface Axes {
-  readonly time: Column | undefined;
-  readonly value: Column | undefined;
-  readonly labels: readonly Column[];
+interface Point {
+  readonly key: string;
+  readonly time: string;
+  readonly ms: number;
+  readonly value: number;
 }
 
 const seriesMax = 8;
-const pointsMax = 240;
-const decimal = /^-?\d{1,30}(\.\d+)?(e[-+]?\d\d?)?$/i;
+const timesMax = 240;
 
-/** Cells keep the database's text. Rows are never added up by key, since their numbers may be averages or totals. */
-export function chartTable(table: ChartInput): UiResultTable {
-  const { name, columns, rows, isTruncated: isCut } = table;
-  const axes = chooseAxes(table);
-  const { time, value, labels } = axes;
-  const head = columns.every((column) => column.name === "") ? [] : columns.map((column) => column.name);
-  const common = { name, text: null, total: null, size: rows.length, isCut, head };
-  const toRow = (row: Row, share: number | null = null) => ({ cells: row.map((cell) => cell ?? "NULL"), share });
-  if (head.length === 0 && columns.length === 1 && rows.length === 1)
-    return { ...common, text: rows[0]?.[0] ?? "", rows: [] };
-  const timed = rows.map((row) => ({ row, ms: parseTime(getCell(row, time)) ?? 0 })).sort((a, b) => a.ms - b.ms);
-  const curve = buildCurve(timed, axes);
-  if (curve !== null) return { ...common, curve, rows: timed.toReversed().map(({ row }) => toRow(row)) };
-  if (value === undefined || labels.length === 0) return { ...common, rows: rows.map((row) => toRow(row)) };
-  const bars = rows.map((row) => ({ row, length: Number(getCell(row, value)) })).sort((a, b) => b.length - a.length);
-  const longest = bars.some(({ length }) => length < 0) ? 0 : findMax(bars.map(({ length }) => length));
-  const hasTotal = !isCut && columns.every((column, at) => column.isKey || at === value.at);
+/** Cells keep the database's text, and rows its order. Each bar and each point is one row. */
+export function chartTable(table: ResultTable): UiResultTable {
+  const { name, head, rows, size, order } = table;
+  const common = { name, text: null, total: null, size, isCut: false, head: [...head] };
+  if (head.length === 0 && size === 1 && rows[0]?.length === 1) return { ...common, text: rows[0][0] ?? "", rows: [] };
+  const shares = order.kind === "ranking" ? computeShares(rows.map((row) => parseNumber(row[order.valueAt]))) : [];
+  const curve = order.kind === "timeline" ? buildCurve(table, order) : null;
   return {
     ...common,
-    total: hasTotal ? bars.reduce((sum, { length }) => sum + length, 0).toLocaleString("en-US") : null,
-    rows: bars.map(({ row, length }) => toRow(row, longest > 0 ? length / longest : null)),
+    total: table.total?.toLocaleString("en-US") ?? null,
+    rows: rows.map((row, at) => ({ cells: row.map((cell) => cell ?? "NULL"), share: shares[at] ?? null })),
+    ...((order.kind === "timeline" || order.kind === "newest") && { isNewestFirst: true }),
+    ...(curve !== null && { curve }),
   };
 }
 
-function chooseAxes({ columns, rows }: ChartInput): Axes {
-  const all = columns.map((column, at) => ({ ...column, at }));
-  const holds = ({ at }: Column, test: (cell: string) => boolean) => {
-    const cells = rows.flatMap((row) => row[at] ?? []);
-    return cells.length > 0 && cells.every(test);
-  };
-  const isNumeric = (column: Column) => holds(column, (cell) => decimal.test(cell));
-  const isId = ({ name }: Column) => /(^|_)(id|ID)$|[a-z]Id$/.test(name);
-  // A large sum looks like a count of seconds.
-  const mayBeTime = (column: Column) =>
-    column.isKey || !isNumeric(column) || /time|date|day|hour|minute|window|^ts$|_at$/i.test(column.name);
-  const times = all.filter((each) => !isId(each) && mayBeTime(each) && holds(each, (cell) => parseTime(cell) !== null));
-  const others = all.filter((column) => !times.includes(column) && !column.isGenerated);
-  const value = others.findLast((column) => !column.isKey && !isId(column) && isNumeric(column));
-  const keys = others.filter(({ isKey }) => isKey);
-  const names = others.filter((column) => isId(column) || !isNumeric(column));
-  return {
-    time: times.find(({ isKey }) => isKey) ?? times.find(({ isGenerated }) => !isGenerated) ?? times[0],
-    value,
-    labels: keys.length > 0 ? keys : names.slice(0, 1),
-  };
+/** A bar cannot show a negative number, so there are none then. */
+function computeShares(values: readonly (number | null)[]): (number | null)[] {
+  const numbers = values.filter((value) => value !== null);
+  const longest = numbers.some((value) => value < 0) ? 0 : findMax(numbers);
+  return values.map((value) => (value !== null && longest > 0 ? value / longest : null));
 }
 
-/** `timed`: oldest first. Returns null unless some label has values at two times. */
-function buildCurve(timed: readonly { row: Row; ms: number }[], { time, value, labels }: Axes): UiResultCurve | null {
-  const points = timed
-    .filter(({ row }) => getCell(row, time) !== "" && getCell(row, value) !== "")
-    .map((point) => ({ ...point, value: Number(getCell(point.row, value)) }));
-  const groups = Map.groupBy(points, ({ row }) => labels.map((label) => getCell(row, label)).join(" "));
-  if ([...groups.values()].every((own) => own[0]?.ms === own.at(-1)?.ms)) return null;
+/** Returns null if a key has two values at one time, or if no key has values at two times. */
+function buildCurve(table: ResultTable, order: Timeline): UiResultCurve | null {
+  const groups = [...Map.groupBy(listPoints(table, order), ({ key }) => key)];
+  const isAmbiguous = groups.some(([, own]) => own.some(({ ms }, at) => ms === own[at - 1]?.ms));
   // The highest ones are chosen. Their order is that of their names, so each keeps its colour.
-  const series = [...groups]
-    .map(([name, own]) => ({ name, own: own.slice(-pointsMax), peak: findMax(own.map((point) => point.value)) }))
+  const series = groups
+    .map(([name, own]) => ({ name, own, peak: findMax(own.map(({ value }) => value)) }))
     .sort((a, b) => b.peak - a.peak)
     .slice(0, seriesMax)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   const shown = series.flatMap(({ own }) => own).sort((a, b) => a.ms - b.ms);
   const first = shown[0];
   const last = shown.at(-1);
-  if (first === undefined || last === undefined || first.ms === last.ms) return null;
+  if (isAmbiguous || first === undefined || last === undefined || shown.length === series.length) return null;
   return {
-    column: value?.name ?? "",
-    from: formatTime(getCell(first.row, time)),
-    to: formatTime(getCell(last.row, time)),
-    seriesCount: groups.size,
+    column: table.head[order.valueAt] ?? "",
+    from: first.time,
+    to: last.time,
+    seriesCount: groups.length,
     series: series.map(({ name, own }) => ({
       name,
-      points: own.map((point) => ({ x: (point.ms - first.ms) / (last.ms - first.ms), value: point.value })),
+      points: own.map(({ ms, value }) => ({ x: (ms - first.ms) / (last.ms - first.ms), value })),
     })),
   };
 }
 
-function getCell(row: Row, column: Column | undefined): string {
-  return column === undefined ? "" : (row[column.at] ?? "");
+/** Returns all points of the latest times, oldest first. */
+function listPoints({ rows, size }: ResultTable, { keysAt, timeAt, valueAt }: Timeline): Point[] {
+  // The store may have further rows of the oldest time that was read.
+  const incompleteMs = size > rows.length ? parseTime(rows.at(-1)?.[timeAt] ?? "") : null;
+  const points = rows.flatMap((row) => {
+    const time = row[timeAt] ?? "";
+    const ms = parseTime(time);
+    const value = parseNumber(row[valueAt]);
+    if (ms === null || ms === incompleteMs || value === null) return [];
+    return { key: keysAt.map((at) => row[at] ?? "NULL").join(" "), time, ms, value };
+  });
+  return [...Map.groupBy(points, ({ ms }) => ms).values()].slice(0, timesMax).flat().reverse();
 }

@@ -1,13 +1,11 @@
 /** Reads a state that has a row for each key, from Redis or from SQLite. */
 import { type Database, parseDatabaseAddress, type Runtime } from "../../../runtime/index.ts";
-import type { ChartInput } from "../../../services/tables/index.ts";
 import {
-  type Entry,
-  limitRows,
+  EntryCollector,
   type ReadLimits,
-  readRedisTables,
-  splitStateKey,
-  tabulateEntries,
+  type ResultTable,
+  type Scan,
+  type Scans,
 } from "../../../services/tables/index.ts";
 import { resolveHome } from "../../stateful/identity/index.ts";
 import type { StateSource } from "./sources.ts";
@@ -16,31 +14,29 @@ import type { StateSource } from "./sources.ts";
 export const stateKeyPattern =
   /:\[.*\]$|:fence:|#\d+\/|\/(transaction|epoch|changelog|(__)?identity|partitions|__generation)(\/|$)/;
 
-/** Returns the committed entries. Call it on the host of the state's task. Throws the errors of `Databases`. */
+/** Returns a title such as `counts (Redis)`. */
+export function formatStateTitle({ name, database }: StateSource): string {
+  return `${name} (${database.startsWith("sqlite:") ? "SQLite" : "Redis"})`;
+}
+
+/**
+ * Returns the committed entries, or null if there is no database or no complete scan yet.
+ * Call it on the host of the state's task. Throws the errors of `Databases`.
+ */
 export async function readStateTable(
   runtime: Runtime,
   state: StateSource,
   limits: ReadLimits,
-): Promise<Omit<ChartInput, "name">> {
+  scans: Scans,
+): Promise<ResultTable | null> {
   const address = resolveHome(runtime, state.database);
   const parsed = parseDatabaseAddress(address);
   // Opening would create the file.
-  if (parsed.kind === "sqlite" && (await runtime.fs.stat(parsed.path)) === null)
-    return { columns: [], rows: [], isTruncated: false };
+  if (parsed.kind === "sqlite" && (await runtime.fs.stat(parsed.path)) === null) return null;
   const database = await runtime.databases.open(address);
   try {
     const prefix = await findPrefix(database, state);
-    const { texts, hasMore } = await (parsed.kind === "redis"
-      ? scanRedis(database, parsed.index, prefix, limits)
-      : scanSqlite(database, prefix));
-    const rest = state.kind === "bolt" ? /^\d+\/value\/(.*)/s : /^(\[.*\])$/s;
-    const entries = texts.flatMap(([name, text]): Entry[] => {
-      const key = rest.exec(name.slice(prefix.length))?.[1];
-      return key === undefined ? [] : [[key, text]];
-    });
-    const { columns, rows } = tabulateEntries(entries, splitStateKey);
-    const limited = limitRows(rows, limits);
-    return { columns, rows: limited.rows, isTruncated: hasMore || limited.isTruncated };
+    return await scans.advance(prefix, database, () => startScan(state, prefix, limits));
   } finally {
     await database.close();
   }
@@ -53,14 +49,34 @@ async function findPrefix(database: Database, { kind, name, topologyName }: Stat
   return `${topologyName}/${Number(generation ?? 0) === 0 ? "" : `__${generation}/`}${name}#`;
 }
 
-async function scanRedis(redis: Database, index: number, prefix: string, limits: ReadLimits) {
-  // One more character shows whether a value is cut.
-  const wider = { ...limits, cellLength: limits.cellLength + 1 };
-  const read = await readRedisTables(redis, wider, { prefix, databases: [index], collectionsMax: 0 });
-  return { texts: read.tables.map(({ name, rows }): Entry => [name, rows[0]?.[0] ?? ""]), hasMore: read.isTruncated };
+function startScan(state: StateSource, prefix: string, limits: ReadLimits): Scan<ResultTable> {
+  const rest = state.kind === "bolt" ? /^\d+\/value\/(.*)/s : /^(\[.*\])$/s;
+  const collector = new EntryCollector(limits);
+  let cursor: string | null = null;
+  return async (database) => {
+    const page = await database.scanPage(prefix, cursor);
+    for (const [name, text] of page.texts) {
+      const key = rest.exec(name.slice(prefix.length))?.[1];
+      if (key !== undefined) collector.add(name, text, splitStateKey(key));
+    }
+    cursor = page.cursor;
+    if (cursor !== null) return null;
+    const table = collector.finish(formatStateTitle(state));
+    if (table.order.kind !== "ranking") return table;
+    // Several tasks of a bolt may each have a value for one key, and then none of them is that key's bar.
+    const keys = new Set(table.rows.map((row) => JSON.stringify(row.slice(0, -1))));
+    return keys.size < table.rows.length
+      ? { ...table, order: { kind: "unknown" } }
+      : { ...table, total: collector.total };
+  };
 }
 
-async function scanSqlite(database: Database, prefix: string) {
-  const { texts, cursor } = await database.scanPage(prefix, null);
-  return { texts: [...texts], hasMore: cursor !== null };
+/** The key of a state is JSON: one value, or a list of them. */
+function splitStateKey(key: string): string[] {
+  try {
+    return [JSON.parse(key) as unknown].flat().map((part) => (typeof part === "string" ? part : JSON.stringify(part)));
+  } catch {
+    // Another program has written it.
+    return [key];
+  }
 }

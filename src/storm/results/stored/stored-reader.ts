@@ -1,5 +1,4 @@
 /** Reads what topologies have stored, for all who look (docs/decisions/151). A caller never names an address. */
-import { hiddenText, isSecretName } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { isAddressOf } from "../../../runtime/index.ts";
 import {
@@ -11,12 +10,13 @@ import {
   servicePorts,
   serviceTitles,
 } from "../../../services/index.ts";
-import type { ChartInput } from "../../../services/tables/index.ts";
+import type { Scans } from "../../../services/tables/index.ts";
 import type { StoredResult } from "../types.ts";
 import { chartTable } from "./chart.ts";
+import { hideSecrets } from "./hide-secrets.ts";
 import { describeProblem, type Reading, shareRead } from "./shared-read.ts";
 import { findSources, type StoredSources, type SubmittedTopology } from "./sources.ts";
-import { readStateTable, stateKeyPattern } from "./state-table.ts";
+import { formatStateTitle, readStateTable, stateKeyPattern } from "./state-table.ts";
 
 /** The services of a cluster, as one of its nodes reaches them. */
 export interface ClusterServices {
@@ -34,6 +34,8 @@ export interface StoredReaderOptions {
   readonly loadTopology: (id: string) => Promise<SubmittedTopology>;
   /** Default: the cluster has none. */
   readonly services?: ClusterServices | undefined;
+  /** Long scans continue in the background until it is aborted. Default: they continue only while somebody looks. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 type Read = () => Promise<StoredResult>;
@@ -43,8 +45,7 @@ interface Reads {
   readonly services: readonly Read[];
 }
 
-const limits = { tables: 2000, rows: 2000, cellLength: 200 } as const;
-const tablesMax = 12;
+const limits = { tables: 12, rows: 2000, cellLength: 200 } as const;
 /** The one that was asked for first is forgotten first. */
 const topologiesMax = 32;
 const foreign: Reading = {
@@ -97,17 +98,21 @@ export class StoredReader {
   }
 }
 
-function createReads({ runtime, services }: StoredReaderOptions, sources: StoredSources): Reads {
+function createReads({ runtime, services, signal }: StoredReaderOptions, sources: StoredSources): Reads {
   const { states, addresses } = sources;
   return {
     states: states.map((state) => {
-      const name = `${state.name} (${state.database.startsWith("sqlite:") ? "SQLite" : "Redis"})`;
-      const read = async () => toReading([{ name, ...(await readStateTable(runtime, state, limits)) }], false);
-      return { componentId: state.componentId, read: shareRead(runtime, name, read) };
+      const read = async (scans: Scans) => {
+        const table = await readStateTable(runtime, state, limits, scans);
+        return toReading({ tables: table === null ? [] : [table], isTruncated: false });
+      };
+      return { componentId: state.componentId, read: shareRead(runtime, formatStateTitle(state), read, signal) };
     }),
     services: allServices
       .filter((service) => addresses.some((each) => each.service === service))
-      .map((service) => shareRead(runtime, serviceTitles[service], () => readService(services, service, sources))),
+      .map((service) =>
+        shareRead(runtime, serviceTitles[service], (scans) => readService(services, service, sources, scans), signal),
+      ),
   };
 }
 
@@ -123,6 +128,7 @@ async function readService(
   services: ClusterServices | undefined,
   service: Service,
   { addresses, keys, isTrident }: StoredSources,
+  scans: Scans,
 ): Promise<Reading> {
   const server = (await services?.find(service)) ?? null;
   const used = addresses.filter(
@@ -130,25 +136,15 @@ async function readService(
   );
   if (server === null || used.length === 0) return foreign;
   const databases = used.flatMap(({ database }) => database || []);
-  const read = await server.readResults({ databases, keys, stateKeyPattern, isTrident, limits, tablesMax });
-  return toReading(read.tables, read.isTruncated);
+  return toReading(await server.readResults({ databases, keys, stateKeyPattern, isTrident, limits, scans }));
 }
 
-function toReading(tables: readonly ChartInput[], hasMore: boolean): Reading {
+function toReading({ tables, notes, isTruncated }: ServiceResults): Reading {
   const filled = tables.filter(({ rows }) => rows.length > 0);
   return {
     problem: null,
-    tables: filled.slice(0, tablesMax).map((table) => chartTable(hideSecrets(table))),
-    isPartial: hasMore || filled.length > tablesMax || tables.some(({ isTruncated }) => isTruncated),
-  };
-}
-
-/** A course's database often has a table of users beside its results. */
-function hideSecrets(table: ChartInput): ChartInput {
-  const isSecret = table.columns.map(({ name }) => isSecretName(name));
-  return {
-    ...table,
-    columns: table.columns.map((column, at) => (isSecret[at] ? { ...column, type: "text" } : column)),
-    rows: table.rows.map((row) => row.map((cell, at) => (isSecret[at] ? hiddenText : cell))),
+    notes,
+    tables: filled.slice(0, limits.tables).map((table) => chartTable(hideSecrets(table))),
+    isPartial: isTruncated || filled.length > limits.tables,
   };
 }

@@ -42,10 +42,11 @@ function renderNote(text: string, command: string | undefined): View {
   );
 }
 
-function renderResult(t: Translate, { name, text, total, size, isCut, head, rows, curve }: UiResultTable): View {
+function renderResult(t: Translate, result: UiResultTable): View {
+  const { name, text, total, size, isCut, head, rows, curve, isNewestFirst } = result;
   const values = { total: total ?? "", count: count(size), shown: rows.length };
   const totalKey = isCut ? "resultTotalCut" : "resultTotal";
-  const partKey = curve === undefined ? "resultRows" : "resultNewestRows";
+  const partKey = isNewestFirst ? "resultNewestRows" : "resultRows";
   const rowsKey = size > rows.length ? partKey : null;
   const key = total === null ? rowsKey : totalKey;
   const caption = h(

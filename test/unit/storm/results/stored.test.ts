@@ -1,23 +1,30 @@
 /** Tests how stored rows become charts, and how viewers share a reading. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { createRealRuntime, getSelfCommand } from "../../../../src/runtime/index.ts";
+import { createRealRuntime, type Database, getSelfCommand } from "../../../../src/runtime/index.ts";
 import { getLocalEndpoint, type ResultsQuery } from "../../../../src/services/index.ts";
-import type { StoredTable } from "../../../../src/services/tables/index.ts";
-import { groupRedisKeys, splitAtTime } from "../../../../src/services/tables/index.ts";
+import { EntryCollector, type ResultTable, type Scans } from "../../../../src/services/tables/index.ts";
 import { formatResults } from "../../../../src/storm/results/index.ts";
 import { chartTable } from "../../../../src/storm/results/stored/chart.ts";
+import { hideSecrets } from "../../../../src/storm/results/stored/hide-secrets.ts";
 import { type Reading, shareRead } from "../../../../src/storm/results/stored/shared-read.ts";
 import { StoredReader } from "../../../../src/storm/results/stored/stored-reader.ts";
 import type { StoredResult } from "../../../../src/storm/results/types.ts";
 
-/** Cells have commas between them, and the columns of the key have a star. */
-function createTable(head: string, ...lines: string[]): StoredTable {
-  const columns = head.split(",").map((name) => {
-    return { name: name.replace("*", ""), type: "text" as const, isKey: name.endsWith("*"), isGenerated: false };
-  });
+/** Cells have commas between them. */
+function createTable(head: string, ...lines: string[]): ResultTable {
   const rows = lines.map((line) => line.split(","));
-  return { database: "0", name: "t", type: "table", columns, rows, isTruncated: false };
+  return { name: "t", head: head.split(","), rows, size: rows.length, order: { kind: "unknown" } };
+}
+
+function createTimeline(head: string, ...lines: string[]): ResultTable {
+  return { ...createTable(head, ...lines), order: { kind: "timeline", keysAt: [0], timeAt: 1, valueAt: 2 } };
+}
+
+function collect(entries: Readonly<Record<string, string | number>>, rows = 10): ResultTable {
+  const collector = new EntryCollector({ rows, cellLength: 40 });
+  for (const [key, value] of Object.entries(entries)) collector.add(key, `${value}`);
+  return collector.finish("t");
 }
 
 function format(stored: Partial<StoredResult>): string {
@@ -31,62 +38,103 @@ function format(stored: Partial<StoredResult>): string {
 }
 
 describe("a stored table", () => {
-  it("has bars for sums by key, and no total if it is cut", () => {
-    const table = createTable("city*,cups", "a,1.50", "b,6");
-    assert.deepEqual(chartTable(table).rows, [
+  it("has bars for the largest of all numbers, and none beside a text", () => {
+    const entries = { a: "1.50", c: 1, d: 0, e: 1, f: 1, b: 6 };
+    assert.deepEqual(chartTable(collect(entries, 2)).rows, [
       { cells: ["b", "6"], share: 1 },
       { cells: ["a", "1.50"], share: 0.25 },
     ]);
-    assert.deepEqual([chartTable(table).total, chartTable({ ...table, isTruncated: true }).total], ["7.5", null]);
+    assert.equal(format({ tables: [chartTable(collect({ ...entries, g: "tea" }, 1))] }), "t: the first 1 of 7\n  b  6");
   });
 
   it("has a curve for each key of rows with a time", () => {
-    const table = chartTable(createTable("city*,minute*,cups", "a,10:02,6", "a,9:58,0", "b,10:00,3"));
+    const table = chartTable(createTimeline("city,minute,cups", "a,10:02,6", "b,10:00,3", "a,9:58,0"));
     const points = table.curve?.series.map((each) => each.points.map(({ x, value }) => `${x}:${value}`).join(" "));
     assert.deepEqual(points, ["0:0 1:6", "0.5:3"]);
     assert.match(format({ tables: [table] }), /9:58 \.\. 10:02\n {2}a {2}▁+▂+▃+▄+▅+▆+▇+ {2}6\n {2}b +▄ +3\n/);
   });
 
-  it("keeps its bars if a time only tells the last change, or a sum looks like one", () => {
-    const { curve, rows } = chartTable(createTable("city*,sum,changed", "a,1000000000,10:00", "b,1250000000,10:01"));
-    assert.deepEqual([curve, rows.map(({ share }) => share)], [undefined, [1, 0.8]]);
+  it("has no curve if a key has two values at one time", () => {
+    const table = chartTable({
+      ...createTimeline("k,t,n", "a,10:02,1", "a,10:02,2", "a,10:01,3", "a,10:00,4"),
+      size: 9,
+    });
+    assert.match(format({ tables: [table] }), /^t: the newest 4 of 9 rows\n {2}k/);
+  });
+
+  it("hides secrets by column, key and name, in both languages", () => {
+    const tables = [
+      createTable("用户,密码", "mei,4711"),
+      createTable("setting,value", "api_token,x4711"),
+      createTimeline("k,t,pwd", "a,10:01,4711", "a,10:00,4711"),
+      collect({ name: "mei", 登录口令: "x4711", mima: 4711 }),
+      collect({ mei: '{"用户密码":"4711"}', li: '{"password":4711}', db: "mysql://a:4711@b" }),
+      { ...collect({ mei: 4711 }), name: "passwords (Redis)" },
+      { ...collect({ id: 0, password: 4711 }), total: 4711 },
+    ];
+    for (const table of tables) assert.doesNotMatch(JSON.stringify(chartTable(hideSecrets(table))), /711|"share":\d/);
+    const words = collect({ secret: 3, cookie: 2, compass: 1 });
+    assert.deepEqual(hideSecrets(words), words);
   });
 
   it("sends no control characters to a terminal", () => {
-    const table = createTable("k*,day*,\u001bv", "\u001ba,20261111,1", "\u001ba,20261112,2");
+    const table = createTimeline("k,day,\u001bv", "\u001ba,2026-11-12,1", "\u001ba,2026-11-11,2");
     assert.equal(format({ tables: [chartTable({ ...table, name: "\u001bt" })] }).includes("\u001b"), false);
   });
 
   it("is called empty only after all was read", () => {
     assert.match(format({}), /^No results yet: nothing is stored in Redis/);
-    assert.match(format({ isPartial: true }), /^Only a part of Redis/);
+    assert.match(format({ isPartial: true }), /^Redis has more tables/);
+    assert.match(
+      format({ scan: { shownFromMs: null } }),
+      /^Redis is still being scanned.*\nstorm-lab results a --watch/,
+    );
+    assert.match(format({ scan: { shownFromMs: 0 } }), /^Redis is being scanned again.* began at \d\d:/);
     assert.match(format({ problem: { en: "away", zh: "away" } }), /^Redis cannot be read.*: away/);
   });
 });
 
-describe("keys of Redis", () => {
-  it("are split at a time", () => {
-    const keys = ["a:2026-11-11 10:00", "2026-11-11 10:00_a", "2026-11-11 10:00", "a:b", "a:13800138000"];
-    assert.deepEqual(
-      keys.map((key) => splitAtTime(key).join("|")),
-      ["a|2026-11-11 10:00", "2026-11-11 10:00|a", ...keys.slice(2)],
-    );
-  });
-
-  it("are grouped by their beginning, without the transactions of Trident", () => {
-    const tables = Object.entries({ "n:a": "[7,3,null]", "n:b": "[7,4]", x: "5" }).map(
-      ([name, text]): StoredTable => ({ ...createTable("value"), type: "string", name, rows: [[text]] }),
-    );
-    const group = (isTrident: boolean) =>
-      groupRedisKeys({ tables, count: 3, isTruncated: false }, isTrident).map(
-        ({ name, rows }) => `${name} ${rows.join(" ")}`,
-      );
-    assert.deepEqual(group(true), ["n:* (Redis) a,3 b,4", "* (Redis) x,5"]);
-    assert.equal(group(false)[0], "n:* (Redis) a,[7,3,null] b,[7,4]");
-  });
-});
-
 describe("a shared reading", () => {
+  it("finishes a scan in the background within its budget, repeats it for a viewer, and ends with its signal", async () => {
+    let nowMs = 0;
+    let pages = 0;
+    const pending = new Set<{ readonly atMs: number; readonly callback: () => void }>();
+    const after = (ms: number, callback: () => void) => {
+      const timer = { atMs: nowMs + ms, callback };
+      pending.add(timer);
+      return { cancel: () => void pending.delete(timer) };
+    };
+    const clock = { monotonicMs: () => nowMs, nowMs: () => nowMs };
+    const runtime = { clock, timers: { after, soon: queueMicrotask } } as unknown as Parameters<typeof shareRead>[0];
+    const readPage = async () => {
+      nowMs += 100;
+      return ++pages % 30 === 0 ? [chartTable(collect({ pages }))] : null;
+    };
+    const scan = async (scans: Scans) => {
+      const tables = await scans.advance("keys", {} as Database, () => readPage);
+      return { tables: tables ?? [], isPartial: false, problem: null };
+    };
+    const stop = new AbortController();
+    const read = shareRead(runtime, "Redis", scan, stop.signal);
+    const first = await read();
+    assert.deepEqual([first.tables, first.scan, pages], [[], { shownFromMs: null }, 10]);
+    for (const { atMs, callback } of pending) {
+      nowMs = atMs;
+      callback();
+      await new Promise(setImmediate);
+    }
+    assert.deepEqual([pages, nowMs, (await read()).scan], [30, 103_000, undefined]);
+    nowMs += 10_000;
+    const again = await read();
+    assert.deepEqual(
+      [again.tables[0]?.rows[0]?.cells, again.scan, pending.size],
+      [["pages", "30"], { shownFromMs: 0 }, 1],
+    );
+    stop.abort();
+    await new Promise(setImmediate);
+    assert.deepEqual([pages, pending.size], [32, 0]);
+  });
+
   it("serves all viewers, pauses by its cost, and keeps its tables when it is late or fails", async () => {
     let nowMs = 0;
     let expire = () => {};
@@ -101,7 +149,7 @@ describe("a shared reading", () => {
       calls.push(call);
       return call.promise;
     });
-    const tables = [chartTable(createTable("k*,v", "a,1"))];
+    const tables = [chartTable(createTable("k,v", "a,1"))];
     const viewers = [read(), read()];
     nowMs = 100;
     calls[0]?.resolve({ tables, isPartial: false, problem: null });

@@ -1,0 +1,34 @@
+/** The form in which a store hands a table to `results`. See docs/decisions/171-a-chart-is-true-or-a-table.md. */
+import type { StoredTable } from "./table.ts";
+
+export interface ResultTable {
+  readonly name: string;
+  /** The names of the columns. Empty means that the last cell is a value, and the others are its key. */
+  readonly head: readonly string[];
+  /** The first rows of the whole table in `order`, never a sample that was sorted afterwards. */
+  readonly rows: StoredTable["rows"];
+  /** The number of rows in the store. */
+  readonly size: number;
+  readonly order: RowOrder;
+  /** The sum of a ranking's values. Only a store that knows that they belong together gives it. */
+  readonly total?: number;
+}
+
+/**
+ * `ranking`: each key occurs once, and the largest value comes first. `timeline`: the latest time comes first.
+ * `newest` and `unknown` are never drawn. The numbers are indexes of columns.
+ */
+export type RowOrder =
+  | { readonly kind: "ranking"; readonly valueAt: number }
+  | { readonly kind: "timeline"; readonly valueAt: number; readonly timeAt: number; readonly keysAt: readonly number[] }
+  | { readonly kind: "newest" | "unknown" };
+
+/** Returns null unless the cell is a decimal number. */
+export function parseNumber(cell: string | null | undefined): number | null {
+  return /^-?\d+(\.\d+)?(e[-+]?\d+)?$/i.test(cell ?? "") && Number.isFinite(Number(cell)) ? Number(cell) : null;
+}
+
+/** A cell of more than `length` characters is cut, and ends with an ellipsis. */
+export function shortenCell(cell: string, length: number): string {
+  return cell.length > length ? `${cell.slice(0, length)}…` : cell;
+}

@@ -1,0 +1,86 @@
+/** Spreads long scans over several readings, and hands out only the results of complete ones. */
+import type { Database, Runtime } from "../../runtime/index.ts";
+
+/** Reads the next page. Returns the result after the last page, and null before. */
+export type Scan<T> = (database: Database) => Promise<T | null>;
+
+export interface ScanProgress {
+  /** When the oldest scan began whose result is shown meanwhile, in ms since 1970. Null means that none is shown. */
+  readonly shownFromMs: number | null;
+}
+
+export interface ScanBudget {
+  /** No scan begins a further page after this time. Each reads at least one. */
+  readonly durationMs: number;
+  /** False means that nobody has looked since the last reading. A long scan is then finished, but not repeated. */
+  readonly isWatched: boolean;
+}
+
+interface Slot {
+  running?: { readonly scan: Scan<unknown>; readonly startMs: number } | undefined;
+  complete?: { readonly result: unknown; readonly startMs: number; readonly isLong: boolean };
+}
+
+/** The scans of one store. They keep no connection between two readings. */
+export class Scans {
+  readonly #runtime: Pick<Runtime, "clock" | "timers">;
+  readonly #slots = new Map<string, Slot>();
+  readonly #used = new Set<string>();
+  /** When the current reading began to scan. */
+  #startMs: number | undefined;
+  #budget: ScanBudget = { durationMs: 0, isWatched: true };
+
+  constructor(runtime: Pick<Runtime, "clock" | "timers">) {
+    this.#runtime = runtime;
+  }
+
+  /** Undefined means that all scans are complete. */
+  get progress(): ScanProgress | undefined {
+    const running = [...this.#slots.values()].filter((slot) => slot.running !== undefined);
+    const starts = running.flatMap(({ complete }) => complete?.startMs ?? []).sort((a, b) => a - b);
+    return running.length === 0 ? undefined : { shownFromMs: starts[0] ?? null };
+  }
+
+  /** Runs one reading, and forgets the scans that it has not advanced. Throws what `read` throws. */
+  async runReading<T>(budget: ScanBudget, read: () => Promise<T>): Promise<T> {
+    this.#budget = budget;
+    this.#startMs = undefined;
+    this.#used.clear();
+    try {
+      const result = await read();
+      for (const id of this.#slots.keys()) if (!this.#used.has(id)) this.#slots.delete(id);
+      return result;
+    } catch (error) {
+      // The server may have restarted, and then its old cursors would skip keys.
+      for (const slot of this.#slots.values()) slot.running = undefined;
+      throw error;
+    }
+  }
+
+  /**
+   * Continues the scan `id`, or starts it, until `share` of the reading's time has passed.
+   * Returns the result of its last complete run, or null if there is none yet.
+   */
+  async advance<T>(id: string, database: Database, start: () => Scan<T>, share = 1): Promise<T | null> {
+    const { clock, timers } = this.#runtime;
+    const slot = this.#slots.get(id) ?? {};
+    this.#slots.set(id, slot);
+    this.#used.add(id);
+    const isLong = slot.running !== undefined;
+    if (this.#budget.isWatched || !slot.complete?.isLong) slot.running ??= { scan: start(), startMs: clock.nowMs() };
+    this.#startMs ??= clock.monotonicMs();
+    const endMs = this.#startMs + share * this.#budget.durationMs;
+    while (slot.running !== undefined) {
+      const { scan, startMs } = slot.running;
+      const result = await scan(database);
+      if (result !== null) {
+        slot.complete = { result, startMs, isLong };
+        slot.running = undefined;
+      }
+      if (clock.monotonicMs() >= endMs) break;
+      // SQLite answers without I/O, so the daemon would serve nobody else meanwhile.
+      await new Promise<void>((resolve) => timers.soon(resolve));
+    }
+    return (slot.complete?.result ?? null) as T | null;
+  }
+}
