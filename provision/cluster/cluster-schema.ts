@@ -105,12 +105,15 @@ const loginText = z.string(
   encodeMessage({ en: "must be a text; put a number in quotes", zh: "必须是文本；数字请加上引号" }),
 );
 const serviceName = z.enum(allServices, servicesMessage);
-const externalServer = section({
-  name: serviceName,
-  address: z.string(addressMessage).regex(addressPattern, addressMessage),
-  user: loginText.optional(),
-  password: loginText.optional(),
-});
+const externalServer = z.strictObject(
+  {
+    name: serviceName,
+    address: z.string(addressMessage).regex(addressPattern, addressMessage),
+    user: loginText.optional(),
+    password: loginText.optional(),
+  },
+  { error: formatServerIssue },
+);
 
 const schema = z.strictObject(
   {
@@ -355,6 +358,16 @@ function formatObjectIssue(issue: { readonly code?: string; readonly keys?: read
   if (issue.code !== "unrecognized_keys") return mapping;
   const keys = (issue.keys ?? []).map((key) => `"${key}"`).join(", ");
   return encodeMessage({ en: `has the unknown key ${keys}`, zh: `里有未知的键 ${keys}` });
+}
+
+/** In braces, YAML reads `password:abc`, and the end of `password: a,bc`, as a key without a value. Hides it. */
+function formatServerIssue(issue: Parameters<typeof formatObjectIssue>[0] & { readonly input?: unknown }): string {
+  if (!issue.keys?.some((key) => (issue.input as Record<string, unknown>)[key] === null))
+    return formatObjectIssue(issue);
+  return encodeMessage({
+    en: "has an unknown key without a value: put a space after each colon, and the password in quotes",
+    zh: "里有一个没有值的未知键：请在每个冒号后加空格，并给密码加上引号",
+  });
 }
 
 /** Joins both languages in one string, since zod's messages are strings. */

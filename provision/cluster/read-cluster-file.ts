@@ -5,6 +5,9 @@ import type { Runtime } from "../../src/runtime/index.ts";
 import { parseYaml } from "../../src/storm/conf/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 
+/** The parts of the parser's messages that quote the file. They may be from a password with one of YAML's signs. */
+const quotedSource = /(?<=\S): .*|(?<=escape sequence|reserved character|scalar indicator) .*| !\S*/s;
+
 /** Throws SL-CLUSTER-FILE. `file` is null if only values of the command line can be wrong. */
 export async function parseClusterFile(text: string, file: string | null): Promise<ClusterSpec> {
   const { checkClusterFile } = await import("./cluster-schema.ts");
@@ -12,8 +15,7 @@ export async function parseClusterFile(text: string, file: string | null): Promi
   const [fault] = yaml.faults;
   if (fault !== undefined) {
     const location = `${file}:${fault.line}:${fault.column}`;
-    // After its colon, the parser quotes the text. That may be a password which begins with * or |.
-    const message = /\bpassword\b/.test(text) ? fault.message.replace(/: .*/s, "") : fault.message;
+    const message = fault.message.replace(quotedSource, "");
     throw invalidFileError({
       en: `${location} is not YAML: ${message}`,
       zh: `${location} 不是合法的 YAML：${message}`,
