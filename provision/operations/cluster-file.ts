@@ -7,7 +7,8 @@ import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import type { Plan } from "../plan/actions.ts";
 import { getClusterFilePath, type ProvisionContext } from "../site/provision-context.ts";
 
-const readableByOthers = 0o004;
+/** The read bits of the group and of all others. */
+const readableByOthers = 0o044;
 
 /** Returns the file of the cluster as it runs, even if the person's own file has changed since. */
 export async function readRunningFile(provisionContext: ProvisionContext, name: string): Promise<ClusterFile> {

@@ -4,9 +4,9 @@
  */
 import { must } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type Runtime, replaceFile } from "../../src/runtime/index.ts";
+import { type Runtime, replaceFile, replacePrivateFile } from "../../src/runtime/index.ts";
 import { downloadPackages, installPackageSet } from "../../src/tools/conda/index.ts";
-import { getSoftware, makeExecutable, makeFolderPrivate, makePrivate } from "../../src/tools/index.ts";
+import { getSoftware, makeExecutable, makeFolderPrivate } from "../../src/tools/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
 import { endProcess } from "../machine/end-process.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
@@ -85,9 +85,8 @@ async function executeAction(
           : { en: `restored ${action.path}`, zh: `已恢复 ${action.path}` },
         () => (action.before === null ? fs.remove(action.path) : fs.writeFile(action.path, Buffer.from(action.before))),
       );
-      await replaceFile(fs, action.path, Buffer.from(action.text));
+      await (action.isPrivate === true ? replacePrivateFile : replaceFile)(fs, action.path, Buffer.from(action.text));
       if (action.executable === true) await makeExecutable(runtime, [action.path]);
-      if (action.isPrivate === true) await makePrivate(runtime, action.path);
       return;
     case "remove":
       return fs.remove(action.path);

@@ -67,7 +67,7 @@ export { getPackageFolder, getSelfCommand, isSingleFile } from "./real/self-comm
 export { parseSubnet } from "./real/subnet.ts";
 export { releaseMemory } from "./real/v8-flags.ts";
 export { startCpuWatchdog, startLoopWatchdog, waitForInspector } from "./real/watchdogs.ts";
-export { makeDurableDirectory, replaceFile } from "./replace-file.ts";
+export { makeDurableDirectory, replaceFile, replacePrivateFile } from "./replace-file.ts";
 export { RunningClock } from "./running-clock.ts";
 export {
   type Child,

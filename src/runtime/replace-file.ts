@@ -28,6 +28,13 @@ export async function replaceFile(
   await fs.syncDirectory(dirname(path));
 }
 
+/** Like `replaceFile`, but no other user can open the new file at any moment. */
+export async function replacePrivateFile(fs: FileSystem, path: string, bytes: Uint8Array): Promise<void> {
+  await fs.remove(path + replacementSuffix);
+  await fs.writeFile(path + replacementSuffix, new Uint8Array(), 0o600);
+  await replaceFile(fs, path, bytes);
+}
+
 /** Makes the folder with its parents, each of them durable, up to the first that this user may not read. */
 export async function makeDurableDirectory(fs: FileSystem, path: string): Promise<void> {
   await fs.makeDirectory(path);
