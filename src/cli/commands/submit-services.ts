@@ -37,6 +37,10 @@ const texts = {
     en: "The program's connections to {titles} lead to the cluster's own. Other machines need --allow-host. The workers log each address.",
     zh: "程序到 {titles} 的连接会被引到集群自己的服务。连接别的机器需要 --allow-host。worker 的日志会记下每个地址。",
   },
+  external: {
+    en: "The program's connections to {title} on localhost lead to your own server at {address}.",
+    zh: "程序到 localhost 上 {title} 的连接会被引到你自己的服务器 {address}。",
+  },
   unmapped: {
     en: "On Apache Storm, the program's addresses stay as they are. The cluster's services are at {addresses}.",
     zh: "在 Apache Storm 上，程序里的地址保持不变。集群的服务在 {addresses}。",
@@ -90,12 +94,13 @@ export async function provideForJava(
   }
   // Apache's supervisors do not start the agent.
   const canMap = layout.spec.engine === "storm-lab";
-  if (own.length > 0 && (canMap || needs.servers.length > 0))
-    print(
-      canMap
-        ? t("mapped", { titles: formatTitles(own) })
-        : t("unmapped", { addresses: own.map(getServiceAddress).join(", ") }),
-    );
+  if (canMap) {
+    if (own.length > 0) print(t("mapped", { titles: formatTitles(own) }));
+    for (const { name, address } of external) print(t("external", { title: serviceTitles[name], address }));
+  } else if (present.length > 0 && needs.servers.length > 0) {
+    const addresses = [...own.map(getServiceAddress), ...external.map(({ address }) => address)];
+    print(t("unmapped", { addresses: addresses.join(", ") }));
+  }
   const [zooKeeper] = layout.zooKeepers.map(({ host, clientPort }) => `${host}:${clientPort}`);
   return {
     services: canMap ? own : [],
