@@ -80,20 +80,27 @@ export const serviceRunsError = defineError({
     zh: "如果那是你自己的服务器，请在 cluster.yaml 的 services 里写上它的地址；否则结束那个程序。",
   },
   exitCode: exitCodes.conflict,
-  /** `host`: the machine. Default: this one. */
-  describe: (service: Service, address: string, host?: string) => {
-    const { title, hasLogin } = getService(service);
+  /** `host`: the machine. Default: this one. `isLoopback`: the other nodes cannot reach that program. */
+  describe: (service: Service, address: string, host?: string, isLoopback = false) => {
+    const { title, hasLogin, listenSetting } = getService(service);
     const entry = `services: [{ name: ${service}, address: "${address}"${hasLogin ? ', password: "…"' : ""} }]`;
+    const setting = listenSetting === undefined ? "" : ` (${listenSetting})`;
+    const first = isLoopback
+      ? {
+          en: `first add the host's address to those it listens on${setting} and restart it, since other nodes cannot reach loopback; then `,
+          zh: `先把主机的地址加入它的监听地址${setting} 并重启它，因为其他节点访问不到回环地址；然后`,
+        }
+      : { en: "", zh: "" };
     const use = {
-      en: `to use your own ${title}, run {0}   or write in cluster.yaml: ${entry}   Otherwise end that program;`,
-      zh: `要使用你自己的 ${title}，请运行 {0}   或在 cluster.yaml 里写：${entry}   否则请结束那个程序；`,
+      en: `to use your own ${title}, ${first.en}run {0}   or write in cluster.yaml: ${entry}   Otherwise end that program;`,
+      zh: `要使用你自己的 ${title}，请${first.zh}运行 {0}   或在 cluster.yaml 里写：${entry}   否则请结束那个程序；`,
     };
     const find = host === undefined ? listPortsCommand : "sudo ss -ltnp";
     const where = host === undefined ? { en: "", zh: "" } : { en: `on ${host}, `, zh: `在 ${host} 上用 ` };
     return {
       what: {
-        en: `the cluster cannot start ${title}, because a program already listens at ${address}`,
-        zh: `集群无法启动 ${title}，因为已经有程序在监听 ${address}`,
+        en: `the cluster cannot start ${title}, because a program already listens at ${address}${isLoopback ? " (on loopback only)" : ""}`,
+        zh: `集群无法启动 ${title}，因为已经有程序在监听 ${address}${isLoopback ? "（仅回环地址）" : ""}`,
       },
       why: {
         en: `it may be your own ${title}, that of another cluster, or that of a local or dev that still runs`,

@@ -19,6 +19,8 @@ export interface ServiceDefinition {
   readonly clientClasses: RegExp;
   /** True means that storm-lab can log in to a server of the user's. Default: false. */
   readonly hasLogin?: boolean;
+  /** The file and the key that say on which addresses a user's own server listens. */
+  readonly listenSetting?: string;
   /** Default: it has no native programs. */
   readonly programs?: ServicePrograms;
   /** A file in the server's folder. `zooKeeper`: as in `ServerOptions`. Default: none. */

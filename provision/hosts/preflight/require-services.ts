@@ -29,9 +29,13 @@ async function requireFreePorts(
   const config = part.layout.daemons.find(({ role }) => role === "proxy")?.configFiles[0];
   const write = part.actions.filter((action) => action.kind === "file").find(({ path }) => path === config);
   if (write === undefined) return;
-  const taken = (await listListeners(await openPartHost(context, part))).map(({ port }) => port);
+  const listeners = await listListeners(await openPartHost(context, part));
+  const taken = listeners.map(({ port }) => port);
   const added = services.filter((service) => !write.before?.includes(`"${service}"`));
   const blocked = added.find((service) => taken.includes(servicePorts[service]));
+  if (blocked === undefined) return;
   const host = getHostName(part);
-  if (blocked !== undefined) throw serviceRunsError(blocked, `${host}:${servicePorts[blocked]}`, host);
+  const port = servicePorts[blocked];
+  const isLoopback = listeners.every((each) => each.port !== port || each.isLoopback);
+  throw serviceRunsError(blocked, `${host}:${port}`, host, isLoopback);
 }

@@ -7,6 +7,7 @@ const debs = "mariadb-server-core mariadb-client-core";
 export const mysql: ServiceDefinition = {
   title: "MySQL",
   port: 3306,
+  listenSetting: "my.cnf: bind-address",
   memoryMb: 120,
   contentUnit: { en: "table", zh: "表" },
   clientClasses: /^(com\.mysql|org\.mariadb)\./,

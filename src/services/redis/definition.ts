@@ -4,6 +4,7 @@ import type { ServiceDefinition } from "../service-definition.ts";
 export const redis: ServiceDefinition = {
   title: "Redis",
   port: 6379,
+  listenSetting: "redis.conf: bind",
   memoryMb: 10,
   contentUnit: { en: "key", zh: " key" },
   clientClasses:
