@@ -82,7 +82,13 @@ export { type DownOptions, down } from "./operations/down.ts";
 export { addNetworkFault, healNetwork, healProcesses } from "./operations/faults.ts";
 export { findFreePortBlock } from "./operations/free-ports.ts";
 export { openHealthSource } from "./operations/health-source.ts";
-export { readForEditing, requireCreatable, saveAndStartCluster, saveCluster } from "./operations/init.ts";
+export {
+  findFileToEdit,
+  readForEditing,
+  requireCreatable,
+  saveAndStartCluster,
+  saveCluster,
+} from "./operations/init.ts";
 export { withClusterLock } from "./operations/lock.ts";
 export { logSources } from "./operations/log-sources.ts";
 export { findOtherNimbus, otherClusterError, unnamedClusterError } from "./operations/other-cluster.ts";
@@ -163,10 +169,10 @@ export type { AllowChange } from "./cluster/allow-list.ts";
 export { hideServicePasswords } from "./cluster/external-servers.ts";
 export { getHostName, getNodeHostName, toNodeName } from "./cluster/node-part.ts";
 export { hostLeftError } from "./hosts/errors.ts";
-export { listListeners } from "./hosts/listeners.ts";
+export { listListeners, listProxiedServices } from "./hosts/listeners.ts";
 export { javaFrame } from "./machine/exit-reason.ts";
 export { listLaxHosts } from "./operations/change-allow-list.ts";
 export { findCodeCopies, forgetTopology, restoreCode } from "./operations/restore-code.ts";
-export { openKafkaServices } from "./operations/services.ts";
+export { listLocalClusterServices, openKafkaServices } from "./operations/services.ts";
 export { findLostCode, lostCodeError } from "./processes/lost-code.ts";
 export type { WorkerReport } from "./site/site.ts";

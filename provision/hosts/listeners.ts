@@ -1,4 +1,5 @@
 /** Lists the TCP ports on which a host listens, without connecting to them. Source: proc_net_tcp(5). */
+import { allServices, type Service } from "../../src/services/index.ts";
 import type { Host } from "../site/host.ts";
 
 /** Rejects with the errors of hosts. `isLoopback`: no other machine can connect. */
@@ -9,4 +10,13 @@ export async function listListeners(host: Host): Promise<{ readonly port: number
     // Each four bytes of an address are in reverse order.
     isLoopback: /^(0{16}FFFF0000)?.{6}7F$|^0{24}01000000$/.test(address),
   }));
+}
+
+const printProxyConfigs = String.raw`cat /proc/[0-9]*/cmdline | tr '\0' '\n' | grep -a '^/.*/conf/proxy\.json$' |
+while read -r file; do cat "$file"; done`;
+
+/** Returns the services whose ports the proxy of any cluster holds on the host, if this user may read its files. */
+export async function listProxiedServices(host: Host): Promise<Service[]> {
+  const { stdout } = await host.run(["sh", "-c", printProxyConfigs]);
+  return allServices.filter((service) => stdout.includes(`"${service}"`));
 }

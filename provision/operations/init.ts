@@ -1,14 +1,21 @@
 /** Writes the cluster.yaml of `storm-lab init`, and the folder of the cluster that it describes. */
 
-import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  quoteTypedArg,
+  suggest,
+  suggestCommand,
+  wrongUsageError,
+} from "../../src/platform/base/index.ts";
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import { FsError } from "../../src/runtime/index.ts";
 import { makePrivate } from "../../src/tools/index.ts";
 import { hasServicePassword } from "../cluster/external-servers.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";
-import type { ProvisionContext } from "../site/provision-context.ts";
-import { resolveClusterFile } from "./cluster-file.ts";
+import { getClusterFilePath, listClusterNames, type ProvisionContext } from "../site/provision-context.ts";
+import { findLocalClusterFile, readEditableFile, resolveClusterFile } from "./cluster-file.ts";
 import { converge, type UpCallbacks, type UpOptions, type UpResult } from "./converge.ts";
 import { withClusterLock } from "./lock.ts";
 import { writeClusterFolder } from "./up.ts";
@@ -41,6 +48,35 @@ export async function saveAndStartCluster(
 ): Promise<UpResult> {
   const file = await writeClusterFile(context, request);
   return withClusterLock(context, request.name, () => converge(context, request.name, file, options, callbacks));
+}
+
+/**
+ * Returns `file`, unless it is a cluster.yaml that the working folder lacks. Then it returns the file of the `named` or
+ * only cluster, or null if there is no such cluster yet. Rejects with SL-USAGE if there are several.
+ */
+export async function findFileToEdit(
+  context: ProvisionContext,
+  file: string,
+  named: string | null,
+): Promise<string | null> {
+  if (file !== "cluster.yaml" || (await findLocalClusterFile(context)) !== null) return file;
+  const names = (await listClusterNames(context)).filter((name) => named === null || name === named);
+  const files = await Promise.all(
+    names.map(async (name) => (await readEditableFile(context, name)).source ?? getClusterFilePath(context, name)),
+  );
+  const [first = null] = files;
+  if (first === null || files.length === 1) return first;
+  throw wrongUsageError({
+    what: {
+      en: "this folder has no cluster.yaml, and there are several clusters",
+      zh: "当前文件夹里没有 cluster.yaml，而集群不止一个",
+    },
+    why: {
+      en: `--file must name one of their files: ${files.join(", ")}`,
+      zh: `需要用 --file 指定其中一个文件：${files.join("、")}`,
+    },
+    hint: suggestCommand(`storm-lab init --edit --file ${quoteTypedArg(first)}`),
+  });
 }
 
 /** Reads a cluster.yaml that will be changed. Rejects with the file's errors, and with SL-INIT-FOLDER. */

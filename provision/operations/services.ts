@@ -1,11 +1,25 @@
 /** Finds and asks the services of a cluster, wherever it runs. */
 import { isStormLabError } from "../../src/platform/base/index.ts";
-import { getLocalEndpoint, hasService, listExternalServers, type Service } from "../../src/services/index.ts";
+import {
+  getLocalEndpoint,
+  hasService,
+  isService,
+  listExternalServers,
+  type Service,
+} from "../../src/services/index.ts";
 import type { ServiceClient } from "../../src/services/servers.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
+import { readClusterFile } from "../cluster/read-cluster-file.ts";
 import { getClusterServices } from "../cluster/service-daemons.ts";
+import { getTraits } from "../cluster/target-traits.ts";
 import { findSilentServices } from "../processes/service-checks.ts";
-import { listClusterNames, loadCluster, type ProvisionContext, requireOnlyCluster } from "../site/provision-context.ts";
+import {
+  getClusterFilePath,
+  listClusterNames,
+  loadCluster,
+  type ProvisionContext,
+  requireOnlyCluster,
+} from "../site/provision-context.ts";
 import { createSite } from "./create-site.ts";
 
 /** Returns the cluster's services that do not serve. Null means that node1 could not be asked. */
@@ -36,4 +50,20 @@ export async function openKafkaServices(context: ProvisionContext, named: string
   const [first, ...others] = layouts.filter(({ spec }) => hasService(spec.services, "kafka"));
   if (others.length > 0) await requireOnlyCluster(context);
   return first === undefined ? createServiceClient(context.runtime) : createSite(context, first).openServices();
+}
+
+/** Returns the services that any cluster runs now as processes of this machine. Skips clusters that cannot be read. */
+export async function listLocalClusterServices(context: ProvisionContext): Promise<Service[]> {
+  const found = (await listClusterNames(context)).map(async (name) => {
+    try {
+      const spec = await readClusterFile(context.runtime, getClusterFilePath(context, name));
+      if (!getTraits(spec).sharesMachine || spec.services === undefined) return [];
+      const rows = await createSite(context, await loadCluster(context, name)).list();
+      return rows.flatMap(({ role, state }) => (isService(role) && state !== "stopped" ? [role] : []));
+    } catch (error) {
+      if (!isStormLabError(error)) throw error;
+      return [];
+    }
+  });
+  return (await Promise.all(found)).flat();
 }

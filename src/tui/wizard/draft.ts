@@ -51,8 +51,10 @@ export function createDraft(text: string, spec: ClusterSpec, file: string): Draf
   const start = toAnswers(spec);
   const { storm, containers, apache } = spec;
   const setsSupervisorCount = hasSupervisorCount(text);
+  const isChanged = (key: keyof typeof yamlPaths, answers: Answers) =>
+    answers[key] !== start[key] || (key === "with" && answers.logins !== undefined);
   const listChangedKeys = (answers: Answers) =>
-    keys.filter((key) => answers[key] !== start[key] && isRelevant(key, answers));
+    keys.filter((key) => isChanged(key, answers) && isRelevant(key, answers));
   return {
     file,
     start,
@@ -78,7 +80,7 @@ export function createDraft(text: string, spec: ClusterSpec, file: string): Draf
       apache,
       ...(spec.services === undefined
         ? {}
-        : { services: answers.with === start.with ? spec.services : resolveServices(answers, spec) }),
+        : { services: isChanged("with", answers) ? resolveServices(answers, spec) : spec.services }),
       zookeeper: {
         ...spec.zookeeper,
         servers: answers.zookeeper,

@@ -2,9 +2,15 @@
  * Runs the wizard until all questions are answered, or until it is interrupted.
  * After an interruption, the answers are saved for the next time.
  */
-import { findFreePortBlock, getHomeForUser, type ProvisionContext } from "../../../provision/index.ts";
+import {
+  findFreePortBlock,
+  getHomeForUser,
+  listLocalClusterServices,
+  listProxiedServices,
+  type ProvisionContext,
+} from "../../../provision/index.ts";
 import { type Language, wrapText } from "../../platform/i18n/index.ts";
-import { listManagedServices } from "../../services/index.ts";
+import { listExternalServers } from "../../services/index.ts";
 import type { Answers } from "./answers.ts";
 import { checkAnswer, checkEngine, checkProgram, listWarnings, type MachineLimits } from "./checks.ts";
 import type { Draft } from "./draft.ts";
@@ -13,7 +19,7 @@ import { HostLogins, type HostsOptions } from "./host-logins.ts";
 import { KeyRouter, type TerminalInput } from "./key-router.ts";
 import { choose, type PromptResult, promptText } from "./prompts.ts";
 import { type Choice, formatFootprint, getQuestion, isFault, type MachineState, type Question } from "./questions.ts";
-import { findRunningServers, offerServers } from "./running-servers.ts";
+import { findRunningServers, isLoginFailing, offerServers } from "./running-servers.ts";
 import { deleteSavedAnswers, readKept, type SavedAnswers, saveAnswers } from "./saved-answers.ts";
 import { Screen, type WizardTerminal } from "./screen.ts";
 import { type Heading, SubPrompt } from "./sub-prompt.ts";
@@ -167,10 +173,18 @@ class Wizard implements AsyncDisposable {
 
   /** Goes on to `next`, unless the person goes back. */
   async #offerServers(next: Flow): Promise<void> {
-    const { context, clusterExists, draft } = this.#options;
-    const own = clusterExists ? listManagedServices(draft.toSpec(draft.start).services) : [];
-    const servers = await findRunningServers(context.runtime, this.#logins.hosts, next.answers, own);
-    const answers = await offerServers(this.#subPrompt, servers, next.answers, this.#t);
+    const { context, draft } = this.#options;
+    const { hosts } = this.#logins;
+    const { target, services } = draft.toSpec(next.answers);
+    const managed =
+      target === "processes"
+        ? await listLocalClusterServices(context)
+        : (await Promise.all(hosts.map(listProxiedServices))).flat();
+    const found = await findRunningServers(context.runtime, hosts, next.answers, managed);
+    const servers = [...listExternalServers(services), ...found];
+    const answers = await offerServers(this.#subPrompt, servers, next.answers, this.#t, (server) =>
+      isLoginFailing(context.runtime, target, hosts, server),
+    );
     if (answers !== null) this.#flow = { ...next, answers };
   }
 

@@ -1,6 +1,6 @@
 /** Finds a Kafka, Redis or MySQL that already runs, and offers to use it in the cluster. */
-import { type Host, listListeners } from "../../../provision/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { forwardPort, type Host, listListeners } from "../../../provision/index.ts";
+import { loopbackAddress, type Runtime } from "../../runtime/index.ts";
 import {
   allServices,
   type ExternalServer,
@@ -10,24 +10,26 @@ import {
   hasService,
   listExternalServers,
   type Service,
+  type ServiceEntry,
   servicePorts,
+  toEndpoint,
 } from "../../services/index.ts";
 import { type Answers, formatServices, parseServices, toClusterSpec } from "./answers.ts";
-import type { SubPrompt } from "./sub-prompt.ts";
+import type { SubPrompt, SubPromptQuestion } from "./sub-prompt.ts";
 import type { WizardTranslator } from "./texts.ts";
 
 /**
- * Looks at the usual ports of this machine, or of the `hosts` that were reached. It leaves out the services in `own`,
- * which the cluster itself runs, and those that already have an address.
+ * Looks at the usual ports of this machine, or of the `hosts` that were reached. It leaves out the `managed` services,
+ * which a cluster runs, and those that already have an address.
  */
 export async function findRunningServers(
   runtime: Runtime,
   hosts: readonly Host[],
   answers: Answers,
-  own: readonly Service[],
+  managed: readonly Service[],
 ): Promise<ExternalServer[]> {
   const spec = toClusterSpec(answers);
-  const wanted = allServices.filter((name) => !hasService([...own, ...listExternalServers(spec.services)], name));
+  const wanted = allServices.filter((name) => !hasService([...managed, ...listExternalServers(spec.services)], name));
   if (answers.target === "containers") return [];
   if (answers.target === "processes") {
     const silent = await (await import("../../services/servers.ts")).createServiceClient(runtime).findSilent(wanted);
@@ -41,27 +43,97 @@ export async function findRunningServers(
   });
 }
 
-/** Returns the answers with the accepted servers. Null means that the person has gone back. */
+/** Tries the login from node1. False means that it works, or that it cannot be tried from here. */
+export async function isLoginFailing(
+  runtime: Runtime,
+  target: Answers["target"],
+  [node1]: readonly Host[],
+  server: ExternalServer,
+): Promise<boolean> {
+  const { createServiceClient } = await import("../../services/servers.ts");
+  const failsAt = async (address: string) =>
+    (await createServiceClient(runtime, [{ ...server, address }]).findSilent([server.name])).length > 0;
+  if (target === "processes") return failsAt(server.address);
+  if (target !== "ssh" || node1?.connect === undefined) return false;
+  const net = { listen: runtime.net.listen.bind(runtime.net), connect: node1.connect.bind(node1) };
+  const { host, port } = toEndpoint(server);
+  const errors: unknown[] = [];
+  await using forward = await forwardPort(net, host, port, (error) => errors.push(error), {
+    host: loopbackAddress,
+    port: 0,
+  });
+  return (await failsAt(`${loopbackAddress}:${forward.port}`)) && errors.length === 0;
+}
+
+type Prompt = Pick<SubPrompt, "choose" | "askSecret">;
+type LoginCheck = (server: ExternalServer) => Promise<boolean>;
+
+/**
+ * Returns the answers with the accepted servers. A server that the answers already have can be kept, removed, or given
+ * another password. Null means that the person has gone back.
+ */
 export async function offerServers(
-  prompt: Pick<SubPrompt, "choose" | "askSecret">,
+  prompt: Prompt,
   servers: readonly ExternalServer[],
   answers: Answers,
   t: WizardTranslator,
+  isFailing: LoginCheck,
 ): Promise<Answers | null> {
   let entries = parseServices(answers.with);
   const logins = [...(answers.logins ?? [])];
   for (const server of servers) {
-    const { title, hasLogin } = getService(server.name);
-    const values = { title, address: server.address };
-    const yes = { text: "yes", label: t("serverYes"), note: t("serverYesNote") };
-    const no = { text: "no", label: t("serverNo"), note: t("serverNoNote", values) };
-    const choices = hasService(entries, server.name) ? [yes, no] : [no, yes];
-    const answer = await prompt.choose({ message: t("serverAsk", values), choices });
+    const answer = await prompt.choose(buildServerQuestion(server, entries, t));
     if (answer === null) return null;
-    if (answer === "no") continue;
-    const password = hasLogin ? await prompt.askSecret(t("serverPassword", values), null) : null;
-    if (password !== null) logins.push({ ...server, password });
-    entries = [...entries.filter((entry) => getEntryName(entry) !== server.name), server];
+    if (answer === "unchanged") continue;
+    entries = entries.filter((entry) => getEntryName(entry) !== server.name);
+    if (answer === "remove") continue;
+    entries.push(server);
+    if (!getService(server.name).hasLogin) continue;
+    const login = await askLogin(prompt, server, t, isFailing);
+    if (login === null) return null;
+    logins.unshift(login);
   }
   return { ...answers, with: formatServices(entries), ...(logins.length > 0 && { logins }) };
+}
+
+function buildServerQuestion(
+  { name, address }: ExternalServer,
+  entries: readonly ServiceEntry[],
+  t: WizardTranslator,
+): SubPromptQuestion {
+  const { title, hasLogin } = getService(name);
+  const values = { title, address };
+  if (hasService(listExternalServers(entries), name))
+    return {
+      message: t("serverKeepAsk", values),
+      choices: [
+        { text: "unchanged", label: t("serverYes"), note: t("serverYesNote") },
+        ...(hasLogin ? [{ text: "use", label: t("serverRetype"), note: "" }] : []),
+        { text: "remove", label: t("serverNo"), note: t("serverRemoveNote") },
+      ],
+    };
+  const yes = { text: "use", label: t("serverYes"), note: t("serverYesNote") };
+  const no = { text: "unchanged", label: t("serverNo"), note: t("serverNoNote", values) };
+  return { message: t("serverAsk", values), choices: hasService(entries, name) ? [yes, no] : [no, yes] };
+}
+
+/** Returns the server with the typed password. Null means that the person has gone back. */
+async function askLogin(
+  prompt: Prompt,
+  { password: _, ...server }: ExternalServer,
+  t: WizardTranslator,
+  isFailing: LoginCheck,
+): Promise<ExternalServer | null> {
+  const values = { title: getService(server.name).title, address: server.address };
+  const choices = [
+    { text: "again", label: t("serverRetype"), note: "" },
+    { text: "keep", label: t("serverAnyway"), note: t("serverAnywayNote") },
+  ];
+  for (;;) {
+    const password = await prompt.askSecret(t("serverPassword", values), null);
+    const login = password === null ? server : { ...server, password };
+    if (!(await isFailing(login))) return login;
+    const answer = await prompt.choose({ message: t("serverLoginFailed", values), choices });
+    if (answer !== "again") return answer === null ? null : login;
+  }
 }

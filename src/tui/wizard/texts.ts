@@ -341,6 +341,21 @@ const texts = {
     zh: "只要它占着那个端口，storm-lab 就无法再启动一个 {title}。",
   },
   serverPassword: { en: "The password of {title} (Enter if it has none)", zh: "{title} 的密码（没有就直接按 Enter）" },
+  serverKeepAsk: {
+    en: "The cluster uses your {title} at {address}. Keep it?",
+    zh: "集群使用你在 {address} 上的 {title}。要继续使用吗？",
+  },
+  serverRemoveNote: { en: "Only its entry in cluster.yaml is removed.", zh: "只会删除它在 cluster.yaml 里的那一项。" },
+  serverRetype: { en: "Type the password again", zh: "重新输入密码" },
+  serverLoginFailed: {
+    en: "The login to {title} at {address} has failed. What now?",
+    zh: "登录 {address} 上的 {title} 失败。怎么办？",
+  },
+  serverAnyway: { en: "Go on anyway", zh: "仍然继续" },
+  serverAnywayNote: {
+    en: "You can set user and password under services in cluster.yaml.",
+    zh: "可以在 cluster.yaml 的 services 里设置 user 和 password。",
+  },
   resumeAsk: { en: "You have answers from last time. Go on with them?", zh: "上次的回答还在。接着来吗？" },
   resumeYes: { en: "go on", zh: "接着来" },
   resumeYesNote: { en: "You go on at the question where you stopped.", zh: "从上次停下的那一题继续。" },

@@ -1,10 +1,11 @@
-/** The wizard finds the user's servers on hosts. */
+/** The wizard finds the user's servers on hosts, and changes those of a file. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import type { Host } from "../../../provision/index.ts";
+import { type Host, parseClusterFile } from "../../../provision/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { defaultAnswers } from "../../../src/tui/wizard/answers.ts";
-import { findRunningServers } from "../../../src/tui/wizard/running-servers.ts";
+import { createDraft, getWizardTranslator } from "../../../src/tui/wizard/index.ts";
+import { findRunningServers, offerServers } from "../../../src/tui/wizard/running-servers.ts";
 
 function createHost(...addresses: string[]): Host {
   const stdout = addresses.map((address, at) => `${at}: ${address} 00000000:0000 0A 00000000:00000000`).join("\n");
@@ -20,4 +21,22 @@ it("the wizard offers a host's server, unless it listens on loopback or belongs 
   assert.deepEqual(await findRunningServers({} as Runtime, hosts, answers, ["mysql"]), [
     { name: "kafka", address: "hadoop2:9092" },
   ]);
+});
+
+it("a file's server can be kept, removed, or given a password, which is asked again if it fails", async () => {
+  const server = { name: "mysql", address: "node1:3306", user: "mei", password: "old" } as const;
+  const text = `services: [${JSON.stringify(server)}]`;
+  const draft = createDraft(text, await parseClusterFile(text, null), "cluster.yaml");
+  const edit = async (...replies: string[]) => {
+    const reply = async () => replies.shift() ?? assert.fail("one question too many");
+    const prompt = { choose: reply, askSecret: reply };
+    const t = getWizardTranslator("en", false);
+    const answers = await offerServers(prompt, [server], draft.start, t, async ({ password }) => password !== "right");
+    assert.ok(answers);
+    return (await parseClusterFile(draft.toFileText(answers), null)).services;
+  };
+  assert.deepEqual(await edit("unchanged"), [server]);
+  assert.deepEqual(await edit("remove"), []);
+  assert.deepEqual(await edit("use", "wrong", "again", "right"), [{ ...server, password: "right" }]);
+  assert.deepEqual(await edit("use", "wrong", "keep"), [{ ...server, password: "wrong" }]);
 });

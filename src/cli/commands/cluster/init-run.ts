@@ -5,6 +5,7 @@ import {
   type ClusterSpec,
   chooseDefaultHome,
   defaultSpec,
+  findFileToEdit,
   getClusterFilePath,
   getTraits,
   hideServicePasswords,
@@ -40,7 +41,7 @@ import { showDashboard } from "./dashboard.ts";
 import type { initCommand } from "./init.ts";
 import { cannotEditError, nameMissingError, nameTakenError } from "./init-errors.ts";
 import { getLocalUser } from "./open-hosts.ts";
-import { openProvisionContext } from "./provision-context.ts";
+import { openProvisionContext, resolveClusterName } from "./provision-context.ts";
 import { createUpCallbacks, nextCommands, offerFirewall, printUpResult } from "./up-output.ts";
 import { canRunWizard, promptForCluster } from "./wizard.ts";
 
@@ -117,7 +118,8 @@ async function edit(
   provisionContext: ProvisionContext,
   given: Partial<Answers>,
 ) {
-  const file = input.options.file;
+  const file = await findFileToEdit(provisionContext, input.options.file, resolveClusterName(undefined));
+  if (file === null) return create(context, input, provisionContext, given);
   const names = await listClusterNames(provisionContext);
   const { text, spec } = await readForEditing(provisionContext, file);
   const draft = createDraft(text, spec, file);
