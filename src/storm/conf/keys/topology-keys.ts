@@ -50,6 +50,38 @@ export const topologyKeys: Keys = {
     en: "storm-lab always does so every 50 ms",
     zh: "storm-lab 总是每 50 毫秒一次",
   }),
+  "topology.spout.max.batch.size": supported(undefined, atLeastOne, {
+    en: "the most records in a batch of Trident",
+    zh: "Trident 的一个批次最多有多少条记录",
+  }),
+  "topology.bolts.window.length.count": supported(undefined, atLeastOne, {
+    en: "the length of a bolt's window, in tuples",
+    zh: "bolt 的窗口长度（tuple 数）",
+  }),
+  "topology.bolts.window.length.duration.ms": supported(undefined, positive, {
+    en: "the length of a bolt's window, in ms",
+    zh: "bolt 的窗口长度（毫秒）",
+  }),
+  "topology.bolts.window.sliding.interval.count": supported(undefined, atLeastOne, {
+    en: "after how many tuples a window slides",
+    zh: "窗口每隔多少个 tuple 滑动一次",
+  }),
+  "topology.bolts.window.sliding.interval.duration.ms": supported(undefined, positive, {
+    en: "after how many ms a window slides",
+    zh: "窗口每隔多少毫秒滑动一次",
+  }),
+  "topology.bolts.tuple.timestamp.max.lag.ms": supported(undefined, count, {
+    en: "how many ms a bolt's watermark stays behind the latest time",
+    zh: "bolt 的水位线比最新的时间落后多少毫秒",
+  }),
+  "topology.bolts.watermark.event.interval.ms": supported(undefined, positive, {
+    en: "the ms between two watermarks of a bolt",
+    zh: "bolt 每隔多少毫秒计算一次水位线",
+  }),
+  "topology.bolts.late.tuple.stream": supported(undefined, text, {
+    en: "the stream to which a windowed bolt emits late tuples",
+    zh: "窗口 bolt 把迟到的 tuple 发到哪个 stream",
+  }),
   "topology.eventlogger.rotation.size.mb": supported(100, positive, {
     en: "at this size, in MB, a new events.log begins",
     zh: "达到这个大小（MB）就开始新的 events.log",
