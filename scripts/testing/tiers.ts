@@ -39,6 +39,7 @@ const tiers: readonly (readonly [Tier, readonly Pattern[]])[] = [
   ["gate", inFolder("unit", "kit/sequences labs/word-count-run storm/stateful/checkpointed-states")],
   ["gate", ["unit/web/logviewer/compressed-logs", "unit/scripts/tally", "unit/scripts/launcher", "e2e/run-job"]],
   ["gate", inFolder("sim", "extensions/trident/files platform/wire/hostile-decoders provision/zookeeper-purge")],
+  ["gate", ["sim/extensions/connectors/sink-pace"]],
   ["gate", inFolder("sim/storm", "multilang/shell-bolt shutdown/every-step transport/link-faults")],
   ["gate", inFolder("sim/storm/worker", "cluster-worker threads")],
   ["gate", inFolder("sim/teaching/simulation", "full-disk recovery stepping")],

@@ -19,6 +19,7 @@ import type { Line } from "./files/lines.ts";
 import { MissingFiles } from "./files/missing-files.ts";
 import { restoreFiles, saveFiles } from "./files/saved-files.ts";
 import type { TailedFile } from "./files/tailed-file.ts";
+import { createInFlightLimit } from "./in-flight-limit.ts";
 import { RetryBackoff } from "./retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
 
@@ -66,7 +67,7 @@ export class FileSpout extends BaseRichSpout {
   private backoff!: RetryBackoff;
   private read: ReadLines | null = null;
   private nextLine = 0;
-  private readonly unacked = new Unacked<EmittedLine>();
+  private unacked!: Unacked<EmittedLine>;
   private nextPollMs = 0;
 
   /** A relative path starts at the folder where the topology is started or submitted. */
@@ -85,9 +86,10 @@ export class FileSpout extends BaseRichSpout {
   }
 
   /** Loads the saved offsets, and begins to follow this task's share of the files. */
-  override async open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
+  override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     this.context = toSystemContext(context);
     this.collector = collector;
+    this.unacked = new Unacked(createInFlightLimit(conf, this.context));
     const { runtime, thisTaskIndex, thisComponentId } = this.context;
     this.backoff = new RetryBackoff(runtime.timers);
     const tasks = BigInt(context.getComponentTasks(thisComponentId).length);
@@ -141,8 +143,9 @@ export class FileSpout extends BaseRichSpout {
   /** Emits the line again after a delay. */
   override fail(messageId: unknown): void {
     const emitted = messageId as EmittedLine;
+    this.unacked.fail();
     this.backoff.schedule(++emitted.failures, () => {
-      this.unacked.fail(emitted);
+      this.unacked.retry(emitted);
       this.context.wakeUp();
     });
   }

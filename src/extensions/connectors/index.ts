@@ -21,6 +21,7 @@ export { countLines, endOfLines, type Line, markAt, readLines } from "./files/li
 export { MissingFiles } from "./files/missing-files.ts";
 export { reopenFile } from "./files/reopen-file.ts";
 export { restoreFiles, saveFiles } from "./files/saved-files.ts";
+export { pacedByCallerKey } from "./in-flight-limit.ts";
 export { getKafkaClients, type KafkaClients, replaceKafkaClients } from "./kafka/clients.ts";
 export { DeletedRecords } from "./kafka/deleted-records.ts";
 export { invalidOptionError } from "./kafka/errors.ts";
@@ -32,6 +33,7 @@ export { checkSourceConfig, type KafkaSourceConfig } from "./kafka/source-config
 export type { FirstPollOffsetStrategy } from "./kafka/topic-consumer.ts";
 export { KafkaBolt, type KafkaBoltConfig } from "./kafka-bolt.ts";
 export { KafkaSpout, type KafkaSpoutConfig } from "./kafka-spout.ts";
+export { computeFirstSize, fitSize, getMessageTimeoutMs, halveSize } from "./pace.ts";
 export {
   type RedisDataType,
   RedisDataTypeDescription,

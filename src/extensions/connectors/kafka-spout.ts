@@ -15,6 +15,7 @@ import {
   type TopologyContext,
   toSystemContext,
 } from "../../storm/topology/index.ts";
+import { createInFlightLimit } from "./in-flight-limit.ts";
 import { getKafkaClients } from "./kafka/clients.ts";
 import { DeletedRecords } from "./kafka/deleted-records.ts";
 import { failingRecordError } from "./kafka/errors.ts";
@@ -75,7 +76,7 @@ export class KafkaSpout extends BaseRichSpout {
   private topics: TopicConsumer | null = null;
   private backoff!: RetryBackoff;
   private failureReportDueMs = 0;
-  private readonly unacked = new Unacked<EmittedRecord>();
+  private unacked!: Unacked<EmittedRecord>;
 
   /** `config` names the brokers, the topics and the consumer group. The spout connects in `open`. */
   constructor(config: KafkaSpoutConfig) {
@@ -97,9 +98,10 @@ export class KafkaSpout extends BaseRichSpout {
   }
 
   /** Throws SL-KAFKA-AWAY, SL-KAFKA-GROUP, and SL-KAFKA-TOPIC if none of the topics exists. */
-  override async open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
+  override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     this.context = toSystemContext(context);
     this.collector = collector;
+    this.unacked = new Unacked(createInFlightLimit(conf, this.context));
     this.backoff = new RetryBackoff(this.context.runtime.timers);
     const { thisTaskIndex, thisComponentId, topologyName } = context;
     const { bootstrapServers, topics, groupId, firstPollOffsetStrategy, offsetCommitPeriodMs } = this.config;
@@ -159,8 +161,9 @@ export class KafkaSpout extends BaseRichSpout {
   /** Emits the record again after a delay. Reports SL-KAFKA-RECORD-FAILS if it keeps failing. */
   override fail(messageId: unknown): void {
     const emitted = messageId as EmittedRecord;
+    this.unacked.fail();
     this.backoff.schedule(++emitted.failures, () => {
-      this.unacked.fail(emitted);
+      this.unacked.retry(emitted);
       this.context.wakeUp();
     });
     if (emitted.failures >= failuresMin) this.reportFailing(emitted.fetched);

@@ -1,4 +1,5 @@
 /** Keeps what a spout has emitted until it is acked, so that it can be emitted again. */
+import type { InFlightLimit } from "./in-flight-limit.ts";
 
 const bytesMax = 64 * 1024 * 1024;
 /** An item's approximate size besides its text. */
@@ -6,27 +7,42 @@ const itemBytes = 100;
 
 export class Unacked<T extends { readonly bytes: number }> {
   private readonly failed: T[] = [];
+  private readonly limit: InFlightLimit | null;
   private bytes = 0;
+
+  /** Without a `limit`, only the memory bounds what is in flight. */
+  constructor(limit: InFlightLimit | null) {
+    this.limit = limit;
+  }
 
   /** True means that the spout should emit nothing new. */
   get isFull(): boolean {
-    return this.bytes > bytesMax;
+    return this.bytes > bytesMax || this.failed.length > 0 || this.limit?.hasRoom() === false;
   }
 
   add(item: T): void {
     this.bytes += item.bytes + itemBytes;
+    this.limit?.onEmit();
   }
 
   ack(item: T): void {
     this.bytes -= item.bytes + itemBytes;
+    this.limit?.onAck();
   }
 
-  fail(item: T): void {
+  /** An item is not in flight while it waits for its `retry`, so a bad one holds up no others. */
+  fail(): void {
+    this.limit?.onFail();
+  }
+
+  retry(item: T): void {
     this.failed.push(item);
   }
 
-  /** Returns the next item to emit again, once for each fail. */
+  /** Returns the next item to emit again, once for each `retry`, if there is room for it. */
   next(): T | undefined {
+    if (this.failed.length === 0 || this.limit?.hasRoom() === false) return undefined;
+    this.limit?.onEmit();
     return this.failed.shift();
   }
 }

@@ -1,40 +1,42 @@
 /**
- * Finds the size of the batches. It grows while full batches are quick, and shrinks when they are slow or time out.
+ * Finds the size of the batches, by the rule of connectors/pace.ts. It grows while full batches are quick.
  * At 100,000 records a second, a backlog gets 500, 2,000, 8,000, 32,000, and then about 100,000. This code is pure.
  */
 import type { Conf } from "../../storm/topology/index.ts";
-import type { BatchLimit } from "../connectors/index.ts";
+import { type BatchLimit, computeFirstSize, fitSize, getMessageTimeoutMs, halveSize } from "../connectors/index.ts";
 
 export const batchSizeKey = "topology.spout.max.batch.size";
 
-/** Storm's `max.poll.records`. Only a timeout leads below it. */
-const recordsFirst = 500;
+/** Storm's `max.poll.records`. A state that was written for Storm takes a batch of this size. */
+const recordsCautious = 500;
 const recordsMax = 1_024_000;
 /** A stream without a combiner holds a whole batch in memory. */
 const bytesMax = 128 * 1024 * 1024;
 /** A full batch should take about this long. That is far from the message timeout, and a commit costs little of it. */
 const targetMs = 1000;
-/** The size grows by at most this factor, and a timeout lowers it by at least that. */
-const factor = 4;
-
-/** Returns the time after which a batch is replayed; infinity means never. */
-export function getBatchTimeoutMs(conf: Conf): number {
-  if (conf["topology.enable.message.timeouts"] === false) return Number.POSITIVE_INFINITY;
-  return (conf["topology.message.timeout.secs"] as number) * 1000;
-}
+const growthMax = 4;
+/** After a failure, the size does not grow for this many batches, since the sink may refuse larger ones. */
+const batchesAfterFailure = 8;
 
 export class BatchSizer {
-  readonly #timeoutMs: number;
   /** The user's size. Only a timeout lowers it, for a while. */
-  readonly #configured: number | null;
+  readonly configured: number | null;
+  readonly #timeoutMs: number;
+  /** Only a failure leads below it. */
+  readonly #first: number;
+  readonly #max: number;
   #records: number;
+  #batchesUntilGrowth = 0;
   /** The time of the quickest full batch. No smaller batch would save it, as with a distant database. */
   #overheadMs = Number.POSITIVE_INFINITY;
 
-  constructor(conf: Conf) {
-    this.#timeoutMs = getBatchTimeoutMs(conf);
-    this.#configured = (conf[batchSizeKey] as number | null | undefined) ?? null;
-    this.#records = this.#configured ?? recordsFirst;
+  /** `hasUserState`: the batches go to a sink whose limits are unknown, and which cannot undo a failed attempt. */
+  constructor(conf: Conf, hasUserState: boolean) {
+    this.#timeoutMs = getMessageTimeoutMs(conf);
+    this.configured = (conf[batchSizeKey] as number | null | undefined) ?? null;
+    this.#first = hasUserState ? Math.min(recordsCautious, computeFirstSize(this.#timeoutMs)) : recordsCautious;
+    this.#max = this.configured ?? (hasUserState ? recordsCautious : recordsMax);
+    this.#records = this.configured ?? this.#first;
   }
 
   get limit(): BatchLimit {
@@ -43,16 +45,20 @@ export class BatchSizer {
 
   /** `isFull`: the batch has left a backlog. */
   onCommit(records: number, tookMs: number, isFull: boolean): void {
-    if (!isFull || this.#records === this.#configured) return;
+    const factorMax = this.#batchesUntilGrowth-- > 0 ? 1 : growthMax;
+    if (!isFull || this.#records === this.configured) return;
     this.#overheadMs = Math.min(this.#overheadMs, tookMs);
     const longestMs = this.#timeoutMs / 2;
-    const wantedMs = this.#configured === null ? Math.min(targetMs + this.#overheadMs, longestMs) : longestMs;
-    const fitting = Math.ceil(records * Math.min(factor, wantedMs / tookMs));
-    this.#records = Math.min(this.#configured ?? recordsMax, Math.max(fitting, Math.min(this.#records, recordsFirst)));
+    const wantedMs = this.configured === null ? Math.min(targetMs + this.#overheadMs, longestMs) : longestMs;
+    const fitting = fitSize(records, tookMs, wantedMs, factorMax);
+    this.#records = Math.min(this.#max, Math.max(fitting, Math.min(this.#records, this.#first)));
   }
 
-  /** Only a timeout says anything about the size. A batch without records says nothing. */
+  /** A timeout leads back to the first size at once, since each further attempt would take as long. */
   onFailure(records: number, tookMs: number): void {
-    if (records > 0 && tookMs >= this.#timeoutMs) this.#records = Math.min(recordsFirst, Math.ceil(records / factor));
+    const isTimeout = tookMs >= this.#timeoutMs;
+    if (records === 0 || (this.configured !== null && !isTimeout)) return;
+    this.#records = Math.min(this.#records, halveSize(records), isTimeout ? this.#first : this.#max);
+    this.#batchesUntilGrowth = batchesAfterFailure;
   }
 }

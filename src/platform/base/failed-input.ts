@@ -7,10 +7,16 @@ import type { Text } from "../i18n/index.ts";
 /** A topology may load a second copy of this module. */
 const inputKey = Symbol.for("storm-lab.failedInput");
 
-/** An error with such a note ends with this line in a worker's log and in ZooKeeper. */
-export const failedInputHint = {
+const badRecord = {
   en: "Trident replays a batch until it succeeds, also after a FailedException. To skip a bad record, catch the error and emit nothing",
   zh: "Trident 会一直重发这个批次，直到它成功，抛出 FailedException 也一样。要跳过有问题的记录，请捕获错误，并且不发出任何 tuple",
+} as const;
+const smaller = "--replace -c topology.spout.max.batch.size=100";
+
+/** An error with such a note ends with this line in a worker's log and in ZooKeeper. */
+export const failedInputHint = {
+  en: `${badRecord.en}. If the batch is too large for a database, write it in parts; or, for Kafka, submit with ${smaller}`,
+  zh: `${badRecord.zh}。如果是批次对数据库来说太大，请分几次写入；数据源是 Kafka 时，也可以在提交时加上 ${smaller}`,
 } as const satisfies Text;
 
 export function setFailedInput(error: Error, input: Text | undefined): Error {

@@ -6,6 +6,7 @@ import {
   stateKeys,
   type TridentStateSpec,
 } from "../../../storm/topology/index.ts";
+import type { Sinks } from "../coordinator.ts";
 import { ChangelogMapStateFactory } from "../state/changelog-map-state.ts";
 import { DatabaseMapStateFactory } from "../state/database-map-state.ts";
 import { MemoryMapStateFactory } from "../state/memory-map-state.ts";
@@ -71,12 +72,17 @@ function describeFactory(factory: unknown): Omit<TridentStateSpec, "stream" | "i
   return null;
 }
 
-/** Returns false if the node writes a state of the user's own, which may keep a part of a failed attempt. */
-export function canUndo(node: Node): boolean {
-  return (
-    node.isPersisting !== true ||
-    [MemoryMapStateFactory, DatabaseMapStateFactory, ChangelogMapStateFactory].some(
-      (type) => node.state?.factory instanceof type,
-    )
+/**
+ * Our states undo a whole attempt. One of the user's may have a transaction id for each key, as in Storm. It would
+ * count a key twice that a smaller replay lacks, which only the guarantee `none` allows.
+ */
+export function describeSinks(nodes: readonly Node[]): Sinks {
+  const ours = [MemoryMapStateFactory, DatabaseMapStateFactory, ChangelogMapStateFactory];
+  const ofUser = nodes.filter(
+    ({ isPersisting, state }) => isPersisting === true && !ours.some((type) => state?.factory instanceof type),
   );
+  return {
+    hasUserState: ofUser.length > 0,
+    takeSmallerReplay: ofUser.every(({ state }) => state?.factory.guarantee === "none"),
+  };
 }

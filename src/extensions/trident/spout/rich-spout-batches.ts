@@ -13,6 +13,7 @@ import {
   type TopologyContext,
   type Values,
 } from "../../../storm/topology/index.ts";
+import { pacedByCallerKey } from "../../connectors/index.ts";
 import { batchSizeKey } from "../batch-sizer.ts";
 import type { TridentCollector } from "../operations.ts";
 import type { BatchCoordinator, Emitter, ITridentSpout, TransactionAttempt } from "./spout.ts";
@@ -80,7 +81,7 @@ class SpoutEmitter implements Emitter<null> {
       reportError: (error) => this.collector.reportError(error),
       exhausted: () => {},
     };
-    await this.spout.open(conf, context, collector);
+    await this.spout.open({ ...conf, [pacedByCallerKey]: true }, context, collector);
     this.spout.activate();
   }
 

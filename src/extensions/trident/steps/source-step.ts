@@ -1,7 +1,7 @@
 /** Begins a stream: emits this task's part of each batch, as the coordinator has decided. */
 import { type MaybeAsync, must } from "../../../platform/base/index.ts";
 import { FailedException, toSystemContext, type Values } from "../../../storm/topology/index.ts";
-import { getBatchTimeoutMs } from "../batch-sizer.ts";
+import { getMessageTimeoutMs } from "../../connectors/index.ts";
 import type { TridentCollector } from "../operations.ts";
 import { PartitionEmitter } from "../spout/partitioned-spout.ts";
 import type { Emitter, ITridentSpout } from "../spout/spout.ts";
@@ -45,7 +45,7 @@ export class SourceStep extends Step {
   protected override createCollector(batch: Batch): TridentCollector {
     const { next, report, conf, context } = this.step;
     const { clock } = toSystemContext(context).runtime;
-    const timeoutMs = this.spout.guarantee === "opaque" ? getBatchTimeoutMs(conf) : Number.POSITIVE_INFINITY;
+    const timeoutMs = this.spout.guarantee === "opaque" ? getMessageTimeoutMs(conf) : Number.POSITIVE_INFINITY;
     // The tree of a batch may live for two message timeouts.
     const deadlineMs = clock.monotonicMs() + 2 * timeoutMs;
     const source = this.emitter instanceof PartitionEmitter ? this.emitter : { partition: "" };

@@ -3,6 +3,7 @@
  */
 
 import { isDeepStrictEqual } from "node:util";
+import { pacedByCallerKey } from "../../../extensions/connectors/index.ts";
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import { type Runtime, SeededRandom } from "../../../runtime/index.ts";
 import { toResultValue } from "../../../storm/results/values.ts";
@@ -92,7 +93,8 @@ export class ProbedSpout extends BaseRichSpout {
       const [stream, values, messageId] = typeof args[0] === "string" ? args : ["default", ...args];
       return this.#admit({ directTask, stream: stream as string, values: values as unknown[], messageId });
     };
-    await this.#spout.open(conf, context, {
+    // Runs are compared, so what is in flight must not follow the clock.
+    await this.#spout.open({ ...conf, [pacedByCallerKey]: true }, context, {
       emit: (...args: unknown[]) => emit(null, args),
       emitDirect: (task: number, ...args: unknown[]) => void emit(task, args),
       reportError: (error) => collector.reportError(error),

@@ -16,7 +16,7 @@ import {
 export const idleFetchMs = 500;
 const notLeader = { kind: "refused", errorCode: 6 } as const;
 
-/** A topic in memory; its reader sees at most three records at a time. */
+/** A topic in memory. */
 export class Topic {
   /** The offsets and values of each partition. There may be gaps. */
   readonly partitions: [offset: number, value: string][][];
@@ -24,6 +24,8 @@ export class Topic {
   /** The first offset that was not removed. */
   firstOffset = 0;
   topicId = "first";
+  /** The most records of a partition in one fetch. */
+  fetchRecordsMax = 3;
   isAway = false;
   /** A broker that has just started knows no topic. */
   isUnknown = false;
@@ -91,7 +93,7 @@ export class Topic {
       return { topic, partition, offset, kind: "out of range" };
     const records = (this.partitions[partition] ?? [])
       .filter(([each]) => each >= offset && each < this.stableOffset)
-      .slice(0, 3)
+      .slice(0, this.fetchRecordsMax)
       .map(([each, value]): KafkaRecord => ({ offset: each, key: null, value }));
     const next = (records.at(-1)?.offset ?? offset - 1) + 1;
     const isAtEnd = next >= this.#getEndOffset(partition);

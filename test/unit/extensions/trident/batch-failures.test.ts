@@ -36,9 +36,14 @@ async function listErrors(place: string, fail: () => void) {
 
 describe("a record that always fails is named once, with advice for Trident", () => {
   for (const [place, input] of Object.entries(inputsByPlace))
-    for (const [Thrown, start] of [
-      [Error, "threw Error: no JSON (batch 1"],
-      [FailedException, "reported FailedException: no JSON (batch 1 keeps failing"],
+    for (const [Thrown, start, named] of [
+      [Error, "threw Error: no JSON (batch 1", input],
+      // The replays are halved, until the record is alone in its batch.
+      [
+        FailedException,
+        "reported FailedException: no JSON (batch 2 keeps failing",
+        input.replace("offsets 0 to 2", "offset 1"),
+      ],
     ] as const)
       it(`${Thrown.name} ${place}`, async () => {
         const errors = await listErrors(place, () => {
@@ -46,7 +51,7 @@ describe("a record that always fails is named once, with advice for Trident", ()
         });
         assert.deepEqual(
           errors.map(({ message }) => message.replace(/^.*?\) /, "")),
-          [`${start}; ${input})`],
+          [`${start}; ${named})`],
         );
         assert.match(errors[0]?.hint ?? "", /catch the error and emit nothing/);
       });

@@ -139,7 +139,7 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
     const sizes: number[] = [];
     const state = {
       beginCommit: () => {},
-      commit: async () => void (await pause(cluster.runtime.timers, sizes.length === 1 ? 2500 : 1)),
+      commit: async () => void (await pause(cluster.runtime.timers, sizes.length === 1 ? 70_000 : 1)),
     };
     const topology = new TridentTopology();
     topology
@@ -147,7 +147,7 @@ describe("KafkaTridentSpoutOpaque, with a fake Kafka", () => {
       .partitionPersist({ guarantee: "opaque", makeState: () => state }, ["value"], {
         updateState: (_state, tuples) => void sizes.push(tuples.length),
       });
-    await cluster.complete(topology.build(), { "topology.message.timeout.secs": 1 });
+    await cluster.complete(topology.build());
     assert.deepEqual(sizes, [8, 8]);
   });
 

@@ -1,0 +1,137 @@
+/**
+ * Limits the pending tuples of a spout's task by the rule of pace.ts, so that none times out in a queue.
+ *
+ * It measures in rounds. A round begins with N tuples in flight, and ends after N acks or fails. A quick round at least
+ * doubles the limit, and a slow one at least halves it. So no round takes much more than twice the target.
+ *
+ * A bolt may also hold its tuples until it has enough of them, or until its timer fires. A low limit would starve it.
+ * So the limit rises, too, when no ack comes for longer than a slow sink would explain.
+ */
+import type { Clock } from "../../runtime/index.ts";
+import { type Conf, isWindowed, type SystemContext, stateKeys } from "../../storm/topology/index.ts";
+import { computeFirstSize, fitSize, getMessageTimeoutMs, halveSize } from "./pace.ts";
+
+/** True in the conf of a spout's `open` means that its caller decides how much is in flight. */
+export const pacedByCallerKey = "storm-lab.spout.paced.by.caller";
+
+/** A round should take this share of the timeout. */
+const targetShare = 1 / 4;
+/** After this share of the timeout without an ack, a bolt is taken to hold its tuples. */
+const silenceShare = 2 / 3;
+/** The limit then doubles at intervals of this share of the timeout. */
+const doublingShare = 1 / 30;
+const growthMax = 16;
+/** Rounds are long if acks wait for a checkpoint or a tick. So the first limit is higher: 500 by default. */
+const periodicSinkRecordMs = 60;
+
+interface Round {
+  readonly startMs: number;
+  readonly size: number;
+  acked: number;
+  failed: number;
+}
+
+/** Returns null if the user has set a limit, nothing times out, or a window needs all tuples of its time. */
+export function createInFlightLimit(conf: Conf, context: SystemContext): InFlightLimit | null {
+  const timeoutMs = getMessageTimeoutMs(conf);
+  if (conf["topology.max.spout.pending"] != null || conf[pacedByCallerKey] === true) return null;
+  const confs = [conf, ...listDownstreamConfs(context)];
+  if (!Number.isFinite(timeoutMs) || confs.some(isWindowed)) return null;
+  const isPeriodic = confs.some(
+    (each) => each[stateKeys.kind] === "keyed" || each["topology.tick.tuple.freq.secs"] != null,
+  );
+  const tasks = context.getComponentTasks(context.thisComponentId).length;
+  const first = computeFirstSize(timeoutMs / tasks, isPeriodic ? periodicSinkRecordMs : undefined);
+  return new InFlightLimit(context.runtime.clock, timeoutMs, first);
+}
+
+export class InFlightLimit {
+  readonly #clock: Clock;
+  readonly #timeoutMs: number;
+  #limit: number;
+  /** No slow round leads below it. It is above the first limit if a bolt holds its tuples. */
+  #floor: number;
+  /** The last floor near which a whole round was acked. A failure leads back to it. */
+  #provenFloor: number;
+  #hasFailedSinceAck = false;
+  /** The most that the next round multiplies the limit by. It recovers slowly after a failure. */
+  #growth = growthMax;
+  #inFlight = 0;
+  #round: Round | null = null;
+  /** When the limit doubles, unless an ack comes. Null means that the spout has not waited since the last ack. */
+  #doublingDueMs: number | null = null;
+
+  constructor(clock: Clock, timeoutMs: number, first: number) {
+    this.#clock = clock;
+    this.#timeoutMs = timeoutMs;
+    this.#provenFloor = first;
+    this.#limit = first;
+    this.#floor = first;
+  }
+
+  /** Returns true if a tuple may be emitted now. */
+  hasRoom(): boolean {
+    if (this.#inFlight < this.#limit) return true;
+    const nowMs = this.#clock.monotonicMs();
+    this.#doublingDueMs ??= nowMs + this.#timeoutMs * (this.#limit > this.#floor ? silenceShare : targetShare);
+    this.#round ??= this.#beginRound();
+    if (nowMs < this.#doublingDueMs) return false;
+    // Tuples that have timed out may still fill the queues, which explains any silence.
+    if (this.#hasFailedSinceAck && this.#inFlight >= this.#floor) return false;
+    this.#doublingDueMs = nowMs + this.#timeoutMs * doublingShare;
+    this.#limit = 2 * this.#inFlight;
+    if (!this.#hasFailedSinceAck) this.#floor = Math.max(this.#floor, this.#limit);
+    return true;
+  }
+
+  onEmit(): void {
+    this.#inFlight++;
+  }
+
+  onAck(): void {
+    this.#hasFailedSinceAck = false;
+    this.#doublingDueMs = null;
+    if (this.#round !== null) this.#round.acked++;
+    this.#settle();
+  }
+
+  /** Tuples often fail together, so only the first failure of a round counts. */
+  onFail(): void {
+    this.#hasFailedSinceAck = true;
+    this.#doublingDueMs = null;
+    this.#floor = this.#provenFloor;
+    this.#growth = 1;
+    this.#round ??= this.#beginRound();
+    if (this.#round.failed++ === 0) this.#limit = halveSize(Math.min(this.#limit, this.#inFlight));
+    this.#settle();
+  }
+
+  #beginRound(): Round {
+    return { startMs: this.#clock.monotonicMs(), size: this.#inFlight, acked: 0, failed: 0 };
+  }
+
+  #settle(): void {
+    this.#inFlight--;
+    const round = this.#round;
+    if (round === null || round.acked + round.failed < round.size) return;
+    const { acked, failed, startMs } = round;
+    if (failed === 0 && 2 * acked >= this.#floor) this.#provenFloor = this.#floor;
+    const tookMs = this.#clock.monotonicMs() - startMs;
+    const targetMs = this.#timeoutMs * targetShare;
+    const fitting = fitSize(acked, tookMs, targetMs, this.#growth);
+    this.#growth = Math.min(growthMax, this.#growth + 1);
+    const size = tookMs < targetMs ? Math.max(fitting, 2 * acked) : Math.min(fitting, halveSize(acked));
+    // A sink may refuse even as few tuples as the floor, so a quick round does not lead back to it.
+    this.#limit = Math.max(size, tookMs < targetMs ? this.#limit : this.#floor);
+    // Full queues may keep the spout below its limit. A sink that slows down must be noticed then, too.
+    this.#round = this.#inFlight > this.#floor ? this.#beginRound() : null;
+  }
+}
+
+function listDownstreamConfs({ components, thisComponentId }: SystemContext): Conf[] {
+  const reached = new Set([thisComponentId]);
+  for (const from of reached)
+    for (const { id, inputs } of components)
+      if (inputs.some(({ componentId }) => componentId === from)) reached.add(id);
+  return components.filter(({ id }) => reached.has(id)).map(({ conf }) => conf);
+}

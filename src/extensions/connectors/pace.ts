@@ -1,0 +1,28 @@
+/**
+ * The rule by which all sources of storm-lab follow their sinks: what is in flight must fit the timeout, and a failure
+ * halves it. `InFlightLimit` applies it to tuples, and Trident's `BatchSizer` to batches. This code is pure.
+ */
+import type { Conf } from "../../storm/topology/index.ts";
+
+/** Until a sink has been measured, it is given this long for each record. */
+const unknownSinkRecordMs = 2000;
+
+/** Returns the time after which a tuple or a batch is replayed; infinity means never. */
+export function getMessageTimeoutMs(conf: Conf): number {
+  if (conf["topology.enable.message.timeouts"] === false) return Number.POSITIVE_INFINITY;
+  return (conf["topology.message.timeout.secs"] as number) * 1000;
+}
+
+/** Returns the number of records to begin with. That is 15 for the default timeout. */
+export function computeFirstSize(timeoutMs: number, recordMs = unknownSinkRecordMs): number {
+  return Math.ceil(timeoutMs / recordMs);
+}
+
+/** Returns how many records take `wantedMs` at the measured speed, but at most `factorMax` times as many as before. */
+export function fitSize(records: number, tookMs: number, wantedMs: number, factorMax: number): number {
+  return Math.ceil(records * Math.min(factorMax, wantedMs / tookMs));
+}
+
+export function halveSize(records: number): number {
+  return Math.ceil(records / 2);
+}

@@ -1,0 +1,163 @@
+/** Draws a sink's speed, its size limit and the backlog. Without a fault or a setting, each record is written once. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { type Guarantee, KafkaTridentSpoutOpaque, TridentTopology } from "../../../../src/extensions/trident/index.ts";
+import {
+  type Conf,
+  FailedException,
+  type OutputCollector,
+  TopologyBuilder,
+  type Tuple,
+} from "../../../../src/index.ts";
+import { pause, SeededRandom } from "../../../../src/runtime/index.ts";
+import { generateSeeds } from "../../../kit/index.ts";
+import { bolt } from "../../../kit/scripted-components.ts";
+import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
+import { createRecords, createSpout, Topic } from "../../../unit/extensions/connectors/fake-topic.ts";
+
+/** Fewer polls make the simulation cheaper. */
+const rarePolls = { "topology.sleep.spout.wait.strategy.time.ms": 200 };
+
+/** A backlog in two partitions, and a table that takes `rate` rows a second, and `rowsMax` in one statement. */
+class Pipeline {
+  readonly cluster = new VirtualCluster();
+  readonly written: string[] = [];
+  readonly #topic: Topic;
+  readonly #rate: number;
+  readonly #rowsMax: number;
+
+  constructor(backlog: number, rate: number, rowsMax = Number.POSITIVE_INFINITY) {
+    const offsets = Array.from({ length: Math.ceil(backlog / 2) }, (_, offset) => offset);
+    this.#topic = new Topic(createRecords(offsets, "a"), createRecords(offsets, "b"));
+    this.#topic.fetchRecordsMax = 2000;
+    this.#rate = rate;
+    this.#rowsMax = rowsMax;
+  }
+
+  async insert(tuples: readonly Pick<Tuple, "getStringByField">[]): Promise<void> {
+    if (tuples.length > this.#rowsMax) throw new FailedException("too many rows");
+    await pause(this.cluster.runtime.timers, (1000 * tuples.length) / this.#rate);
+    for (const tuple of tuples) this.written.push(tuple.getStringByField("value"));
+  }
+
+  async insertAndAck(tuples: readonly Tuple[], out: OutputCollector): Promise<void> {
+    await this.insert(tuples);
+    for (const tuple of tuples) out.ack(tuple);
+  }
+
+  async startBolt(execute: (tuple: Tuple, out: OutputCollector) => void | Promise<void>, tasks = 1, conf: Conf = {}) {
+    const builder = new TopologyBuilder();
+    builder.setSpout("t", () => createSpout(this.#topic, this.cluster.runtime), tasks);
+    builder.setBolt("sink", bolt({ execute })).shuffleGrouping("t");
+    await this.cluster.submit(builder.createTopology(), { ...rarePolls, ...conf });
+  }
+
+  async startTrident(guarantee: Guarantee): Promise<void> {
+    this.#topic.serve(this.cluster.runtime);
+    const topology = new TridentTopology();
+    const table = { guarantee, makeState: () => ({ beginCommit() {}, commit() {} }) };
+    topology
+      .newStream("t", new KafkaTridentSpoutOpaque({ bootstrapServers: "none", topics: ["t"] }))
+      .partitionPersist(table, ["value"], { updateState: (_state, tuples) => this.insert(tuples) });
+    await this.cluster.submit(topology.build(), rarePolls);
+  }
+
+  /** `spareMs` is allowed beyond the table's own time. */
+  async assertWrittenOnce(what: string, spareMs: number): Promise<void> {
+    const values = this.#topic.partitions.flat().map(([, value]) => value);
+    const deadlineMs = (1000 * values.length) / this.#rate + spareMs;
+    await this.cluster.runUntil(() => this.written.length >= values.length, what, deadlineMs);
+    await this.cluster.world.run({ forMs: 61_000 });
+    assert.equal(this.written.length, values.length, what);
+    assert.deepEqual(this.written.toSorted(), values.sort(), what);
+  }
+}
+
+/** The rate is from 1 to 256 rows a second, and the backlog takes up to six timeouts. */
+function* drawCases(name: string) {
+  for (const seed of generateSeeds({ smoke: 3 })) {
+    const random = new SeededRandom(seed, name);
+    const rate = 2 ** (random.below(81) / 10);
+    yield { what: `seed ${seed}`, random, rate, backlog: Math.min(5000, rate * (30 + random.below(150))) };
+  }
+}
+
+describe("each record of a backlog is written once", () => {
+  it("by a bolt that writes one row at a time", async () => {
+    for (const { what, random, rate, backlog } of drawCases("rows")) {
+      const pipeline = new Pipeline(backlog, rate);
+      await pipeline.startBolt((tuple, out) => pipeline.insertAndAck([tuple], out), 1 + random.below(2));
+      await pipeline.assertWrittenOnce(what, 10_000);
+    }
+  });
+
+  it("by a bolt that writes all rows that have come meanwhile, and fails them if they are too many", async () => {
+    for (const { what, random, rate, backlog } of drawCases("bulk")) {
+      const pipeline = new Pipeline(backlog, rate, 2 ** (2 + random.below(10)));
+      const waiting: Tuple[] = [];
+      let writing = Promise.resolve();
+      await pipeline.startBolt((tuple, out) => {
+        if (waiting.push(tuple) > 1) return;
+        writing = writing.then(() => {
+          const tuples = waiting.splice(0);
+          return pipeline.insertAndAck(tuples, out).catch(() => {
+            for (const each of tuples) out.fail(each);
+          });
+        });
+      });
+      await pipeline.assertWrittenOnce(what, 120_000);
+    }
+  });
+
+  for (const [guarantee, rowsMin] of [
+    ["none", 4],
+    ["opaque", 500],
+  ] as const)
+    it(`by a state with the guarantee ${guarantee} that takes at least ${rowsMin} rows`, async () => {
+      for (const { what, random, rate, backlog } of drawCases(guarantee)) {
+        const pipeline = new Pipeline(backlog, rate * 100 ** random.below(2), rowsMin * 2 ** random.below(4));
+        await pipeline.startTrident(guarantee);
+        await pipeline.assertWrittenOnce(what, 600_000);
+      }
+    });
+
+  it("by a bolt that waits for 1,000 rows", async () => {
+    const pipeline = new Pipeline(5000, 2000);
+    const held: Tuple[] = [];
+    await pipeline.startBolt((tuple, out) =>
+      held.push(tuple) < 1000 ? undefined : pipeline.insertAndAck(held.splice(0), out),
+    );
+    await pipeline.assertWrittenOnce("all rows", 20_000);
+  });
+
+  it("by such a bolt, also if it loses its rows once", async () => {
+    const pipeline = new Pipeline(5000, 2000);
+    const held: Tuple[] = [];
+    let writes = 0;
+    await pipeline.startBolt(async (tuple, out) => {
+      if (held.push(tuple) < 1000) return;
+      const tuples = held.splice(0);
+      if (++writes !== 5) await pipeline.insertAndAck(tuples, out);
+    });
+    await pipeline.assertWrittenOnce("all rows", 100_000);
+  });
+
+  for (const seconds of [1, 5, 10, 20])
+    it(`by a bolt that writes every ${seconds} s`, async () => {
+      const pipeline = new Pipeline(3000, 100_000);
+      const held: Tuple[] = [];
+      await pipeline.startBolt((tuple, out) => {
+        if (held.push(tuple) === 1)
+          pipeline.cluster.runtime.timers.after(seconds * 1000, () => void pipeline.insertAndAck(held.splice(0), out));
+      });
+      await pipeline.assertWrittenOnce("all rows", 45_000);
+    });
+});
+
+it("the user's topology.max.spout.pending wins", async () => {
+  const pipeline = new Pipeline(1000, 1);
+  let pending = 0;
+  await pipeline.startBolt(() => void pending++, 1, { "topology.max.spout.pending": 700 });
+  await pipeline.cluster.world.run({ forMs: 2000 });
+  assert.equal(pending, 700);
+});
