@@ -22,8 +22,11 @@ export function diagnoseJump(
   return watermarkAheadError(partition, formatDate(atMs), formatDate(tuplesMs), formatDate(rewindToMs));
 }
 
+/** Returns the local time, as `results` shows it. It names its offset, since the reader may be in another time zone. */
 function formatDate(atMs: number): string {
-  return new Date(atMs).toISOString().replace(".000", "");
+  const offsetMs = -Math.round(new Date(atMs).getTimezoneOffset()) * 60_000;
+  const offset = `${offsetMs < 0 ? "-" : "+"}${new Date(Math.abs(offsetMs)).toISOString().slice(11, 16)}`;
+  return new Date(atMs + offsetMs).toISOString().replace(/(\.000)?Z$/, offset);
 }
 
 const watermarkAheadError = defineError({

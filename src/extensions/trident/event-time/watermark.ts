@@ -23,15 +23,28 @@ import type { WatermarkRule } from "./options.ts";
 
 /**
  * What a batch has brought from a partition. `input`: the side of a join. `atMs`: the partition's time, see
- * `followTime`. `latestMs`: the latest time of any of its tuples.
+ * `followTime`. `latestMs`: the latest time of any of its tuples. `confirmedMs`: a time that two of its tuples have
+ * reached, or null if there is only one.
  */
-export type PartitionTime = readonly [input: number, partition: string, atMs: number, latestMs: number];
+export type PartitionTime = readonly [
+  input: number,
+  partition: string,
+  atMs: number,
+  latestMs: number,
+  confirmedMs: number | null,
+];
 
 /**
  * `atMs` is null before the first tuple. `activeMs`: the processing time at which the idle timeout began. It is null
- * during a pause of the whole stream.
+ * during a pause of the whole stream. `confirmedMs`: see `PartitionTime`. Default: `atMs`.
  */
-type Partition = readonly [input: number, name: string, atMs: number | null, activeMs: number | null];
+type Partition = readonly [
+  input: number,
+  name: string,
+  atMs: number | null,
+  activeMs: number | null,
+  confirmedMs?: number | null,
+];
 
 export interface Watermark {
   /** Null means that there is none yet. */
@@ -89,10 +102,12 @@ export function advanceWatermark(before: Watermark, batch: BatchTimes, rule: Wat
     return (unnamed > 1 && hasBacklog) || all.filter((each) => each[0] === input && !isListed(each)).length < unnamed;
   };
   const sorted = all.filter(([input, name]) => name !== unseen || lacksNames(input)).sort(compareTimes);
-  const deciding = sorted.find((partition) => !isIdle(partition)) ?? sorted.at(-1);
+  const slowestActive = sorted.slice(0, -1).find((partition) => !isIdle(partition));
+  const deciding = slowestActive ?? findFastest(sorted, rule);
   const partitions = all.flatMap((partition): Partition[] => {
-    const [input, name, atMs] = partition;
-    if (times.length === 0 && processingMs - activeMs >= getTimeoutMs(partition)) return [[input, name, atMs, null]];
+    const [input, name, atMs, , confirmedMs = atMs] = partition;
+    if (times.length === 0 && processingMs - activeMs >= getTimeoutMs(partition))
+      return [[input, name, atMs, null, confirmedMs]];
     // The user's fields may name ever new partitions, so an idle one is forgotten.
     return times.length > 0 && isIdle(partition) && !isListed(partition) ? [] : [partition];
   });
@@ -125,17 +140,34 @@ function updatePartitions(known: readonly Partition[], batch: BatchTimes, { jump
   const byKey = new Map<string, Partition>();
   const set = (...partition: Partition) => byKey.set(`${partition[0]} ${partition[1]}`, partition);
   for (const [input, { named }] of inputs.entries())
-    for (const name of [unseen, ...named.keys()]) set(input, name, null, processingMs);
-  for (const [input, name, atMs, activeMs] of known) {
+    for (const name of [unseen, ...named.keys()]) set(input, name, null, processingMs, null);
+  for (const [input, name, atMs, activeMs, confirmedMs = atMs] of known) {
     const isPaused = activeMs === null && times.length === 0;
-    set(input, name, atMs, isPaused ? null : Math.min(activeMs ?? processingMs, processingMs));
+    set(input, name, atMs, isPaused ? null : Math.min(activeMs ?? processingMs, processingMs), confirmedMs);
   }
   for (const [key, own] of Map.groupBy(times, ([input, name]) => `${input} ${name}`)) {
     const [input, name] = own[0] as PartitionTime;
     const atMs = findMax(own.map(([, , each]) => each));
-    set(input, name, followTime(byKey.get(key)?.[2] ?? atMs, atMs, jumpMs), processingMs);
+    const beforeMs = byKey.get(key)?.[2] ?? null;
+    const reached = [beforeMs, ...own.flatMap(([, , each, , confirmedMs]) => [each, confirmedMs])];
+    const [, secondMs = null] = reached.filter((each) => each !== null).sort((a, b) => b - a);
+    set(input, name, followTime(beforeMs ?? atMs, atMs, jumpMs), processingMs, secondMs);
   }
   return [...byKey.values()];
+}
+
+/**
+ * The other partitions are idle, so none of them holds a wrong time back. A single tuple that is more than `jumpMs`
+ * ahead of all others is therefore left out, until a second one confirms it.
+ */
+function findFastest(sorted: readonly Partition[], { jumpMs }: WatermarkRule): Partition | undefined {
+  const fastest = sorted.at(-1);
+  const next = sorted.at(-2);
+  if (fastest === undefined || next === undefined) return fastest;
+  const [input, name, atMs, activeMs, confirmedMs = atMs] = fastest;
+  const confirmed: Partition = [input, name, confirmedMs, activeMs];
+  const trusted = compareTimes(confirmed, next) >= 0 ? confirmed : next;
+  return atMs !== null && atMs - (trusted[2] ?? -Infinity) > jumpMs ? trusted : fastest;
 }
 
 function compareTimes([, , firstMs]: Partition, [, , secondMs]: Partition): number {

@@ -101,14 +101,28 @@ describe("a partition of Kafka", () => {
     assert.deepEqual(await send(2, [3, 15]), ["0: 3"]);
   });
 
+  for (const [when, seconds] of [
+    ["with the other tuples", 0],
+    ["a little later", 5],
+    ["after a pause", 70],
+  ] as const)
+    it(`does not move the watermark by one wrong time that comes ${when}, while all are idle`, async () => {
+      const { send } = await startWindows();
+      const rows = [...(await send(seconds, [1, 12], [2])), ...(await send(100, [], [dayMs]))];
+      assert.deepEqual(rows, ["0: 2"]);
+      assert.deepEqual(await send(2, [13, 25], [14, 25]), ["10: 3"]);
+    });
+
   it("is named if its time has pushed the watermark into the future", async () => {
     const { cluster, send } = await startWindows();
     await send(2, [1], [2]);
-    assert.deepEqual(await send(70, [], [dayMs]), ["0: 2"]);
+    assert.deepEqual(await send(70, [], [dayMs, dayMs]), ["0: 2"]);
     assert.deepEqual(await send(2, [3]), ["late 3"]);
     const [error] = cluster.errors;
-    assert.match(error?.message ?? "", /partition t-1 has moved the watermark to 1970-01-02T00:00:00Z/);
-    assert.match(error?.why ?? "", /rewindTo: "1970-01-01T00:00:00.010Z"/);
+    const date = /partition t-1 has moved the watermark to (\S+),/.exec(error?.message ?? "")?.[1] ?? "";
+    assert.equal(Date.parse(date), dayMs);
+    assert.equal(date.slice(11, 19), new Date(dayMs).toTimeString().slice(0, 8));
+    assert.equal(Date.parse(/rewindTo: "(.+?)"/.exec(error?.why ?? "")?.[1] ?? ""), 10);
   });
 });
 
