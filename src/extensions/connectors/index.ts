@@ -29,7 +29,7 @@ export { fetchKafkaLag, type KafkaLag, type LagSource, type OffsetReader, readLa
 export type { BatchRanges } from "./kafka/offset-range.ts";
 export { RangePlanner } from "./kafka/range-planner.ts";
 export { RangeReader } from "./kafka/range-reader.ts";
-export { checkSourceConfig, type KafkaSourceConfig } from "./kafka/source-config.ts";
+export { checkSourceConfig, type KafkaSourceConfig, sourceConfigKeys } from "./kafka/source-config.ts";
 export type { FirstPollOffsetStrategy } from "./kafka/topic-consumer.ts";
 export { KafkaBolt, type KafkaBoltConfig } from "./kafka-bolt.ts";
 export { KafkaSpout, type KafkaSpoutConfig } from "./kafka-spout.ts";

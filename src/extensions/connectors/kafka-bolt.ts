@@ -1,5 +1,6 @@
 /** Writes tuples to Kafka. Source: KafkaBolt and FieldNameBasedTupleToKafkaMapper of storm-kafka-client 2.8. */
 
+import { requireKnownOptions } from "../../platform/base/index.ts";
 import type { KafkaWriter, ProducerRecord } from "../../services/kafka/client/index.ts";
 import { notWrittenError } from "../../services/kafka/client/index.ts";
 import type { Conf, SystemContext, Tuple } from "../../storm/topology/index.ts";
@@ -36,6 +37,12 @@ export class KafkaBolt extends BatchWriterBolt<ProducerRecord> {
   /** `config` names the brokers, the topic and the fields. The bolt connects at its first tuple. */
   constructor(config: KafkaBoltConfig) {
     super();
+    requireKnownOptions("KafkaBolt", config, {
+      bootstrapServers: true,
+      topic: true,
+      keyField: true,
+      messageField: true,
+    });
     this.config = config;
   }
 

@@ -1,6 +1,6 @@
 /** Emits records of Kafka, each at least once. Source: KafkaSpout of storm-kafka-client 2.8. */
 
-import { isStormLabError } from "../../platform/base/index.ts";
+import { isStormLabError, requireKnownOptions } from "../../platform/base/index.ts";
 import { formatPartition, kafkaUnreachableError } from "../../services/kafka/client/index.ts";
 import {
   BaseRichSpout,
@@ -21,7 +21,7 @@ import { DeletedRecords } from "./kafka/deleted-records.ts";
 import { failingRecordError } from "./kafka/errors.ts";
 import { GroupPositions, type KafkaPosition, type KafkaPositions } from "./kafka/group-positions.ts";
 import { createLagConf } from "./kafka/offset-lag.ts";
-import { checkSourceConfig, type KafkaSourceConfig } from "./kafka/source-config.ts";
+import { checkSourceConfig, type KafkaSourceConfig, sourceConfigKeys } from "./kafka/source-config.ts";
 import { type FetchedRecord, TopicConsumer } from "./kafka/topic-consumer.ts";
 import { RetryBackoff } from "./retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
@@ -81,6 +81,7 @@ export class KafkaSpout extends BaseRichSpout {
   /** `config` names the brokers, the topics and the consumer group. The spout connects in `open`. */
   constructor(config: KafkaSpoutConfig) {
     super();
+    requireKnownOptions("KafkaSpout", config, { ...sourceConfigKeys, groupId: true, offsetCommitPeriodMs: true });
     checkSourceConfig(config);
     this.config = config;
   }

@@ -50,6 +50,7 @@ export { isRecord, readJson, readPythonJson, writeJson, writePythonJson } from "
 export { failedInputHint, getFailedInput, setFailedInput } from "./failed-input.ts";
 export { FrameDecoder } from "./frame-decoder.ts";
 export { type Hint, rewriteCommands, suggest, suggestCommand, toHint } from "./hint.ts";
+export { type OptionKeys, requireKnownOptions } from "./known-options.ts";
 export { splitLines } from "./lines.ts";
 export { compareText, findMax, findMin, pushAll } from "./lists.ts";
 export { LongMap } from "./long-map.ts";

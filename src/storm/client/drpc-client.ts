@@ -6,7 +6,7 @@
  */
 
 import { connectThrift, type ThriftClient } from "../../network/rpc/index.ts";
-import { isStormLabError } from "../../platform/base/index.ts";
+import { isStormLabError, requireKnownOptions } from "../../platform/base/index.ts";
 import { DistributedRPC, DRPCExecutionException } from "../../platform/wire/thrift/index.ts";
 import { createRealRuntime, type Runtime } from "../../runtime/index.ts";
 import type { StormConf } from "../conf/index.ts";
@@ -75,9 +75,11 @@ export class DRPCClient implements AsyncDisposable {
     port = drpcPort,
     options: DRPCClientOptions = {},
   ) {
+    requireKnownOptions("DRPCClient", options, { timeoutMs: true, connectTimeoutMs: true, runtime: true });
     const hosts = typeof host === "string" ? [host] : host;
     if (hosts.length === 0) throw noDRPCServersConfiguredError();
     this.#servers = hosts.map((each) => (typeof each === "string" ? { host: each, port } : each));
+    for (const server of this.#servers) requireKnownOptions("DRPCServerAddress", server, { host: true, port: true });
     this.#runtime = options.runtime ?? createRealRuntime({ name: "drpc-client", self: { command: [] } });
     this.#timeoutMs = options.timeoutMs ?? defaultTimeoutMs;
     this.#connectTimeoutMs = options.connectTimeoutMs ?? defaultConnectTimeoutMs;
@@ -89,6 +91,7 @@ export class DRPCClient implements AsyncDisposable {
    * with SL-DRPC-NO-SERVER when no server answers, and with SL-DRPC-DEADLINE or SL-RPC-ABORTED.
    */
   async execute(functionName: string, args = "", options: ExecuteOptions = {}): Promise<string> {
+    requireKnownOptions("DRPCClient.execute", options, { timeoutMs: true, signal: true });
     const { clock } = this.#runtime;
     const timeoutMs = options.timeoutMs ?? this.#timeoutMs;
     const endMs = clock.monotonicMs() + timeoutMs;

@@ -3,7 +3,7 @@
  * With it, a bolt's test needs five lines.
  * Source: Storm's `Testing.completeTopology`.
  */
-import { defineError, exitCodes } from "../../platform/base/index.ts";
+import { defineError, exitCodes, requireKnownOptions } from "../../platform/base/index.ts";
 import { createRealRuntime, type Runtime, stretchTimeout } from "../../runtime/index.ts";
 import {
   BaseRichSpout,
@@ -82,6 +82,7 @@ export async function completeTopology(
   topology: StormTopology,
   options: CompleteTopologyOptions,
 ): Promise<CompletedTopology> {
+  requireKnownOptions("completeTopology", options, { mockSources: true, conf: true, runtime: true, deadlineMs: true });
   const runtime = options.runtime ?? createRealRuntime({ name: "complete-topology", self: { command: [] } });
   const recorder = new Recorder();
   const conf = toConf(options.conf);

@@ -1,6 +1,12 @@
 /** `LocalCluster` runs topologies in this process, for programs and tests. Source: Storm, Local mode. */
 
-import { defineError, exitCodes, formatErrorLine, type StormLabError } from "../../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  formatErrorLine,
+  requireKnownOptions,
+  type StormLabError,
+} from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { detectLanguage } from "../../platform/i18n/language.ts";
 import { createRealRuntime, type Runtime, stretchTimeout } from "../../runtime/index.ts";
@@ -53,6 +59,7 @@ export class LocalCluster implements AsyncDisposable {
 
   /** Makes an empty cluster in this process. End it with `shutdown`, or declare it with `await using`. */
   constructor(options: LocalClusterOptions = {}) {
+    requireKnownOptions("LocalCluster", options, { runtime: true, onError: true });
     this.#runtime = options.runtime ?? createRealRuntime({ name: "local", self: { command: [] } });
     this.#onError = options.onError ?? ((error) => this.#runtime.log.error(formatErrorLine(error)));
   }

@@ -1,4 +1,6 @@
 /** The check as a function of the published package. */
+
+import { requireKnownOptions } from "../../platform/base/index.ts";
 import { createRealRuntime, getLabHome, getSelfCommand } from "../../runtime/index.ts";
 import type { CheckOptions } from "./check.ts";
 import { checkFile } from "./check-file.ts";
@@ -29,6 +31,21 @@ export interface CheckTopologyOptions extends CheckOptions {
  * if (report.verdict !== "holds") throw new Error(mistakes.join("\n"));
  */
 export async function checkTopology(file: string, options: CheckTopologyOptions = {}): Promise<CheckReport> {
+  requireKnownOptions("checkTopology", options, {
+    args: true,
+    allowOutside: true,
+    signal: true,
+    expect: true,
+    result: true,
+    calls: true,
+    seeds: true,
+    exhaustive: true,
+    seed: true,
+    tuples: true,
+    bootstrapServers: true,
+    topics: true,
+    sqlFiles: true,
+  });
   const { args = [], allowOutside = false, signal = new AbortController().signal, ...rest } = options;
   const runtime = createRealRuntime({ name: "check", self: { command: getSelfCommand() } });
   const context = { signal, onProgress: () => {}, confirmOutside: async () => allowOutside };

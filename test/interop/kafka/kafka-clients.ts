@@ -84,12 +84,17 @@ export async function readToEnd(config: KafkaSpoutConfig): Promise<{ values: str
   return { values: spout.values.toSorted(), errors: spout.errors };
 }
 
+/** The tests give both spouts one config, but Trident's has no group. */
+function createTridentSpout({ groupId: _, ...config }: KafkaTridentSpoutConfig & { readonly groupId?: string }) {
+  return new KafkaTridentSpoutOpaque(config);
+}
+
 /** Returns the partition, key and value of each record. */
 export async function readWithTrident(config: KafkaTridentSpoutConfig): Promise<unknown[][]> {
   const records: unknown[][] = [];
   const topology = new TridentTopology();
   topology
-    .newStream("records", new KafkaTridentSpoutOpaque(config))
+    .newStream("records", createTridentSpout(config))
     .peek((tuple) => void records.push(["partition", "key", "value"].map((field) => tuple.getValueByField(field))));
   await using cluster = new LocalCluster();
   await (await cluster.submitTopology("read", {}, topology.build())).waitForCompletion(timeouts.cluster);
@@ -101,7 +106,7 @@ export async function runQuery(config: KafkaTridentSpoutConfig, query: Query, ta
   const rows: string[] = [];
   const topology = new TridentTopology();
   const events = topology
-    .newStream("events", new KafkaTridentSpoutOpaque(config))
+    .newStream("events", createTridentSpout(config))
     .map((tuple) => JSON.parse(tuple.getStringByField("value")) as Event, eventFields)
     .filter(({ values }) => isKept(values))
     .parallelismHint(tasks);

@@ -88,7 +88,12 @@ function buildWithTrident({ folder, database, isChangelog, tasks, kafka }: Optio
   const lines =
     kafka === null
       ? topology.newStream("lines", new FileBatchSpout(`${folder}/input.txt`))
-      : topology.newStream("lines", new KafkaTridentSpoutOpaque(kafka)).project(["value"]);
+      : topology
+          .newStream(
+            "lines",
+            new KafkaTridentSpoutOpaque({ bootstrapServers: kafka.bootstrapServers, topics: kafka.topics }),
+          )
+          .project(["value"]);
   lines
     .flatMap((tuple) => [tuple.getString(0).split(" ")], ["key", "round"])
     .groupBy(["key"])

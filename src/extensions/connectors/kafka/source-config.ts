@@ -1,5 +1,6 @@
 /** What both spouts for Kafka are given. */
 
+import type { OptionKeys } from "../../../platform/base/index.ts";
 import type { IsolationLevel } from "../../../services/kafka/client/index.ts";
 import { invalidOptionError } from "./errors.ts";
 import type { FirstPollOffsetStrategy } from "./topic-consumer.ts";
@@ -18,6 +19,13 @@ export interface KafkaSourceConfig {
    */
   readonly isolationLevel?: IsolationLevel;
 }
+
+export const sourceConfigKeys: OptionKeys<KafkaSourceConfig> = {
+  bootstrapServers: true,
+  topics: true,
+  firstPollOffsetStrategy: true,
+  isolationLevel: true,
+};
 
 /** JavaScript and YAML have no types that would catch a wrong value. Throws SL-KAFKA-CONFIG. */
 export function checkSourceConfig({ isolationLevel, firstPollOffsetStrategy }: KafkaSourceConfig): void {

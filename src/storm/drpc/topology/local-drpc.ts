@@ -2,6 +2,8 @@
  * DRPC without a server: this process calls functions, and a topology in its LocalCluster answers.
  * Source: LocalDRPC of Storm 2.8.
  */
+
+import { requireKnownOptions } from "../../../platform/base/index.ts";
 import { createRealRuntime, type Runtime } from "../../../runtime/index.ts";
 import { DRPC } from "../drpc.ts";
 import { shutdownError } from "../failures.ts";
@@ -40,6 +42,7 @@ export class LocalDRPC implements Disposable {
 
   /** Starts a DRPC service in this process. End it with `shutdown`, or declare it with `using`. */
   constructor(options: LocalDRPCOptions = {}) {
+    requireKnownOptions("LocalDRPC", options, { requestTimeoutMs: true, runtime: true });
     const requestTimeoutMs = options.requestTimeoutMs ?? defaultTimeoutMs;
     const runtime = options.runtime ?? createRealRuntime({ name: "local-drpc", self: { command: [] } });
     this.#calls = new DRPC(runtime, { requestTimeoutMs, functionWaitingMax, heldCharactersMax });

@@ -3,7 +3,14 @@
  * it, like Storm's own drivers. A YAML file counts as a function.
  */
 
-import { defineError, exitCodes, isStormLabError, quoteTypedArg, suggest } from "../../../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  isStormLabError,
+  quoteTypedArg,
+  requireKnownOptions,
+  suggest,
+} from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import type { TopologyDefinition, TopologyFunction } from "../../topology/index.ts";
@@ -101,7 +108,10 @@ export function defineTopology(
 
 function checkDefinition(path: string, definition: TopologyDefinition): TopologyDefinition {
   const topology = (definition as Partial<TopologyDefinition> | null | undefined)?.topology;
-  if (typeof topology?.makeComponent === "function") return definition;
+  if (typeof topology?.makeComponent === "function") {
+    requireKnownOptions("TopologyDefinition", definition, { name: true, conf: true, topology: true });
+    return definition;
+  }
   throw noTopologyError(
     { en: `the default export of ${path} did not return a topology`, zh: `${path} 的默认导出没有返回 topology` },
     { en: "it must return { name, conf, topology }", zh: "它必须返回 { name, conf, topology }" },

@@ -1,0 +1,32 @@
+/** Refuses an option that would be ignored. JavaScript and YAML have no types that would catch it. */
+
+import { defineError } from "./define-error.ts";
+import { exitCodes } from "./errors.ts";
+import { findNearest } from "./nearest.ts";
+
+/** The compiler keeps such a table equal to the keys of `T`. */
+export type OptionKeys<T> = { readonly [Key in keyof T]-?: true };
+
+/** `owner`: the class or function that has got the options. Throws SL-OPTION-UNKNOWN. */
+export function requireKnownOptions<T extends object>(owner: string, options: T, known: NoInfer<OptionKeys<T>>): void {
+  const unknown = Object.keys(options).find((key) => !Object.hasOwn(known, key));
+  if (unknown !== undefined) throw unknownOptionError(owner, unknown, Object.keys(known));
+}
+
+const unknownOptionError = defineError({
+  code: "SL-OPTION-UNKNOWN",
+  meaning: {
+    en: "A class or function of storm-lab has got an option that it does not have.",
+    zh: "传给 storm-lab 的类或函数的某个选项不存在。",
+  },
+  hint: { en: "Correct the option's name, or remove it.", zh: "请改正选项的名字，或者删掉它。" },
+  exitCode: exitCodes.usage,
+  describe: (owner: string, key: string, known: readonly string[]) => {
+    const near = findNearest(key, known, 2);
+    return {
+      what: { en: `${owner} has no option "${key}"`, zh: `${owner} 没有选项“${key}”` },
+      why: { en: `it takes only ${known.join(", ")}`, zh: `它只接受 ${known.join("、")}` },
+      ...(near !== null && { hint: { en: `Did you mean ${near}?`, zh: `你是想写 ${near} 吗？` } }),
+    };
+  },
+});
