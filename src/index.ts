@@ -6,6 +6,7 @@
 
 export {
   FileSpout,
+  type FileSpoutOptions,
   type FirstPollOffsetStrategy,
   type IsolationLevel,
   KafkaBolt,

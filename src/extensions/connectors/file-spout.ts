@@ -15,6 +15,7 @@ import {
 import { FileOffsets } from "./files/file-offsets.ts";
 import { FileTailer, type ReadLines } from "./files/file-tailer.ts";
 import { requireFilesHost } from "./files/files-host.ts";
+import { checkFileOptions, type FileSpoutOptions, LineDecoder } from "./files/line-decoder.ts";
 import type { Line } from "./files/lines.ts";
 import { MissingFiles } from "./files/missing-files.ts";
 import { restoreFiles, saveFiles } from "./files/saved-files.ts";
@@ -61,9 +62,11 @@ class EmittedLine {
  */
 export class FileSpout extends BaseRichSpout {
   private readonly pattern: string;
+  private readonly options: FileSpoutOptions;
   private context!: SystemContext;
   private collector!: SpoutOutputCollector;
   private files!: FileTailer;
+  private decoder!: LineDecoder;
   private backoff!: RetryBackoff;
   private read: ReadLines | null = null;
   private nextLine = 0;
@@ -71,8 +74,10 @@ export class FileSpout extends BaseRichSpout {
   private nextPollMs = 0;
 
   /** A relative path starts at the folder where the topology is started or submitted. */
-  constructor(pattern: string) {
+  constructor(pattern: string, options: FileSpoutOptions = {}) {
     super();
+    checkFileOptions("FileSpout", options);
+    this.options = options;
     this.pattern = resolve(pattern);
   }
 
@@ -91,6 +96,7 @@ export class FileSpout extends BaseRichSpout {
     this.collector = collector;
     this.unacked = new Unacked(createInFlightLimit(conf, this.context));
     const { runtime, thisTaskIndex, thisComponentId } = this.context;
+    this.decoder = new LineDecoder(this.context, this.options);
     this.backoff = new RetryBackoff(runtime.timers);
     const tasks = BigInt(context.getComponentTasks(thisComponentId).length);
     const isMine = (inode: string) => BigInt(inode) % tasks === BigInt(thisTaskIndex);
@@ -157,7 +163,8 @@ export class FileSpout extends BaseRichSpout {
   }
 
   private emit(emitted: EmittedLine): void {
-    this.collector.emit([emitted.line.text, emitted.file.path], emitted);
+    const { path } = emitted.file;
+    this.collector.emit([this.decoder.decode(emitted.line, path), path], emitted);
   }
 
   private async readOn(): Promise<void> {

@@ -17,6 +17,7 @@ export { FileSpout } from "./file-spout.ts";
 export { FileOffsets, type Offset } from "./files/file-offsets.ts";
 export { requireFilesHost } from "./files/files-host.ts";
 export { type FoundFile, findFiles, findRenamed, leftMs, openFound, quietMs } from "./files/find-files.ts";
+export { checkFileOptions, type FileSpoutOptions, LineDecoder } from "./files/line-decoder.ts";
 export { countLines, endOfLines, type Line, markAt, readLines } from "./files/lines.ts";
 export { MissingFiles } from "./files/missing-files.ts";
 export { reopenFile } from "./files/reopen-file.ts";
@@ -29,6 +30,7 @@ export { fetchKafkaLag, type KafkaLag, type LagSource, type OffsetReader, readLa
 export type { BatchRanges } from "./kafka/offset-range.ts";
 export { RangePlanner } from "./kafka/range-planner.ts";
 export { RangeReader } from "./kafka/range-reader.ts";
+export { RecordDecoder } from "./kafka/record-decoder.ts";
 export { checkSourceConfig, type KafkaSourceConfig, sourceConfigKeys } from "./kafka/source-config.ts";
 export type { FirstPollOffsetStrategy } from "./kafka/topic-consumer.ts";
 export { KafkaBolt, type KafkaBoltConfig } from "./kafka-bolt.ts";

@@ -1,6 +1,6 @@
 /** Writes tuples to Kafka. Source: KafkaBolt and FieldNameBasedTupleToKafkaMapper of storm-kafka-client 2.8. */
 
-import { requireKnownOptions } from "../../platform/base/index.ts";
+import { type Payload, requireKnownOptions } from "../../platform/base/index.ts";
 import type { KafkaWriter, ProducerRecord } from "../../services/kafka/client/index.ts";
 import { notWrittenError } from "../../services/kafka/client/index.ts";
 import type { Conf, SystemContext, Tuple } from "../../storm/topology/index.ts";
@@ -23,7 +23,7 @@ export interface KafkaBoltConfig {
 const requestCharactersMax = 300_000;
 
 /**
- * Writes a record for each tuple, and acks the tuple when Kafka has it. Texts and null are written as they are,
+ * Writes a record for each tuple, and acks the tuple when Kafka has it. Texts, bytes and null are written as they are,
  * and other values as JSON. A key goes to the same partition as from Java. If Kafka does not take the record,
  * the tuple fails and SL-KAFKA-WRITE is reported. So a record may be written more than once.
  *
@@ -63,7 +63,7 @@ export class KafkaBolt extends BatchWriterBolt<ProducerRecord> {
   protected override convert(tuple: Tuple): ProducerRecord {
     const { topic, keyField = tuple.contains("key") ? "key" : null, messageField = "message" } = this.config;
     const key = keyField === null ? null : tuple.getValueByField(keyField);
-    return { topic, key: toText(key), value: toText(tuple.getValueByField(messageField)) };
+    return { topic, key: toPayload(key), value: toPayload(tuple.getValueByField(messageField)) };
   }
 
   protected override async write(batch: readonly Entry<ProducerRecord>[]): Promise<void> {
@@ -79,7 +79,8 @@ export class KafkaBolt extends BatchWriterBolt<ProducerRecord> {
   }
 }
 
-function toText(value: unknown): string | undefined {
+function toPayload(value: unknown): Payload | undefined {
   if (value === null || value === undefined) return undefined;
+  if (value instanceof Uint8Array) return value;
   return typeof value === "object" ? JSON.stringify(value) : String(value);
 }

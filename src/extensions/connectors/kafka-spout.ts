@@ -1,11 +1,12 @@
 /** Emits records of Kafka, each at least once. Source: KafkaSpout of storm-kafka-client 2.8. */
 
-import { isStormLabError, requireKnownOptions } from "../../platform/base/index.ts";
+import { isStormLabError, markRetried, requireKnownOptions } from "../../platform/base/index.ts";
 import { formatPartition, kafkaUnreachableError } from "../../services/kafka/client/index.ts";
 import {
   BaseRichSpout,
   type Conf,
   createKafkaSourceConf,
+  isLocalRun,
   type OutputFieldsDeclarer,
   type RestoredContent,
   type SavedEntries,
@@ -18,11 +19,13 @@ import {
 import { createInFlightLimit } from "./in-flight-limit.ts";
 import { getKafkaClients } from "./kafka/clients.ts";
 import { DeletedRecords } from "./kafka/deleted-records.ts";
-import { failingRecordError } from "./kafka/errors.ts";
+import { failingRecordError, undecodableRecordError } from "./kafka/errors.ts";
 import { GroupPositions, type KafkaPosition, type KafkaPositions } from "./kafka/group-positions.ts";
 import { createLagConf } from "./kafka/offset-lag.ts";
+import { RecordDecoder } from "./kafka/record-decoder.ts";
 import { checkSourceConfig, type KafkaSourceConfig, sourceConfigKeys } from "./kafka/source-config.ts";
 import { type FetchedRecord, TopicConsumer } from "./kafka/topic-consumer.ts";
+import { OngoingError } from "./ongoing-error.ts";
 import { RetryBackoff } from "./retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
 
@@ -43,9 +46,11 @@ const failureReportMs = 5000;
 /** An emitted record. It is the message id, which debugging shows as `words-0@42`. */
 class EmittedRecord {
   readonly fetched: FetchedRecord;
+  readonly values: readonly unknown[];
   failures = 0;
 
-  constructor(fetched: FetchedRecord) {
+  constructor(fetched: FetchedRecord, values: readonly unknown[]) {
+    this.values = values;
     this.fetched = fetched;
   }
 
@@ -60,7 +65,7 @@ class EmittedRecord {
 }
 
 /**
- * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, the last two as texts, or null.
+ * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, the last two as `encoding` says, or null.
  * Like Storm's spout, it deals the partitions to its tasks, emits failed records again with growing delays,
  * and commits to Kafka how far all are acked. `storm-lab local` stays until Ctrl-C. The spout reports a missing topic
  * and records that Kafka has deleted, and reads on. A topic that was created anew is read from its start.
@@ -75,6 +80,9 @@ export class KafkaSpout extends BaseRichSpout {
   private collector!: SpoutOutputCollector;
   private topics: TopicConsumer | null = null;
   private backoff!: RetryBackoff;
+  private decoder!: RecordDecoder;
+  /** Set at a record that cannot be decoded. The worker stays, so that the records before it are processed once. */
+  private reportStop: (() => void) | null = null;
   private failureReportDueMs = 0;
   private unacked!: Unacked<EmittedRecord>;
 
@@ -103,6 +111,7 @@ export class KafkaSpout extends BaseRichSpout {
     this.context = toSystemContext(context);
     this.collector = collector;
     this.unacked = new Unacked(createInFlightLimit(conf, this.context));
+    this.decoder = new RecordDecoder(this.config.encoding, this.config.keyEncoding);
     this.backoff = new RetryBackoff(this.context.runtime.timers);
     const { thisTaskIndex, thisComponentId, topologyName } = context;
     const { bootstrapServers, topics, groupId, firstPollOffsetStrategy, offsetCommitPeriodMs } = this.config;
@@ -141,13 +150,11 @@ export class KafkaSpout extends BaseRichSpout {
   override nextTuple(): void {
     const failed = this.unacked.next();
     if (failed !== undefined) this.emit(failed);
+    else if (this.reportStop !== null) this.reportStop();
     else if (!this.unacked.isFull) {
       const fetched = this.topics?.take();
-      if (fetched !== undefined) {
-        const emitted = new EmittedRecord(fetched);
-        this.unacked.add(emitted);
-        this.emit(emitted);
-      } else if (this.topics?.isAtEnd === true && this.backoff.isEmpty) this.collector.exhausted();
+      if (fetched !== undefined) this.emitNew(fetched);
+      else if (this.topics?.isAtEnd === true && this.backoff.isEmpty) this.collector.exhausted();
     }
   }
 
@@ -193,9 +200,20 @@ export class KafkaSpout extends BaseRichSpout {
     this.context.reportError(failingRecordError(source.topic, source.partition, record.offset));
   }
 
+  private emitNew(fetched: FetchedRecord): void {
+    try {
+      const emitted = new EmittedRecord(fetched, this.decoder.toValues(fetched.source, fetched.record));
+      this.unacked.add(emitted);
+      this.emit(emitted);
+    } catch (error) {
+      if (!undecodableRecordError.is(error) || isLocalRun(this.context)) throw error;
+      const ongoing = new OngoingError(this.context);
+      this.reportStop = () => ongoing.report(markRetried(error));
+    }
+  }
+
   private emit(emitted: EmittedRecord): void {
-    const { source, record } = emitted.fetched;
-    this.collector.emit([source.topic, source.partition, record.offset, record.key, record.value], emitted);
+    this.collector.emit(emitted.values, emitted);
   }
 }
 

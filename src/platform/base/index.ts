@@ -56,6 +56,7 @@ export { compareText, findMax, findMin, pushAll } from "./lists.ts";
 export { LongMap } from "./long-map.ts";
 export type { MaybeAsync } from "./maybe-async.ts";
 export { findNearest } from "./nearest.ts";
+export { formatPayload, type Payload, readPayload, toBytes } from "./payload.ts";
 export { type Property, parseProperties } from "./properties.ts";
 export { BoundedQueue } from "./queue.ts";
 export { RotatingMap } from "./rotating-map.ts";

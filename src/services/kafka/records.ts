@@ -3,7 +3,7 @@
  * Kafka's jars on Maven Central have no console producer.
  */
 
-import { isStormLabError } from "../../platform/base/index.ts";
+import { formatPayload, isStormLabError } from "../../platform/base/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
 import { type Endpoint, formatEndpoint } from "../index.ts";
 import {
@@ -97,7 +97,14 @@ export function readRecords(
         for (const fetched of await reader.fetch(leader, positions)) {
           const { partition } = fetched;
           if (fetched.kind !== "records") throw new Error(`partition ${partition} of ${topic}: ${fetched.kind}`);
-          onRecords(Array.from(fetched.records, ({ offset, key, value }) => ({ partition, offset, key, value })));
+          onRecords(
+            Array.from(fetched.records, ({ offset, key, value }) => ({
+              partition,
+              offset,
+              key: formatPayload(key),
+              value: formatPayload(value),
+            })),
+          );
           for (const range of positions) if (range.partition === partition) range.offset = fetched.next;
         }
     }

@@ -1,10 +1,11 @@
 /** Reads lines by their positions in a file. The same positions always give the same lines. */
 import { createHash } from "node:crypto";
+import { type Payload, readPayload } from "../../../platform/base/index.ts";
 import type { FileHandle } from "../../../runtime/index.ts";
 
 export interface Line {
   /** The text without its end, LF or CR LF. */
-  readonly text: string;
+  readonly text: Payload;
   /** The position of its first byte, and of the first byte after it. */
   readonly from: number;
   readonly to: number;
@@ -93,9 +94,9 @@ function splitLines(bytes: Buffer, at: number): Line[] {
 }
 
 /** Editors on Windows begin a file with a byte order mark, which is no text. */
-function decodeText(bytes: Buffer, start: number, end: number, at: number): string {
-  const text = bytes.toString("utf8", start, end);
-  return at + start === 0 && text.startsWith("\ufeff") ? text.slice(1) : text;
+function decodeText(bytes: Buffer, start: number, end: number, at: number): Payload {
+  const text = readPayload(bytes, start, end);
+  return at + start === 0 && typeof text === "string" && text.startsWith("\ufeff") ? text.slice(1) : text;
 }
 
 /** Returns where the last character begins. It may continue after these bytes. */

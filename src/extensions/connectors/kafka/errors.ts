@@ -121,3 +121,29 @@ export const topicRecreatedError = defineError({
     why: { en: "The topic's id has changed.", zh: "这个 topic 的 id 变了。" },
   }),
 });
+
+export const undecodableRecordError = defineError({
+  code: "SL-KAFKA-ENCODING",
+  canHeal: true,
+  meaning: {
+    en: "The key or value of a record is no text in the spout's encoding. The spout stops there, so nothing is changed or lost.",
+    zh: "一条记录的 key 或 value 不是 spout 所用编码的文本。spout 停在这里，所以数据不会被改动或丢失。",
+  },
+  hint: {
+    en: 'Set the option encoding or keyEncoding of the spout to "bytes", or to an encoding such as "gbk".',
+    zh: '请把 spout 的选项 encoding 或 keyEncoding 设为 "bytes"，或者 "gbk" 这样的编码。',
+  },
+  describe: (part: "key" | "value", partition: string, offset: number, encoding: string) => {
+    const option = part === "key" ? "keyEncoding" : "encoding";
+    return {
+      what: {
+        en: `the ${part} at offset ${offset} of ${partition} is not valid ${encoding}`,
+        zh: `${partition} 的 offset ${offset} 的 ${part} 不是有效的 ${encoding}`,
+      },
+      why: {
+        en: `it is binary, or in another encoding; with ${option}: "bytes", the spout emits it unchanged`,
+        zh: `它是二进制数据，或者用了别的编码；设置 ${option}: "bytes" 后，spout 会原样发出它`,
+      },
+    };
+  },
+});

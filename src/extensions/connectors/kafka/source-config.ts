@@ -2,6 +2,7 @@
 
 import type { OptionKeys } from "../../../platform/base/index.ts";
 import type { IsolationLevel } from "../../../services/kafka/client/index.ts";
+import { createDecoder } from "../encoding.ts";
 import { invalidOptionError } from "./errors.ts";
 import type { FirstPollOffsetStrategy } from "./topic-consumer.ts";
 
@@ -18,6 +19,13 @@ export interface KafkaSourceConfig {
    * Default `read_uncommitted`, as in Storm and Kafka.
    */
   readonly isolationLevel?: IsolationLevel;
+  /**
+   * The encoding of the values, such as `gbk`. With `bytes`, each is a `Uint8Array`. The spout stops with
+   * SL-KAFKA-ENCODING at a record that is not valid in it. Default `utf-8`.
+   */
+  readonly encoding?: string;
+  /** The same for the keys. Default: `encoding`. */
+  readonly keyEncoding?: string;
 }
 
 export const sourceConfigKeys: OptionKeys<KafkaSourceConfig> = {
@@ -25,10 +33,18 @@ export const sourceConfigKeys: OptionKeys<KafkaSourceConfig> = {
   topics: true,
   firstPollOffsetStrategy: true,
   isolationLevel: true,
+  encoding: true,
+  keyEncoding: true,
 };
 
-/** JavaScript and YAML have no types that would catch a wrong value. Throws SL-KAFKA-CONFIG. */
-export function checkSourceConfig({ isolationLevel, firstPollOffsetStrategy }: KafkaSourceConfig): void {
+/** JavaScript and YAML have no types that would catch a wrong value. Throws SL-KAFKA-CONFIG and SL-ENCODING-NAME. */
+export function checkSourceConfig({
+  isolationLevel,
+  firstPollOffsetStrategy,
+  encoding,
+  keyEncoding,
+}: KafkaSourceConfig): void {
+  for (const name of [encoding, keyEncoding]) if (name !== undefined) createDecoder(name);
   checkOption("isolationLevel", isolationLevel, ["read_uncommitted", "read_committed"]);
   checkOption("firstPollOffsetStrategy", firstPollOffsetStrategy, ["UNCOMMITTED_EARLIEST", "UNCOMMITTED_LATEST"]);
 }

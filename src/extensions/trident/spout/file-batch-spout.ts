@@ -10,7 +10,16 @@ import {
   type TopologyContext,
   toSystemContext,
 } from "../../../storm/topology/index.ts";
-import { FileOffsets, type Line, readLines, reopenFile, requireFilesHost } from "../../connectors/index.ts";
+import {
+  checkFileOptions,
+  FileOffsets,
+  type FileSpoutOptions,
+  type Line,
+  LineDecoder,
+  readLines,
+  reopenFile,
+  requireFilesHost,
+} from "../../connectors/index.ts";
 import type { TridentCollector } from "../operations.ts";
 import { FileBatches, type FileRange } from "./file-batches.ts";
 import type { BatchCoordinator, Emitter, ITridentSpout } from "./spout.ts";
@@ -27,9 +36,12 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
   readonly componentKind = "trident-spout";
   readonly guarantee = "transactional";
   private readonly pattern: string;
+  private readonly options: FileSpoutOptions;
 
   /** A relative path starts at the folder where the topology is started or submitted. */
-  constructor(pattern: string) {
+  constructor(pattern: string, options: FileSpoutOptions = {}) {
+    checkFileOptions("FileBatchSpout", options);
+    this.options = options;
     this.pattern = resolve(pattern);
   }
 
@@ -55,22 +67,28 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
   getEmitter(_streamId: string, _conf: Conf, context: TopologyContext): Emitter<readonly FileRange[]> {
     const { thisTaskIndex, thisComponentId } = context;
     const tasks = context.getComponentTasks(thisComponentId).length;
+    const decoder = new LineDecoder(toSystemContext(context), this.options);
     return {
       emitBatch: async (_transaction, ranges, collector) => {
         for (const [index, range] of ranges.entries())
-          if (index % tasks === thisTaskIndex) await emitRange(toSystemContext(context), range, collector);
+          if (index % tasks === thisTaskIndex) await emitRange(toSystemContext(context), range, decoder, collector);
       },
     };
   }
 }
 
-async function emitRange(context: SystemContext, range: FileRange, collector: TridentCollector): Promise<void> {
+async function emitRange(
+  context: SystemContext,
+  range: FileRange,
+  decoder: LineDecoder,
+  collector: TridentCollector,
+): Promise<void> {
   const { path, from, to } = range;
   const lines = await readRange(context.runtime.fs, range);
   if (lines === null) await requireFilesHost(context, new Map([[range.inode, { ...range, position: to }]]));
   if (lines === null)
     throw new ReportedFailedException(`${path} is gone, and its lines from byte ${from} to ${to} were not counted yet`);
-  for (const { text } of lines) collector.emit([text, path]);
+  for (const line of lines) collector.emit([decoder.decode(line, path), path]);
 }
 
 /** Returns null when the lines are no longer there. */

@@ -36,14 +36,14 @@ const noSession = [0, -1] as const;
 export async function sendFetch(
   { send, decompress }: FetchClient,
   positions: readonly PartitionOffset[],
-  { isolationLevel: level, encoding = "utf8" }: KafkaReaderOptions,
+  { isolationLevel: level }: KafkaReaderOptions,
 ): Promise<Fetched[]> {
   const topics = [...Map.groupBy(positions, ({ topic }) => topic)].map(toRequestTopic);
   const responses = await send(waitMs, bytesMin, fetchBytes, isolationLevels[level], ...noSession, topics, []);
   return positions.flatMap((position) => {
     const response = responses.get(formatPartition(position));
     if (response === undefined) return [];
-    return [{ ...position, ...parsePartition(response, position.offset, { level, encoding, decompress }) }];
+    return [{ ...position, ...parsePartition(response, position.offset, { level, decompress }) }];
   });
 }
 

@@ -3,7 +3,9 @@
  * keeps the garbage collector's work small.
  * Source: the documentation of Kafka's record batches, and KIP-98. This code is pure.
  */
-import type { FetchResult, IsolationLevel, KafkaRecord, RecordEncoding } from "./kafka-reader.ts";
+
+import { type Payload, readPayload } from "../../../platform/base/index.ts";
+import type { FetchResult, IsolationLevel, KafkaRecord } from "./kafka-reader.ts";
 
 export interface FetchedPartition {
   readonly errorCode: number;
@@ -16,7 +18,6 @@ export interface FetchedPartition {
 
 export interface Decoding {
   readonly level: IsolationLevel;
-  readonly encoding: RecordEncoding;
   decompress(codec: number, bytes: Buffer): Buffer;
 }
 
@@ -90,8 +91,6 @@ class RecordIterator implements Iterator<KafkaRecord> {
   readonly #batches: readonly Buffer[];
   readonly #from: number;
   readonly #decoding: Decoding;
-  /** Undefined is UTF-8, on Node's shortest path. */
-  readonly #encoding: "base64" | undefined;
   #opened = 0;
   #bytes = noBytes;
   #at = 0;
@@ -102,7 +101,6 @@ class RecordIterator implements Iterator<KafkaRecord> {
     this.#batches = batches;
     this.#from = from;
     this.#decoding = decoding;
-    this.#encoding = decoding.encoding === "utf8" ? undefined : decoding.encoding;
   }
 
   next(): IteratorResult<KafkaRecord> {
@@ -115,7 +113,7 @@ class RecordIterator implements Iterator<KafkaRecord> {
       this.#at++;
       this.#readVarInt();
       const offset = this.#firstOffset + this.#readVarInt();
-      const record = offset < this.#from ? null : { offset, key: this.#readText(), value: this.#readText() };
+      const record = offset < this.#from ? null : { offset, key: this.#readField(), value: this.#readField() };
       this.#at = end;
       if (record !== null) return { done: false, value: record };
     }
@@ -143,11 +141,11 @@ class RecordIterator implements Iterator<KafkaRecord> {
     return (bits >>> 1) ^ -(bits & 1);
   }
 
-  #readText(): string | null {
+  #readField(): Payload | null {
     const length = this.#readVarInt();
     if (length < 0) return null;
     this.#at += length;
-    return this.#bytes.toString(this.#encoding, this.#at - length, this.#at);
+    return readPayload(this.#bytes, this.#at - length, this.#at);
   }
 }
 

@@ -1,5 +1,5 @@
 /** The interface between the spout and a Kafka client. */
-import { getErrorMessage } from "../../../platform/base/index.ts";
+import { getErrorMessage, type Payload } from "../../../platform/base/index.ts";
 
 export interface Partition {
   readonly topic: string;
@@ -13,8 +13,8 @@ export interface PartitionOffset extends Partition {
 
 export interface KafkaRecord {
   readonly offset: number;
-  readonly key: string | null;
-  readonly value: string | null;
+  readonly key: Payload | null;
+  readonly value: Payload | null;
 }
 
 export interface PartitionInfo extends Partition {
@@ -79,11 +79,7 @@ export interface KafkaReaderOptions {
   readonly groupId: string;
   readonly clientId: string;
   readonly isolationLevel: IsolationLevel;
-  /** How the bytes of keys and values become texts. Default `utf8`. */
-  readonly encoding?: RecordEncoding;
 }
-
-export type RecordEncoding = "utf8" | "base64";
 
 /** Returns the name as Kafka writes it: `words-0`. */
 export function formatPartition({ topic, partition }: Partition): string {

@@ -1,10 +1,11 @@
 /** The interface between the bolt and a Kafka client. */
+import type { Payload } from "../../../platform/base/index.ts";
 
 export interface ProducerRecord {
   readonly topic: string;
   /** Undefined is Kafka's null, for the value too. */
-  readonly key: string | undefined;
-  readonly value: string | undefined;
+  readonly key: Payload | undefined;
+  readonly value: Payload | undefined;
 }
 
 export interface KafkaWriter {

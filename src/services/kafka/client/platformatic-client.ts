@@ -12,9 +12,8 @@ import {
   fetchV10,
   type MetadataResponse,
   Producer,
-  stringSerializers,
 } from "@platformatic/kafka";
-import { getErrorMessage } from "../../../platform/base/index.ts";
+import { getErrorMessage, type Payload, toBytes } from "../../../platform/base/index.ts";
 import { isAddressOf, readExternalServer } from "../../../runtime/index.ts";
 import { formatEndpoint } from "../../endpoint.ts";
 import { kafkaPort } from "../port.ts";
@@ -55,7 +54,7 @@ export function openKafkaWriter(bootstrapServers: string, clientId: string): Kaf
   const producer = new Producer({
     clientId,
     bootstrapBrokers: splitServers(bootstrapServers),
-    serializers: stringSerializers,
+    serializers: { key: serialize, value: serialize },
     // The package's idempotent producer tries again without end.
     idempotent: false,
     acks: allReplicas,
@@ -189,6 +188,10 @@ class PlatformaticReader implements KafkaReader {
       return { id: metadata.topicId, leaders: partitions.map(({ leaderId }) => leaderId) };
     }
   }
+}
+
+function serialize(payload: Payload | undefined): Buffer | undefined {
+  return payload === undefined ? undefined : toBytes(payload);
 }
 
 function decompress(codec: number, bytes: Buffer): Buffer {

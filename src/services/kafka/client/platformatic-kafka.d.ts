@@ -103,8 +103,8 @@ declare module "@platformatic/kafka" {
     readonly compression?: "none" | "gzip" | "snappy" | "lz4" | "zstd";
     readonly messages: readonly {
       topic: string;
-      key: string | undefined;
-      value: string | undefined;
+      key: string | Uint8Array | undefined;
+      value: string | Uint8Array | undefined;
       partition?: number;
       timestamp?: bigint;
     }[];
@@ -114,7 +114,9 @@ declare module "@platformatic/kafka" {
     constructor(options: {
       clientId: string;
       bootstrapBrokers: readonly string[];
-      serializers: typeof stringSerializers;
+      serializers:
+        | typeof stringSerializers
+        | Record<"key" | "value", (data?: string | Uint8Array) => Buffer | undefined>;
       idempotent: boolean;
       acks?: number;
       autocreateTopics?: boolean;

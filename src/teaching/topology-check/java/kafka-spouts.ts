@@ -3,6 +3,7 @@
  * The agent gives the records to the spouts that take their place.
  */
 import { findRootCause } from "../../../extensions/connectors/index.ts";
+import { type Payload, toBytes } from "../../../platform/base/index.ts";
 import { type Runtime, stretchTimeout } from "../../../runtime/index.ts";
 import { openZooKeeper } from "../../../zookeeper/index.ts";
 import type { RecordedPartition, TopicRecorder } from "../kafka/topic-recorder.ts";
@@ -24,12 +25,20 @@ export async function readSpoutTopics(
     try {
       const needsLookup = typeof brokers !== "string" && recorder.needsAddress(topics);
       const bootstrapServers = needsLookup ? await findBrokers(runtime, brokers) : formatAddress(brokers);
-      partitions[id] = await recorder.read({ bootstrapServers, topics, isolationLevel, encoding: "base64" });
+      partitions[id] = (await recorder.read({ bootstrapServers, topics, isolationLevel })).map(toBase64);
     } catch (error) {
       throw topicUnreadError(topics, recorder.bootstrapServers ?? formatAddress(brokers), findRootCause(error));
     }
   }
   return partitions;
+}
+
+function toBase64({ records, ...partition }: RecordedPartition): RecordedPartition {
+  const encode = (payload: Payload | null) => (payload === null ? null : toBytes(payload).toString("base64"));
+  return {
+    ...partition,
+    records: records.map(({ offset, key, value }) => ({ offset, key: encode(key), value: encode(value) })),
+  };
 }
 
 function formatAddress(brokers: KafkaOutline["brokers"]): string {

@@ -3,6 +3,7 @@
  * It lives outside of the workers, so it outlives their kills.
  */
 import type { ProducerRecord } from "../../../extensions/connectors/index.ts";
+import { formatPayload } from "../../../platform/base/index.ts";
 import type { ResultObject, ResultValue } from "../../../storm/results/values.ts";
 import type { RecordedPartition, TopicRecorder, TopicSource } from "./topic-recorder.ts";
 
@@ -59,7 +60,7 @@ export class RunKafka implements KafkaCalls {
     for (const { topic, key = null, value = null } of records) {
       const sent = this.#sent.get(nameTopic(topic)) ?? [];
       this.#sent.set(nameTopic(topic), sent);
-      sent.push([key, value]);
+      sent.push([formatPayload(key), formatPayload(value)]);
     }
   }
 }

@@ -70,8 +70,7 @@ export class TopicRecorder {
   async #fetch(source: TopicSource, topic: string, recordsMax: number): Promise<RecordedPartition[]> {
     const lines = this.#findLines(topic)?.slice(0, recordsMax);
     if (lines !== undefined) {
-      const values = lines.map((line) => Buffer.from(line).toString(source.encoding));
-      return [{ topic, partition: 0, records: values.map((value, offset) => ({ offset, key: null, value })) }];
+      return [{ topic, partition: 0, records: lines.map((value, offset) => ({ offset, key: null, value })) }];
     }
     const options = { ...source, topics: [topic], groupId: clientId, clientId };
     const reader = await getKafkaClients(this.#runtime).openReader(options);

@@ -13,6 +13,7 @@ const usesByType: Record<string, (options: never) => unknown> = {
   DRPCClientOptions: (options) => new storm.DRPCClient("localhost", 1, options),
   DRPCServerAddress: (options) => new storm.DRPCClient([options]),
   ExecuteOptions: (options) => new storm.DRPCClient("localhost").execute("f", "", options),
+  FileSpoutOptions: (options) => new storm.FileSpout("none", options),
   Joined: (options) => new trident.TridentTopology().join([options, options], []),
   KafkaBoltConfig: (options) => new storm.KafkaBolt(options),
   KafkaSpoutConfig: (options) => new storm.KafkaSpout(options),

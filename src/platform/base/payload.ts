@@ -1,0 +1,21 @@
+/** Holds the bytes of a record or a line until their encoding is known. */
+
+/** Bytes without any loss: a text if they are valid UTF-8, which is the usual and the quick case. */
+export type Payload = string | Uint8Array;
+
+export function readPayload(bytes: Buffer, from: number, to: number): Payload {
+  // Undefined is UTF-8, on Node's shortest path.
+  const text = bytes.toString(undefined, from, to);
+  if (!text.includes("\uFFFD")) return text;
+  const own = Buffer.from(bytes.subarray(from, to));
+  return own.equals(Buffer.from(text)) ? text : own;
+}
+
+export function toBytes(payload: Payload): Buffer {
+  return Buffer.from(payload);
+}
+
+/** Returns a text as it is, and other bytes like `0x00ff`. */
+export function formatPayload(payload: Payload | null): string | null {
+  return payload === null || typeof payload === "string" ? payload : `0x${toBytes(payload).toString("hex")}`;
+}
