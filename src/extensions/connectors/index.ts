@@ -8,6 +8,7 @@ export {
   type KafkaReaderOptions,
   type KafkaRecord,
   loadKafkaReader,
+  oldFormatError,
   type Partition,
   type ProducerRecord,
 } from "../../services/kafka/client/index.ts";

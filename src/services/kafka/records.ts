@@ -13,6 +13,7 @@ import {
   loadKafkaReader,
   loadKafkaWriter,
   notWrittenError,
+  oldFormatError,
 } from "./client/index.ts";
 import { splitIntoBatches } from "./line-batches.ts";
 
@@ -96,6 +97,7 @@ export function readRecords(
       for (const [leader, positions] of Map.groupBy(open, (range) => range.leader ?? -1))
         for (const fetched of await reader.fetch(leader, positions)) {
           const { partition } = fetched;
+          if (fetched.kind === "old format") throw oldFormatError(formatPartition(fetched), fetched.offset);
           if (fetched.kind !== "records") throw new Error(`partition ${partition} of ${topic}: ${fetched.kind}`);
           onRecords(
             Array.from(fetched.records, ({ offset, key, value }) => ({

@@ -11,6 +11,7 @@ import {
   isOtherTopic,
   type KafkaReader,
   type KafkaRecord,
+  oldFormatError,
   type PartitionInfo,
   type PartitionOffset,
   type RecordsResult,
@@ -185,7 +186,9 @@ export class TopicConsumer {
           else if (fetched.kind === "out of range") outOfRange.push(source);
           else {
             source.leader = null;
-            this.setStall(source, `Kafka answers with the error code ${fetched.errorCode}`);
+            if (fetched.kind === "old format")
+              this.requestError.report(oldFormatError(formatPartition(source), source.next));
+            else this.setStall(source, `Kafka answers with the error code ${fetched.errorCode}`);
           }
         }
         if (this.ready.length > 0) this.options.onRecords();

@@ -1,5 +1,5 @@
 /** The errors of Kafka's client. */
-import { defineError, suggestService } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, suggestService } from "../../../platform/base/index.ts";
 import { kafkaPort } from "../port.ts";
 import { findRootCause } from "./kafka-reader.ts";
 
@@ -11,8 +11,8 @@ export const kafkaUnreachableError = defineError({
     zh: "spout 或命令无法读取 topic：Kafka 没有运行，或无法连接。",
   },
   hint: {
-    en: "Check that Kafka runs. Check its advertised.listeners, too: clients connect to these addresses.",
-    zh: "检查 Kafka 是否在运行，以及它的 advertised.listeners：客户端连接的就是这些地址。",
+    en: "Check that Kafka 2.1 or later runs. Check its advertised.listeners, too: clients connect to these addresses.",
+    zh: "检查 Kafka（2.1 或更新的版本）是否在运行，以及它的 advertised.listeners：客户端连接的就是这些地址。",
   },
   retriable: true,
   describe: (bootstrapServers: string, cause: unknown) => ({
@@ -67,5 +67,51 @@ export const notWrittenError = defineError({
     },
     why: { en: "Kafka cannot be reached, or refuses the records.", zh: "无法连接 Kafka，或者 Kafka 拒绝了这些记录。" },
     cause,
+  }),
+});
+
+export const oldBrokerError = defineError({
+  code: "SL-KAFKA-VERSION",
+  meaning: {
+    en: "The broker runs, but is too old for storm-lab's client. Kafka must be 2.1 or later.",
+    zh: "broker 在运行，但对 storm-lab 的客户端来说太旧。Kafka 必须是 2.1 或更新的版本。",
+  },
+  hint: {
+    en: "Use a newer Kafka, such as that of --with kafka. A Java topology can bring an old client of its own.",
+    zh: "请使用更新的 Kafka，例如 --with kafka 启动的那个。Java topology 可以自带旧版客户端。",
+  },
+  exitCode: exitCodes.unsupported,
+  describe: (bootstrapServers: string) => ({
+    what: {
+      en: `the broker at ${bootstrapServers} is too old: Kafka must be 2.1 or later`,
+      zh: `位于 ${bootstrapServers} 的 broker 太旧：Kafka 必须是 2.1 或更新的版本`,
+    },
+    why: {
+      en: "It answers, but does not know the requests that storm-lab sends.",
+      zh: "它有响应，但不支持 storm-lab 发送的请求。",
+    },
+  }),
+});
+
+export const oldFormatError = defineError({
+  code: "SL-KAFKA-FORMAT",
+  canHeal: true,
+  meaning: {
+    en: "A partition has records in the format of Kafka 0.10 or earlier, which storm-lab cannot read. Reading waits there.",
+    zh: "分区里有 Kafka 0.10 或更早格式的记录，storm-lab 无法读取。读取会停在这里。",
+  },
+  hint: {
+    en: "Copy the records with Kafka's own tools into a topic whose message.format.version is 0.11 or later.",
+    zh: "请用 Kafka 自带的工具，把记录复制到 message.format.version 为 0.11 或更新的 topic 里。",
+  },
+  describe: (partition: string, offset: number) => ({
+    what: {
+      en: `the record format of ${partition} from offset ${offset} on is too old: it must be that of Kafka 0.11 or later`,
+      zh: `${partition} 从 offset ${offset} 起的记录格式太旧：必须是 Kafka 0.11 或更新版本的格式`,
+    },
+    why: {
+      en: "An old broker has written the records, or the topic has an old message.format.version.",
+      zh: "这些记录是旧版 broker 写入的，或者 topic 的 message.format.version 太旧。",
+    },
   }),
 });

@@ -33,9 +33,8 @@ export const batchAt = {
   records: 61,
 };
 
-/** Kafka's error codes OFFSET_OUT_OF_RANGE and UNSUPPORTED_FOR_MESSAGE_FORMAT. */
+/** Kafka's error code OFFSET_OUT_OF_RANGE. */
 const outOfRange = 1;
-const oldFormat = 43;
 /** The format of record batches since Kafka 0.11. */
 const magic = 2;
 /** These are bits of a batch's attributes. */
@@ -48,8 +47,7 @@ const controlBit = 0x20;
 export function parsePartition(response: FetchedPartition, offset: number, decoding: Decoding): FetchResult {
   if (response.errorCode === outOfRange) return { kind: "out of range" };
   if (response.errorCode !== 0) return { kind: "refused", errorCode: response.errorCode };
-  if (response.batches.some((batch) => batch[batchAt.magic] !== magic))
-    return { kind: "refused", errorCode: oldFormat };
+  if (response.batches.some((batch) => batch[batchAt.magic] !== magic)) return { kind: "old format" };
   const last = response.batches.at(-1);
   const next = last === undefined ? offset : readFirstOffset(last) + last.readInt32BE(batchAt.lastDelta) + 1;
   const isAtEnd = next >= response.highWatermark;

@@ -1,5 +1,5 @@
 /** Kafka's client, for connectors and commands. The library behind it is loaded at the first connection. */
-export { kafkaUnreachableError, notWrittenError } from "./errors.ts";
+export { kafkaUnreachableError, notWrittenError, oldFormatError } from "./errors.ts";
 export { type KafkaAdmin, loadKafkaAdmin } from "./kafka-admin.ts";
 export {
   type Fetched,

@@ -42,18 +42,20 @@ export interface RecordsResult {
 
 /**
  * `out of range`: the offset does not exist, or no longer.
+ * `old format`: the records are in the format of Kafka 0.10 or earlier.
  * `refused`: for example, the broker no longer leads the partition.
  */
 export type FetchResult =
   | RecordsResult
   | { readonly kind: "out of range" }
+  | { readonly kind: "old format" }
   | { readonly kind: "refused"; readonly errorCode: number };
 
 /** The requested offset, and what Kafka has there. */
 export type Fetched = PartitionOffset & FetchResult;
 
 export interface KafkaReader {
-  /** Returns all partitions of the topics that exist, in order. */
+  /** Returns all partitions of the topics that exist, in order. Rejects with SL-KAFKA-VERSION. */
   listPartitions(): Promise<readonly PartitionInfo[]>;
   /** Returns the group's committed offsets, by `formatPartition`. */
   fetchCommitted(partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>>;

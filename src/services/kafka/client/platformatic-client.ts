@@ -5,6 +5,8 @@
 /// <reference path="./platformatic-kafka.d.ts" />
 import {
   Admin,
+  apiVersionsV0,
+  Connection,
   Consumer,
   compatibilityPartitioner,
   compressionsAlgorithmsByBitmask,
@@ -12,12 +14,13 @@ import {
   fetchV10,
   type MetadataResponse,
   Producer,
+  parseBroker,
 } from "@platformatic/kafka";
 import { getErrorMessage, type Payload, toBytes } from "../../../platform/base/index.ts";
 import { isAddressOf, readExternalServer } from "../../../runtime/index.ts";
 import { formatEndpoint } from "../../endpoint.ts";
 import { kafkaPort } from "../port.ts";
-import { groupInUse } from "./errors.ts";
+import { groupInUse, oldBrokerError } from "./errors.ts";
 import { fetchApi, isolationLevels, readFetchResponse, sendFetch } from "./fetch-request.ts";
 import type { KafkaAdmin } from "./kafka-admin.ts";
 import {
@@ -48,6 +51,8 @@ const requestRecords = createAPI(
 const allReplicas = -1;
 /** Kafka's TOPIC_ALREADY_EXISTS. */
 const topicExistsCode = 36;
+/** After a failure, a broker has this long to tell its versions. */
+const versionWaitMs = 1000;
 
 export function openKafkaWriter(bootstrapServers: string, clientId: string): KafkaWriter {
   let recordsWithoutKey = 0;
@@ -62,7 +67,8 @@ export function openKafkaWriter(bootstrapServers: string, clientId: string): Kaf
     // The package's default sends many keys to other partitions than Java does.
     partitioner: (record, key) => (key === undefined ? recordsWithoutKey++ : compatibilityPartitioner(record, key)),
   });
-  return { send: (messages) => producer.send({ messages }), close: () => producer.close() };
+  const explain = (error: unknown) => explainFailure(bootstrapServers, error);
+  return { send: (messages) => producer.send({ messages }).catch(explain), close: () => producer.close() };
 }
 
 export function openKafkaAdmin(bootstrapServers: string): KafkaAdmin {
@@ -73,7 +79,7 @@ export function openKafkaAdmin(bootstrapServers: string): KafkaAdmin {
       const hasLeaders = (topic: string) => known?.topics.get(topic)?.partitions.every(({ leader }) => leader >= 0);
       return known !== null && known.brokers.size > 0 && topics.every(hasLeaders);
     },
-    listTopics: () => admin.listTopics(),
+    listTopics: () => admin.listTopics().catch((error: unknown) => explainFailure(bootstrapServers, error)),
     createTopic: async (topic) => {
       await admin.createTopics({ topics: [topic], partitions: 1, replicas: 1 }).catch((error: unknown) => {
         if (!hasErrorCode(error, topicExistsCode)) throw error;
@@ -81,6 +87,30 @@ export function openKafkaAdmin(bootstrapServers: string): KafkaAdmin {
     },
     close: () => admin.close(),
   };
+}
+
+/**
+ * An old broker closes the connection at a request that it does not know, like one that stops. So it is asked in the
+ * oldest way, which Kafka has had since 0.10. Rejects with SL-KAFKA-VERSION, or else with `error`.
+ */
+async function explainFailure(bootstrapServers: string, error: unknown): Promise<never> {
+  // Best effort: without an answer, the first error stands.
+  const answers = await Promise.all(
+    splitServers(bootstrapServers).map((server) => isTooOld(server).catch(() => false)),
+  );
+  throw answers.includes(true) ? oldBrokerError(bootstrapServers) : error;
+}
+
+async function isTooOld(server: string): Promise<boolean> {
+  const { host, port } = parseBroker(server);
+  const connection = new Connection("storm-lab", { connectTimeout: versionWaitMs, requestTimeout: versionWaitMs });
+  try {
+    await connection.connect(host, port);
+    const { apiKeys } = await apiVersionsV0.api.async(connection);
+    return apiKeys.some(({ apiKey, maxVersion }) => apiKey === fetchApi.key && maxVersion < fetchApi.version);
+  } finally {
+    await connection.close();
+  }
 }
 
 /** The package wraps Kafka's error in several others. */
@@ -129,7 +159,9 @@ class PlatformaticReader implements KafkaReader {
       const topicId = id === noTopicId ? undefined : id;
       return leaders.map((leader, partition) => ({ topic, partition, topicId, leader: leader < 0 ? null : leader }));
     });
-    return (await Promise.all(lists)).flat();
+    return (
+      await Promise.all(lists).catch((error: unknown) => explainFailure(this.#options.bootstrapServers, error))
+    ).flat();
   }
 
   async fetchCommitted(partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>> {
@@ -159,7 +191,7 @@ class PlatformaticReader implements KafkaReader {
     } catch (error) {
       // The broker may be new, or have a new address.
       this.#fetcher.clearMetadata();
-      throw error;
+      return explainFailure(this.#options.bootstrapServers, error);
     }
   }
 

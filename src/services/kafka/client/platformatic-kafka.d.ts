@@ -55,6 +55,17 @@ declare module "@platformatic/kafka" {
     readonly responses: readonly { readonly topicId: string; readonly partitions: readonly FetchResponsePartition[] }[];
   }
 
+  export class Connection {
+    constructor(clientId: string, options: { connectTimeout: number; requestTimeout: number });
+    connect(host: string, port: number): Promise<void>;
+    close(): Promise<void>;
+  }
+
+  export function parseBroker(broker: string): { readonly host: string; readonly port: number };
+
+  export const apiVersionsV0: {
+    api: { async(connection: Connection): Promise<{ apiKeys: readonly { apiKey: number; maxVersion: number }[] }> };
+  };
   export const fetchV10: { createRequest(...args: unknown[]): unknown };
   export const compressionsAlgorithmsByBitmask: Readonly<Record<number, { decompressSync(bytes: Buffer): Buffer }>>;
 

@@ -5,6 +5,7 @@ import {
   type KafkaReader,
   type KafkaReaderOptions,
   type KafkaRecord,
+  oldFormatError,
   type Partition,
 } from "../../../extensions/connectors/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
@@ -95,6 +96,7 @@ async function readPartitions(reader: KafkaReader, recordsMax: number): Promise<
     let records: KafkaRecord[] = [];
     for (let offset = starts.get(name) ?? 0; offset < (ends.get(name) ?? 0) && records.length < recordsMax; ) {
       const [fetched] = await reader.fetch(leader, [{ topic, partition, offset }]);
+      if (fetched?.kind === "old format") throw oldFormatError(name, offset);
       if (fetched?.kind !== "records")
         throw new Error(`Kafka does not give the records of ${name} at offset ${offset}`);
       // An open transaction holds the rest back.
