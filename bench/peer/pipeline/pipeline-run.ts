@@ -21,6 +21,9 @@ export interface Usage {
   readonly compilerSeconds: number;
 }
 
+/** What storm-lab's side needs where there is no peer. */
+type OwnArena = Pick<Arena, "resources" | "work"> & { readonly column: "storm-lab" };
+
 /** Source: Redis, Keyspace notifications. */
 const channelPrefix = "__keyspace@0__:";
 
@@ -48,7 +51,12 @@ export class PipelineRun implements AsyncDisposable {
   }
 
   /** Starts an empty Redis, and then the arena's side. `root`: the built checkout that runs storm-lab's side. */
-  static async start(arena: Arena, { broker, topic }: Topic, lengthMs: number, root = checkout): Promise<PipelineRun> {
+  static async start(
+    arena: Arena | OwnArena,
+    { broker, topic }: Topic,
+    lengthMs: number,
+    root = checkout,
+  ): Promise<PipelineRun> {
     const resources = arena.resources.use(new AsyncDisposableStack());
     const folder = await mkdtemp(join(arena.work, "pipeline-"));
     const redis = resources.use(new RedisServer(folder, await findFreePort()));
