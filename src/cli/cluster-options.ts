@@ -48,5 +48,7 @@ export function resolveHintOptions(
     const path = options[key];
     return typeof path === "string" && path !== "" ? [[key, resolve(path)] as const] : [];
   });
-  return { ...options, ...Object.fromEntries(paths), ...(clusterFileCommands.has(name) ? {} : { file: undefined }) };
+  // The default file of `init --edit` need not exist.
+  const namesFile = clusterFileCommands.has(name) && !(options.edit === true && options.file === "cluster.yaml");
+  return { ...options, ...Object.fromEntries(paths), ...(namesFile ? {} : { file: undefined }) };
 }
