@@ -9,7 +9,7 @@ export const hiddenText = "*****";
 
 /** `mima` is the pinyin of 密码. */
 const passwordNames = "pass(?:word|wd|phrase)|pwd|密码|口令|mima";
-const passwordName = new RegExp(`${passwordNames}|(?<![a-z])pass(?![a-z])`, "i");
+const passwordName = new RegExp(passwordNames, "i");
 /** `auth` alone is a secret; `auth.scheme` and `auth.user` are not. */
 const names =
   `${passwordNames}|[密秘私]钥|令牌|` +
@@ -20,7 +20,7 @@ const secretName = new RegExp(names, "i");
 const key = `[\\w.-]*(?:${names})[\\w.-]*`;
 const quoted = `\\\\"(?:[^"\\\\]|\\\\\\\\.)*\\\\"|"(?:[^"\\\\]|\\\\.)*"|'[^']*'`;
 const value = `${quoted}|\\[[^\\]]*\\]|\\{[^}]*\\}|[^,}&\\n]+`;
-const keyWithValue = new RegExp(`((?:^|[^\\w.-])${key}(?:\\\\?["'])?[ \\t]*[:=][ \\t]*)(${value})`, "gim");
+const keyWithValue = new RegExp(`((?:^|[^\\w.-])${key}(?:\\\\?["'])?[ \\t]*[:=：＝][ \\t]*)(${value})`, "gim");
 const option = new RegExp(`(\\s--?${key}[ \\t]+)(${quoted}|[^\\s-]\\S*)`, "gi");
 /** A list, a mapping or a text on the lines below its key. */
 const block = new RegExp(

@@ -4,8 +4,9 @@ import { parseNumber, type ResultTable } from "../../../services/tables/index.ts
 
 /**
  * Hides a cell if its column or its key names a secret, and secrets within a text such as JSON. A cell's keys are the
- * cells before it; for the last cell, also the table's name. A number is hidden by its key only if that names a
- * password, so a word count keeps "secret" and "cookie". Call it before drawing, since a bar would reveal a number.
+ * cells before it; for the last cell, also the table's name. A chart's number is hidden by its key only if
+ * that names a password, so a word count keeps "secret" and "pass".
+ * Call it before drawing, since a bar would reveal a number.
  */
 export function hideSecrets({ total, ...table }: ResultTable): ResultTable {
   const { name, head, order } = table;
@@ -17,7 +18,8 @@ export function hideSecrets({ total, ...table }: ResultTable): ResultTable {
       if (cell === null) return null;
       const key = [...keys.slice(0, at), at === row.length - 1 ? name : ""].join(" ");
       const isNumber = parseNumber(cell) !== null;
-      if (isSecretColumn[at] || (isNumber ? isPasswordName(key) : isSecretName(key))) return hiddenText;
+      if (isSecretColumn[at] || (isNumber && "valueAt" in order ? isPasswordName(key) : isSecretName(key)))
+        return hiddenText;
       return isNumber ? cell : redactSecrets(cell);
     });
   });

@@ -69,11 +69,12 @@ describe("a stored table", () => {
       createTimeline("k,t,pwd", "a,10:01,4711", "a,10:00,4711"),
       collect({ name: "mei", 登录口令: "x4711", mima: 4711 }),
       collect({ mei: '{"用户密码":"4711"}', li: '{"password":4711}', db: "mysql://a:4711@b" }),
+      collect({ note: "密码：4711", pass: 4711 }),
       { ...collect({ mei: 4711 }), name: "passwords (Redis)" },
       { ...collect({ id: 0, password: 4711 }), total: 4711 },
     ];
     for (const table of tables) assert.doesNotMatch(JSON.stringify(chartTable(hideSecrets(table))), /711|"share":\d/);
-    const words = collect({ secret: 3, cookie: 2, compass: 1 });
+    const words = collect({ secret: 3, cookie: 2, compass: 1, pass: 4 });
     assert.deepEqual(hideSecrets(words), words);
   });
 
