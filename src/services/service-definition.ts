@@ -101,6 +101,10 @@ export interface ResultsQuery {
   /** Matches the keys of storm-lab's own states, which are shown elsewhere. */
   readonly stateKeyPattern: RegExp;
   readonly isTrident: boolean;
+  /**
+   * True means that the server is the user's own and has other data, too. Only what the topology names is read then.
+   */
+  readonly isExternal?: boolean;
   readonly limits: ReadLimits;
   /** For a server that cannot rank. The scans continue from one reading to the next. */
   readonly scans: Scans;

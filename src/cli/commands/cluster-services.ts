@@ -30,8 +30,12 @@ export function openServices(runtime: Runtime, list: () => Promise<readonly Serv
     find: async (service) => {
       const entries = await list();
       const read = hasService(entries, service) ? await getService(service).loadResults?.() : undefined;
-      const endpoint = findExternalEndpoint(entries, service) ?? getLocalEndpoint(service);
-      return read === undefined ? null : { endpoint, readResults: (query) => read(runtime, endpoint, query) };
+      const external = findExternalEndpoint(entries, service);
+      const isExternal = external != null;
+      const endpoint = external ?? getLocalEndpoint(service);
+      return read === undefined
+        ? null
+        : { endpoint, readResults: (query) => read(runtime, endpoint, { ...query, isExternal }) };
     },
   };
 }

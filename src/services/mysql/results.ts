@@ -16,8 +16,14 @@ const viewAdvice = {
   zh: `要把 MySQL 的表画成图，请建一个只有一列 key 和一列数字的视图；再加一列时间就是曲线。例如：\n${example}`,
 };
 
+const noDatabaseNote = {
+  en: "Your own MySQL is read only if the topology's address names a database, as in mysql://localhost/shop.",
+  zh: "只有 topology 的地址里写了数据库（例如 mysql://localhost/shop），才会读取你自己的 MySQL。",
+};
+
 /** Views come first. A table that the server refuses is named in a note, and the others are still read. */
-export const readMysqlResults: ReadResults = async (runtime, endpoint, { databases, limits }) => {
+export const readMysqlResults: ReadResults = async (runtime, endpoint, { databases, limits, isExternal }) => {
+  if (isExternal && databases.length === 0) return { tables: [], notes: [noDatabaseNote], isTruncated: false };
   const query = restrictQuery(createMysqlQuery(runtime, endpoint), stretchTimeout(runtime.timers, statementMsMax));
   const wanted = (await listOutlines(query))
     .filter(({ database }) => databases.length === 0 || databases.includes(database.toLowerCase()))

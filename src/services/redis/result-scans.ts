@@ -38,6 +38,8 @@ const tridentValue = /^\[\d+,(-?[\d.E-]+)(?:,(?:null|-?[\d.E-]+))?\]$/;
 export function startKeyScan(selection: Selection): Scan<FoundKeys> {
   const { database, keys, stateKeyPattern, limits } = selection;
   const namedPrefixes = new Set(keys.flatMap((key) => [getPrefix(key), getPrefix(`${key}:`)]));
+  const isNamed = (name: string) =>
+    keys.includes(name) || (getPrefix(name) !== "" && namedPrefixes.has(getPrefix(name)));
   const groups = new Map<string, EntryCollector>();
   let collections: string[] = [];
   let isTruncated = false;
@@ -47,7 +49,7 @@ export function startKeyScan(selection: Selection): Scan<FoundKeys> {
     const [[next, names]] = (await run([["SCAN", cursor, "COUNT", pageSize]])) as [Page];
     const typed = await readTypes(
       run,
-      names.filter((name) => !stateKeyPattern.test(name)),
+      names.filter((name) => !stateKeyPattern.test(name) && (!selection.isExternal || isNamed(name))),
     );
     for (const { name, rows } of await readKeys(
       run,
@@ -69,9 +71,9 @@ export function startKeyScan(selection: Selection): Scan<FoundKeys> {
     isTruncated ||= names.some((name) => name.includes("\uFFFD"));
     cursor = next;
     if (cursor !== "0") return null;
-    const finish = (isNamed: boolean) =>
+    const finish = (areNamed: boolean) =>
       [...groups]
-        .filter(([prefix]) => namedPrefixes.has(prefix) === isNamed)
+        .filter(([prefix]) => namedPrefixes.has(prefix) === areNamed)
         .sort(([a], [b]) => (a < b ? -1 : 1))
         .map(([prefix, group]) => group.finish(formatTitle(`${prefix}*`, selection)));
     return { namedGroups: finish(true), otherGroups: finish(false), collections, isTruncated };

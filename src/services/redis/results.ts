@@ -11,7 +11,10 @@ const keyScanShare = 0.5;
 
 export const readRedisResults: ReadResults = (runtime, endpoint, query) =>
   withRedis(runtime, endpoint, async (redis) => {
-    const databases = await listDatabases(redis);
+    const named = query.databases.length === 0 ? ["0"] : query.databases;
+    const databases = (await listDatabases(redis)).filter(
+      ({ database }) => !query.isExternal || named.includes(database),
+    );
     const all = await Promise.all(databases.map(({ database }) => readDatabase(redis, { ...query, database })));
     return { tables: all.flatMap(({ tables }) => tables), isTruncated: all.some(({ isTruncated }) => isTruncated) };
   });

@@ -72,14 +72,13 @@ async function startServer(
   const endpoint = await startPrivateServer(runtime, scope, { server, folder, args, signal: scope.signal });
   const read = (await getService(server).loadResults?.()) ?? assert.fail("no reader");
   const url = `${server}://127.0.0.1:${endpoint.port}`;
-  const services = {
-    find: async () => ({ endpoint, readResults: (query: ResultsQuery) => read(runtime, endpoint, query) }),
-  };
-  const loadTopology = async () => ({
-    topology: { spouts: new Map([["$mastercoord", {} as never]]), bolts: new Map(), state_spouts: new Map() },
-    conf: { "topology.name": "named", url: `${server}://localhost/shop` },
-  });
-  const openReader = () => {
+  const openReader = ({ isExternal = false, database = "shop" } = {}) => {
+    const readResults = (query: ResultsQuery) => read(runtime, endpoint, { ...query, isExternal });
+    const services = { find: async () => ({ endpoint, readResults }) };
+    const loadTopology = async () => ({
+      topology: { spouts: new Map([["$mastercoord", {} as never]]), bolts: new Map(), state_spouts: new Map() },
+      conf: { "topology.name": "named", url: `${server}://localhost/${database}` },
+    });
     const getReader = deferStoredReader({ runtime: withRacingClock(runtime), services, loadTopology });
     return async () => {
       const [result] = await (await getReader()).readServices("named-1-1", rowsMax);
@@ -153,6 +152,7 @@ describe("a chart of MySQL", { skip: interopSkipped }, () => {
         INSERT INTO changed VALUES (1,'a',1700000009,'2026-01-01'), (2,'b',1700000001,'2026-01-02');
         CREATE TABLE opaque (k CHAR(9) PRIMARY KEY, n INT, previous INT); INSERT INTO opaque VALUES ('b',90,10), ('a',40,39);
         CREATE TABLE users (name TEXT, 密码 INT); INSERT INTO users VALUES ('mei',123456)`);
+      assert.deepEqual((await openReader({ isExternal: true, database: "" })()).tables, []);
       const read = openReader();
       const before = await read();
       assert.deepEqual(before.tables.map(summarize), [
@@ -177,6 +177,23 @@ describe("a chart of MySQL", { skip: interopSkipped }, () => {
 describe("a chart of Redis or of a state", { skip: interopSkipped }, () => {
   const open = async (runtime: Runtime, scope: Scope, url: string): Promise<Database> =>
     scope.own(await runtime.databases.open(url), (each) => each.close());
+
+  it("has only the topology's own keys if the server is the user's", () =>
+    createRealHarness().run(async ({ runtime, directory }) => {
+      await using scope = new Scope(runtime);
+      const { url, openReader } = await startServer(runtime, scope, "redis", directory);
+      const strings = ["named:a", 1, "diary", "rain", "session:1", "x"];
+      for (const database of [0, 1])
+        await (await open(runtime, scope, `${url}/${database}`)).run([
+          ["MSET", ...strings],
+          ["HSET", "marks", "mei", 97],
+        ]);
+      const { tables } = await openReader({ isExternal: true, database: "" })();
+      assert.deepEqual(
+        tables.map(({ name }) => name),
+        ["named:* (Redis)"],
+      );
+    }));
 
   it("equals a plain query whenever it is shown, also during a scan", () =>
     createRealHarness().run(async ({ runtime, directory }) => {
