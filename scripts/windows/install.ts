@@ -1,5 +1,5 @@
 /**
- * Installs what the tests under Wine and those of old Storms need, from Debian, npm, conda-forge and Maven Central.
+ * Installs what the tests under Wine, of old Storms and of MySQL need, from Debian, npm, conda-forge and Maven Central.
  * Each part stays in the system's temporary folder for later runs.
  */
 
@@ -80,6 +80,21 @@ export function installJdk8(): string {
     installOnce("jdk-8", (folder) => installCondaPackage(folder, "openjdk=8")),
     "conda",
   );
+}
+
+/** Returns the folder with the server and the client of MySQL 8 for this system. It needs micromamba. */
+export function installMysql8(): string {
+  const folder = installOnce("mysql-8.4.2", (folder) => installCondaPackage(folder, "mysql=8.4.2"));
+  return join(folder, "conda/bin");
+}
+
+/** Returns the path of one jar, without its dependencies. `artifact` is `group:name:version`. It needs Maven. */
+export function installJar(artifact: string): string {
+  const name = artifact.split(":").slice(1).join("-");
+  const folder = installOnce(name, (folder) =>
+    runTool("mvn", ["-B", "-q", "dependency:copy", `-Dartifact=${artifact}`, `-DoutputDirectory=${folder}`], folder),
+  );
+  return join(folder, `${name}.jar`);
 }
 
 /** Installs into `conda` in the folder. `spec`: a package of conda-forge with its version. */

@@ -34,6 +34,8 @@ export class PrivateMysql {
   readonly #query: MysqlQuery;
   /** The quoted name of each copy, by that of its table. */
   readonly #saved = new Map<string, string>();
+  /** The statements that create the saved triggers, procedures and functions. */
+  readonly #savedPrograms: string[] = [];
 
   private constructor(runtime: Runtime, endpoint: Endpoint) {
     this.port = endpoint.port;
@@ -60,6 +62,9 @@ export class PrivateMysql {
 
   /** Call it after `main`. */
   async save(): Promise<void> {
+    for (const { database, target } of await this.#listPrograms())
+      for (const [, mode, create] of await this.#query(`SHOW CREATE ${target}`))
+        this.#savedPrograms.push(`USE ${database}; SET sql_mode = '${mode}'; ${create}`);
     for (const [at, table] of (await this.#listTables()).entries())
       this.#saved.set(table, quoteMysqlName(copies, `${at}`));
     await this.#query([withoutChecks, ...[...this.#saved].map(([table, copy]) => formatCopy(table, copy))].join("\n"));
@@ -67,17 +72,30 @@ export class PrivateMysql {
 
   /** Call it before each run. */
   async restore(): Promise<void> {
+    // A trigger would fire for the restored rows, and a bolt could not create its procedure again.
+    for (const { target } of await this.#listPrograms()) await this.#query(`DROP ${target}`);
     const drops = (await this.#listTables())
       .filter((table) => !this.#saved.has(table))
       .map((table) => `DROP TABLE ${table};`);
     await this.#query(
       [withoutChecks, ...drops, ...[...this.#saved].map(([table, copy]) => formatCopy(copy, table))].join("\n"),
     );
+    for (const statements of this.#savedPrograms) await this.#query(statements);
   }
 
   /** Returns the tables that `isWanted` accepts. */
   read(limits: ReadLimits, isWanted: (name: string) => boolean): Promise<StoredTables> {
     return readMysqlTables(this.#query, limits, ({ database, name }) => database !== copies && isWanted(name));
+  }
+
+  /** Lists the stored programs, triggers in the order in which they fire. `target` is the type with the quoted name. */
+  async #listPrograms(): Promise<{ readonly database: string; readonly target: string }[]> {
+    const rows = await this.#query(`SELECT type, db, name FROM mysql.proc;
+      SELECT 'TRIGGER', trigger_schema, trigger_name FROM information_schema.triggers ORDER BY action_order;`);
+    return rows.map(([type, database, name]) => ({
+      database: quoteMysqlName(`${database}`),
+      target: `${type} ${quoteMysqlName(`${database}`, `${name}`)}`,
+    }));
   }
 
   async #listTables(): Promise<string[]> {

@@ -8,6 +8,16 @@ export const mysqlMark = "storm-lab";
 
 export const mysqlSocketName = "mysql.sock";
 
+const sqlMode = "STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION";
+
+const mariaDbArgs = [
+  // MariaDB 10 would greet as 5.5.5, to which Connector/J sends no milliseconds. From 5.7.20 on, the driver would ask
+  // for the variable transaction_isolation, which MariaDB 10 lacks.
+  "--version=5.7.19-MariaDB",
+  // MySQL rounds a time that is too exact for its column. MariaDB would truncate it.
+  `--sql-mode=${sqlMode},TIME_ROUND_FRACTIONAL`,
+];
+
 /** `program`: the path of a server. */
 export function isMariaDb(program: string): boolean {
   return basename(program).startsWith("mariadb");
@@ -31,7 +41,7 @@ export function listMysqlArgs(program: string, { folder, port, isDurable }: Serv
     `--default-time-zone=${formatOffset(-new Date(nowMs).getTimezoneOffset())}`,
     ...["--innodb-buffer-pool-size=32M", "--innodb-log-file-size=8M"],
     ...(isDurable ? [] : ["--innodb-flush-log-at-trx-commit=0", "--sync-frm=0"]),
-    ...(isMariaDb(program) ? [] : listPinnedMysqlArgs(dirname(dirname(program)))),
+    ...(isMariaDb(program) ? mariaDbArgs : listPinnedMysqlArgs(dirname(dirname(program)))),
   ];
 }
 
@@ -45,7 +55,7 @@ function listPinnedMysqlArgs(home: string): string[] {
     // Its notes would push the cause of a failure out of the last lines of the log.
     "--log-error-verbosity=2",
     // These are as in MariaDB, so that a statement works on both servers.
-    ...["--max-allowed-packet=16M", "--sql-mode=STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION"],
+    ...["--max-allowed-packet=16M", `--sql-mode=${sqlMode}`],
   ];
 }
 

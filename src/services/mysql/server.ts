@@ -3,6 +3,7 @@ import { isGreeting } from "../probe.ts";
 import { requireServiceProgram } from "../programs/programs.ts";
 import type { ServerDriver } from "../service-definition.ts";
 import { findDataServer, prepareMysqlData } from "./data.ts";
+import { buildInitSql } from "./init-sql.ts";
 import { createMysqlQuery } from "./query.ts";
 import { listMysqlArgs } from "./server-args.ts";
 import { readMysqlTables } from "./tables.ts";
@@ -15,7 +16,9 @@ export const mysqlServer: ServerDriver = {
   prepare: async (runtime, options) => {
     const program = (await findDataServer(runtime, options.folder)) ?? (await mysqlServer.requireProgram(runtime));
     if (options.isDurable) await prepareMysqlData(runtime, program, options);
-    return { program, args: listMysqlArgs(program, options, runtime.clock.nowMs()) };
+    const initFile = `${options.folder}/init.sql`;
+    await runtime.fs.writeFile(initFile, Buffer.from(await buildInitSql(runtime.fs, program)));
+    return { program, args: [...listMysqlArgs(program, options, runtime.clock.nowMs()), `--init-file=${initFile}`] };
   },
   isServing: (runtime, endpoint) => isGreeting(runtime, endpoint, greeting),
   canLogIn: (runtime, endpoint) =>

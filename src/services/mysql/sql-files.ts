@@ -7,6 +7,7 @@ import { type Runtime, readBytesIfExists, stretchTimeout } from "../../runtime/i
 import { sqlError } from "../errors.ts";
 import { type Endpoint, formatEndpoint } from "../index.ts";
 import { requireServiceProgram } from "../programs/programs.ts";
+import { defaultCollation } from "./collations.ts";
 import { createMysqlQuery, isMysqlRefusal } from "./query.ts";
 import { mysqlMark } from "./server-args.ts";
 import { formatCreateDatabase, prepareSql, type SqlFile } from "./sql-text.ts";
@@ -83,6 +84,7 @@ async function runClient(runtime: Runtime, { host, port }: Endpoint, sql: string
   const { processes, timers } = runtime;
   const args = [
     ...["--no-defaults", `--host=${host}`, `--port=${port}`, "--user=root", "--skip-ssl"],
+    `--init-command=SET collation_connection = ${defaultCollation}`,
     // In binary mode, a file cannot run commands of the shell.
     ...["--default-character-set=utf8mb4", "--batch", "--skip-column-names", "--binary-mode", "--force"],
   ];

@@ -1,5 +1,6 @@
 /** Makes the statements that go to MariaDB. This code is pure. */
 import { basename } from "../../platform/base/paths.ts";
+import { replaceCollations } from "./collations.ts";
 import { quoteMysqlName } from "./tables.ts";
 
 export interface SqlFile {
@@ -17,11 +18,9 @@ export function prepareSql({ path, text }: SqlFile, database: string | null): st
     // The databases of the program exist already.
     .replaceAll(/^(\s*CREATE\s+(?:DATABASE|SCHEMA)\s+)(?!\s|IF\b|\/\*)/gim, "$1IF NOT EXISTS ")
     // The text goes to the server in UTF-8, whichever encoding the file had.
-    .replaceAll(otherEncoding, "$1utf8mb4")
-    // Dumps of MySQL 8 name its default collation, which MariaDB before 11.4 lacks.
-    .replaceAll(/(COLLATE[\s=]+)utf8mb4_0900_ai_ci/gi, "$1utf8mb4_general_ci");
+    .replaceAll(otherEncoding, "$1utf8mb4");
   const name = chooseDatabase(path, database);
-  return `${formatCreateDatabase(name)} USE ${quoteMysqlName(name)}; ${adapted}`;
+  return `${formatCreateDatabase(name)} USE ${quoteMysqlName(name)}; ${replaceCollations(adapted)}`;
 }
 
 /** Returns where the statements before a file's first USE go. `database` is null if the program names none. */

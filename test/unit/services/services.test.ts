@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { splitIntoBatches } from "../../../src/services/kafka/line-batches.ts";
 import { isTopicName } from "../../../src/services/kafka/topics.ts";
+import { replaceCollations } from "../../../src/services/mysql/collations.ts";
 import { prepareSql } from "../../../src/services/mysql/sql-text.ts";
 import { chooseLastWords } from "../../../src/services/start/last-words.ts";
 
@@ -15,8 +16,8 @@ it("a .sql file begins in the program's database, or else in one with its own na
 it("a .sql file may create a database that exists, and name another encoding or the collation of MySQL 8", () => {
   const adapt = (text: string) => prepareSql({ path: "a.sql", text }, null).split("; ").slice(2).join("; ");
   assert.equal(adapt("create database  shop;"), "create database  IF NOT EXISTS shop;");
-  assert.equal(adapt(") COLLATE = utf8mb4_0900_ai_ci;"), ") COLLATE = utf8mb4_general_ci;");
-  assert.equal(adapt("set names 'gbk' collate gbk_bin;"), "set names utf8mb4;");
+  assert.equal(adapt(") COLLATE = utf8mb4_0900_ai_ci;"), ") COLLATE = utf8mb4_unicode_520_ci;");
+  assert.equal(adapt("set names 'gbk' collate gbk_bin;"), "set names utf8mb4 COLLATE utf8mb4_unicode_520_ci;");
   assert.equal(adapt("/*!40101 SET character_set_client = gbk */;"), "/*!40101 SET character_set_client = utf8mb4 */;");
   for (const text of [
     "SET NAMES utf8;",
@@ -25,6 +26,24 @@ it("a .sql file may create a database that exists, and name another encoding or 
     "CREATE DATABASE /*!32312 IF NOT EXISTS*/ a;",
   ])
     assert.equal(adapt(text), text);
+});
+
+it("utf8mb4 gets the default collation only where one is allowed and missing, and never in data", () => {
+  // A ^ marks where the collation belongs.
+  for (const marked of [
+    "-- it's a table\nCREATE TABLE t (a text CHARSET utf8mb4^, b text COLLATE gbk_bin) CHARSET=utf8mb4^ COMMENT 'binary';",
+    "CREATE DATABASE a /*!40100 DEFAULT CHARACTER SET 'utf8mb4'^ */;",
+    "ALTER TABLE t CONVERT TO CHARACTER SET utf8mb4^;",
+    "CREATE TABLE t (a text CHARSET utf8mb4 COMMENT 'a, b' COLLATE utf8mb4_bin) CHARSET=utf8mb4, COLLATE=utf8mb4_bin;",
+    "CREATE TABLE t (a text CHARSET utf8mb4 BINARY) COLLATE utf8mb4_bin CHARSET utf8mb4;",
+    "SET CHARACTER SET utf8mb4; LOAD DATA INFILE 'a' INTO TABLE t CHARACTER SET utf8mb4;",
+    "SELECT CAST(a AS char(9) charset utf8mb4), CONVERT(a, CHAR CHARSET utf8mb4);",
+    `INSERT INTO t VALUES ('it\\'s charset=utf8mb4', "COLLATE utf8mb4_0900_ai_ci");`,
+  ])
+    assert.equal(
+      replaceCollations(marked.replaceAll("^", "")),
+      marked.replaceAll("^", " COLLATE utf8mb4_unicode_520_ci"),
+    );
 });
 
 it("batches keep the order, leave out empty lines, and are small enough for the rate and for Kafka", () => {

@@ -1,0 +1,176 @@
+/** Compares JDBC drivers and .sql files on the service MySQL, with each of its servers, and on MySQL 8. */
+import assert from "node:assert/strict";
+import { before, describe, it } from "node:test";
+import { installJar, installMysql8 } from "../../../scripts/windows/install.ts";
+import { must } from "../../../src/platform/base/index.ts";
+import { createRealRuntime, getLabHome, type Runtime, Scope } from "../../../src/runtime/index.ts";
+import {
+  createMysqlQuery,
+  loadSql,
+  PrivateMysql,
+  prepareServer,
+  readSqlFiles,
+  runServer,
+} from "../../../src/services/servers.ts";
+import { findPackageSet, installPackageSet } from "../../../src/tools/conda/index.ts";
+import { sharedLabHome } from "../../kit/conda.ts";
+import { createTemporaryDirectory, findFreePort, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+
+const real = createRealRuntime({ name: "like-mysql", self: { command: [] } });
+const host = "127.0.0.1";
+const { signal } = new AbortController();
+const inputs = `${import.meta.dirname}/like-mysql`;
+const files = await readSqlFiles(real, [`${inputs}/mysqldump.sql`, `${inputs}/course.sql`]);
+
+const oldDriver = "mysql:mysql-connector-java:5.1.27";
+const driver5 = "mysql:mysql-connector-java:5.1.47";
+const drivers = [
+  ...[oldDriver, driver5, "mysql:mysql-connector-java:8.0.16"],
+  ...["com.mysql:mysql-connector-j:8.0.33", "com.mysql:mysql-connector-j:9.4.0"],
+  "org.mariadb.jdbc:mariadb-java-client:3.3.3",
+];
+
+const readAll = `SELECT * FROM canteen.top ORDER BY HEX(word); SELECT canteen.twice(word) FROM canteen.log;
+  USE shop; SELECT * FROM tags ORDER BY HEX(word);
+  SELECT * FROM plain JOIN with_charset USING (word) JOIN canteen.words USING (word);
+  SELECT routine_name, routine_type FROM information_schema.routines WHERE routine_schema <> 'sys' ORDER BY 1;`;
+
+/** docs/services.md lists these. Each has the answers of MySQL 8, MariaDB 10.11 and MySQL 5.7. */
+const differences = {
+  "SELECT COUNT(*) FROM canteen.words WHERE word = 'tea '": ["0", "1", "1"],
+  "USE shop; CREATE TEMPORARY TABLE t (word CHAR(1)) CHARSET utf8mb4; SELECT COUNT(*) FROM t JOIN plain USING (word)": [
+    "0",
+    "error",
+    "error",
+  ],
+  "SET NAMES utf8mb4; SET @w = 'tea'; SELECT n FROM canteen.words WHERE word = @w": ["2", "error", "error"],
+  "SET NAMES utf8mb4; SELECT n FROM canteen.words WHERE word = CAST(1 AS CHAR)": ["", "error", "error"],
+  "USE shop; SELECT RANK() OVER (ORDER BY word) FROM canteen.log": ["1", "1", "error"],
+  "WITH t AS (SELECT 1) SELECT * FROM t": ["1", "1", "error"],
+  "SELECT j->>'$[0]' FROM (SELECT '[1]' j) t": ["1", "error", "1"],
+  "BEGIN; INSERT INTO shop.plain VALUES ('a') AS t ON DUPLICATE KEY UPDATE word = t.word": ["", "error", "error"],
+  "SELECT word, COUNT(*) FROM canteen.log": ["error", "茶,1", "茶,1"],
+  "SELECT * FROM canteen.LOG": ["error", "茶", "茶"],
+  "SELECT @@event_scheduler = 'ON'": ["1", "0", "0"],
+};
+
+const query = (port: number, sql: string) => createMysqlQuery(real, { host, port })(sql);
+
+async function assertDifferences(port: number, column: number): Promise<void> {
+  for (const [sql, answers] of Object.entries(differences))
+    assert.equal(await query(port, sql).then(String, () => "error"), answers[column], sql);
+}
+
+async function runDrivers(port: number): Promise<Record<string, string | undefined>> {
+  const java = startProcess("java", [`${inputs}/Drivers.java`, `${port}`, ...drivers.map(installJar)]);
+  const lines = (await waitForOutput(java, timeouts.cluster)).split("\n");
+  return Object.fromEntries(drivers.map((driver, at) => [driver, lines[at]]));
+}
+
+/** Kills the server after `use`. */
+async function withServer(
+  command: { program: string; args: readonly string[] },
+  folder: string,
+  port: number,
+  use: () => Promise<unknown>,
+) {
+  await using scope = new Scope(real);
+  await runServer(real, scope, { ...command, server: "mysql", folder, signal, endpoint: { host, port }, onEnd() {} });
+  await use();
+}
+
+/** Returns a runtime whose search for programs finds the pinned MySQL, and no MariaDB. */
+async function usePinnedMysql(): Promise<Runtime> {
+  const set = must(findPackageSet("mysql", "linux-x64"), "the pinned MySQL");
+  const folder = `${sharedLabHome}/like-mysql/packages/${set.folderName}`;
+  await installPackageSet(real, sharedLabHome, set, folder);
+  const spawn: Runtime["processes"]["spawn"] = (options) =>
+    real.processes.spawn(
+      options.args[1]?.startsWith("(packages=")
+        ? {
+            ...options,
+            args: ["-c", `${options.args[1].replace(getLabHome(), `${sharedLabHome}/like-mysql`)} | grep -v mariadb`],
+          }
+        : options,
+    );
+  return { ...real, processes: { ...real.processes, spawn } };
+}
+
+describe("the service behaves like MySQL 8", { skip: interopSkipped }, () => {
+  let expectedRows: unknown;
+  let expectedLines: Record<string, string | undefined>;
+
+  before(async () => {
+    await using folder = await createTemporaryDirectory();
+    const bin = installMysql8();
+    const port = await findFreePort();
+    const common = ["--no-defaults", "--user=root", `--port=${port}`];
+    const args = [...common, `--datadir=${folder.join("data")}`, `--bind-address=${host}`, "--socket=s", "--mysqlx=0"];
+    // This build has another default than Oracle's.
+    args.push("--character-set-server=utf8mb4", "--collation-server=utf8mb4_0900_ai_ci");
+    const zone = new Date(real.clock.nowMs()).toTimeString().replace(/.*GMT(...)(..).*/, "$1:$2");
+    args.push(`--default-time-zone=${zone}`);
+    await waitForOutput(startProcess(`${bin}/mysqld`, [...args, "--initialize-insecure"]), timeouts.cluster);
+    await withServer({ program: `${bin}/mysqld`, args }, folder.path, port, async () => {
+      await query(port, "CREATE DATABASE shop");
+      for (const { text: input } of files)
+        await waitForOutput(
+          startProcess(`${bin}/mysql`, [...common, `-h${host}`, "shop"], { input }),
+          timeouts.command,
+        );
+      expectedRows = await query(port, readAll);
+      const lines = await runDrivers(port);
+      // The oldest driver cannot log in to MySQL 8.
+      expectedLines = { ...lines, [oldDriver]: lines[driver5] };
+      for (const line of Object.values(expectedLines)) assert.match(`${line}`, /^(.*23:59:59\.6, .*n:4){2}\]$/);
+      await assertDifferences(port, 0);
+    });
+  });
+
+  for (const [at, server] of ["MariaDB", "MySQL 5.7"].entries()) {
+    const getRuntime = async () => (server === "MariaDB" ? real : usePinnedMysql());
+
+    it(`${server}, as a run and a check start it`, async () => {
+      await using folder = await createTemporaryDirectory();
+      await using scope = new Scope(real);
+      const options = { folder: folder.path, signal, databases: ["shop"], files };
+      const mysql = await PrivateMysql.start(await getRuntime(), scope, options);
+      assert.deepEqual(
+        mysql.loaded.map(({ error }) => error),
+        [undefined, undefined],
+      );
+      assert.deepEqual(await query(mysql.port, readAll), expectedRows);
+      await assertDifferences(mysql.port, at + 1);
+      await mysql.save();
+      for (const run of [1, 2]) {
+        await query(mysql.port, "CALL canteen.add_word('new', @n); CREATE PROCEDURE shop.of_bolt() SELECT 1");
+        assert.deepEqual(await query(mysql.port, "SELECT COUNT(*) FROM canteen.log"), [["2"]]);
+        await mysql.restore();
+        assert.deepEqual(await query(mysql.port, readAll), expectedRows, `after run ${run}`);
+      }
+      assert.deepEqual(await runDrivers(mysql.port), expectedLines);
+    });
+
+    it(`${server}, as a cluster starts it on data of an earlier version, and after kill -9`, async () => {
+      await using folder = await createTemporaryDirectory();
+      // As in an image, no installation script is beside the server.
+      const runtime = { ...(await getRuntime()), fs: { ...real.fs, realPath: async () => folder.join("bin/server") } };
+      const port = await findFreePort();
+      const prepare = () => prepareServer(runtime, "mysql", { folder: folder.path, port, signal, isDurable: true });
+      const { program, args } = await prepare();
+      const earlier = { program, args: args.filter((arg) => !/^--(init-file|version)=/.test(arg)) };
+      await withServer(earlier, folder.path, port, () =>
+        query(port, "CREATE DATABASE old; CREATE TABLE old.t SELECT 'kept' word"),
+      );
+      await withServer(await prepare(), folder.path, port, async () => {
+        for (const file of files) assert.deepEqual(await loadSql(runtime, { host, port }, file, "shop"), []);
+      });
+      await withServer(await prepare(), folder.path, port, async () => {
+        assert.deepEqual(await query(port, "SELECT canteen.twice(word) FROM old.t"), [["keptkept"]]);
+        assert.deepEqual(await query(port, readAll), expectedRows);
+        assert.deepEqual(await runDrivers(port), expectedLines);
+      });
+    });
+  }
+});
