@@ -31,6 +31,7 @@ class EmittedLine {
   readonly file: TailedFile;
   readonly line: Line;
   failures = 0;
+  emittedMs = 0;
 
   constructor(file: TailedFile, line: Line) {
     this.file = file;
@@ -149,7 +150,7 @@ export class FileSpout extends BaseRichSpout {
   /** Emits the line again after a delay. */
   override fail(messageId: unknown): void {
     const emitted = messageId as EmittedLine;
-    this.unacked.fail();
+    this.unacked.fail(emitted);
     this.backoff.schedule(++emitted.failures, () => {
       this.unacked.retry(emitted);
       this.context.wakeUp();

@@ -5,7 +5,7 @@
  * doubles the limit, and a slow one at least halves it. So no round takes much more than twice the target.
  *
  * A bolt may also hold its tuples until it has enough of them, or until its timer fires. A low limit would starve it.
- * So the limit rises, too, when no ack comes for longer than a slow sink would explain.
+ * So the limit rises, too, when no ack comes for longer than a slow or late sink would explain.
  */
 import type { Clock } from "../../runtime/index.ts";
 import { type Conf, isWindowed, type SystemContext, stateKeys } from "../../storm/topology/index.ts";
@@ -23,6 +23,8 @@ const doublingShare = 1 / 30;
 const growthMax = 16;
 /** Rounds are long if acks wait for a checkpoint or a tick. So the first limit is higher: 500 by default. */
 const periodicSinkRecordMs = 60;
+/** This many tuples share one reading of the clock, which is slow on some virtual machines. */
+const emitsPerReading = 16;
 
 interface Round {
   readonly startMs: number;
@@ -48,12 +50,19 @@ export function createInFlightLimit(conf: Conf, context: SystemContext): InFligh
 export class InFlightLimit {
   readonly #clock: Clock;
   readonly #timeoutMs: number;
+  readonly #first: number;
+  readonly #floorMin: number;
   #limit: number;
   /** No slow round leads below it. It is above the first limit if a bolt holds its tuples. */
   #floor: number;
-  /** The last floor near which a whole round was acked. A failure leads back to it. */
+  /** The last floor near which a whole round was acked in time. A timeout leads back to it, and halves it. */
   #provenFloor: number;
-  #hasFailedSinceAck = false;
+  #floorLoweredMs = Number.NEGATIVE_INFINITY;
+  #hasTimedOutSinceAck = false;
+  /** True until the first round ends. A bolt may still be in its `prepare`, or its worker may be late. */
+  #isStarting = true;
+  #emits = 0;
+  #lastReadingMs = 0;
   /** The most that the next round multiplies the limit by. It recovers slowly after a failure. */
   #growth = growthMax;
   #inFlight = 0;
@@ -64,7 +73,9 @@ export class InFlightLimit {
   constructor(clock: Clock, timeoutMs: number, first: number) {
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
-    this.#provenFloor = first;
+    this.#first = first;
+    this.#floorMin = Math.min(first, computeFirstSize(timeoutMs));
+    this.#provenFloor = this.#floorMin;
     this.#limit = first;
     this.#floor = first;
   }
@@ -72,38 +83,56 @@ export class InFlightLimit {
   /** Returns true if a tuple may be emitted now. */
   hasRoom(): boolean {
     if (this.#inFlight < this.#limit) return true;
-    const nowMs = this.#clock.monotonicMs();
-    this.#doublingDueMs ??= nowMs + this.#timeoutMs * (this.#limit > this.#floor ? silenceShare : targetShare);
+    const nowMs = this.#readClock();
+    const maySinkBeBusy = this.#isStarting || this.#limit > this.#floor;
+    this.#doublingDueMs ??= nowMs + this.#timeoutMs * (maySinkBeBusy ? silenceShare : targetShare);
     this.#round ??= this.#beginRound();
     if (nowMs < this.#doublingDueMs) return false;
     // Tuples that have timed out may still fill the queues, which explains any silence.
-    if (this.#hasFailedSinceAck && this.#inFlight >= this.#floor) return false;
+    if (this.#hasTimedOutSinceAck && this.#inFlight >= this.#floor) return false;
     this.#doublingDueMs = nowMs + this.#timeoutMs * doublingShare;
     this.#limit = 2 * this.#inFlight;
-    if (!this.#hasFailedSinceAck) this.#floor = Math.max(this.#floor, this.#limit);
+    if (!this.#hasTimedOutSinceAck) this.#floor = Math.max(this.#floor, this.#limit);
     return true;
   }
 
-  onEmit(): void {
-    this.#inFlight++;
+  /** Returns the time to pass to `onFail`. It may be that of a slightly earlier tuple. */
+  onEmit(): number {
+    return this.#inFlight++ === 0 || ++this.#emits % emitsPerReading === 0 ? this.#readClock() : this.#lastReadingMs;
   }
 
   onAck(): void {
-    this.#hasFailedSinceAck = false;
+    this.#hasTimedOutSinceAck = false;
     this.#doublingDueMs = null;
     if (this.#round !== null) this.#round.acked++;
     this.#settle();
   }
 
   /** Tuples often fail together, so only the first failure of a round counts. */
-  onFail(): void {
-    this.#hasFailedSinceAck = true;
+  onFail(emittedMs: number): void {
+    const nowMs = this.#readClock();
+    // Storm does not tell a spout why a tuple has failed.
+    if (nowMs - emittedMs >= this.#timeoutMs) this.#onTimeout(nowMs);
+    else this.#floor = Math.min(this.#floor, Math.max(this.#provenFloor, this.#first));
     this.#doublingDueMs = null;
-    this.#floor = this.#provenFloor;
     this.#growth = 1;
     this.#round ??= this.#beginRound();
     if (this.#round.failed++ === 0) this.#limit = halveSize(Math.min(this.#limit, this.#inFlight));
     this.#settle();
+  }
+
+  #onTimeout(nowMs: number): void {
+    this.#hasTimedOutSinceAck = true;
+    // Tuples that were emitted before the floor was lowered say nothing about the new one.
+    if (nowMs - this.#floorLoweredMs < this.#timeoutMs) return;
+    this.#floorLoweredMs = nowMs;
+    this.#floor = this.#provenFloor;
+    this.#provenFloor = Math.max(this.#floorMin, halveSize(this.#floor));
+  }
+
+  #readClock(): number {
+    this.#lastReadingMs = Math.floor(this.#clock.monotonicMs());
+    return this.#lastReadingMs;
   }
 
   #beginRound(): Round {
@@ -115,8 +144,9 @@ export class InFlightLimit {
     const round = this.#round;
     if (round === null || round.acked + round.failed < round.size) return;
     const { acked, failed, startMs } = round;
-    if (failed === 0 && 2 * acked >= this.#floor) this.#provenFloor = this.#floor;
+    this.#isStarting = false;
     const tookMs = this.#clock.monotonicMs() - startMs;
+    if (failed === 0 && tookMs < this.#timeoutMs && 2 * acked >= this.#floor) this.#provenFloor = this.#floor;
     const targetMs = this.#timeoutMs * targetShare;
     const fitting = fitSize(acked, tookMs, targetMs, this.#growth);
     this.#growth = Math.min(growthMax, this.#growth + 1);

@@ -48,6 +48,7 @@ class EmittedRecord {
   readonly fetched: FetchedRecord;
   readonly values: readonly unknown[];
   failures = 0;
+  emittedMs = 0;
 
   constructor(fetched: FetchedRecord, values: readonly unknown[]) {
     this.values = values;
@@ -169,7 +170,7 @@ export class KafkaSpout extends BaseRichSpout {
   /** Emits the record again after a delay. Reports SL-KAFKA-RECORD-FAILS if it keeps failing. */
   override fail(messageId: unknown): void {
     const emitted = messageId as EmittedRecord;
-    this.unacked.fail();
+    this.unacked.fail(emitted);
     this.backoff.schedule(++emitted.failures, () => {
       this.unacked.retry(emitted);
       this.context.wakeUp();

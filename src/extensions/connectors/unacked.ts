@@ -5,7 +5,13 @@ const bytesMax = 64 * 1024 * 1024;
 /** An item's approximate size besides its text. */
 const itemBytes = 100;
 
-export class Unacked<T extends { readonly bytes: number }> {
+interface Item {
+  readonly bytes: number;
+  /** `Unacked` sets it at each emit, to tell a timeout from a bolt's `fail`. */
+  emittedMs: number;
+}
+
+export class Unacked<T extends Item> {
   private readonly failed: T[] = [];
   private readonly limit: InFlightLimit | null;
   private bytes = 0;
@@ -22,7 +28,7 @@ export class Unacked<T extends { readonly bytes: number }> {
 
   add(item: T): void {
     this.bytes += item.bytes + itemBytes;
-    this.limit?.onEmit();
+    item.emittedMs = this.limit?.onEmit() ?? 0;
   }
 
   ack(item: T): void {
@@ -31,8 +37,8 @@ export class Unacked<T extends { readonly bytes: number }> {
   }
 
   /** An item is not in flight while it waits for its `retry`, so a bad one holds up no others. */
-  fail(): void {
-    this.limit?.onFail();
+  fail(item: T): void {
+    this.limit?.onFail(item.emittedMs);
   }
 
   retry(item: T): void {
@@ -41,8 +47,9 @@ export class Unacked<T extends { readonly bytes: number }> {
 
   /** Returns the next item to emit again, once for each `retry`, if there is room for it. */
   next(): T | undefined {
-    if (this.failed.length === 0 || this.limit?.hasRoom() === false) return undefined;
-    this.limit?.onEmit();
+    const item = this.failed[0];
+    if (item === undefined || this.limit?.hasRoom() === false) return undefined;
+    item.emittedMs = this.limit?.onEmit() ?? 0;
     return this.failed.shift();
   }
 }

@@ -1,4 +1,4 @@
-/** Draws a sink's speed, its size limit and the backlog. Without a fault or a setting, each record is written once. */
+/** Draws a sink's speed, start and size limit, and the backlog. Without a fault or a setting, each record is written once. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Guarantee, KafkaTridentSpoutOpaque, TridentTopology } from "../../../../src/extensions/trident/index.ts";
@@ -83,11 +83,14 @@ function* drawCases(name: string) {
 }
 
 describe("each record of a backlog is written once", () => {
-  it("by a bolt that writes one row at a time", async () => {
+  it("by a bolt that starts late, and writes one row at a time", async () => {
     for (const { what, random, rate, backlog } of drawCases("rows")) {
       const pipeline = new Pipeline(backlog, rate);
-      await pipeline.startBolt((tuple, out) => pipeline.insertAndAck([tuple], out), 1 + random.below(2));
-      await pipeline.assertWrittenOnce(what, 10_000);
+      const tasks = 1 + random.below(2);
+      const delayMs = random.below(19_000);
+      const started = pause(pipeline.cluster.runtime.timers, delayMs);
+      await pipeline.startBolt((tuple, out) => started.then(() => pipeline.insertAndAck([tuple], out)), tasks);
+      await pipeline.assertWrittenOnce(what, delayMs + 10_000);
     }
   });
 
@@ -127,7 +130,8 @@ describe("each record of a backlog is written once", () => {
     await pipeline.startBolt((tuple, out) =>
       held.push(tuple) < 1000 ? undefined : pipeline.insertAndAck(held.splice(0), out),
     );
-    await pipeline.assertWrittenOnce("all rows", 20_000);
+    // For the first 20 s, this bolt looks like one that starts late.
+    await pipeline.assertWrittenOnce("all rows", 30_000);
   });
 
   it("by such a bolt, also if it loses its rows once", async () => {
