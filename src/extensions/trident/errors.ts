@@ -40,3 +40,26 @@ export const coordinatorReplacedError = defineError({
     },
   }),
 });
+
+export const smallerReplayError = defineError({
+  code: "SL-TRIDENT-SMALLER-REPLAY",
+  canHeal: false,
+  meaning: {
+    en: "A batch that may have reached a state of your own was replayed with fewer records. The state may count some twice.",
+    zh: "一个可能已经到达你自己写的状态的批次，重发时记录变少了。状态可能把一部分记录算两次。",
+  },
+  hint: {
+    en: "If the database kept nothing of the earlier attempts, the results are right. Otherwise correct the keys that they wrote.",
+    zh: "如果数据库没有保留之前几次尝试写入的任何内容，结果就是对的。否则请更正它们写过的 key。",
+  },
+  describe: (stream: string, txid: number) => ({
+    what: {
+      en: `your state may count records of batch ${txid} of the stream ${stream} twice`,
+      zh: `你的状态可能把 stream ${stream} 的批次 ${txid} 里的记录算两次`,
+    },
+    why: {
+      en: "a lower topology.spout.max.batch.size has moved records to later batches, but the state may have written them already",
+      zh: "topology.spout.max.batch.size 调小后，一部分记录移到了后面的批次，但状态可能已经写入过它们",
+    },
+  }),
+});

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { type Guarantee, KafkaTridentSpoutOpaque, TridentTopology } from "../../../../src/extensions/trident/index.ts";
+import { isStormLabError } from "../../../../src/platform/base/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { type Conf, MemoryTransactionalState, topologyDefaults } from "../../../../src/storm/topology/index.ts";
 import { Coordinator } from "../../../sim/storm/executor/coordinator.ts";
@@ -14,6 +15,7 @@ async function runWorkers(guarantee: Guarantee, confs: readonly Conf[]) {
   const zooKeeper = new MemoryTransactionalState();
   const refused: number[] = [];
   const written: number[] = [];
+  const lasting: string[] = [];
   const topology = new TridentTopology();
   topology
     .newStream("t", new KafkaTridentSpoutOpaque({ bootstrapServers: "none", topics: ["t"] }))
@@ -28,7 +30,7 @@ async function runWorkers(guarantee: Guarantee, confs: readonly Conf[]) {
     });
   for (const conf of confs) {
     const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
-    new Coordinator({
+    const coordinator = new Coordinator({
       world,
       workers: 1,
       conf: { ...topologyDefaults, ...conf },
@@ -39,17 +41,24 @@ async function runWorkers(guarantee: Guarantee, confs: readonly Conf[]) {
       restartDelayMs: () => 60_000,
       moves: () => false,
       transactional: () => zooKeeper,
-    }).startAll();
+    });
+    coordinator.startAll();
     await world.run({ forMs: 3000 });
+    for (const error of coordinator.failures)
+      if (isStormLabError(error) && error.canHeal === false) lasting.push(error.code);
   }
-  return { refused, written };
+  return { refused, written, lasting };
 }
 
 it("is halved by the next workers if the state has no guarantee", async () => {
-  assert.deepEqual(await runWorkers("none", [{}, {}, {}, {}]), { refused: [15, 15, 8], written: offsets });
+  assert.deepEqual(await runWorkers("none", [{}, {}, {}, {}]), { refused: [15, 15, 8], written: offsets, lasting: [] });
 });
 
-it("stays as it is for an opaque state, until the user lowers the size", async () => {
+it("stays as it is for an opaque state, until the user lowers the size, which is reported", async () => {
   const confs = [{}, {}, {}, { "topology.spout.max.batch.size": 5 }];
-  assert.deepEqual(await runWorkers("opaque", confs), { refused: [15, 15, 15], written: offsets });
+  assert.deepEqual(await runWorkers("opaque", confs), {
+    refused: [15, 15, 15],
+    written: offsets,
+    lasting: ["SL-TRIDENT-SMALLER-REPLAY"],
+  });
 });
