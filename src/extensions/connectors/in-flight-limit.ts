@@ -29,6 +29,7 @@ const emitsPerReading = 16;
 interface Round {
   readonly startMs: number;
   readonly size: number;
+  firstAckMs?: number;
   acked: number;
   failed: number;
 }
@@ -59,8 +60,8 @@ export class InFlightLimit {
   #provenFloor: number;
   #floorLoweredMs = Number.NEGATIVE_INFINITY;
   #hasTimedOutSinceAck = false;
-  /** True until the first round ends. A bolt may still be in its `prepare`, or its worker may be late. */
-  #isStarting = true;
+  /** True if the last round's acks came together, as from a bolt that holds tuples rather than a slow or late one. */
+  #wasAckedAtOnce = false;
   #emits = 0;
   #lastReadingMs = 0;
   /** The most that the next round multiplies the limit by. It recovers slowly after a failure. */
@@ -84,7 +85,7 @@ export class InFlightLimit {
   hasRoom(): boolean {
     if (this.#inFlight < this.#limit) return true;
     const nowMs = this.#readClock();
-    const maySinkBeBusy = this.#isStarting || this.#limit > this.#floor;
+    const maySinkBeBusy = !this.#wasAckedAtOnce || this.#limit > this.#floor;
     this.#doublingDueMs ??= nowMs + this.#timeoutMs * (maySinkBeBusy ? silenceShare : targetShare);
     this.#round ??= this.#beginRound();
     if (nowMs < this.#doublingDueMs) return false;
@@ -104,7 +105,7 @@ export class InFlightLimit {
   onAck(): void {
     this.#hasTimedOutSinceAck = false;
     this.#doublingDueMs = null;
-    if (this.#round !== null) this.#round.acked++;
+    if (this.#round !== null && this.#round.acked++ === 0) this.#round.firstAckMs = this.#readClock();
     this.#settle();
   }
 
@@ -143,9 +144,10 @@ export class InFlightLimit {
     this.#inFlight--;
     const round = this.#round;
     if (round === null || round.acked + round.failed < round.size) return;
-    const { acked, failed, startMs } = round;
-    this.#isStarting = false;
-    const tookMs = this.#clock.monotonicMs() - startMs;
+    const { acked, failed, startMs, firstAckMs = startMs } = round;
+    const nowMs = this.#clock.monotonicMs();
+    this.#wasAckedAtOnce = nowMs - firstAckMs < this.#timeoutMs * doublingShare;
+    const tookMs = nowMs - startMs;
     if (failed === 0 && tookMs < this.#timeoutMs && 2 * acked >= this.#floor) this.#provenFloor = this.#floor;
     const targetMs = this.#timeoutMs * targetShare;
     const fitting = fitSize(acked, tookMs, targetMs, this.#growth);

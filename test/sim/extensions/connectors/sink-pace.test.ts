@@ -1,4 +1,4 @@
-/** Draws a sink's speed, start and size limit, and the backlog. Without a fault or a setting, each record is written once. */
+/** Draws a sink's speed, start, size limit and backlog. Without a fault or a setting, each record is written once. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Guarantee, KafkaTridentSpoutOpaque, TridentTopology } from "../../../../src/extensions/trident/index.ts";
@@ -87,7 +87,8 @@ describe("each record of a backlog is written once", () => {
     for (const { what, random, rate, backlog } of drawCases("rows")) {
       const pipeline = new Pipeline(backlog, rate);
       const tasks = 1 + random.below(2);
-      const delayMs = random.below(19_000);
+      // Each task needs its first ack within 20 s, and may wait behind the 8 first rows of the other.
+      const delayMs = random.below(Math.floor(19_500 - 9000 / rate));
       const started = pause(pipeline.cluster.runtime.timers, delayMs);
       await pipeline.startBolt((tuple, out) => started.then(() => pipeline.insertAndAck([tuple], out)), tasks);
       await pipeline.assertWrittenOnce(what, delayMs + 10_000);
