@@ -81,10 +81,7 @@ export async function testFault(views: Views, fault: Fault): Promise<void> {
 }
 
 export function runCommand({ start, file }: Views, line: string): Promise<string> {
-  return waitForOutput(
-    start(line.split(/ +/).map((word) => (word === "FILE" ? file : word))),
-    timeouts.largeCluster,
-  );
+  return waitForOutput(start(line.split(/ +/).map((word) => (word === "FILE" ? file : word))), timeouts.largeCluster);
 }
 
 export async function assertShown(views: Views, fault: Omit<Fault, "commands" | "repair">): Promise<void> {
