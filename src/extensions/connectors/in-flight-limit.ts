@@ -60,8 +60,9 @@ export class InFlightLimit {
   #provenFloor: number;
   #floorLoweredMs = Number.NEGATIVE_INFINITY;
   #hasTimedOutSinceAck = false;
-  /** True if the last round's acks came together, as from a bolt that holds tuples rather than a slow or late one. */
-  #wasAckedAtOnce = false;
+  /** True if the last round has shown a bolt that holds its tuples, rather than a slow or late one. */
+  #isHeld = false;
+  #lastRound = { acked: 0, tookMs: 0 };
   #emits = 0;
   #lastReadingMs = 0;
   /** The most that the next round multiplies the limit by. It recovers slowly after a failure. */
@@ -85,7 +86,7 @@ export class InFlightLimit {
   hasRoom(): boolean {
     if (this.#inFlight < this.#limit) return true;
     const nowMs = this.#readClock();
-    const maySinkBeBusy = !this.#wasAckedAtOnce || this.#limit > this.#floor;
+    const maySinkBeBusy = !this.#isHeld || this.#limit > this.#floor;
     this.#doublingDueMs ??= nowMs + this.#timeoutMs * (maySinkBeBusy ? silenceShare : targetShare);
     this.#round ??= this.#beginRound();
     if (nowMs < this.#doublingDueMs) return false;
@@ -146,15 +147,20 @@ export class InFlightLimit {
     if (round === null || round.acked + round.failed < round.size) return;
     const { acked, failed, startMs, firstAckMs = startMs } = round;
     const nowMs = this.#clock.monotonicMs();
-    this.#wasAckedAtOnce = nowMs - firstAckMs < this.#timeoutMs * doublingShare;
     const tookMs = nowMs - startMs;
+    const wasAckedAtOnce = nowMs - firstAckMs < this.#timeoutMs * doublingShare;
+    // A slow bulk write acks at once, too. Unlike a timer, it is quicker with fewer tuples, so a smaller round tells.
+    const isAsSlowWithFewer = acked < 0.7 * this.#lastRound.acked && tookMs > 0.9 * this.#lastRound.tookMs;
+    this.#isHeld = wasAckedAtOnce && (this.#floor > this.#floorMin || (failed === 0 && isAsSlowWithFewer));
+    this.#lastRound = { acked, tookMs };
+    const floor = wasAckedAtOnce && !this.#isHeld ? 1 : this.#floor;
     if (failed === 0 && tookMs < this.#timeoutMs && 2 * acked >= this.#floor) this.#provenFloor = this.#floor;
     const targetMs = this.#timeoutMs * targetShare;
     const fitting = fitSize(acked, tookMs, targetMs, this.#growth);
     this.#growth = Math.min(growthMax, this.#growth + 1);
     const size = tookMs < targetMs ? Math.max(fitting, 2 * acked) : Math.min(fitting, halveSize(acked));
     // A sink may refuse even as few tuples as the floor, so a quick round does not lead back to it.
-    this.#limit = Math.max(size, tookMs < targetMs ? this.#limit : this.#floor);
+    this.#limit = Math.max(size, tookMs < targetMs ? this.#limit : floor);
     // Full queues may keep the spout below its limit. A sink that slows down must be noticed then, too.
     this.#round = this.#inFlight > this.#floor ? this.#beginRound() : null;
   }

@@ -75,7 +75,7 @@ class Pipeline {
 
 /** The rate is from 1 to 256 rows a second, and the backlog takes up to six timeouts. */
 function* drawCases(name: string) {
-  for (const seed of generateSeeds({ smoke: 3 })) {
+  for (const seed of generateSeeds({ smoke: 5 })) {
     const random = new SeededRandom(seed, name);
     const rate = 2 ** (random.below(81) / 10);
     yield { what: `seed ${seed}`, random, rate, backlog: Math.min(5000, rate * (30 + random.below(150))) };
@@ -155,7 +155,8 @@ describe("each record of a backlog is written once", () => {
         if (held.push(tuple) === 1)
           pipeline.cluster.runtime.timers.after(seconds * 1000, () => void pipeline.insertAndAck(held.splice(0), out));
       });
-      await pipeline.assertWrittenOnce("all rows", 45_000);
+      // One smaller round tells this bolt from a slow one.
+      await pipeline.assertWrittenOnce("all rows", 45_000 + seconds * 1000);
     });
 });
 
