@@ -129,7 +129,7 @@ describe("a state in a database", () => {
       },
     };
     const context = {
-      runtime: { databases: { open: async () => database } },
+      runtime: { clock: { monotonicMs: () => 0 }, databases: { open: async () => database } },
       conf: {},
       addFailureCleanup: () => {},
       getComponentTasks: () => [1],

@@ -19,7 +19,11 @@ const ignore = (): void => {};
 /** `host` is null in a local run. */
 function createContext(database: MemoryStore, host: string | null, thisTaskIndex = 0, tasks = 1): TopologyContext {
   const context = {
-    runtime: { databases: { open: async () => database }, random: new SeededRandom(1) },
+    runtime: {
+      clock: { monotonicMs: () => 0 },
+      databases: { open: async () => database },
+      random: new SeededRandom(1),
+    },
     host,
     defersTaskIds: false,
     thisTaskIndex,

@@ -14,7 +14,7 @@ const droppedAtOnce = 1000;
 function openOn(calls: Partial<Database>) {
   const database = { scan: async () => new Map(), ...calls };
   const context = {
-    runtime: { databases: { open: async () => database } },
+    runtime: { clock: { monotonicMs: () => 0 }, databases: { open: async () => database } },
     conf: {},
     addFailureCleanup: () => {},
     getComponentTasks: () => [1],
@@ -104,7 +104,7 @@ describe("several tasks on the rows of one Trident state", () => {
     tasks = [1],
   ): Promise<MapState<number>> {
     const context = {
-      runtime: { databases: { open: async () => database } },
+      runtime: { clock: { monotonicMs: () => 0 }, databases: { open: async () => database } },
       conf: {},
       addFailureCleanup: () => {},
       getComponentTasks: () => tasks,
