@@ -5,7 +5,7 @@
 import { writeJson } from "../../platform/base/index.ts";
 import type { StormTopology } from "../../platform/wire/thrift/index.ts";
 import { debuggerConf, hasDebugger, type StormConf } from "../conf/index.ts";
-import { countTasks } from "../topology/index.ts";
+import { countTasks, omitDefaultEmitInterval } from "../topology/index.ts";
 import { type ConfObject, getConfNumber } from "./conf-values.ts";
 import { getAllComponents, getComponentConf, getParallelismHint, withCommon } from "./system-topology.ts";
 
@@ -45,7 +45,7 @@ export function normalizeConf(cluster: StormConf, { id, name, owner, conf, topol
   const workers = getConfNumber(merged, "topology.workers", 1);
   const users = Array.isArray(conf["topology.users"]) ? conf["topology.users"] : [];
   // Storm's workers ask for some keys only whether they are there, so a key without a value is left out.
-  const ofEveryTopology = Object.entries(cluster.values).filter(
+  const ofEveryTopology = Object.entries(omitDefaultEmitInterval(cluster.values)).filter(
     ([key, value]) => key.startsWith("topology.") && value !== null,
   );
   const confs = [...[...getAllComponents(topology).values()].map(getComponentConf), merged];

@@ -13,7 +13,12 @@ import {
   mapTasksToComponents,
   startExecutors,
 } from "../../../../src/storm/nimbus/system-topology.ts";
-import type { ComponentSpec, TopologyDescription } from "../../../../src/storm/topology/index.ts";
+import {
+  type ComponentSpec,
+  emitIntervalKey,
+  isEmitIntervalSet,
+  type TopologyDescription,
+} from "../../../../src/storm/topology/index.ts";
 import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
 import { buildWordCountThrift } from "../../../kit/word-count-thrift.ts";
 
@@ -173,6 +178,14 @@ describe("the running topology", () => {
     assert.deepEqual(conf["topology.kryo.register"], { "a.A": null, "a.B": "a.OfTopology" });
     assert.deepEqual(conf["topology.kryo.decorators"], ["a.D", "a.E"]);
     assert.equal("topology.environment" in conf, false);
+  });
+
+  it("lets a worker tell Trident's default interval from one that the user has set", () => {
+    const isSet = (conf: Readonly<Record<string, unknown>>) => {
+      const stored = normalizeConf(cluster, { ...submission, conf, topology: buildWordCountThrift() });
+      return isEmitIntervalSet(planTopology(description, stored).conf);
+    };
+    assert.deepEqual([isSet({}), isSet({ [emitIntervalKey]: 500 })], [false, true]);
   });
 
   it("takes resources from a rebalance under their normalized names", () => {
