@@ -1,6 +1,6 @@
 /** Estimates how much memory the processes of a cluster need. This code is pure. */
 
-import { allServices, mapServices } from "../../src/services/index.ts";
+import { allServices, tabulateServices } from "../../src/services/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 
 /**
@@ -14,7 +14,7 @@ const memoryMb = { shared: 50, zookeeper: 30, nimbus: 40, supervisor: 35, drpc: 
  */
 const apacheMemoryMb = { ...memoryMb, zookeeper: 200, nimbus: 300, supervisor: 200, worker: 600 };
 /** The same for the services with little data, and for the proxy that each node then has. */
-const serviceMemoryMb = { ...mapServices((service) => service.memoryMb), proxy: 30 };
+const serviceMemoryMb = { ...tabulateServices((service) => service.memoryMb), proxy: 30 };
 
 export const countedRoles = ["zookeeper", "nimbus", "supervisor", "drpc", "ui", ...allServices, "proxy"] as const;
 

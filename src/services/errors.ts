@@ -87,7 +87,7 @@ export const serviceRunsError = defineError({
     const setting = listenSetting === undefined ? "" : ` (${listenSetting})`;
     const first = isLoopback
       ? {
-          en: `first add the host's address to those it listens on${setting} and restart it, since other nodes cannot reach loopback; then `,
+          en: `first add the host's address to those it listens on${setting} and restart it, as other nodes cannot reach loopback; then `,
           zh: `先把主机的地址加入它的监听地址${setting} 并重启它，因为其他节点访问不到回环地址；然后`,
         }
       : { en: "", zh: "" };

@@ -25,11 +25,11 @@ export type Server = Service | "zookeeper";
 
 export const allServices = Object.keys(definitions) as readonly Service[];
 
-export const serviceTitles = mapServices(({ title }) => title);
+export const serviceTitles = tabulateServices(({ title }) => title);
 
 export const serverTitles: Readonly<Record<Server, string>> = { ...serviceTitles, zookeeper: "ZooKeeper" };
 
-export const servicePorts = { ...mapServices(({ port }) => port), zookeeper: zooKeeperPort };
+export const servicePorts = { ...tabulateServices(({ port }) => port), zookeeper: zooKeeperPort };
 
 export function isService(name: string): name is Service {
   return Object.hasOwn(definitions, name);
@@ -40,7 +40,7 @@ export function getService(service: Service): ServiceDefinition {
 }
 
 /** Returns one fact of each definition, by the service's name. */
-export function mapServices<T>(select: (definition: ServiceDefinition) => T): Readonly<Record<Service, T>> {
+export function tabulateServices<T>(select: (definition: ServiceDefinition) => T): Readonly<Record<Service, T>> {
   return Object.fromEntries(allServices.map((name) => [name, select(definitions[name])])) as Record<Service, T>;
 }
 

@@ -14,7 +14,10 @@ const badRecord = {
 
 /** An error with such a note ends with this line in a worker's log and in ZooKeeper. */
 export const failedInputHint = {
-  en: `${badRecord.en}. If the batch is too large for a database, write it in parts. For Kafka, you can also set topology.spout.max.batch.size below this batch's size and submit with --replace, but what is already written may count twice`,
+  en:
+    `${badRecord.en}. If the batch is too large for a database, write it in parts. ` +
+    "For Kafka, you can also set topology.spout.max.batch.size below this batch's size and submit with --replace, " +
+    "but what is already written may count twice",
   zh: `${badRecord.zh}。如果是批次对数据库来说太大，请分几次写入。数据源是 Kafka 时，也可以把 topology.spout.max.batch.size 设得比这个批次小，再用 --replace 提交，但已经写入的记录可能会算两次`,
 } as const satisfies Text;
 

@@ -15,7 +15,6 @@ const confKeys = [
   stateKeys.earlierComponents,
   savepointKeys.restoreId,
 ];
-const windowKeyPrefix = "topology.bolts.window.length.";
 
 /** Rejects with the errors of nimbus, such as NotAliveException. */
 export async function fetchTopologyFacts(
@@ -47,10 +46,13 @@ async function fetchComponents(
   topologyId: string,
 ): Promise<Pick<TopologyFacts, "names" | "windowedBolts">> {
   const { nameComponents } = await import("../client/index.ts");
+  const { isWindowed } = await import("../topology/index.ts");
   const { spouts, bolts } = await calls.getUserTopology({ id: topologyId });
   const names = nameComponents({ spouts, bolts });
   return {
     names: new Map([...spouts.keys(), ...bolts.keys()].map((id) => [id, names.getName(id)])),
-    windowedBolts: [...bolts].flatMap(([id, { common }]) => (common.json_conf?.includes(windowKeyPrefix) ? id : [])),
+    windowedBolts: [...bolts].flatMap(([id, { common }]) =>
+      isWindowed(JSON.parse(common.json_conf || "{}") ?? {}) ? id : [],
+    ),
   };
 }

@@ -1,10 +1,10 @@
 /** Tells a service by the classes of its client. All names of classes have dots here. This code is pure. */
-import { mapServices, type Server } from "../../../services/index.ts";
+import { type Server, tabulateServices } from "../../../services/index.ts";
 
 /** The clients of the servers that storm-lab provides. */
 export const serverClients: Readonly<Record<Server, RegExp>> = {
   zookeeper: /^(org\.apache\.(zookeeper|curator)|org\.I0Itec|com\.netflix\.curator)\./,
-  ...mapServices(({ clientClasses }) => clientClasses),
+  ...tabulateServices(({ clientClasses }) => clientClasses),
 };
 
 /** The same calls serve every database. */

@@ -43,7 +43,7 @@ export function shareRead(
       .runReading(budget, () => read(scans))
       .then(
         (reading) => ({ source, ...reading, scan: scans.progress }),
-        (error: unknown) => ({ ...last, scan: undefined, problem: describeProblem(error) }),
+        (error: unknown) => ({ ...last, scan: undefined, problem: describeReadError(error) }),
       );
     endMs = clock.monotonicMs();
     const costMs = last.problem === null ? endMs - startMs : 0;
@@ -69,7 +69,7 @@ export function shareRead(
   };
 }
 
-export function describeProblem(error: unknown): Reading["problem"] {
+export function describeReadError(error: unknown): Reading["problem"] {
   const text = getErrorMessage(error);
   return error instanceof StormLabError ? error.messages.what : { en: text, zh: text };
 }

@@ -14,7 +14,7 @@ import type { Scans } from "../../../services/tables/index.ts";
 import type { StoredResult } from "../types.ts";
 import { chartTable } from "./chart.ts";
 import { hideSecrets } from "./hide-secrets.ts";
-import { describeProblem, type Reading, shareRead } from "./shared-read.ts";
+import { describeReadError, type Reading, shareRead } from "./shared-read.ts";
 import { findSources, type StoredSources, type SubmittedTopology } from "./sources.ts";
 import { formatStateTitle, readStateTable, stateKeyPattern } from "./state-table.ts";
 
@@ -82,7 +82,7 @@ export class StoredReader {
     try {
       return await readAll(select(await this.#open(id)), rowsMax);
     } catch (error) {
-      return [{ source: id, tables: [], isPartial: false, problem: describeProblem(error) }];
+      return [{ source: id, tables: [], isPartial: false, problem: describeReadError(error) }];
     }
   }
 

@@ -28,6 +28,11 @@ const daemonCases: readonly Case[] = [
   ["a daemon is paused", withDaemons(/supervisor/, { process: "paused" }), "error PAUSED supervisor1"],
   ["a running daemon is silent to a laptop", withDaemons(/drpc/, { responds: false }), "unknown SILENT drpc1"],
   ["it is silent to a node", { ...withDaemons(/drpc/, { responds: false }), isInside: true }, "error SILENT drpc1"],
+  [
+    "the user's own server is silent",
+    withDaemons(/drpc/, { responds: false, externalAddress: "node1:6379" }),
+    "error OWN-SERVER drpc1",
+  ],
   ["a host is off", withDaemons(/zookeeper3/, lost), "error UNREACHED zookeeper3"],
   ["only the login to a host fails", withDaemons(/zookeeper3/, { process: "lost" }), "unknown UNREACHED zookeeper3"],
   ["nimbus lacks a supervisor", withDaemons(/supervisor/, { responds: false }), "error SUPERVISOR supervisor1"],
