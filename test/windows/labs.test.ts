@@ -40,7 +40,11 @@ describe("the labs on Windows", { skip: windowsSkipped }, () => {
     // Wine's console breaks lines anywhere.
     const isPrinted = (text: string) =>
       stripVTControlCharacters(dashboard.raw).replaceAll(/\s/g, "").includes(text.replaceAll(" ", ""));
-    const waitForText = (text: string) => eventually(() => isPrinted(text) || undefined, timeouts.cluster, text);
+    const waitForText = (text: string) =>
+      eventually(() => isPrinted(text) || undefined, timeouts.cluster, text).catch((cause: unknown) => {
+        const printed = stripVTControlCharacters(dashboard.raw).replaceAll(/[\s│─]+/g, " ");
+        throw new Error(`"${text}" is missing; the dashboard printed last: ${printed.slice(-2000)}`, { cause });
+      });
     await waitForText("overview");
     dashboard.type("7:lab start 15\re");
     await waitForText("acker.ts is open in notepad");
