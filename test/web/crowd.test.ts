@@ -12,6 +12,8 @@ import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } 
 import { measureMemory, watchFrames } from "./cost.ts";
 
 const supervisors = 200;
+/** Three ZooKeeper servers and two nimbuses have hosts of their own. */
+const nodes = supervisors + 5;
 const topologies = 100;
 const workersEach = 2;
 const rounds = Number(process.env.STORM_LAB_CROWD_ROUNDS ?? 1);
@@ -57,7 +59,7 @@ describe("the page of a large cluster", { skip: webSkipped }, () => {
     };
     await page
       .locator("li.node")
-      .nth(supervisors - 1)
+      .nth(nodes - 1)
       .waitFor();
     await page
       .locator(".slot.used")
@@ -96,12 +98,12 @@ async function onPhone(browser: TestBrowser, url: string): Promise<void> {
   const phone = await browser.open(url, { viewport: { width: 390, height: 844 }, locale: "zh-CN" });
   await phone
     .locator("li.node")
-    .nth(supervisors - 1)
+    .nth(nodes - 1)
     .waitFor();
   const [wide, seen] = await phone.evaluate<number[]>("[document.documentElement.scrollWidth, innerWidth]");
   assert.equal(wide, seen, "nothing stands out on the right");
   await phone.getByRole("searchbox").first().fill("node12");
-  await phone.getByText("11 / 200").waitFor();
+  await phone.getByText(`11 / ${nodes}`).waitFor();
   await phone.close();
 }
 
@@ -132,16 +134,16 @@ async function checkScrolling(page: Page): Promise<void> {
 async function checkSearch(page: Page): Promise<void> {
   await page.keyboard.press("/");
   await page.keyboard.type("NODE12");
-  await page.getByText("11 of 200").waitFor();
+  await page.getByText(`11 of ${nodes}`).waitFor();
   assert.equal(await page.locator("li.node").count(), 11);
   await page.keyboard.press("Escape");
   await page
     .locator("li.node")
-    .nth(supervisors - 1)
+    .nth(nodes - 1)
     .waitFor();
   await page.keyboard.type("word-count-77");
   await page.locator("li.node", { hasText: "1 of 4 slots used" }).first().waitFor();
-  await page.getByText(`${workersEach} of 200`).waitFor();
+  await page.getByText(`${workersEach} of ${nodes}`).waitFor();
   await page.keyboard.press("Escape");
   await page.getByLabel("Search: Topologies").fill("count-9");
   await page.getByText("11 of 100").waitFor();
@@ -177,7 +179,7 @@ async function checkFaultBurst(crowd: RunningProcess, page: Page): Promise<void>
   await page.locator(".happening", { hasText: "a worker started" }).first().waitFor();
   const used = page.locator(".slot.used");
   await used.nth(topologies * workersEach - 1).waitFor({ state: "attached" });
-  assert.equal(await page.locator("li.node").count(), supervisors);
+  assert.equal(await page.locator("li.node").count(), nodes);
 }
 
 async function toEvents(page: Page): Promise<void> {
@@ -200,6 +202,6 @@ async function toCluster(page: Page): Promise<void> {
     .waitFor();
   await page
     .locator("li.node")
-    .nth(supervisors - 1)
+    .nth(nodes - 1)
     .waitFor();
 }
