@@ -2,7 +2,7 @@
  * Finds the last lines of each task in a worker's log. storm-lab's workers and Apache Storm's write the same form:
  * `2026-01-31 12:00:00.000 LOGGER count-executor[3, 4] [INFO] text`. This code is pure.
  */
-import { truncateText } from "../../platform/base/index.ts";
+import { compareText, truncateText } from "../../platform/base/index.ts";
 import type { TaskOutput } from "./types.ts";
 
 const linesMax = 10;
@@ -80,7 +80,7 @@ export function joinOutputs(outputs: readonly TaskOutput[]): TaskOutput[] {
     ({ component }) => component,
   );
   const joined = [...unnamed].map(([component, own]): TaskOutput => {
-    const lines = own.flatMap((output) => output.lines).sort((a, b) => a.time.localeCompare(b.time));
+    const lines = own.flatMap((output) => output.lines).sort((a, b) => compareText(a.time, b.time));
     return { component, tasks: null, lines: lines.slice(-linesMax) };
   });
   const getOrder = ({ tasks }: TaskOutput) => tasks?.[0] ?? 0;

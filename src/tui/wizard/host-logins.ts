@@ -16,7 +16,7 @@ import {
   toSshEntry,
   writeNames,
 } from "../../../provision/index.ts";
-import { isStormLabError, type StormLabError } from "../../platform/base/index.ts";
+import { compareText, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import { type Language, localize } from "../../platform/i18n/index.ts";
 import type { Answers } from "./answers.ts";
 import { parseHosts } from "./host-names.ts";
@@ -111,7 +111,7 @@ export class HostLogins implements AsyncDisposable {
         }),
       );
       if (fresh.size === 0) break;
-      if (!(await this.#confirmHostKeys([...fresh.values()].sort((one, other) => one.host.localeCompare(other.host)))))
+      if (!(await this.#confirmHostKeys([...fresh.values()].sort((one, other) => compareText(one.host, other.host)))))
         return this.#closeAndReturn(opened, "left");
       for (const fingerprint of fresh.keys()) agreed.add(fingerprint);
     }

@@ -2,7 +2,7 @@
  * Reads from the executors' statistics which threads a topology has, and which of its bolts one core holds back.
  * This code is pure.
  */
-import { quoteTypedArg } from "../../base/index.ts";
+import { compareText, quoteTypedArg } from "../../base/index.ts";
 import type { ExecutorSummary, TopologyInfo } from "./storm/topology-info.ts";
 
 export interface WorkerThreadInfo {
@@ -43,7 +43,7 @@ export function listWorkerThreads({ executors }: TopologyInfo): WorkerThreadInfo
         executors: Object.fromEntries([...own].map(([id, { length }]) => [id, length])),
       };
     })
-    .sort((a, b) => a.host.localeCompare(b.host) || a.port - b.port || a.thread - b.thread);
+    .sort((a, b) => compareText(a.host, b.host) || a.port - b.port || a.thread - b.thread);
 }
 
 /** Names the bolt that takes most of each full thread, if its worker leaves a core unused. */
