@@ -104,7 +104,7 @@ export {
 } from "./runtime.ts";
 export { type RunningDaemon, Scope } from "./scope.ts";
 export { findProgram, isOnPath, listPathFolders, listProgramFiles } from "./search-path.ts";
-export { diskFullText, toShortageError } from "./shortage.ts";
+export { describeFullDisk, toShortageError } from "./shortage.ts";
 export { type SystemFeatures, systemFeatures } from "./system-features.ts";
 export type { MemoryUsage, ThreadEnd, Threads } from "./threads.ts";
 export { stretchTimeout, waitFor } from "./wait-for.ts";

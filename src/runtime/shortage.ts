@@ -1,8 +1,10 @@
 /** A machine or a process can run out of disk or of open files. The code that meets the shortage is not at fault. */
 import { defineError, exitCodes, isWindows, type StormLabError } from "../platform/base/index.ts";
-import { fillText } from "../platform/i18n/index.ts";
+import type { Text } from "../platform/i18n/index.ts";
 
-export const diskFullText = { en: "the disk is full: {path}", zh: "磁盘已满：{path}" } as const;
+export function describeFullDisk(path: string): Text {
+  return { en: `the disk is full: ${path}`, zh: `磁盘已满：${path}` };
+}
 
 const diskCodes = ["ENOSPC", "EDQUOT"];
 const fileCodes = ["EMFILE", "ENFILE"];
@@ -32,7 +34,7 @@ const diskFullError = defineError({
   },
   exitCode: exitCodes.preflight,
   describe: (path: string, cause: Error) => ({
-    what: fillText(diskFullText, { path }),
+    what: describeFullDisk(path),
     why: { en: "there is no space left, or your quota is used up", zh: "没有剩余空间，或你的配额已用完" },
     hint: isWindows
       ? {

@@ -4,7 +4,7 @@
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { fillText, type Text } from "../../platform/i18n/index.ts";
-import { diskFullText, FsError, type Runtime, toShortageError } from "../../runtime/index.ts";
+import { describeFullDisk, FsError, type Runtime, toShortageError } from "../../runtime/index.ts";
 import { checkHealth } from "./health-check.ts";
 import type { SupervisorSettings } from "./settings.ts";
 
@@ -97,7 +97,9 @@ export class NodeHealth {
     const { localDir, logDir } = this.#settings;
     const folder = directory ?? (cause.path.startsWith(logDir) ? logDir : localDir);
     const isFull = toShortageError(cause) !== null;
-    this.#setDiskProblem(fillText(isFull ? diskFullText : unwritableText, { path: folder, code: cause.code }));
+    this.#setDiskProblem(
+      isFull ? describeFullDisk(folder) : fillText(unwritableText, { path: folder, code: cause.code }),
+    );
     return true;
   }
 
