@@ -104,6 +104,8 @@ async function explainFailure(bootstrapServers: string, error: unknown): Promise
 async function isTooOld(server: string): Promise<boolean> {
   const { host, port } = parseBroker(server);
   const connection = new Connection("storm-lab", { connectTimeout: versionWaitMs, requestTimeout: versionWaitMs });
+  // The request fails with the connection. An event without a listener would end the process.
+  connection.on("error", () => {});
   try {
     await connection.connect(host, port);
     const { apiKeys } = await apiVersionsV0.api.async(connection);

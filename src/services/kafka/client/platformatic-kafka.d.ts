@@ -57,6 +57,7 @@ declare module "@platformatic/kafka" {
 
   export class Connection {
     constructor(clientId: string, options: { connectTimeout: number; requestTimeout: number });
+    on(event: "error", listener: (error: Error) => void): this;
     connect(host: string, port: number): Promise<void>;
     close(): Promise<void>;
   }

@@ -19,14 +19,16 @@ const source = { bootstrapServers: "none", topics: ["t"] };
 for (const [fetchVersion, isOld] of [
   [5, true],
   [10, false],
+  ["unknown", false],
 ] as const)
   it(`a failing broker with version ${fetchVersion} of Fetch is ${isOld ? "" : "not "}called too old`, async () => {
-    // It answers only version 0 of ApiVersions, whose key is 18.
+    // It answers only version 0 of ApiVersions, whose key is 18, unless it dies at that moment.
     await using server = createServer((socket) => {
       socket
         .on("error", () => {})
         .on("data", (request: Buffer) => {
           if (request.readInt16BE(4) !== 18 || request.readInt16BE(6) !== 0) socket.end();
+          else if (fetchVersion === "unknown") socket.resetAndDestroy();
           else
             socket.write(
               Buffer.from([0, 0, 0, 16, ...request.subarray(8, 12), 0, 0, 0, 0, 0, 1, 0, 1, 0, 0, 0, fetchVersion]),
