@@ -40,13 +40,13 @@ export function describeTopology(
   outside: readonly string[],
 ): TopologyGraph {
   const planned = planTopology(topology.description, conf).components;
-  const components = topology.description.components.map(({ id, kind, inputs }) => ({
+  const components = topology.description.components.map(({ id, kind, inputs, conf: ownConf }) => ({
     id,
     kind: kind === "spout" ? kind : ("bolt" as const),
     tasks: planned.get(id)?.tasks.length ?? 1,
     isWindowed: isWindowed(planned.get(id)?.conf ?? {}),
     drpcRole: drpcRoles?.[id],
-    label: readComponentLabel(conf),
+    label: readComponentLabel(ownConf),
     site: declarations?.get(id)?.site,
     operationSite: declarations?.get(id)?.operationSite,
     inputs: inputs.map((input) => ({ ...input, site: declarations?.get(id)?.groupingSites?.[input.componentId] })),
