@@ -3,7 +3,7 @@
  * This code is pure.
  */
 
-import type { StormTopology } from "../../src/platform/wire/thrift/index.ts";
+import { getComponentConf, type StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import type { Service } from "../../src/services/index.ts";
 import {
   type Conf,
@@ -54,7 +54,7 @@ export interface ClusterChange {
 export function listKeptComponents({ spouts, bolts }: StormTopology, conf: Conf): KeptComponents {
   const components = [...spouts, ...bolts].map(([id, { common }]) => ({
     id,
-    conf: { ...conf, ...(JSON.parse(common.json_conf || "{}") as Conf) },
+    conf: { ...conf, ...getComponentConf({ common }) },
   }));
   const listIds = (test: (conf: Conf) => boolean) => components.filter((each) => test(each.conf)).map(({ id }) => id);
   return {

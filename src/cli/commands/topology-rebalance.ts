@@ -53,7 +53,7 @@ export const rebalanceCommand = defineCommand({
     },
     {
       flags: "-t, --topology-conf <json>",
-      type: { parse: parseJsonObject },
+      type: { parse: parseJsonOption },
       summary: { en: "keys of the topology's conf", zh: "topology 的配置项" },
     },
     acceptStateLossOption,
@@ -64,7 +64,7 @@ export const rebalanceCommand = defineCommand({
     const options = await parseRebalanceOptions(input);
     await withNimbus(context, input, "rebalance", async (calls) => {
       const { checkRebalance, describeStateLoss } = await import("../../storm/submit/index.ts");
-      const conf = parseJsonObject(options.topology_conf_overrides ?? "{}", "--topology-conf");
+      const conf = parseJsonOption(options.topology_conf_overrides ?? "{}", "--topology-conf");
       const losses = await checkRebalance(calls, name, conf, input.options.acceptStateLoss);
       await calls.rebalance({ name, options: await resolveComponentNames(calls, name, options) });
       for (const loss of losses) warn(context, describeStateLoss(loss));
@@ -117,7 +117,7 @@ function parseExecutorCount(arg: string): readonly [string, number] {
 
 function parseResources(text: string): Map<string, Map<string, number>> {
   return new Map(
-    Object.entries(parseJsonObject(text, "--resources")).map(([component, amounts]) => {
+    Object.entries(parseJsonOption(text, "--resources")).map(([component, amounts]) => {
       const entries = Object.entries((amounts ?? {}) as Record<string, unknown>);
       if (entries.some(([, amount]) => typeof amount !== "number"))
         throw badOptionError("--resources", text, {
@@ -129,7 +129,7 @@ function parseResources(text: string): Map<string, Map<string, number>> {
   );
 }
 
-function parseJsonObject(text: string, option: string): Record<string, unknown> {
+function parseJsonOption(text: string, option: string): Record<string, unknown> {
   let value: unknown;
   try {
     value = readJson(text);

@@ -14,6 +14,13 @@ export function readJson(text: string): unknown {
   return longNumber.test(text) ? (JSON.parse(text, reviveExact) as unknown) : JSON.parse(text);
 }
 
+/** Like `readJson`. Throws `SyntaxError` if the text is no JSON object. */
+export function parseJsonObject(text: string): Readonly<Record<string, unknown>> {
+  const parsed = readJson(text);
+  if (!isRecord(parsed)) throw new SyntaxError("it is not a JSON object");
+  return parsed;
+}
+
 /** Also takes the bare `NaN` and `Infinity` that Python writes. */
 export function readPythonJson(text: string): unknown {
   try {

@@ -46,7 +46,7 @@ export {
   toErrorData,
 } from "./errors.ts";
 export { escapeControls, escapeMarkup, sanitizeOutputLine, truncateText } from "./escape-text.ts";
-export { isRecord, readJson, readPythonJson, writeJson, writePythonJson } from "./exact-json.ts";
+export { isRecord, parseJsonObject, readJson, readPythonJson, writeJson, writePythonJson } from "./exact-json.ts";
 export { failedInputHint, getFailedInput, setFailedInput } from "./failed-input.ts";
 export { FrameDecoder } from "./frame-decoder.ts";
 export { type Hint, rewriteCommands, suggest, suggestCommand, toHint } from "./hint.ts";

@@ -1,6 +1,4 @@
-/** Finds the readable names of components in what nimbus answers: ours or Apache Storm's, for TypeScript or Java. */
-import { readJson } from "../../platform/base/index.ts";
-import type { StormTopology } from "../../platform/wire/thrift/index.ts";
+import { getComponentConf, type StormTopology } from "../../platform/wire/thrift/index.ts";
 import { ComponentNames, readComponentLabel } from "../topology/index.ts";
 import { labelLinearBolt, labelTridentComponent } from "./java-labels.ts";
 import type { NimbusCalls } from "./nimbus-client.ts";
@@ -15,7 +13,7 @@ export function nameComponents({ spouts, bolts }: Pick<StormTopology, "spouts" |
   return new ComponentNames(
     [...spouts, ...bolts].map(([id, spec]) => {
       const object = "bolt_object" in spec ? spec.bolt_object : spec.spout_object;
-      const conf = readJson(spec.common.json_conf || "{}") as Record<string, unknown>;
+      const conf = getComponentConf(spec);
       return { id, label: readComponentLabel(conf) ?? labelJava(id, object.serialized_java) };
     }),
   );

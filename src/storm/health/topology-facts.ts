@@ -1,5 +1,5 @@
 /** Asks nimbus and ZooKeeper about one topology. A healthy one without a state costs two requests. */
-import type { TopologySummary } from "../../platform/wire/thrift/index.ts";
+import { getComponentConf, type TopologySummary } from "../../platform/wire/thrift/index.ts";
 import type { NimbusCalls } from "../client/index.ts";
 import { listMappedBlobs } from "../conf/index.ts";
 import { type Conf, readLastingRecords, savepointKeys, stateKeys, topologyHostKey } from "../topology/states.ts";
@@ -51,8 +51,6 @@ async function fetchComponents(
   const names = nameComponents({ spouts, bolts });
   return {
     names: new Map([...spouts.keys(), ...bolts.keys()].map((id) => [id, names.getName(id)])),
-    windowedBolts: [...bolts].flatMap(([id, { common }]) =>
-      isWindowed(JSON.parse(common.json_conf || "{}") ?? {}) ? id : [],
-    ),
+    windowedBolts: [...bolts].flatMap(([id, { common }]) => (isWindowed(getComponentConf({ common })) ? id : [])),
   };
 }

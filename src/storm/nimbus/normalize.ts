@@ -3,11 +3,11 @@
  * Source: Nimbus.normalizeConf and normalizeTopology, ServerUtils.getComponentParallelism of Storm 2.8.
  */
 import { writeJson } from "../../platform/base/index.ts";
-import type { StormTopology } from "../../platform/wire/thrift/index.ts";
+import { getComponentConf, type StormTopology } from "../../platform/wire/thrift/index.ts";
 import { debuggerConf, hasDebugger, type StormConf } from "../conf/index.ts";
 import { countTasks, omitDefaultEmitInterval } from "../topology/index.ts";
 import { type ConfObject, getConfNumber } from "./conf-values.ts";
-import { getAllComponents, getComponentConf, getParallelismHint, withCommon } from "./system-topology.ts";
+import { getAllComponents, getParallelismHint, withCommon } from "./system-topology.ts";
 
 export interface Submission {
   readonly id: string;

@@ -2,8 +2,9 @@
  * Writes the new conf and resources of a rebalance into the topology's blobs.
  * Repeating the same options changes nothing.
  */
+
+import { parseJsonObject } from "../../platform/base/index.ts";
 import type { RebalanceOptions } from "../../platform/wire/thrift/index.ts";
-import { parseJsonObject } from "./conf-values.ts";
 import type { Term } from "./leader-role.ts";
 import { overrideResources } from "./normalize.ts";
 import type { TopologyStore } from "./topology-store.ts";

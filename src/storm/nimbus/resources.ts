@@ -3,10 +3,15 @@
  * Source: TopologyResources of Storm 2.8.
  */
 
-import type { Assignment, StormBase, StormTopology } from "../../platform/wire/thrift/index.ts";
+import {
+  type Assignment,
+  getComponentConf,
+  type StormBase,
+  type StormTopology,
+} from "../../platform/wire/thrift/index.ts";
 import { type Request, readRequest } from "../scheduler/index.ts";
 import type { ConfObject } from "./conf-values.ts";
-import { buildSystemTopology, getAllComponents, getComponentConf } from "./system-topology.ts";
+import { buildSystemTopology, getAllComponents } from "./system-topology.ts";
 
 export type TopologyResources = Readonly<ReturnType<typeof computeTopologyResources>>;
 

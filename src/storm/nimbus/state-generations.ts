@@ -2,7 +2,7 @@
  * Remembers which components have kept a state under a topology's name, and begins that state anew
  * on request (docs/decisions/077).
  */
-import type { StormTopology } from "../../platform/wire/thrift/index.ts";
+import { getComponentConf, type StormTopology } from "../../platform/wire/thrift/index.ts";
 import { TransactionalZnodes } from "../cluster-state/index.ts";
 import { getTransactionalSettings } from "../conf/index.ts";
 import {
@@ -18,7 +18,7 @@ import {
 } from "../topology/index.ts";
 import type { ConfObject } from "./conf-values.ts";
 import type { NimbusContext } from "./nimbus-context.ts";
-import { getAllComponents, getComponentConf } from "./system-topology.ts";
+import { getAllComponents } from "./system-topology.ts";
 
 /**
  * Records the submit, and returns `conf` with the generation of the topology's state.

@@ -4,17 +4,18 @@
  * They are the same in nimbus, in workers and in Storm's own tools. Source: StormCommon of Storm 2.8.
  */
 import { writeJson } from "../../platform/base/index.ts";
-import type {
-  Bolt,
-  ComponentCommon,
-  GlobalStreamId,
-  Grouping,
-  SpoutSpec,
-  StormTopology,
-  StreamInfo,
+import {
+  type Bolt,
+  type ComponentCommon,
+  type GlobalStreamId,
+  type Grouping,
+  getComponentConf,
+  type SpoutSpec,
+  type StormTopology,
+  type StreamInfo,
 } from "../../platform/wire/thrift/index.ts";
 import { partitionFixed } from "../topology/index.ts";
-import { type ConfObject, getConfNumber, parseJsonObject } from "./conf-values.ts";
+import { type ConfObject, getConfNumber } from "./conf-values.ts";
 
 const ackerId = "__acker";
 export const eventLoggerId = "__eventlogger";
@@ -31,10 +32,6 @@ interface WithCommon {
 /** Spouts and bolts by id. */
 export function getAllComponents(topology: StormTopology): Map<string, Component> {
   return new Map<string, Component>([...topology.bolts, ...topology.spouts]);
-}
-
-export function getComponentConf({ common }: WithCommon): ConfObject {
-  return common.json_conf === undefined || common.json_conf === "" ? {} : parseJsonObject(common.json_conf);
 }
 
 /** Returns how many executors the component starts with. */

@@ -4,11 +4,11 @@
  */
 
 import { gunzipSync, gzipSync } from "node:zlib";
-import { settleAll, writeJson } from "../../platform/base/index.ts";
+import { parseJsonObject, settleAll, writeJson } from "../../platform/base/index.ts";
 import { gzipThrift, StormTopology } from "../../platform/wire/thrift/index.ts";
 import { getTopologyBlobKeys, type LeaderWrites } from "../cluster-state/index.ts";
 import type { BlobStore } from "./blobs/blob-store.ts";
-import { type ConfObject, parseJsonObject } from "./conf-values.ts";
+import type { ConfObject } from "./conf-values.ts";
 
 export interface StoredTopology {
   readonly conf: ConfObject;

@@ -3,9 +3,10 @@
  * The texts of the InvalidTopologyException reach the student unchanged, so they say what to change.
  * Source: StormCommon.validateBasic and validateStructure, Utils.validateTopologyName of Storm 2.8.
  */
-import { getErrorMessage, isStormLabError, truncateText } from "../../platform/base/index.ts";
+import { getErrorMessage, isStormLabError, parseJsonObject, truncateText } from "../../platform/base/index.ts";
 import {
   type ComponentCommon,
+  getComponentConf,
   InvalidTopologyException,
   isJavaTopology,
   type StormTopology,
@@ -14,12 +15,11 @@ import { checkConf, checkForOwnEngine, listMappedBlobs, type StormConf } from ".
 import { isSystemId, parallelismMax, validateTopologyName } from "../topology/index.ts";
 import { topologyFromThrift } from "../user-code/index.ts";
 import { isBlobKey } from "./blobs/blob-keys.ts";
-import { type ConfObject, getConfNumber, parseJsonObject } from "./conf-values.ts";
+import { type ConfObject, getConfNumber } from "./conf-values.ts";
 import {
   createMetricsConsumers,
   createSystemBolt,
   getAllComponents,
-  getComponentConf,
   getParallelismHint,
   systemId,
 } from "./system-topology.ts";

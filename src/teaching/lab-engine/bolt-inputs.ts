@@ -1,6 +1,6 @@
 /** Lists the groupings of a topology as its author has written them. This code is pure. */
-import { getGroupingName, type StormTopology } from "../../platform/wire/thrift/index.ts";
-import { type Conf, findAuthorsGrouping, isSystemId, listSubprocessStreams } from "../../storm/topology/index.ts";
+import { getComponentConf, getGroupingName, type StormTopology } from "../../platform/wire/thrift/index.ts";
+import { findAuthorsGrouping, isSystemId, listSubprocessStreams } from "../../storm/topology/index.ts";
 import { groupingToThrift } from "../../storm/user-code/index.ts";
 
 export interface BoltInput {
@@ -16,7 +16,7 @@ export interface BoltInput {
 /** Leaves out Storm's own sources. Apache Storm sees some groupings of TypeScript as direct; this undoes that. */
 export function listBoltInputs({ bolts }: StormTopology): BoltInput[] {
   return [...bolts].flatMap(([bolt, { common }]) => {
-    const streams = listSubprocessStreams((JSON.parse(common.json_conf || "{}") ?? {}) as Conf);
+    const streams = listSubprocessStreams(getComponentConf({ common }));
     const inputs = common.inputs.filter(([{ componentId }]) => !isSystemId(componentId));
     return inputs.map(([from, seen]) => {
       const written = findAuthorsGrouping(streams, bolt, from);

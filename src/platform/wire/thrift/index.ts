@@ -6,6 +6,7 @@ export {
   readApplicationException,
   writeApplicationException,
 } from "./application-exception.ts";
+export { getComponentConf } from "./component-conf.ts";
 export type { ThriftException } from "./exception.ts";
 export { type Bottleneck, findBottlenecks, listWorkerThreads, type WorkerThreadInfo } from "./executor-threads.ts";
 export { getGroupingName } from "./grouping-name.ts";

@@ -1,5 +1,5 @@
 /** Plans the last ticks of a Java program's local run. LastTicks.java sends them. */
-import type { ComponentCommon, StormTopology } from "../../../platform/wire/thrift/index.ts";
+import { type ComponentCommon, getComponentConf, type StormTopology } from "../../../platform/wire/thrift/index.ts";
 import type { BoltOutline } from "./tick-emits.ts";
 
 export interface LastTick {
@@ -36,6 +36,6 @@ export function outlineBolts({ bolts }: StormTopology, conf: Readonly<Record<str
 }
 
 function getTickSeconds(common: ComponentCommon, conf: Readonly<Record<string, unknown>>): number {
-  const merged = { ...conf, ...(JSON.parse(common.json_conf ?? "{}") as object) } as typeof conf;
+  const merged = { ...conf, ...getComponentConf({ common }) };
   return Math.trunc(Number(merged[tickKey] ?? 0));
 }

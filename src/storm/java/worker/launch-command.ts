@@ -3,9 +3,9 @@
  * Source: BasicContainer.mkLaunchCommand of Storm 2.8.
  */
 
-import { readJson } from "../../../platform/base/index.ts";
 import { delimiter, relative } from "../../../platform/base/paths.ts";
 import {
+  getComponentConf,
   gzipThrift,
   isJavaTopology,
   type LocalAssignment,
@@ -91,7 +91,7 @@ export async function readJavaComponents({ fs }: Runtime, codeDirectory: string)
   const topology = gzipThrift(StormTopology).decode(await fs.readFile(`${codeDirectory}/stormcode.ser`));
   if (!isJavaTopology(topology)) return null;
   const components = [...topology.spouts, ...topology.bolts];
-  return new Map(components.map(([id, { common }]) => [id, (readJson(common.json_conf || "{}") ?? {}) as Conf]));
+  return new Map(components.map(([id, { common }]) => [id, getComponentConf({ common })]));
 }
 
 /** Returns the hosts that this node's storm.yaml names. */

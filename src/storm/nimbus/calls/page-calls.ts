@@ -8,6 +8,7 @@ import {
   type ComponentAggregateStats,
   type ComponentPageInfo,
   type ErrorInfo,
+  getComponentConf,
   type LossInfo,
   NotAliveException,
   type SupervisorPageInfo,
@@ -25,7 +26,7 @@ import { formatSlotName } from "../stats/executor-heartbeats.ts";
 import { aggregateTopologyStats } from "../stats/topology-stats.ts";
 import { createEmptyTotals, toBoltAggregate, toSpoutAggregate } from "../stats/totals.ts";
 import { listWorkerSummaries } from "../stats/worker-summaries.ts";
-import { eventLoggerId, getComponentConf, getParallelismHint, systemId } from "../system-topology.ts";
+import { eventLoggerId, getParallelismHint, systemId } from "../system-topology.ts";
 import { buildSupervisorSummary } from "./summaries.ts";
 import { optionalField, readTopologyView, type TopologyView } from "./topology-view.ts";
 

@@ -14,6 +14,7 @@ import { writeJson } from "../../../platform/base/index.ts";
 import {
   AlreadyAliveException,
   type ErrorInfo,
+  getComponentConf,
   InvalidTopologyException,
   type NumErrorsChoice,
   type ProfileRequest,
@@ -22,7 +23,6 @@ import {
 } from "../../../platform/wire/thrift/index.ts";
 import { canRunJava, explainNoJava, findOldestJava, listSystems } from "../../cluster-state/index.ts";
 import { redactConf } from "../../conf/index.ts";
-import { parseJsonObject } from "../conf-values.ts";
 import { formatExecutor } from "../heartbeats.ts";
 import { type NimbusContext, nowSecs } from "../nimbus-context.ts";
 import type { NimbusCalls } from "../readiness.ts";
@@ -111,7 +111,7 @@ function redactTopology(topology: StormTopology): StormTopology {
   return withCommon(topology, ({ common }) => {
     const { json_conf } = common;
     if (json_conf === undefined || json_conf === "") return common;
-    return { ...common, json_conf: writeJson(redactConf(parseJsonObject(json_conf))) };
+    return { ...common, json_conf: writeJson(redactConf(getComponentConf({ common }))) };
   });
 }
 

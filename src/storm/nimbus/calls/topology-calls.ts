@@ -1,5 +1,5 @@
 /** The calls that change topologies. Only the leading nimbus answers them. Source: Nimbus of Storm 2.8. */
-import { getErrorMessage, isStormLabError, writeJson } from "../../../platform/base/index.ts";
+import { getErrorMessage, isStormLabError, parseJsonObject, writeJson } from "../../../platform/base/index.ts";
 import {
   applicationError,
   type KillOptions,
@@ -10,7 +10,6 @@ import {
 } from "../../../platform/wire/thrift/index.ts";
 import { checkConf, checkForOwnEngine } from "../../conf/index.ts";
 import { isSystemId } from "../../topology/index.ts";
-import { parseJsonObject } from "../conf-values.ts";
 import type { NimbusContext } from "../nimbus-context.ts";
 import { proofsOfWorkers } from "../normalize.ts";
 import type { NimbusCalls } from "../readiness.ts";

@@ -3,10 +3,10 @@
  * What never changes about a topology is computed once, in its first round.
  */
 
-import { isJavaTopology } from "../../../platform/wire/thrift/index.ts";
+import { getComponentConf, isJavaTopology } from "../../../platform/wire/thrift/index.ts";
 import type { ComponentDetails, TopologyDetails } from "../../scheduler/index.ts";
 import type { ConfObject } from "../conf-values.ts";
-import { buildSystemTopology, getAllComponents, getComponentConf, mapTasksToComponents } from "../system-topology.ts";
+import { buildSystemTopology, getAllComponents, mapTasksToComponents } from "../system-topology.ts";
 import type { StoredTopology } from "../topology-store.ts";
 
 export interface TopologyShape {

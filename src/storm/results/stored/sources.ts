@@ -1,6 +1,6 @@
 /** Finds where a topology stores its results: in which states, and in which services. This code is pure. */
 
-import type { StormTopology } from "../../../platform/wire/thrift/index.ts";
+import { getComponentConf, type StormTopology } from "../../../platform/wire/thrift/index.ts";
 import { type Endpoint, getService, isService, type Service, servicePorts } from "../../../services/index.ts";
 import { listStates, type StateSpec } from "../../stateful/identity/index.ts";
 import { type Conf, isWindowed, listTridentStates } from "../../topology/index.ts";
@@ -40,7 +40,7 @@ export function findSources({ topology, conf }: SubmittedTopology): StoredSource
   const topologyName = String(conf["topology.name"]);
   const bolts = [...topology.bolts].map(([id, { common, bolt_object: object }]) => ({
     id,
-    own: JSON.parse(common.json_conf || "{}") as Conf,
+    own: getComponentConf({ common }),
     strings: "serialized_java" in object && object.serialized_java ? listJavaStrings(object.serialized_java) : [],
   }));
   const texts = [...bolts.map(({ own }) => own), conf]

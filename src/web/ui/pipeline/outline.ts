@@ -5,8 +5,7 @@ import {
   readLagConf,
   sinkAddressKey,
 } from "../../../extensions/connectors/index.ts";
-import { readJson } from "../../../platform/base/index.ts";
-import type { StormTopology } from "../../../platform/wire/thrift/index.ts";
+import { getComponentConf, type StormTopology } from "../../../platform/wire/thrift/index.ts";
 import { nameComponents, type UiPipeline } from "../../../storm/client/index.ts";
 import { isCoordinationId, isSystemId } from "../../../storm/client/ui-snapshot.ts";
 import {
@@ -37,7 +36,7 @@ export function outlineTopology(
   const components = [...spouts, ...bolts].map(([id, spec]) => {
     const object = "bolt_object" in spec ? spec.bolt_object : spec.spout_object;
     const bytes = "serialized_java" in object ? object.serialized_java : undefined;
-    return { id, bytes, conf: readJson(spec.common.json_conf || "{}") as Conf };
+    return { id, bytes, conf: getComponentConf(spec) };
   });
   const names = nameComponents({ spouts, bolts });
   const usesMysql = JSON.stringify(topologyConf).includes("mysql://");

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { StormTopology } from "../../../../src/platform/wire/thrift/index.ts";
+import { getComponentConf, StormTopology } from "../../../../src/platform/wire/thrift/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import { planTopology } from "../../../../src/storm/executor/index.ts";
 import { normalizeConf, normalizeTopology, overrideResources } from "../../../../src/storm/nimbus/normalize.ts";
@@ -9,7 +9,6 @@ import {
   buildSystemTopology,
   computeExecutors,
   getAllComponents,
-  getComponentConf,
   mapTasksToComponents,
   startExecutors,
 } from "../../../../src/storm/nimbus/system-topology.ts";
