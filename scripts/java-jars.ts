@@ -3,9 +3,9 @@
  * It needs a JDK and Maven, so it is no part of the build.
  */
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { compileSupportJar, findSupportSources, type SupportJar, supportJars } from "../src/java/toolchain.ts";
 import { join } from "../src/platform/base/paths.ts";
 import { createRealRuntime, getPackageFolder } from "../src/runtime/index.ts";
-import { compileSupportJar, findSupportSources, type SupportJar, supportJars } from "../src/storm/java/index.ts";
 import { findLocalJava, javaMin } from "../src/tools/index.ts";
 import { fetchStormJars } from "./interop/apache-storm-jars.ts";
 

@@ -3,9 +3,9 @@
  * It knows the lines of storm-lab and of Apache. This code is pure.
  */
 
+import { readJavaException } from "../../src/java/diagnose/java-exception.ts";
 import { splitLines } from "../../src/platform/base/index.ts";
 import { type ServiceName, serviceNames } from "../../src/runtime/index.ts";
-import { readJavaException } from "../../src/storm/java/java-exception.ts";
 import { javaFrame } from "../index.ts";
 
 /** An error that has ended the process is in the last lines of the log. Java's stack frames do not count. */

@@ -1,9 +1,9 @@
 /** Asks everything that the other engine will ask of a topology, while the old engine still runs it. */
 
+import { listJarClasses, requireBytecode } from "../../src/java/index.ts";
 import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
 import { InvalidTopologyException, isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
 import { checkConf, checkForOwnEngine, StormConf } from "../../src/storm/conf/index.ts";
-import { listJarClasses, requireBytecode } from "../../src/storm/java/index.ts";
 import { validateTopology } from "../../src/storm/nimbus/index.ts";
 import { checkForApacheStorm, topologyFromThrift, topologyToThrift } from "../../src/storm/user-code/index.ts";
 import { javaMin, readLocalJavaFacts } from "../../src/tools/index.ts";

@@ -1,8 +1,9 @@
 /** Gives a migrated cluster its topologies and blobs again, in the form that its new engine needs. */
 
+import { installStorm, resolveStorm } from "../../src/java/toolchain.ts";
 import { isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
 import { keepBlob, type NimbusClient, uploadFile } from "../../src/storm/client/index.ts";
-import { installStorm, resolveStorm, uploadStorm } from "../../src/storm/java/index.ts";
+import { uploadStorm } from "../../src/storm/java/index.ts";
 import { openSavepointFile } from "../../src/storm/savepoint/index.ts";
 import { createZooKeeperAuth, prepareForApacheStorm } from "../../src/storm/submit/apache.ts";
 import {

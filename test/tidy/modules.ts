@@ -6,9 +6,11 @@
 export interface Module {
   /** A folder, or a file if the module has only one. */
   readonly path: string;
+  /** Its name in `mayImport`. Default: the last part of its path. */
+  readonly name?: string;
   /** What it is for, as Markdown. */
   readonly job: string;
-  /** The modules that it may import, by the last part of their path. */
+  /** The modules that it may import, by name. */
   readonly mayImport: readonly string[];
   /** The files that other modules may import. */
   readonly entryPoints: readonly string[];
@@ -79,6 +81,13 @@ export const modules: readonly Module[] = [
       "reads them (`tables/`)",
     mayImport: ["base", "runtime", "i18n", "tools", "zookeeper"],
     entryPoints: ["index.ts", "servers.ts", "programs/index.ts", "tables/index.ts", "kafka/client/index.ts"],
+  },
+  {
+    path: "src/java",
+    job: "a program in Java, for all commands: compiles it (`build/`), fits it to Storm (`bridge/`), finds its services (`needs/`), " +
+      "and explains its failure (`diagnose/`)",
+    mayImport: ["base", "runtime", "i18n", "tools", "services"],
+    entryPoints: ["index.ts", "toolchain.ts", "build/index.ts", "diagnose/java-exception.ts"],
   },
   {
     path: "src/storm/topology",
@@ -204,22 +213,21 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/java",
-    job: "topologies in Java: submits a jar, runs it in local mode (`local/`), inspects its code (`program/`), compiles sources " +
-      "(`sources/`), makes the commands of Java workers (`worker/`) and of Apache's daemons (`daemon/`)",
+    name: "storm/java",
+    job: "topologies in Java: submits a jar (`submit/`), runs it in local mode (`local/`), makes the commands of Java workers " +
+      "(`worker/`) and of Apache's daemons (`daemon/`)",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "nimbus", "local", "submit",
-      "user-code", "tools", "services",
+      "user-code", "tools", "services", "java",
     ],
-    entryPoints: [
-      "index.ts", "local/index.ts", "program/index.ts", "sources/index.ts", "worker/index.ts", "daemon/index.ts", "java-exception.ts",
-    ],
+    entryPoints: ["index.ts", "local/index.ts", "worker/index.ts", "daemon/index.ts"],
   },
   {
     path: "src/storm/supervisor",
     job: "keeps a node's slots equal to the assignment: fetches code, starts, watches and ends workers",
     mayImport: [
       "base", "runtime", "i18n", "conf", "wire", "cluster-state", "rpc", "client", "results", "metrics", "http", "java",
-      "topology", "tools",
+      "storm/java", "topology", "tools",
     ],
     entryPoints: ["index.ts"],
   },
@@ -303,7 +311,7 @@ export const modules: readonly Module[] = [
     job: "moves a cluster to the other engine: saves its topologies, changes the daemons, and submits again",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "cluster-state", "client", "user-code", "nimbus", "savepoint", "submit",
-      "java", "tools", "provision", "doctor", "stateful", "services",
+      "java", "storm/java", "tools", "provision", "doctor", "stateful", "services",
     ],
     entryPoints: ["index.ts"],
   },
@@ -411,7 +419,7 @@ export const modules: readonly Module[] = [
       "flux", "user-code", "nimbus", "drpc", "ui", "transport", "executor", "multilang", "worker", "local", "stateful", "connectors",
       "trident", "savepoint", "submit", "dev", "java", "supervisor", "simulation", "scenarios", "tools", "provision", "bundle",
       "services", "migrate", "doctor", "i18n", "tui", "plot", "docs", "lab-engine", "homework", "classroom", "checker", "topology-check",
-      "labs", "health",
+      "labs", "health", "storm/java",
     ],
     entryPoints: ["index.ts"],
   },
@@ -426,7 +434,7 @@ export function findModule(path: string): Module | undefined {
 
 /** Returns the name that `mayImport` uses. */
 export function getModuleName(module: Module): string {
-  return module.path.slice(module.path.lastIndexOf("/") + 1);
+  return module.name ?? module.path.slice(module.path.lastIndexOf("/") + 1);
 }
 
 export function isEntryPoint(module: Module, path: string): boolean {

@@ -25,7 +25,8 @@ export async function execApacheDaemon(
   folder: string,
 ): Promise<never> {
   const { writePidFile } = await import("../../../provision/index.ts");
-  const { buildApacheDaemonCommand, parseJavaOptions } = await import("../../storm/java/daemon/index.ts");
+  const { parseJavaOptions } = await import("../../java/toolchain.ts");
+  const { buildApacheDaemonCommand } = await import("../../storm/java/daemon/index.ts");
   const runtime = context.openRuntime({ name: daemon, keepsFilesPrivate: true });
   const { options } = input;
   const home = resolve(folder);

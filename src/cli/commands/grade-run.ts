@@ -1,11 +1,11 @@
 /** Runs `storm-lab grade`, and prints a line for each submission. */
 
 import { availableParallelism, totalmem } from "node:os";
+import type { BuildEvent } from "../../java/index.ts";
 import { escapeControls, getErrorMessage } from "../../platform/base/index.ts";
 import { join, resolve } from "../../platform/base/paths.ts";
 import { type Catalogue, createTranslator, padEnd, truncateLine } from "../../platform/i18n/index.ts";
 import { getLabHome, type Runtime } from "../../runtime/index.ts";
-import type { BuildEvent } from "../../storm/java/index.ts";
 import {
   describeIsolation,
   type GradeResult,
@@ -162,7 +162,7 @@ function renderMark(context: CommandContext, status: Status): string {
 }
 
 async function installStormForJava(context: CommandContext, runtime: Runtime): Promise<void> {
-  const { cacheClassesForChecks, installStorm, resolveStorm } = await import("../../storm/java/index.ts");
+  const { cacheClassesForChecks, installStorm, resolveStorm } = await import("../../java/toolchain.ts");
   const { apacheStormVersion } = await import("../../tools/index.ts");
   const { printBuildEvent } = await import("./java-output.ts");
   const labHome = getLabHome();
@@ -170,7 +170,7 @@ async function installStormForJava(context: CommandContext, runtime: Runtime): P
   const javaContext = { runtime, labHome, onEvent: (event: BuildEvent) => printBuildEvent(context, event) };
   await installStorm(javaContext, software);
   await cacheClassesForChecks(javaContext, software).catch((error: unknown) => warn(context, getErrorMessage(error)));
-  const { installCompilerLibraries } = await import("../../storm/java/sources/index.ts");
+  const { installCompilerLibraries } = await import("../../java/build/index.ts");
   // Only a submission for an old Storm needs them, so a room without a network can still grade the others.
   await installCompilerLibraries(javaContext).catch((error: unknown) => warn(context, getErrorMessage(error)));
 }

@@ -1,9 +1,5 @@
 /** Gives `local`, `submit` and `check` the jar of what the user has named, and prints what its build reports. */
 
-import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
-import { relative, resolve } from "../../platform/base/paths.ts";
-import { getLabHome, type Runtime, realFileSystem } from "../../runtime/index.ts";
-import type { BuildEvent } from "../../storm/java/index.ts";
 import {
   type BuildOptions,
   buildJavaSources,
@@ -11,7 +7,11 @@ import {
   findStaleJar,
   listProgramChoices,
   type ProgramName,
-} from "../../storm/java/sources/index.ts";
+} from "../../java/build/index.ts";
+import type { BuildEvent } from "../../java/index.ts";
+import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
+import { relative, resolve } from "../../platform/base/paths.ts";
+import { getLabHome, type Runtime, realFileSystem } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import { getShellCommand } from "../shell.ts";
 import { canPromptAtKeyboard, promptLine } from "./cluster/confirm.ts";

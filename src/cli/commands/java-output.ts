@@ -1,7 +1,8 @@
 /** Prints what the functions for Java programs report. */
 
+import type { BuildEvent } from "../../java/index.ts";
 import { escapeControls } from "../../platform/base/index.ts";
-import type { BuildEvent, JavaEvent } from "../../storm/java/index.ts";
+import type { JavaEvent } from "../../storm/java/index.ts";
 import type { StormInstallEvent } from "../../tools/index.ts";
 import { describeSoftwareStep, formatArtifact, storm1Version } from "../../tools/index.ts";
 import type { CommandContext } from "../command.ts";

@@ -5,5 +5,5 @@ import { realFileSystem } from "../../runtime/index.ts";
 export async function isJavaProgram(path: string): Promise<boolean> {
   if (/\.(jar|java)$/.test(path)) return true;
   if ((await realFileSystem.stat(path))?.kind !== "directory") return false;
-  return (await import("../../storm/java/sources/index.ts")).isJavaSource(realFileSystem, path);
+  return (await import("../../java/build/index.ts")).isJavaSource(realFileSystem, path);
 }

@@ -1,6 +1,7 @@
 /** Prints the events of a Java program with short stack traces, for `submit`, `run` and `check`. */
+
+import { TraceFilter } from "../../java/index.ts";
 import type { JavaEvent } from "../../storm/java/index.ts";
-import { TraceFilter } from "../../storm/java/program/index.ts";
 import type { CommandContext } from "../command.ts";
 import { printJavaEvent } from "./java-output.ts";
 

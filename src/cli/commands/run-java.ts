@@ -1,8 +1,10 @@
 /** Runs `storm-lab run` for a program in Java. */
+
+import { parseJavaOptions } from "../../java/toolchain.ts";
 import { exitCodes } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import { getLabHome } from "../../runtime/index.ts";
-import { parseJavaOptions, runJavaClient } from "../../storm/java/index.ts";
+import { runJavaClient } from "../../storm/java/index.ts";
 import type { CommandContext } from "../command.ts";
 import { askForProgram, prepareJavaProgram } from "./java-build.ts";
 import { withJavaOutput } from "./java-traces.ts";

@@ -1,11 +1,12 @@
 /** Runs `storm-lab submit APP.jar CLASS`: it reads the options, and prints what `submitJar` reports. */
 
 import { createSite, listClusterNames, loadCluster } from "../../../provision/index.ts";
+import type { BuildOptions } from "../../java/build/index.ts";
+import { parseJavaOptions } from "../../java/toolchain.ts";
 import { exitCodes } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
-import { parseJavaOptions, type SubmitJarOptions, submitJar } from "../../storm/java/index.ts";
-import type { BuildOptions } from "../../storm/java/sources/index.ts";
+import { type SubmitJarOptions, submitJar } from "../../storm/java/index.ts";
 import type { SubmittedTopology } from "../../storm/submit/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";

@@ -6,6 +6,7 @@ import {
   loadCluster,
   type Site,
 } from "../../../provision/index.ts";
+import type { Mapping, Needs } from "../../java/index.ts";
 import { escapeControls, quoteTypedArg, suggestCommand, wrongUsageError } from "../../platform/base/index.ts";
 import { relative } from "../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
@@ -18,7 +19,6 @@ import {
   type Service,
   serviceTitles,
 } from "../../services/index.ts";
-import type { Mapping, Needs } from "../../storm/java/program/index.ts";
 import type { CommandContext } from "../command.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
 import { type ClientContext, findClusterByFile } from "./storm-conf.ts";
@@ -71,7 +71,7 @@ export async function provideForJava(
   const own = getClusterServices(layout).services;
   const external = listExternalServers(layout.spec.services).map(({ name, address }) => ({ name, address }));
   const present = [...own, ...external.map(({ name }) => name)];
-  const { checkNeeds } = await import("../../storm/java/program/index.ts");
+  const { checkNeeds } = await import("../../java/index.ts");
   const { language } = context.globals;
   const t = createTranslator(texts, language);
   const print = (line: string) => context.stderr.write(`${escapeControls(line)}\n`);

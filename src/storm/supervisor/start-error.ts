@@ -2,9 +2,10 @@
  * Explains why a worker has not started.
  * A Java worker that ends before its components start writes that only into its log.
  */
+
+import { formatJavaException, readJavaException } from "../../java/diagnose/java-exception.ts";
 import { getErrorMessage, isStormLabError, splitLines } from "../../platform/base/index.ts";
 import type { FileSystem } from "../../runtime/index.ts";
-import { formatJavaException, readJavaException } from "../java/java-exception.ts";
 
 /** A worker logs its configuration first. The error comes within this much. */
 const readBytesMax = 512 * 1024;

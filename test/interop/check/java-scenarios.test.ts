@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { buildJavaSources } from "../../../src/java/build/index.ts";
 import { createRealRuntime, getSelfCommand } from "../../../src/runtime/index.ts";
-import { buildJavaSources } from "../../../src/storm/java/sources/index.ts";
 import { openJavaRunner } from "../../../src/teaching/topology-check/java/index.ts";
 import { createTemporaryDirectory } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";

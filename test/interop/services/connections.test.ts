@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { buildJavaSources } from "../../../src/java/build/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { buildJavaSources } from "../../../src/storm/java/sources/index.ts";
 import { getStormLabCommand, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { findFiles } from "../../../src/extensions/connectors/index.ts";
+import { isJavaSource } from "../../../src/java/build/index.ts";
 import {
   type FileSystem,
   FsError,
@@ -10,7 +11,6 @@ import {
   readTextIfExists,
   realFileSystem,
 } from "../../../src/runtime/index.ts";
-import { isJavaSource } from "../../../src/storm/java/sources/index.ts";
 import { findTopologyFiles } from "../../../src/storm/user-code/index.ts";
 import { createTemporaryDirectory } from "../../kit/index.ts";
 

@@ -1,6 +1,7 @@
 /** Runs `storm-lab check` for a jar, a Java source file or a folder. */
+
+import { parseJavaOptions } from "../../../java/toolchain.ts";
 import { getLabHome } from "../../../runtime/index.ts";
-import { parseJavaOptions } from "../../../storm/java/program/index.ts";
 import type { CheckReport, FileCheckContext } from "../../../teaching/topology-check/index.ts";
 import { checkJar } from "../../../teaching/topology-check/java/index.ts";
 import type { CheckOptions } from "../../../teaching/topology-check/published.ts";

@@ -72,7 +72,7 @@ function findOwnCluster(opened: ClientContext | null): string | null {
 async function listSources({ fs }: Runtime, path: string, isJava: boolean): Promise<string[]> {
   if (!isJava) return [path, ...(await listScripts(fs, path))];
   if (path.endsWith(".jar")) return [path];
-  const { listJavaSources } = await import("../../../storm/java/sources/index.ts");
+  const { listJavaSources } = await import("../../../java/build/index.ts");
   // Best effort: the run reports a pom that cannot be read.
   return [...(path.endsWith(".java") ? [path] : []), ...(await listJavaSources(fs, path).catch(() => []))];
 }

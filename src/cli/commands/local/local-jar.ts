@@ -1,4 +1,8 @@
 /** Runs `storm-lab local APP.jar CLASS`: it shows the run of the program that `prepareLocalJar` returns. */
+
+import { findWorkingFolder } from "../../../java/build/index.ts";
+import { TraceFilter } from "../../../java/index.ts";
+import { parseJavaOptions } from "../../../java/toolchain.ts";
 import { escapeControls, exitCodes } from "../../../platform/base/index.ts";
 import { relative } from "../../../platform/base/paths.ts";
 import { getLabHome } from "../../../runtime/index.ts";
@@ -7,13 +11,10 @@ import {
   debugLimit,
   type JavaProgram,
   type LocalStandby,
-  parseJavaOptions,
   planDebugging,
   prepareLocalJar,
   startLocalStandby,
-  TraceFilter,
 } from "../../../storm/java/local/index.ts";
-import { findWorkingFolder } from "../../../storm/java/sources/index.ts";
 import { labRunVariable, recordLocalRun } from "../../../tools/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { prepareJavaProgram } from "../java-build.ts";

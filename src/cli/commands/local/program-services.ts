@@ -1,11 +1,12 @@
 /** Says what a Java program needs, offers what is missing, and starts the services before Java starts. */
+
+import { checkNeeds, type Needs } from "../../../java/index.ts";
 import { escapeControls, quoteTypedArg } from "../../../platform/base/index.ts";
 import { relative } from "../../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { allServices, getLocalEndpoint, isService, type Service, serviceTitles } from "../../../services/index.ts";
 import type { Provision } from "../../../storm/java/local/index.ts";
-import { checkNeeds, type Needs } from "../../../storm/java/program/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getShellCommand } from "../../shell.ts";
 import { canPromptAtKeyboard, confirm } from "../cluster/confirm.ts";

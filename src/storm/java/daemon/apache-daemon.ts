@@ -1,5 +1,6 @@
 /** Makes the command that runs one of Apache's own daemons with this machine's Java. */
 
+import { parseJavaOptions } from "../../../java/toolchain.ts";
 import { join } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import {
@@ -10,7 +11,6 @@ import {
   requireJava,
 } from "../../../tools/index.ts";
 import { readStormConf } from "../../conf/index.ts";
-import { parseJavaOptions } from "../jvm.ts";
 
 /** `home` is Apache's folder, and `config` the daemon's zoo.cfg or storm.yaml. Both are absolute paths. */
 export type ApacheDaemonOptions = { readonly home: string; readonly config: string } & (

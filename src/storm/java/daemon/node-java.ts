@@ -1,5 +1,6 @@
 /** Finds Java on a node of storm-lab's own engine, and gets Apache Storm for its Java topologies. */
 
+import { listAgentOptions, listOpenOptions, type Toolchain, writeAgentJar } from "../../../java/toolchain.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
@@ -20,10 +21,6 @@ import {
   workerLibrary,
 } from "../../../tools/index.ts";
 import { launcherClass, writeExtension, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
-import { listAgentOptions } from "../needs/agent-options.ts";
-import { listOpenOptions } from "../open-packages.ts";
-import { writeAgentJar } from "../support/agent-jar.ts";
-import type { Toolchain } from "../support/support-classes.ts";
 import { createWorkerArchive } from "./worker-archive.ts";
 
 /** Writes a blob of the cluster into a file. */

@@ -1,8 +1,9 @@
 /** The class archive of Java workers. A worker runs until it is killed, so its classes are dumped while it runs. */
+
+import { type ClassArchive, openClassArchive } from "../../../java/toolchain.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { pause, type Runtime, waitFor } from "../../../runtime/index.ts";
 import { workerLibrary } from "../../../tools/index.ts";
-import { type ClassArchive, openClassArchive } from "../class-archive.ts";
 
 const wait = { what: "the first worker", intervalMs: 1000, timeoutMs: 120_000 };
 /** The worker loads further classes for its first tuples. */

@@ -4,11 +4,11 @@
  */
 
 import { createHash } from "node:crypto";
+import { loadSupportClasses, type Toolchain } from "../../../java/toolchain.ts";
 import { dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
 import { submitterLogging, workerLogging } from "../../../tools/index.ts";
 import { loadExtensionFiles } from "../listening/extension-files.ts";
-import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
 
 /** Returns the file's path. `storm`: the folder of Apache Storm. */
 export function writeWorkerLogging(runtime: Runtime, storm: string): Promise<string> {

@@ -2,7 +2,7 @@
  * The files that Java needs on its class path for the Netty extension in `extension/`.
  * Decision 087 says why there is one.
  */
-import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
+import { loadSupportClasses, type Toolchain } from "../../../java/toolchain.ts";
 
 /** Netty finds its extensions with Java's ServiceLoader, which reads this file. */
 const serviceFile = "META-INF/services/org.apache.storm.shade.io.netty.bootstrap.ChannelInitializerExtension";

@@ -1,7 +1,5 @@
 /** Runs the program in a jar without a cluster. Only this entry point loads nimbus and ZooKeeper. */
 
-export { TraceFilter } from "../failure/trace-filter.ts";
-export { parseJavaOptions } from "../jvm.ts";
 export { planDebugging } from "./debugging.ts";
 export { type Provision, prepareLocalJar } from "./local-jar.ts";
 export { debugLimit } from "./local-log.ts";

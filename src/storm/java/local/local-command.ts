@@ -1,12 +1,10 @@
 /** Makes the command of Apache Storm's local mode, with all that lets it start sooner. */
+
+import { findRewriter, openLocalArchive, type Toolchain, writeStandInJar } from "../../../java/toolchain.ts";
 import { buildJarProcess, listStormJars } from "../../../tools/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { writeLauncher } from "../jar-launcher/shared-files.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
-import { findRewriter } from "../rewriter/rewrite-classes.ts";
-import { writeStandInJar } from "../stand-ins/stand-in-classes.ts";
-import type { Toolchain } from "../support/support-classes.ts";
-import { openLocalArchive } from "./local-archive.ts";
 import { localAddress, writeLoopbackJar } from "./loopback-jar.ts";
 import { writeShortSleeps } from "./short-sleeps.ts";
 

@@ -1,16 +1,23 @@
 /** Prepares the program in a jar to run on this machine, in Apache Storm's own local mode. */
+
+import {
+  type JarOptions,
+  type JavaContext,
+  type LinkEvent,
+  listJarClasses,
+  listMappingOptions,
+  type Mapping,
+  type Needs,
+  type PreparedProgram,
+  ProgramCode,
+  prepareProgram,
+  programFailedError,
+  serverClients,
+} from "../../../java/index.ts";
+import { listAgentOptions } from "../../../java/toolchain.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Until } from "../../local/index.ts";
 import type { Conf } from "../../topology/index.ts";
-import type { JarOptions, JavaContext, LinkEvent } from "../context.ts";
-import { listJarClasses } from "../jar-classes.ts";
-import { listAgentOptions } from "../needs/agent-options.ts";
-import { serverClients } from "../needs/clients.ts";
-import type { Needs } from "../needs/find-needs.ts";
-import { listMappingOptions, type Mapping } from "../needs/mapping.ts";
-import { type PreparedProgram, prepareProgram } from "../program/prepare-program.ts";
-import { ProgramCode } from "../program/program-code.ts";
-import { programFailedError } from "../program-failure.ts";
 import { prepareLocalCommand } from "./local-command.ts";
 import { isOwnLogger } from "./local-log.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";

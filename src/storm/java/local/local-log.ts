@@ -1,7 +1,8 @@
 /** Decides which lines of Java's log a local run shows. This code is pure. */
+
+import { formatJavaException, readJavaException } from "../../../java/diagnose/java-exception.ts";
+import { NeedReader } from "../../../java/index.ts";
 import { lateTupleMessage } from "../../../tools/apache/log-files.ts";
-import { NeedReader } from "../failure/unmet-need.ts";
-import { formatJavaException, readJavaException } from "../java-exception.ts";
 
 /** Begins each line that is for this process. */
 export const mark = "storm-lab: ";

@@ -3,6 +3,20 @@
  * it has done its work.
  */
 
+import {
+  addressesInExceptions,
+  appendSentence,
+  describeConnection,
+  ErrorOutput,
+  findNamesake,
+  formatNeedWarning,
+  hasFailedToClose,
+  parseConnection,
+  spawnJava,
+  TraceFolder,
+  type UnmetNeed,
+} from "../../../java/index.ts";
+import { listOpenOptions } from "../../../java/toolchain.ts";
 import { must, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { StormTopology } from "../../../platform/wire/thrift/index.ts";
@@ -20,14 +34,6 @@ import { nameComponents } from "../../client/index.ts";
 import { breakpointSecsMax } from "../../conf/index.ts";
 import { closeTimeoutError, type LocalRun, sortByFlow } from "../../local/index.ts";
 import { parseTopologyName } from "../../topology/index.ts";
-import { findNamesake } from "../failure/namesake.ts";
-import { appendSentence, formatNeedWarning } from "../failure/need-advice.ts";
-import { TraceFolder } from "../failure/trace-folder.ts";
-import { addressesInExceptions, type UnmetNeed } from "../failure/unmet-need.ts";
-import { spawnJava } from "../java-channel.ts";
-import { describeConnection, parseConnection } from "../needs/connections.ts";
-import { listOpenOptions } from "../open-packages.ts";
-import { ErrorOutput, hasFailedToClose } from "../program-failure.ts";
 import { countActivity } from "./activity.ts";
 import { EndDetector, type Ending, emptyCallsMin, idleMs, sourceMs } from "./end-detector.ts";
 import { outlineBolts, planLastTicks } from "./last-ticks.ts";

@@ -5,15 +5,20 @@
  * The copy of LocalCluster also calls DaemonCalls.java in place of its nimbus and its supervisors.
  */
 import { createHash } from "node:crypto";
+import { ClassFile, parseClass, type Reference } from "../../../java/index.ts";
+import {
+  findStormJars,
+  findSupportSources,
+  formatCall,
+  loadSupportClasses,
+  type RewriteJob,
+  type Rewriter,
+  rewriteClasses,
+} from "../../../java/toolchain.ts";
 import { must } from "../../../platform/base/index.ts";
 import { basename, dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, replaceFile } from "../../../runtime/index.ts";
-import { ClassFile, parseClass, type Reference } from "../link/class-file.ts";
 import { loadExtensionFiles } from "../listening/extension-files.ts";
-import { formatCall, type RewriteJob, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
-import { findStormJars } from "../storm-home.ts";
-import { loadSupportClasses } from "../support/support-classes.ts";
-import { findSupportSources } from "../support/support-sources.ts";
 
 /** The address on which LoopbackAddress.java listens. */
 export const localAddress = "127.0.0.1";

@@ -1,8 +1,8 @@
 /** What a local run says if nothing has happened. This code is pure. */
+
+import { adviseNeed, appendSentence, type UnmetNeed } from "../../../java/index.ts";
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { adviseNeed, appendSentence } from "../failure/need-advice.ts";
-import type { UnmetNeed } from "../failure/unmet-need.ts";
 
 /**
  * `warning` and `need`: the first ones in the log. Null means that there was none.

@@ -1,5 +1,5 @@
 /** Tells from the calls of a Java program what its local run needs. This code is pure. */
-import type { ProgramCode } from "../program/program-code.ts";
+import type { ProgramCode } from "../../../java/index.ts";
 
 type Code = Pick<ProgramCode, "calls" | "ownClassNames">;
 

@@ -2,10 +2,10 @@
  * In an IDE, resources lie in a folder. So many programs open `getResource(name).getFile()`,
  * which fails for a file in a jar.
  */
+
+import { JarFile, type ProgramCode } from "../../../java/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
 import { createTemporaryFolder, type Runtime, type TemporaryFolder } from "../../../runtime/index.ts";
-import { JarFile } from "../link/jar-file.ts";
-import type { ProgramCode } from "../program/program-code.ts";
 
 const resourceCall = /\.get(System)?Resource:/;
 /** Storm refuses to find one of its own files twice, and Java would load each service twice. */

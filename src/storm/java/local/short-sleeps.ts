@@ -4,11 +4,10 @@
  * This makes a jar with copies of those four classes, in which only these times are shorter. Decision 076 says why.
  */
 import { createHash } from "node:crypto";
+import { parseClass } from "../../../java/index.ts";
+import { type RewriteJob, type Rewriter, rewriteClasses } from "../../../java/toolchain.ts";
 import { dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
-
-import { parseClass } from "../link/class-file.ts";
-import { type RewriteJob, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 
 interface Sleep {
   /** The jar of Storm that has the class. */

@@ -1,10 +1,10 @@
 /** Starts Apache Storm's local mode before its program is known: while javac works, or before the user saves. */
 
+import type { JarOptions, JavaContext } from "../../../java/index.ts";
+import { resolveStorm } from "../../../java/toolchain.ts";
 import { must } from "../../../platform/base/index.ts";
 import { apacheStormVersion, isSoftwareInstalled, javaMin, readLocalJavaFacts } from "../../../tools/index.ts";
 import type { Conf } from "../../topology/index.ts";
-import type { JarOptions, JavaContext } from "../context.ts";
-import { resolveStorm } from "../storm-home.ts";
 import { type LocalProgram, prepareLocalCommand } from "./local-command.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
 

@@ -1,9 +1,9 @@
 /** Checks that a node of the cluster can run Java topologies. */
+
+import { type JavaContext, type JavaSource, noJavaOnNodesError } from "../../../java/index.ts";
 import { waitFor } from "../../../runtime/index.ts";
 import { readLocalJavaFacts, requireJava } from "../../../tools/index.ts";
 import { fetchJavaEngineInfo, type NimbusClient } from "../../client/index.ts";
-import type { JavaContext } from "../context.ts";
-import { type JavaSource, noJavaOnNodesError } from "../jar-errors.ts";
 
 /** A supervisor looks for Java every 30 s, and tells nimbus with its next heartbeat. */
 const noticeTimeoutMs = 45_000;

@@ -1,13 +1,15 @@
 /** Leads a submitted program to the services of its cluster: its `main`, and its workers. */
 
+import {
+  type JarOptions,
+  type LinkedJars,
+  listMappingOptions,
+  type Mapping,
+  type Needs,
+  ProgramCode,
+} from "../../../java/index.ts";
+import { listAgentOptions, type Toolchain } from "../../../java/toolchain.ts";
 import { getServiceAddress } from "../../../services/index.ts";
-import type { JarOptions } from "../context.ts";
-import type { LinkedJars } from "../link/link-jars.ts";
-import { listAgentOptions } from "../needs/agent-options.ts";
-import type { Needs } from "../needs/find-needs.ts";
-import { listMappingOptions, type Mapping } from "../needs/mapping.ts";
-import { ProgramCode } from "../program/program-code.ts";
-import type { Toolchain } from "../support/support-classes.ts";
 import { agentOptionsKey } from "../worker/launch-command.ts";
 
 /** In a topology's conf: the databases that its code uses. Its results are read from them. */

@@ -4,14 +4,15 @@
  * program says. That server also replaces topologies, since only the program knows their names.
  */
 
+import type { JavaContext } from "../../../java/index.ts";
 import { type Handlers, serveThrift } from "../../../network/rpc/index.ts";
 import { Nimbus } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, readTextIfExists } from "../../../runtime/index.ts";
 import type { NimbusClient } from "../../client/index.ts";
 import { canReplace, killForReplacement, type ReplaceFilter } from "../../submit/index.ts";
-import type { JavaContext } from "../context.ts";
+import type { JavaEvent } from "./events.ts";
 
-export interface ProxyContext extends JavaContext {
+export interface ProxyContext extends JavaContext<JavaEvent> {
   readonly client: NimbusClient;
   /** Ends the program with SIGTERM, and the waits for a name and for slots. */
   readonly signal: AbortSignal;

@@ -2,10 +2,13 @@
  * Runs a Java program that is no topology, such as a client of DRPC or a producer for Kafka,
  * with Storm's jars on its class path.
  */
-import type { JarOptions } from "../context.ts";
-import { formatNeedWarning } from "../failure/need-advice.ts";
-import { prepareProgram } from "../program/prepare-program.ts";
-import { mainFailed, programFailedError } from "../program-failure.ts";
+import {
+  formatNeedWarning,
+  type JarOptions,
+  mainFailed,
+  prepareProgram,
+  programFailedError,
+} from "../../../java/index.ts";
 import { type ProgramContext, runProgram } from "./run-program.ts";
 
 export interface ClientOptions extends JarOptions {

@@ -1,5 +1,18 @@
 /** Runs a program that talks to a cluster, like `storm jar`. Its LocalCluster is a stand-in: see Submitter.java. */
 
+import {
+  addressesInExceptions,
+  describeConnection,
+  ErrorOutput,
+  type JarOptions,
+  type JavaContext,
+  NeedReader,
+  type ProgramEvent,
+  parseConnection,
+  spawnJava,
+  type UnmetNeed,
+} from "../../../java/index.ts";
+import { listOpenOptions, type Toolchain, writeStandInJar } from "../../../java/toolchain.ts";
 import { Scope } from "../../../runtime/index.ts";
 import {
   buildJarProcess,
@@ -8,15 +21,7 @@ import {
   listUtf8Options,
   workerLibrary,
 } from "../../../tools/index.ts";
-import type { JarOptions, JavaContext, ProgramEvent } from "../context.ts";
-import { addressesInExceptions, NeedReader, type UnmetNeed } from "../failure/unmet-need.ts";
 import { writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
-import { spawnJava } from "../java-channel.ts";
-import { describeConnection, parseConnection } from "../needs/connections.ts";
-import { listOpenOptions } from "../open-packages.ts";
-import { ErrorOutput } from "../program-failure.ts";
-import { writeStandInJar } from "../stand-ins/stand-in-classes.ts";
-import type { Toolchain } from "../support/support-classes.ts";
 
 export interface ProgramContext extends JavaContext<ProgramEvent> {
   /** Ends the program with SIGTERM. */

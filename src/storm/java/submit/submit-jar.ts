@@ -4,6 +4,23 @@
  */
 
 import {
+  findCompatibleJava,
+  fluxMainClass,
+  formatNeedWarning,
+  type JarClasses,
+  type JarOptions,
+  type JavaContext,
+  type JavaSource,
+  linkJars,
+  listJarClasses,
+  ProgramCode,
+  programFailedError,
+  requireClass,
+  submissionBrokenError,
+  wrongClassError,
+} from "../../../java/index.ts";
+import { installStorm, resolveStorm } from "../../../java/toolchain.ts";
+import {
   type ApacheSoftware,
   type Artifact,
   type ArtifactRepository,
@@ -15,20 +32,12 @@ import { ComponentNames } from "../../client/ui-snapshot.ts";
 import { findIgnoredKeys, hasDebugger } from "../../conf/index.ts";
 import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts";
 import type { Conf } from "../../topology/index.ts";
-import { findCompatibleJava } from "../bytecode.ts";
-import type { JarOptions, JavaContext } from "../context.ts";
-import { formatNeedWarning } from "../failure/need-advice.ts";
-import { type JarClasses, listJarClasses } from "../jar-classes.ts";
-import { type JavaSource, requireClass, submissionBrokenError, wrongClassError } from "../jar-errors.ts";
-import { fluxMainClass } from "../link/flux.ts";
-import { linkJars } from "../link/link-jars.ts";
-import { ProgramCode } from "../program/program-code.ts";
-import { programFailedError } from "../program-failure.ts";
-import { installStorm, resolveStorm, uploadStorm } from "../storm-home.ts";
+import type { JavaEvent } from "./events.ts";
 import { requireJavaOnNodes } from "./java-on-nodes.ts";
 import { mapServices, type Provide } from "./map-services.ts";
 import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-proxy.ts";
 import { runProgram } from "./run-program.ts";
+import { uploadStorm } from "./upload-storm.ts";
 
 /**
  * What a submission must know about the place where the cluster lives.
@@ -158,7 +167,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
 
 /** Returns the files by their coordinates. Throws SL-JAR-ARTIFACTS. */
 async function downloadArtifacts(
-  { runtime, onEvent }: JavaContext,
+  { runtime, onEvent }: JavaContext<JavaEvent>,
   { artifacts = [], repositories = [] }: SubmitJarOptions,
 ): Promise<Readonly<Record<string, string>>> {
   if (artifacts.length === 0) return {};

@@ -1,5 +1,5 @@
 /** Checks the topology that the program in a jar submits. */
-import type { BuildEvent, JarOptions, JavaContext } from "../../../storm/java/program/index.ts";
+import type { BuildEvent, JarOptions, JavaContext } from "../../../java/index.ts";
 import { type CheckOptions, runCheck } from "../check.ts";
 import type { FileCheckContext } from "../check-file.ts";
 import { outsideRefusedError } from "../errors.ts";

@@ -1,5 +1,5 @@
 /** Finds the lines at which a Java program adds its components and chooses their groupings. This code is pure. */
-import type { LocatedCall } from "../../../storm/java/program/index.ts";
+import type { LocatedCall } from "../../../java/index.ts";
 import type { ComponentNode } from "../runner.ts";
 
 const builderClass = /^org\/apache\/storm\/(topology|drpc)\/\w*(Builder|Declarer)$/;

@@ -1,6 +1,7 @@
 /** A JVM of a check. It serves several runs, so its listener changes. */
+
+import { ErrorOutput, spawnJava } from "../../../java/index.ts";
 import { type Calls, type Notifier, type Runtime, Scope, type SpawnOptions } from "../../../runtime/index.ts";
-import { ErrorOutput, spawnJava } from "../../../storm/java/program/index.ts";
 import type { CheckListener, CheckWorker, Command } from "./messages.ts";
 
 export interface JavaProcess {

@@ -1,8 +1,9 @@
 /** One run on Java's workers: starts them, carries their tuples, kills and restarts them, and records their events. */
 
+import { formatJavaException, readJavaException } from "../../../java/diagnose/java-exception.ts";
+import { mainFailed } from "../../../java/index.ts";
 import { findMax } from "../../../platform/base/index.ts";
 import { pause, type Runtime, stretchTimeout } from "../../../runtime/index.ts";
-import { formatJavaException, mainFailed, readJavaException } from "../../../storm/java/program/index.ts";
 import { lateRunError } from "../errors.ts";
 import { FailureCounts } from "../failure-counts.ts";
 import { limits } from "../limits.ts";

@@ -1,5 +1,15 @@
 /** Runs a topology in Java for a check: in Apache Storm's own workers. Decisions 081 and 121 say how. */
 
+import {
+  type BuildEvent,
+  type JarOptions,
+  type JavaContext,
+  type PreparedProgram,
+  ProgramCode,
+  prepareProgram,
+  programFailedError,
+} from "../../../java/index.ts";
+import { type CallRedirects, findRewriter, parseJavaOptions } from "../../../java/toolchain.ts";
 import { escapeControls } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { StormTopology } from "../../../platform/wire/thrift/index.ts";
@@ -12,18 +22,6 @@ import {
   withTimeout,
 } from "../../../runtime/index.ts";
 import { nameComponents } from "../../../storm/client/index.ts";
-import {
-  type BuildEvent,
-  type CallRedirects,
-  findRewriter,
-  type JarOptions,
-  type JavaContext,
-  type PreparedProgram,
-  ProgramCode,
-  parseJavaOptions,
-  prepareProgram,
-  programFailedError,
-} from "../../../storm/java/program/index.ts";
 import { isBatchCoordinatorId } from "../../../storm/topology/index.ts";
 import { unpackCode } from "../../../storm/user-code/index.ts";
 import { assertCallsFit } from "../calls.ts";

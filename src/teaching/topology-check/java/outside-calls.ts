@@ -2,7 +2,7 @@
  * Tells from the calls in a Java program what it reaches outside its process. Reading a file is not among that.
  * This code is pure.
  */
-import type { ProgramCode } from "../../../storm/java/program/index.ts";
+import type { ProgramCode } from "../../../java/index.ts";
 import type { CapturedComponent } from "./messages.ts";
 
 export const childProcesses = "child processes";

@@ -1,5 +1,14 @@
 /** Starts a Redis and a MySQL for a Java program that needs them, and leads its clients there. */
 
+import {
+  type BuildEvent,
+  type JarOptions,
+  type JavaContext,
+  listSqlFiles,
+  type PreparedProgram,
+  type ProgramCode,
+} from "../../../java/index.ts";
+import type { CallRedirects } from "../../../java/toolchain.ts";
 import { relative } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Runtime, Scope } from "../../../runtime/index.ts";
@@ -10,14 +19,6 @@ import {
   readSqlFiles,
   type SqlFile,
 } from "../../../services/servers.ts";
-import type { BuildEvent, JavaContext } from "../../../storm/java/program/index.ts";
-import {
-  type CallRedirects,
-  type JarOptions,
-  listSqlFiles,
-  type PreparedProgram,
-  type ProgramCode,
-} from "../../../storm/java/program/index.ts";
 import type { ResultObject } from "../../../storm/results/values.ts";
 import { storedLimits } from "../limits.ts";
 import { noteNoSqlFile, noteSqlFile } from "../reasons.ts";

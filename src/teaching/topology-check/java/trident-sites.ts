@@ -1,5 +1,5 @@
 /** Finds the lines of the user's code that the components of Trident run. This code is pure. */
-import type { LocatedCall } from "../../../storm/java/program/index.ts";
+import type { LocatedCall } from "../../../java/index.ts";
 import type { ComponentNode } from "../runner.ts";
 import type { TridentOutline } from "./messages.ts";
 

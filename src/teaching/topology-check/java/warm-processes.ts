@@ -2,7 +2,7 @@
  * Decides which runs of a check get warm Java processes, and which waits it can skip. Decision 121 says why.
  * This code is pure.
  */
-import type { ProgramCode } from "../../../storm/java/program/index.ts";
+import type { ProgramCode } from "../../../java/index.ts";
 import type { RunRecord } from "../runner.ts";
 import type { ProcessKind } from "./worker-pool.ts";
 

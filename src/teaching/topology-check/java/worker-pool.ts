@@ -3,15 +3,10 @@
  * New ones start ahead, while the run before them still waits.
  */
 
+import type { PreparedProgram } from "../../../java/index.ts";
+import { listOpenOptions, loadWithStandIns, openLocalArchive, type Toolchain } from "../../../java/toolchain.ts";
 import { delimiter } from "../../../platform/base/paths.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
-import {
-  listOpenOptions,
-  loadWithStandIns,
-  openLocalArchive,
-  type PreparedProgram,
-  type Toolchain,
-} from "../../../storm/java/program/index.ts";
 import { zipFiles } from "../../../storm/user-code/index.ts";
 import { addStormLabToPath, formatLoggingFile, listStormJars, listUtf8Options } from "../../../tools/index.ts";
 import { type JavaProcess, startJavaProcess } from "./java-process.ts";

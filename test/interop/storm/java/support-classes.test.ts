@@ -4,8 +4,8 @@ import { readdir, symlink } from "node:fs/promises";
 import { it } from "node:test";
 import { fetchStormJars } from "../../../../scripts/interop/apache-storm-jars.ts";
 import { installJdk8 } from "../../../../scripts/windows/install.ts";
+import { loadSupportClasses } from "../../../../src/java/toolchain.ts";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
-import { loadSupportClasses } from "../../../../src/storm/java/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 import { interopSkipped } from "../../interop.ts";
 

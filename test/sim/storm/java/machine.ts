@@ -1,9 +1,9 @@
 /** A simulated machine with Java 17, Apache Storm 2.8.3 and a jar. The test gives `java` as a function. */
 
+import { supportJars } from "../../../../src/java/toolchain.ts";
 import { dirname } from "../../../../src/platform/base/paths.ts";
 import { getPackageFolder, type Runtime } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
-import { supportJars } from "../../../../src/storm/java/index.ts";
 import { zipFiles } from "../../../../src/storm/user-code/index.ts";
 
 /** Resolves with the exit code. `runtime.log.info` prints a line to standard error. */

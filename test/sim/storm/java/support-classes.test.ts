@@ -1,8 +1,8 @@
 /** Tests where storm-lab's own Java classes come from, with a simulated compiler. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { findSupportSources, loadSupportClasses } from "../../../../src/java/toolchain.ts";
 import { dirname } from "../../../../src/platform/base/paths.ts";
-import { findSupportSources, loadSupportClasses } from "../../../../src/storm/java/index.ts";
 import { zipFiles } from "../../../../src/storm/user-code/index.ts";
 import { posixOnly } from "../../../kit/index.ts";
 import { copyingJavac, createMachine, failingJava, type Java, launcherSource } from "./machine.ts";

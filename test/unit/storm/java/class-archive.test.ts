@@ -1,10 +1,10 @@
 /** Tests the steps from a first JVM to a class archive, with a simulated `java`. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { openClassArchive } from "../../../../src/java/toolchain.ts";
 import type { Runtime } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { createWorkerArchive } from "../../../../src/storm/java/daemon/worker-archive.ts";
-import { openClassArchive } from "../../../../src/storm/java/index.ts";
 
 const executor = "org/apache/storm/executor/Executor\n";
 const readOption = (args: readonly string[], name: string) =>

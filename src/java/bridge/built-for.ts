@@ -1,0 +1,38 @@
+/** Reads which Storm a jar was built for, from the files that Maven or storm-lab put into it. */
+import { findXml, isXmlProblem, parseXml, readXmlText } from "../../tools/index.ts";
+import type { JarFile } from "./jar-file.ts";
+
+/** A jar that storm-lab has compiled has this file, with the version of the Storm that its sources were written for. */
+export const builtForFile = "META-INF/storm-lab/storm-version";
+
+const stormArtifact = /^storm-(core|client|server)$/;
+
+/** Returns null if the jar does not tell, or if its poms name several versions. */
+export async function readBuiltFor(jar: JarFile): Promise<string | null> {
+  const readText = (name: string) => jar.read(name)?.toString() ?? "";
+  if (jar.has(builtForFile)) return readText(builtForFile);
+  for (const artifact of ["storm-core", "storm-client"]) {
+    const [, bundled] =
+      /^version=(\S+)/m.exec(readText(`META-INF/maven/org.apache.storm/${artifact}/pom.properties`)) ?? [];
+    if (bundled !== undefined) return bundled;
+  }
+  const poms = [...jar.names].filter((name) => name.startsWith("META-INF/maven/") && name.endsWith("/pom.xml"));
+  const named = await Promise.all(poms.map((name) => parseStormVersion(jar.read(name))));
+  const versions = new Set(named.filter((version) => version !== null));
+  return versions.size === 1 ? ([...versions][0] ?? null) : null;
+}
+
+/** A jar with its libraries has many poms, and few of them name Storm. A broken pom tells nothing. */
+async function parseStormVersion(bytes: Buffer | null): Promise<string | null> {
+  if (!bytes?.includes("storm-")) return null;
+  const pom = await parseXml(bytes);
+  if (isXmlProblem(pom)) return null;
+  const sections = [pom, ...findXml(pom, "dependencyManagement"), ...findXml(pom, "profiles", "profile")];
+  const findProperty = (name: string) => sections.flatMap((each) => readXmlText(each, "properties", name) ?? [])[0];
+  const [written = ""] = sections
+    .flatMap((section) => findXml(section, "dependencies", "dependency"))
+    .filter((dependency) => stormArtifact.test(readXmlText(dependency, "artifactId") ?? ""))
+    .flatMap((dependency) => readXmlText(dependency, "version") ?? []);
+  const version = written.replace(/^\$\{(.+)\}$/, (_, name: string) => findProperty(name) ?? "");
+  return /^\d[\w.-]*$/.test(version) ? version : null;
+}

@@ -1,0 +1,158 @@
+/**
+ * Makes a program's jars fit the Storm that will run them, or says why they cannot.
+ * A jar that needs a change gets a temporary copy, which the program runs and uploads.
+ * So workers need nothing further, on either engine. See docs/decisions/075-old-jars-are-bridged.md.
+ */
+
+import { must } from "../../platform/base/index.ts";
+import { basename } from "../../platform/base/paths.ts";
+import type { FileSystem } from "../../runtime/index.ts";
+import { apacheStormVersion } from "../../tools/index.ts";
+import type { JavaContext, LinkEvent } from "../context.ts";
+import { findRewriter, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
+import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
+import { loadSupportClasses } from "../support/support-classes.ts";
+import { type AdaptedJar, adaptJars, hasStorm, isForOldStorm, type ProgramJar, readProgramJar } from "./adapt-jars.ts";
+import { readBuiltFor } from "./built-for.ts";
+import { ClassFile } from "./class-file.ts";
+import { ClassPath } from "./class-path.ts";
+import { findFluxJars } from "./flux.ts";
+import { JarFile } from "./jar-file.ts";
+import { formatBundledStormWarning, formatLinkWarning, linkCheckVariable, linkError } from "./link-errors.ts";
+import { findLinkProblems, type LinkProblem } from "./link-problems.ts";
+import { findChange } from "./storm-changes.ts";
+
+type LinkContext = JavaContext<LinkEvent>;
+
+export interface LinkOptions {
+  /** The program's jar, and then further ones. */
+  readonly jars: readonly string[];
+  /** Jars that the program uses as they are. Default: none. */
+  readonly artifacts?: readonly string[];
+  readonly mainClass: string;
+  /** The path of the program `java`. */
+  readonly java: string;
+  /** The folder that contains Storm's `lib`. */
+  readonly stormHome: string;
+  readonly stormVersion: string;
+}
+
+/** Disposing removes the copies. */
+export interface LinkedJars extends AsyncDisposable {
+  /** What Java gets in place of `jars`, in the same order. */
+  readonly paths: readonly string[];
+  /** These jars must come before them on the class path. Workers do not need them. */
+  readonly front: readonly string[];
+}
+
+/**
+ * Storm's jar of shaded libraries has 40 MB, and few programs need it.
+ * It has Thrift, too, whose classes the generated ones extend.
+ */
+const shadedUse =
+  /storm\/(shade|thrift|guava|commons|curator|generated\/(?!StormTopology|\w+Exception))|thrift7|shade\/storm/;
+
+/**
+ * Warns about libraries that may fail, and about a Storm in the jar.
+ * Throws SL-JAR-LINK if the program's own code does not link.
+ */
+export async function linkJars(context: LinkContext, options: LinkOptions): Promise<LinkedJars> {
+  const { runtime, onEvent } = context;
+  const { fs, processes } = runtime;
+  const open = (paths: readonly string[]) => Promise.all(paths.map((path) => JarFile.open(fs, path)));
+  const flux = await findFluxJars(context, options.mainClass);
+  const [storm, jars, artifacts] = await Promise.all([
+    openStormJars(fs, options.stormHome, /^storm-(?!shaded).*\.jar$/),
+    open([...options.jars, ...flux]),
+    open((options.artifacts ?? []).filter((path) => path.endsWith(".jar"))),
+  ]);
+  const [first] = jars;
+  // Java itself says what is wrong with such a Storm.
+  if (first === undefined || !storm.some(hasStorm))
+    return { paths: options.jars, front: flux, [Symbol.asyncDispose]: async () => {} };
+  const addShaded = async () => storm.push(...(await openStormJars(fs, options.stormHome, /^storm-shaded.*\.jar$/)));
+  if (jars.some(hasStorm)) await addShaded();
+  const programs = jars.map((jar) => readProgramJar(jar, storm));
+  if (!jars.some(hasStorm) && programs.some(usesShaded)) await addShaded();
+  const builtFor = await readBuiltFor(first);
+  const compiled = await loadSupportClasses({ ...context, ...options }, "bridge");
+  const bridge = [...compiled.values()].map((bytes) => new ClassFile(bytes));
+  const isOld = programs.slice(0, 1).some((program) => isForOldStorm(program, builtFor, storm, bridge));
+  const adapted = await adaptJars(programs, storm, bridge, isOld, async (jobs) =>
+    rewriteClasses(await requireRewriter(context, options), jobs),
+  );
+  const classPath = new ClassPath(storm, [...jars, ...artifacts]);
+  const classes = adapted.flatMap((each) => each.classes);
+  // The first jar wins, as on Java's class path.
+  for (const file of classes.toReversed()) classPath.define(file);
+  const mainClass = options.mainClass.replaceAll(".", "/");
+  const problems = findLinkProblems(classPath, classes, mainClass);
+  const facts = { jar: first.path, builtFor, stormVersion: options.stormVersion };
+  const refused = problems.filter((problem) => isCertain(problem, mainClass));
+  if (refused.length > 0 && processes.environment[linkCheckVariable] !== "warn") throw linkError(facts, refused);
+  if (problems.length > 0) onEvent({ type: "jarWarning", text: formatLinkWarning(facts, problems) });
+  // JStorm's own jar is a library here, for its classes below `com.alibaba`.
+  for (const { path } of jars.filter((jar) => hasStorm(jar) && !basename(jar.path).startsWith("jstorm-core-")))
+    onEvent({ type: "jarWarning", text: formatBundledStormWarning({ ...facts, jar: path }) });
+  if (isOld) onEvent({ type: "oldStormDetected", builtFor });
+  const copies = await writeCopies(context, adapted);
+  const count = options.jars.length;
+  return { ...copies, paths: copies.paths.slice(0, count), front: copies.paths.slice(count) };
+}
+
+/** A program for the cluster often has a branch with a LocalCluster, so the jars of the daemons always count. */
+export async function openStormJars(fs: FileSystem, home: string, names: RegExp): Promise<JarFile[]> {
+  const paths = (await findStormJars(fs, home)).filter((path) => names.test(basename(path)));
+  // Best effort: Java, too, passes over a jar that it cannot open.
+  const jars = paths.map((path) => JarFile.open(fs, path).catch(() => null));
+  return (await Promise.all(jars)).filter((jar) => jar !== null);
+}
+
+function usesShaded({ classes }: ProgramJar): boolean {
+  return classes.some(({ bytes }) => shadedUse.test(bytes.toString("latin1")));
+}
+
+/** An old Storm 2 has no ASM that fits, so that of the default Storm serves. */
+async function requireRewriter(context: LinkContext, { java, stormHome }: LinkOptions): Promise<Rewriter> {
+  const own = await findRewriter({ ...context, java, stormHome });
+  if (own !== null) return own;
+  const { home } = await installStorm(context, resolveStorm(context.labHome, apacheStormVersion));
+  return must(await findRewriter({ ...context, java, stormHome: home }), "ASM among the jars of the default Storm");
+}
+
+/**
+ * Libraries have many branches that a program never takes, and Storm calls many methods of its interfaces
+ * only in special cases.
+ */
+function isCertain(problem: LinkProblem, mainClass: string): boolean {
+  const { className, kind } = problem;
+  return !isLibrary(className, mainClass) && (kind !== "unimplemented" || findChange(problem) !== undefined);
+}
+
+/** A library is a package such as `org/example` that the main class is not in. Both names have slashes. */
+export function isLibrary(className: string, mainClass: string): boolean {
+  const getGroup = (name: string) =>
+    /^(org\/apache\/storm\/\w+|org\/apache\/\w+|(com|org|net|io|storm)\/\w+)\//.exec(name)?.[1];
+  return className.startsWith("stormlab/") || ![undefined, getGroup(mainClass)].includes(getGroup(className));
+}
+
+async function writeCopies(
+  { runtime: { fs, random } }: LinkContext,
+  adapted: readonly AdaptedJar[],
+): Promise<Omit<LinkedJars, "front">> {
+  const folder = `${fs.temporaryDirectory}/storm-lab-jars-${random.uint32().toString(16)}`;
+  const paths: string[] = [];
+  try {
+    for (const [index, { jar, changes }] of adapted.entries()) {
+      paths.push(changes.size === 0 ? jar.path : `${folder}/${index}/${basename(jar.path)}`);
+      if (changes.size === 0) continue;
+      // A jar may hold passwords.
+      await fs.makeDirectory(`${folder}/${index}`, 0o700);
+      await fs.writeFile(`${folder}/${index}/${basename(jar.path)}`, jar.copy(changes));
+    }
+  } catch (error) {
+    await fs.remove(folder);
+    throw error;
+  }
+  return { paths, [Symbol.asyncDispose]: () => fs.remove(folder) };
+}

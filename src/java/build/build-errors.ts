@@ -1,0 +1,175 @@
+/** The errors of a build from Java sources. This code is pure. */
+
+import {
+  defineError,
+  exitCodes,
+  fileMissingError,
+  quoteTypedArg,
+  type StormLabError,
+  suggest,
+  verbatim,
+} from "../../platform/base/index.ts";
+import { basename, relative } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { describeMavenFailure, type ToolRun } from "../../tools/index.ts";
+import { jarClassError } from "../jar-errors.ts";
+import type { CompileError } from "./javac.ts";
+import type { ProgramName } from "./program.ts";
+import { describeTypingMistake } from "./typing-mistakes.ts";
+
+export function noSourceError(path: string): StormLabError {
+  return fileMissingError({
+    what: path.endsWith(".java")
+      ? { en: `there is no file ${path}`, zh: `没有文件 ${path}` }
+      : { en: `${path} has no Java source`, zh: `${path} 里没有 Java 源文件` },
+    why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
+    hint: {
+      en: "give the path of a .java file, or of a folder with such files",
+      zh: "指定一个 .java 文件，或含有这类文件的文件夹",
+    },
+  });
+}
+
+/** A hint is one line. More commands are printed above the error. */
+export const commandsInHintMax = 3;
+
+/** `commands`: one for each class with a `main` that could be meant. */
+export function mainClassError(path: string, isAmbiguous: boolean, commands: readonly string[]): StormLabError {
+  return jarClassError({
+    what: isAmbiguous
+      ? {
+          en: `${path} has ${commands.length} programs`,
+          zh: `${path} 里有 ${commands.length} 个程序`,
+        }
+      : { en: `${path} has no main method`, zh: `${path} 里没有 main 方法` },
+    why: {
+      en: "storm-lab runs one class, whose main submits the topology",
+      zh: "storm-lab 只运行一个类，由它的 main 提交 topology",
+    },
+    hint: adviseCommands(commands),
+  });
+}
+
+function adviseCommands(commands: readonly string[]): Text {
+  if (commands.length > commandsInHintMax)
+    return { en: "type one of the commands above", zh: "输入上面的其中一条命令" };
+  if (commands.length > 0) return verbatim(commands.join("\n"));
+  return {
+    en: "name the file with public static void main(String[] args)",
+    zh: "请指定含有 public static void main(String[] args) 的文件",
+  };
+}
+
+/** For a folder in a language that storm-lab does not compile. */
+export function otherLanguageError({ command, path }: ProgramName, language: "Scala" | "Clojure"): StormLabError {
+  const build = language === "Scala" ? "sbt assembly" : "lein uberjar";
+  const run = `storm-lab ${command} JAR CLASS`;
+  return jarClassError({
+    what: { en: `${path} is a project in ${language}`, zh: `${path} 是一个 ${language} 项目` },
+    why: {
+      en: `storm-lab compiles only Java, but it runs a jar in any language`,
+      zh: "storm-lab 只编译 Java，但可以运行任何语言的 jar",
+    },
+    hint: suggest(
+      {
+        en: `{0}   in that folder builds a jar with the library of ${language}, below target\n{1}   runs it`,
+        zh: `{0}   在那个文件夹里运行，会在 target 下生成带有 ${language} 库的 jar\n{1}   运行这个 jar`,
+      },
+      build,
+      run,
+    ),
+  });
+}
+
+/** True if a library or a generated source may mend the error. */
+export function isMissingCode({ message }: CompileError): boolean {
+  return /^(package \S+ does not exist|cannot find symbol|cannot access )/.test(message);
+}
+
+/** Later errors mostly follow from the first ones. */
+const errorsShown = 5;
+
+/** Returns the lines to print above `compileFailedError`: none if its one sentence says all. */
+export function formatCompileErrors(folder: string, errors: readonly CompileError[]): string[] {
+  if (errors[0] !== undefined && describeTypingMistake(errors[0])?.isOfSyntax) return [];
+  return errors.slice(0, errorsShown).flatMap((error) => formatCompileError(folder, error));
+}
+
+/** Returns javac's lines, with the path of the user's own file from `folder` on. */
+function formatCompileError(folder: string, { source, line, message, details }: CompileError): string[] {
+  return [`${source === null ? "" : `${relative(folder, source.path)}:${line}: `}error: ${message}`, ...details];
+}
+
+const javaCompileError = defineError({
+  code: "SL-JAVA-COMPILE",
+  meaning: {
+    en: "Java sources do not compile. The error shows the first message of javac or Maven.",
+    zh: "Java 源文件无法编译。错误里有 javac 或 Maven 的第一条消息。",
+  },
+  hint: {
+    en: "Correct the line that the message names, and run the command again.",
+    zh: "改正消息指出的那一行，再运行一次。",
+  },
+});
+
+/** `errors` has at least one. Paths are shown from `folder` on. */
+export function compileFailedError(folder: string, errors: readonly CompileError[]): StormLabError {
+  const [first = { source: null, line: 0, message: "", details: [] }] = errors;
+  const file = first.source === null ? basename(folder) : relative(folder, first.source.path);
+  // An error is one line, in which a mark would point at nothing.
+  const said = formatCompileError(folder, first)
+    .map((line) => line.trim().replace(/ +/g, " "))
+    .filter((line) => line !== "^");
+  const count =
+    errors.length === 1 ? { en: "", zh: "" } : { en: ` (${errors.length} errors)`, zh: `（${errors.length} 个错误）` };
+  const mistake = describeTypingMistake(first);
+  const site = `${file}:${first.line}`;
+  const code = first.details[0]?.trim() ?? "";
+  return javaCompileError({
+    what:
+      mistake === undefined
+        ? { en: `${file} does not compile${count.en}`, zh: `${file} 无法编译${count.zh}` }
+        : { en: `${site}: ${mistake.what.en}`, zh: `${site}：${mistake.what.zh}` },
+    why: mistake?.isOfSyntax
+      ? { en: `the compiler stops at: ${code}`, zh: `编译器停在了这里：${code}` }
+      : verbatim(said.join("\n")),
+    hint: mistake?.hint ?? advise(errors),
+    exitCode: exitCodes.usage,
+  });
+}
+
+function advise(errors: readonly CompileError[]): Text {
+  const missing = errors.flatMap(({ message }) => /^package (\S+) does not exist/.exec(message)?.[1] ?? []);
+  const [name] = missing;
+  if (name !== undefined && errors[0]?.message.includes(name) === true)
+    return {
+      en: `if ${name} is a library, name it among the dependencies of a pom.xml in this folder; if it is yours, put its sources here`,
+      zh: `如果 ${name} 是第三方库，把它写进这个文件夹里 pom.xml 的 dependencies；如果是你自己的代码，把源文件放到这里`,
+    };
+  if (errors[0]?.details.some((line) => /symbol: +class /.test(line)) === true)
+    return {
+      en: "import that class, or put its source into the same folder, with the same package line",
+      zh: "import 这个类；或把它的源文件放进同一个文件夹，并写上相同的 package 行",
+    };
+  return { en: "correct that line, and run the command again", zh: "改正这一行，再运行一次" };
+}
+
+/** `firstError`: Maven's first line with `[ERROR]` that names a cause. */
+export function mavenBuildError(folder: string, run: ToolRun | null, firstError: string | undefined): StormLabError {
+  const command = `mvn -f ${quoteTypedArg(folder)} package`;
+  return javaCompileError({
+    what: { en: `Maven has built no jar in ${folder}`, zh: `Maven 没有在 ${folder} 里构建出 jar` },
+    why:
+      run?.code === 0
+        ? { en: "its folder target has no jar with the main class", zh: "它的 target 文件夹里没有包含主类的 jar" }
+        : describeMavenFailure(run === null ? null : { ...run, output: firstError ?? run.output }),
+    hint:
+      run === null
+        ? {
+            en: "install Maven, such as the package maven; a plugin of this pom generates code",
+            zh: "安装 Maven，例如软件包 maven；这个 pom 里有插件要生成代码",
+          }
+        : suggest({ en: "{0}   shows all of Maven's messages", zh: "{0}   会显示 Maven 的全部输出" }, command),
+    exitCode: run === null ? exitCodes.preflight : exitCodes.usage,
+  });
+}

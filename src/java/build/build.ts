@@ -1,0 +1,147 @@
+/** Compiles Java sources into a jar. The jar is kept under a checksum of all that it was made from. */
+import { createHash } from "node:crypto";
+import { basename, dirname, resolve } from "../../platform/base/paths.ts";
+import { zip } from "../../platform/base/zip.ts";
+import { type FileSystem, listFolderIfExists, replaceFile } from "../../runtime/index.ts";
+import {
+  type Artifact,
+  type ArtifactRepository,
+  apacheStormVersion,
+  buildPom,
+  readLocalJavaFacts,
+  requireJava,
+} from "../../tools/index.ts";
+import { builtForFile } from "../bridge/built-for.ts";
+import type { BuildEvent, JavaContext } from "../context.ts";
+import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
+import { compileFailedError, formatCompileErrors, isMissingCode, mainClassError } from "./build-errors.ts";
+import { compileForAnyStorm, type Tools } from "./compile-for-storm.ts";
+import type { CompileError } from "./javac.ts";
+import { findLibraries } from "./libraries.ts";
+import { buildWithMaven } from "./maven-build.ts";
+import { findProgram, getWorkingFolder, type ProgramFiles, type ProgramName, readProgramFiles } from "./program.ts";
+import { noLibraries, resolveArtifacts } from "./resolve-artifacts.ts";
+import { SourceTree } from "./source-tree.ts";
+
+export interface BuildOptions extends ProgramName {
+  /** Apache Storm's folder, archive or version. Absent or empty: storm-lab's default. */
+  readonly stormHome?: string | undefined;
+  /** Further jars for the compiler, as absolute paths. Default: none. */
+  readonly jars?: readonly string[];
+  /** Further Maven artifacts for the compiler. Default: none. */
+  readonly artifacts?: readonly Artifact[];
+  /** Further repositories for `artifacts`. Default: none. */
+  readonly repositories?: readonly ArtifactRepository[];
+}
+
+export interface JavaBuild {
+  /** An absolute path. */
+  readonly jar: string;
+  /** The libraries besides Storm, as absolute paths. The program needs them on its class path. */
+  readonly jars: readonly string[];
+  readonly mainClass: string;
+  /** `argv` without the name of the class. */
+  readonly args: readonly string[];
+  /** The folder in which the program runs, an absolute path. Null means the user's own. */
+  readonly workingFolder: string | null;
+}
+
+/** The cache keeps so many jars. */
+const buildsKept = 30;
+
+/**
+ * Compiles only what the main class needs. Only Maven writes into the user's folder, and only for a pom that
+ * generates code. Throws SL-FILE-MISSING, SL-JAR-CLASS, SL-JAVA-COMPILE, SL-JAR-ARTIFACTS, SL-APACHE-JAVA,
+ * SL-APACHE-MAVEN and SL-APACHE-HOME.
+ */
+export async function buildJavaSources(context: JavaContext<BuildEvent>, options: BuildOptions): Promise<JavaBuild> {
+  const { runtime, labHome } = context;
+  const tree = new SourceTree(runtime.fs);
+  const software = resolveStorm(labHome, options.stormHome || apacheStormVersion);
+  const [main, facts] = await Promise.all([
+    findProgram(tree, options, (commands) => printLines(context, commands)),
+    readLocalJavaFacts(runtime, [software]),
+  ]);
+  const { source, mainClass, given } = main;
+  const files = await readProgramFiles(tree, source, given);
+  const [project] = files.projects;
+  const java = await requireJava(runtime, facts);
+  const libraries = await findLibraries(context, files);
+  const { artifacts = [] } = options;
+  const request = { artifacts, poms: [buildPom(artifacts, options.repositories)], excluded: [] };
+  const ofOptions = artifacts.length === 0 ? noLibraries : await resolveArtifacts(context, request);
+  if (ofOptions.failure !== null) throw ofOptions.failure;
+  const storm = await findStormJars(runtime.fs, (await installStorm(context, software)).home);
+  const tools = { java, storm, libraries: [...libraries.jars, ...(options.jars ?? []), ...ofOptions.jars] };
+  const workingFolder = getWorkingFolder(project);
+  const args = await Promise.all(main.args.map((arg) => keepMeaning(runtime.fs, arg, workingFolder)));
+  const built = await buildJar(context, files, tools);
+  if (typeof built === "string" && mainClass === "") throw mainClassError(options.path, false, []);
+  if (typeof built !== "string" && !(project.build.generatesCode && built.some(isMissingCode))) {
+    printLines(context, formatCompileErrors(project.folder, built));
+    throw (built.some(isMissingCode) ? libraries.failure : null) ?? compileFailedError(project.folder, built);
+  }
+  const jar = typeof built === "string" ? built : await buildWithMaven(context, project, mainClass, java);
+  await libraries.remember();
+  return { jar, jars: libraries.jars, mainClass, args, workingFolder };
+}
+
+function printLines({ onEvent }: JavaContext<BuildEvent>, lines: readonly string[]): void {
+  for (const line of lines) onEvent({ type: "output", stream: "stderr", line });
+}
+
+/** Returns the jar, or the compiler's errors. */
+async function buildJar(
+  context: JavaContext<BuildEvent>,
+  program: ProgramFiles,
+  tools: Tools,
+): Promise<string | readonly CompileError[]> {
+  const { fs, random } = context.runtime;
+  const { sources, resources, projects } = program;
+  const [{ folder, build }] = projects;
+  const files = new Map<string, Uint8Array>();
+  for (const [name, path] of resources) files.set(name, await fs.readFile(path));
+  const libraryStats = await Promise.all(tools.libraries.map((path) => fs.stat(path)));
+  const texts = sources.map(({ name, text }) => [name, text]);
+  const sizes = [...files].map(([name, bytes]) => [name, bytes.length]);
+  const hash = createHash("sha256").update(JSON.stringify([tools, libraryStats, build, texts, sizes]));
+  for (const bytes of files.values()) hash.update(bytes);
+  const builds = `${context.labHome}/java/builds`;
+  const jar = `${builds}/${hash.digest("hex").slice(0, 16)}/${basename(folder) || "app"}.jar`;
+  if ((await fs.stat(jar)) !== null) return jar;
+  const { classes, errors, builtFor } = await compileForAnyStorm(context, sources, build, tools);
+  if (errors.length > 0) return errors;
+  if (builtFor !== null) files.set(builtForFile, Buffer.from(builtFor));
+  await removeOldBuilds(fs, builds);
+  await fs.makeDirectory(dirname(jar));
+  await replaceFile(fs, jar, zip(addFolders(new Map([...files, ...classes]))), `.${random.uint32()}`);
+  return jar;
+}
+
+/** A library that scans a package, as Spring and MyBatis do, finds it by the entry of its folder. */
+function addFolders(files: ReadonlyMap<string, Uint8Array>): Map<string, Uint8Array> {
+  const folders = [...files.keys()].flatMap((path) =>
+    [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index + 1)),
+  );
+  return new Map([...folders.map((folder) => [folder, new Uint8Array()] as const), ...files]);
+}
+
+/**
+ * The program runs in its project's folder, but the user may have named a file of the shell's.
+ * A plain word may be a topology's name.
+ */
+async function keepMeaning(fs: FileSystem, arg: string, workingFolder: string | null): Promise<string> {
+  if (workingFolder === null || workingFolder === resolve(".")) return arg;
+  // Best effort: the argument may be any text.
+  const kind = (await fs.stat(resolve(arg)).catch(() => null))?.kind;
+  const isPath = kind !== undefined && /[./\\]/.test(arg);
+  return isPath ? resolve(arg) : arg;
+}
+
+async function removeOldBuilds(fs: FileSystem, builds: string): Promise<void> {
+  const paths = (await listFolderIfExists(fs, builds)).map((name) => `${builds}/${name}`);
+  const dated = await Promise.all(
+    paths.map(async (path) => ({ path, modifiedMs: (await fs.stat(path))?.modifiedMs ?? 0 })),
+  );
+  for (const { path } of dated.sort((a, b) => b.modifiedMs - a.modifiedMs).slice(buildsKept)) await fs.remove(path);
+}

@@ -1,0 +1,51 @@
+/**
+ * Finds the Flux files of a project in Java.
+ * Such a project has no `main`: Storm's Flux builds the topology from the file.
+ */
+import { join, relative, resolve } from "../../platform/base/paths.ts";
+import { readTextIfExists } from "../../runtime/index.ts";
+import { fluxMainClass } from "../bridge/flux.ts";
+import { formatCommand } from "../jar-errors.ts";
+import { mainClassError } from "./build-errors.ts";
+import { hasTopology, type MainClass, type Programs } from "./main-class.ts";
+import type { ProgramName } from "./program.ts";
+import { listClassNames, parseSourceFile } from "./source-file.ts";
+import type { SourceTree } from "./source-tree.ts";
+
+const yamlName = /\.ya?ml$/;
+/** A file that is only included has no name, or no spouts. */
+const topologyKeys = [/^name\s*:/m, /^(spouts|topologySource|includes)\s*:/m];
+
+/**
+ * Returns Flux as the program if the first argument names a Flux file of the folder, or if the folder has one and no
+ * other program with a topology. Returns null otherwise. Throws SL-JAR-CLASS if it has several.
+ */
+export async function findFluxProgram(
+  tree: SourceTree,
+  name: ProgramName,
+  { sources, given }: Programs,
+): Promise<MainClass | null> {
+  if (given === null || name.command === "run") return null;
+  const [first = "", ...rest] = name.argv;
+  const mains = sources.filter(({ mainClasses }) => mainClasses.length > 0);
+  const isMainNamed = mains.some(({ mainClasses }) => mainClasses.some((each) => `.${each}`.endsWith(`.${first}`)));
+  const hasProgram = isMainNamed || mains.some((source) => hasTopology({ source }));
+  if (hasProgram && !yamlName.test(first)) return null;
+  const texts = new Map<string, string>();
+  for (const path of (await tree.listBelow(given)).filter((each) => yamlName.test(each)))
+    texts.set(path, (await readTextIfExists(tree.fs, path)) ?? "");
+  const files = [...texts].flatMap(([path, text]) => (topologyKeys.every((key) => key.test(text)) ? [path] : []));
+  const named = files.find((path) => path === resolve(first) || path === resolve(given, first));
+  const [path = named] = named === undefined && !hasProgram ? files : [];
+  if (path === undefined) return null;
+  if (named === undefined && files.length > 1) {
+    const getWords = (file: string) => [name.path, join(name.path, relative(given, file))];
+    const commands = files.map((file) => formatCommand(name.command, getWords(file), name.argv));
+    throw mainClassError(name.path, true, commands);
+  }
+  // The build starts from a source without code that names the same classes. Those of included files count, too.
+  const used = [...texts].filter(([each]) => each === path || !files.includes(each));
+  const literals = used.flatMap(([, text]) => listClassNames(text)).map((className) => `"${className}"`);
+  const source = { ...parseSourceFile(path, new Uint8Array()), name: "Flux", literals };
+  return { source, mainClass: fluxMainClass, args: ["--no-splash", ...(named === undefined ? name.argv : rest), path] };
+}

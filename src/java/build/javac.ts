@@ -1,0 +1,90 @@
+/** Compiles a user's sources, and reads the compiler's errors. */
+
+import { dirname, join, toSlashes } from "../../platform/base/paths.ts";
+import { createTemporaryFolder } from "../../runtime/index.ts";
+import type { Java } from "../../tools/index.ts";
+import { openClassArchive } from "../class-archive.ts";
+import type { JavaContext } from "../context.ts";
+import { runJavac } from "../run-javac.ts";
+import type { SourceFile } from "./source-file.ts";
+
+export interface CompileOptions {
+  readonly java: Java;
+  readonly sources: readonly SourceFile[];
+  readonly classPath: readonly string[];
+  /** The Java that the classes are for; at most that of `java`. */
+  readonly release: number;
+  /** The jar of Lombok, which writes methods while javac works. Null: the sources do not use it. */
+  readonly lombok: string | null;
+}
+
+export interface CompileError {
+  /** Null: the error is in no source, such as a damaged jar. */
+  readonly source: SourceFile | null;
+  readonly line: number;
+  readonly message: string;
+  /** The further lines of javac: the code, a mark below it, and often the symbol. */
+  readonly details: readonly string[];
+}
+
+/** `classes` has the files by their paths in a jar. It is empty if there are errors. */
+export interface Compilation {
+  readonly classes: ReadonlyMap<string, Uint8Array>;
+  readonly errors: readonly CompileError[];
+}
+
+/** javac loads this class when it writes its first method, so not for sources with errors. */
+const generatorClass = "com/sun/tools/javac/jvm/Code$State";
+
+/** Compiles copies in UTF-8, under the names that javac demands. Throws SL-APACHE-JAVA if this Java has no compiler. */
+export async function compile(
+  { runtime, labHome }: Pick<JavaContext, "runtime" | "labHome">,
+  { java, sources, classPath, release, lombok }: CompileOptions,
+): Promise<Compilation> {
+  const { fs } = runtime;
+  await using work = await createTemporaryFolder(runtime, "storm-lab-javac-");
+  const copies = sources.map(({ name }, at) => join(work.path, `${at}`, `${name}.java`));
+  for (const [at, copy] of copies.entries()) {
+    await fs.makeDirectory(dirname(copy));
+    await fs.writeFile(copy, Buffer.from(sources[at]?.text ?? ""));
+  }
+  const archiveOptions = {
+    javaHome: java.home,
+    prefix: `${labHome}/java/javac`,
+    classPath: [],
+    requiredClass: generatorClass,
+    isDetached: true,
+  };
+  const archive = lombok === null ? await openClassArchive(runtime, archiveOptions) : null;
+  const { classes, lines } = await runJavac(runtime, java, {
+    sources: copies,
+    classPath: lombok === null ? classPath : [...classPath, lombok],
+    release: release < java.version ? release : null,
+    options: [
+      ...(lombok === null ? ["-proc:none"] : ["-processorpath", lombok]),
+      "-g",
+      "-Xlint:none",
+      "-Xmaxerrs",
+      "1000",
+    ],
+    jvmOptions: archive?.flags ?? ["--add-modules=ALL-SYSTEM"],
+  }).finally(() => archive?.finish());
+  if (classes !== null) return { classes, errors: [] };
+  return { classes: new Map(), errors: parseErrors(lines, (copy) => sources[copies.indexOf(toSlashes(copy))]) };
+}
+
+/** Returns at least one error. */
+function parseErrors(lines: readonly string[], findSource: (copy: string) => SourceFile | undefined): CompileError[] {
+  const errors: CompileError[] = [];
+  let details: string[] = [];
+  for (const text of lines) {
+    const [, copy = "", line = "0", kind, message = ""] =
+      /^(?:((?:\/|[A-Za-z]:).*\.java):(\d+): )?(error|warning|Note): (.*)/.exec(text) ?? [];
+    if (kind !== undefined || /^\d+ (error|warning)s?$/.test(text)) details = [];
+    else details.push(text);
+    if (kind === "error") errors.push({ source: findSource(copy) ?? null, line: Number(line), message, details });
+  }
+  if (errors.length > 0) return errors;
+  const message = lines.find((line) => !line.startsWith("Picked up ")) ?? "javac has ended without a message";
+  return [{ source: null, line: 0, message, details: [] }];
+}

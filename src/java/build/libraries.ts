@@ -1,0 +1,194 @@
+/**
+ * Gets the libraries that a program needs: those of its build files, and those that old Storms or Java 8 brought along.
+ */
+import { basename, dirname } from "../../platform/base/paths.ts";
+import type { FileSystem } from "../../runtime/index.ts";
+import {
+  type ArtifactRequest,
+  apacheStormVersion,
+  getPinnedLibraries,
+  hasName,
+  type PinnedLibrary,
+} from "../../tools/index.ts";
+import { hasStorm } from "../bridge/adapt-jars.ts";
+import { JarFile } from "../bridge/jar-file.ts";
+import type { BuildEvent, JavaContext } from "../context.ts";
+import { type BuildFile, stormItself } from "./build-file.ts";
+import type { ProgramFiles } from "./program.ts";
+import { type Libraries, resolveArtifacts } from "./resolve-artifacts.ts";
+import { listClassNames, listLikelyPackages, listPackages, type SourceFile } from "./source-file.ts";
+
+/**
+ * These serve where no pom brings them: for single files, for finished jars, and for a Storm that is gone.
+ * `file` matches the name of a jar that has the package, too.
+ */
+const implied: ReadonlyArray<{ packageName: string; file: RegExp; libraries: readonly PinnedLibrary[] }> = [
+  { packageName: "com.google.common", file: /^guava-/, libraries: ["guava"] },
+  { packageName: "org.json.simple", file: /^json[-_]simple/, libraries: ["jsonSimple"] },
+  { packageName: "org.joda.time", file: /^joda-time-/, libraries: ["jodaTime"] },
+  { packageName: "org.apache.commons.collections", file: /^commons-collections-3/, libraries: ["commonsCollections"] },
+  { packageName: "clojure", file: /^clojure-\d/, libraries: ["clojure"] },
+  { packageName: "javax.xml.bind", file: /^jaxb-(impl|runtime)-/, libraries: ["jaxbApi", "jaxbRuntime"] },
+  { packageName: "com.alibaba.jstorm", file: /^jstorm-core-/, libraries: ["jstorm"] },
+];
+
+/** Other jars are not read, since Kafka and Scala alone have 10,000 classes. */
+const connectorFile = /storm|trident|spout|bolt/i;
+/** In a jar with all its libraries, the connectors of Storm 0.x have these packages. */
+const connectorClass = /^(storm|backtype\/storm\/contrib)\/.*\.class$/;
+
+/**
+ * Java, Storm and its logging have these packages.
+ * Connectors such as `org.apache.storm.kafka` are told by their libraries.
+ */
+const presentPackage =
+  /^(java|backtype\.storm(?!\.contrib)|storm\.trident|org\.apache\.(storm|thrift7|log4j|logging)|org\.slf4j|lombok)(\.|$)/;
+
+/** For these, Maven need not find out what an old Storm has brought along. */
+const ofRunningStorm =
+  /^(javax?\.(?!servlet)|org\.apache\.commons\.(lang|io|codec|logging)|org\.yaml|com\.(esotericsoftware|codahale))/;
+
+/** The group is the first word below one of Storm's packages. */
+const belowStorm = /^(?:org\.apache\.storm|backtype\.storm|storm\.trident)\.(\w+)/;
+
+/**
+ * Maven runs only if the code names a package that is not there without it.
+ * So a library that no needed file uses cannot stop it.
+ */
+export async function findLibraries(context: JavaContext<BuildEvent>, files: ProgramFiles): Promise<Libraries> {
+  const { sources } = files;
+  const builds = files.projects.map(({ build }) => build);
+  const packages = listLibraryPackages(sources, [
+    ...builds.flatMap(({ dependencies }) => dependencies.map(({ artifact }) => artifact)),
+    ...files.jars.map((path) => basename(path)),
+  ]);
+  const resolved: Libraries[] = [];
+  for (const build of packages.length > 0 ? builds : []) {
+    const request = createRequest(build, files);
+    if (request.artifacts.length > 0 || mayInheritLibraries(build, packages))
+      resolved.push(await resolveArtifacts(context, request, packages));
+  }
+  const jars = [
+    ...resolved.map((each) => each.jars).reduce(joinClassPaths, []),
+    ...(packages.length > 0 ? files.jars : []),
+  ];
+  const absent = implied.filter(({ file }) => !jars.some((path) => file.test(basename(path))));
+  const connectors = await readConnectorClasses(context.runtime.fs, jars);
+  const lacking = absent.filter(
+    ({ packageName }) =>
+      usesPackage(sources, packageName) || connectors.some((bytes) => bytes.includes(toFolder(packageName))),
+  );
+  const supplied = await installLibraries(
+    context,
+    lacking.flatMap(({ libraries }) => libraries),
+  );
+  return {
+    jars: [...jars, ...supplied],
+    failure: resolved.find(({ failure }) => failure !== null)?.failure ?? null,
+    remember: async () => {
+      for (const each of resolved) await each.remember();
+    },
+  };
+}
+
+/**
+ * Returns the libraries that the connectors in a program's finished jars take for granted, and that these jars lack.
+ * Such a jar is built without Storm, and so without what its Storm brought along. Throws SL-APACHE-MAVEN.
+ */
+export async function findImpliedLibraries(
+  context: JavaContext<BuildEvent>,
+  paths: readonly string[],
+): Promise<string[]> {
+  const jars = await openWithoutStorm(context.runtime.fs, paths);
+  const names = jars.flatMap((jar) => [...jar.names]);
+  const connectors = jars.flatMap((jar) => readClasses(jar, connectorClass));
+  const lacking = implied.filter(({ packageName }) => {
+    const folder = toFolder(packageName);
+    return connectors.some((bytes) => bytes.includes(folder)) && !names.some((name) => name.startsWith(folder));
+  });
+  return installLibraries(
+    context,
+    lacking.flatMap(({ libraries }) => libraries),
+  );
+}
+
+/** A library for Storm takes for granted what its Storm brought along, as storm-kafka 0.9 does with json-simple. */
+async function readConnectorClasses(fs: FileSystem, jars: readonly string[]): Promise<Buffer[]> {
+  const paths = jars.filter((path) => connectorFile.test(basename(path)));
+  return (await openWithoutStorm(fs, paths)).flatMap((jar) => readClasses(jar, /\.class$/));
+}
+
+/** Leaves out a jar that contains Storm, and a broken one. The link step says what is wrong with these. */
+async function openWithoutStorm(fs: FileSystem, paths: readonly string[]): Promise<JarFile[]> {
+  // Best effort: the link step opens these jars again.
+  const opened = await Promise.all(paths.map((path) => JarFile.open(fs, path).catch(() => null)));
+  return opened.filter((jar) => jar !== null).filter((jar) => !hasStorm(jar));
+}
+
+function readClasses(jar: JarFile, names: RegExp): Buffer[] {
+  return [...jar.names].flatMap((name) => (names.test(name) ? (jar.read(name) ?? []) : []));
+}
+
+function toFolder(packageName: string): string {
+  return `${packageName.replaceAll(".", "/")}/`;
+}
+
+/** Returns the paths of the jars. Throws SL-APACHE-MAVEN. */
+export function installLibraries(context: JavaContext<BuildEvent>, names: readonly PinnedLibrary[]): Promise<string[]> {
+  return getPinnedLibraries(context.runtime, context.labHome, names, (coordinates) =>
+    context.onEvent({ type: "librariesDownloadStarted", coordinates }),
+  );
+}
+
+/** True if the code names this package, or one below it. */
+export function usesPackage(sources: readonly SourceFile[], packageName: string): boolean {
+  return sources.some((source) => [...listPackages(source)].some((each) => `${each}.`.startsWith(`${packageName}.`)));
+}
+
+function createRequest(
+  { poms, dependencies, stormVersion }: BuildFile,
+  { projects, sources }: ProgramFiles,
+): ArtifactRequest {
+  const excluded = [
+    // The sources of a sibling are compiled with the program.
+    ...projects.slice(1).flatMap(({ artifactId }) => (artifactId === null ? [] : { group: "*", artifact: artifactId })),
+    // Many poms name JUnit without the scope `test`.
+    ...(sources.some(({ code }) => /\bjunit\./.test(code)) ? [] : [{ group: "junit", artifact: "junit" }]),
+    // The running Storm has all of this, and RocksDB alone is 70 MB.
+    ...(stormVersion === apacheStormVersion ? stormItself : [{ group: "org.rocksdb", artifact: "rocksdbjni" }]),
+  ];
+  return { poms, excluded, artifacts: dependencies.filter((each) => !excluded.some((name) => hasName(each, name))) };
+}
+
+/** True if the code may use a library that comes with the project's own Storm, or from a parent. */
+function mayInheritLibraries({ poms, stormVersion }: BuildFile, packages: readonly string[]): boolean {
+  const isSupplied = (name: string) =>
+    ofRunningStorm.test(name) || implied.some(({ packageName }) => name.startsWith(packageName));
+  return poms.length > 0 && stormVersion !== apacheStormVersion && !packages.every(isSupplied);
+}
+
+/** Of two versions of a library the first one counts. Maven keeps a jar in `ARTIFACT/VERSION/`. */
+function joinClassPaths(first: readonly string[], second: readonly string[]): readonly string[] {
+  const present = new Set(first.map((path) => dirname(dirname(path))));
+  return [...first, ...second.filter((path) => !present.has(dirname(dirname(path))))];
+}
+
+/**
+ * Returns the packages that the code takes from libraries. `libraries`: the names of the project's artifacts and jars.
+ */
+export function listLibraryPackages(sources: readonly SourceFile[], libraries: readonly string[]): string[] {
+  const own = new Set(sources.map(({ packageName }) => packageName));
+  const connectors = libraries.flatMap((name) => /^(?:storm-|trident-)?([a-z]+)/.exec(name)?.[1] ?? []);
+  const isConnector = (name: string) => connectors.includes(belowStorm.exec(name)?.[1] ?? "");
+  const named = sources.flatMap((source) => [
+    ...listLikelyPackages(source),
+    ...source.literals.flatMap(listClassNames).map((name) => name.slice(0, name.lastIndexOf("."))),
+  ]);
+  const isForeign = (name: string) => !own.has(name) && (isConnector(name) || !presentPackage.test(name));
+  // Code in a connector's own package, such as `storm.kafka`, uses its classes without an import.
+  const shared = [...own].filter((name) =>
+    connectors.includes(/^(?:org\.apache\.)?storm\.(\w+)/.exec(name)?.[1] ?? ""),
+  );
+  // No import names the driver of a database.
+  return [...new Set([...named.filter((name) => name === "java.sql" || isForeign(name)), ...shared])].sort();
+}

@@ -1,0 +1,113 @@
+/** Decides which class of some sources runs. This code is pure. */
+import { join, relative, resolve } from "../../platform/base/paths.ts";
+import { formatCommand } from "../jar-errors.ts";
+import { commandsInHintMax, mainClassError } from "./build-errors.ts";
+import type { ProgramName } from "./program.ts";
+import type { SourceFile } from "./source-file.ts";
+
+/** What a path holds. */
+export interface Programs {
+  /** The file, or all sources of the folder. */
+  readonly sources: readonly SourceFile[];
+  /** The folder, as an absolute path. Null means that the path is a file. */
+  readonly given: string | null;
+  /** The main class that the build file names. Null means that there is none, or there are several projects. */
+  readonly usual: string | null;
+  /** The sources around a file that has no `main`. */
+  readonly neighbours: readonly SourceFile[];
+}
+
+export interface MainClass {
+  readonly source: SourceFile;
+  /** An empty string means that the source has a `main` that is in no class, so it will hardly compile. */
+  readonly mainClass: string;
+  /** The program's own arguments. */
+  readonly args: readonly string[];
+}
+
+/** A program, and the words that run it. */
+export interface ProgramChoice extends ProgramName {
+  /** The name of its class, or the path of its file if another class has the same name. */
+  readonly title: string;
+}
+
+/**
+ * Projects also have a `main` to try a helper, or to make data.
+ * One that has a topology names one, or a class that submits.
+ */
+const topologyWord = /Topolog|StormSubmitter|LocalCluster/;
+
+/**
+ * The first argument may name the class, as after a jar, also without its package.
+ * Otherwise it is the one of the file, or the only one of the folder that has a topology or that the build file names.
+ * Throws SL-JAR-CLASS. `onLongList` gets the commands before, if they are too many for the error's one line.
+ */
+export function chooseMainClass(
+  name: ProgramName,
+  programs: Programs,
+  onLongList: (commands: readonly string[]) => void,
+): MainClass {
+  const candidates = listCandidates(name, programs);
+  const [only] = candidates;
+  if (only !== undefined && candidates.length === 1) return only;
+  // A missing brace may hide `main`. Then the compiler's error says more.
+  const broken = programs.sources.find(({ code }) => /\bvoid\s+main\s*\(/.test(code));
+  if (only === undefined && broken !== undefined) return { source: broken, mainClass: "", args: name.argv };
+  const shown = only === undefined ? preferTopologies(listMains(programs.neighbours, name.argv)) : candidates;
+  const commands = shown.map((main) => {
+    const { path, argv } = toChoice(name, programs, main);
+    const isClassNamed = argv.length > main.args.length;
+    return formatCommand(
+      name.command,
+      [path, ...(isClassNamed ? [main.mainClass] : []), ...(name.options ?? [])],
+      main.args,
+    );
+  });
+  if (commands.length > commandsInHintMax) onLongList(commands);
+  throw mainClassError(name.path, only !== undefined, commands);
+}
+
+/** Returns the programs among which `chooseMainClass` cannot decide. */
+export function listChoices(name: ProgramName, programs: Programs): ProgramChoice[] {
+  const candidates = listCandidates(name, programs);
+  return candidates.length > 1 ? candidates.map((main) => toChoice(name, programs, main)) : [];
+}
+
+function listCandidates({ command, argv }: ProgramName, { sources, given, usual }: Programs): MainClass[] {
+  const all = listMains(sources, argv);
+  const [first, ...rest] = argv;
+  const exact = all.filter(({ mainClass }) => mainClass === first);
+  const similar = all.filter(({ mainClass }) => first !== undefined && mainClass.endsWith(`.${first}`));
+  // After a file with one `main`, a simple name is more likely the name of the topology.
+  const isArgument = given === null && all.length === 1 && first?.includes(".") !== true;
+  const named = exact.length > 0 ? exact : similar;
+  if (named.length > 0 && !isArgument) return named.map((main) => ({ ...main, args: rest }));
+  if (given === null) return all.slice(0, 1);
+  // A build file's main class is often left over from the first program, so it hides no other.
+  const isUsual = ({ mainClass }: MainClass) => mainClass === usual;
+  if (command === "run") return all.every(hasTopology) ? all : all.filter((main) => !hasTopology(main));
+  const topologies = all.filter(hasTopology);
+  if (topologies.length === 0) return all.some(isUsual) ? all.filter(isUsual) : all;
+  return [...all.filter(isUsual), ...topologies.filter((main) => !isUsual(main))];
+}
+
+function listMains(sources: readonly SourceFile[], args: readonly string[]): MainClass[] {
+  return sources.flatMap((source) => source.mainClasses.map((mainClass) => ({ source, mainClass, args })));
+}
+
+function preferTopologies(mains: MainClass[]): MainClass[] {
+  return mains.some(hasTopology) ? mains.filter(hasTopology) : mains;
+}
+
+export function hasTopology({ source }: Pick<MainClass, "source">): boolean {
+  return topologyWord.test(source.code);
+}
+
+function toChoice({ command, path }: ProgramName, { sources, given }: Programs, main: MainClass): ProgramChoice {
+  const { source, mainClass, args } = main;
+  const isUnique = sources.filter(({ mainClasses }) => mainClasses.includes(mainClass)).length === 1;
+  if (given !== null && isUnique) return { command, path, argv: [mainClass, ...args], title: mainClass };
+  const below = relative(resolve(path), source.path);
+  const argv = source.mainClasses.length > 1 ? [mainClass, ...args] : args;
+  return { command, path: join(path, below), argv, title: below };
+}

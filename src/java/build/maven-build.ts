@@ -1,0 +1,50 @@
+/** Has Maven build a project whose pom generates code. */
+
+import { join } from "../../platform/base/paths.ts";
+import { type FileSystem, listFolderIfExists } from "../../runtime/index.ts";
+import { type Java, runTool } from "../../tools/index.ts";
+import type { BuildEvent, JavaContext } from "../context.ts";
+import { listJarClasses } from "../jar-classes.ts";
+import { mavenBuildError } from "./build-errors.ts";
+import { listJavaSources } from "./program.ts";
+import type { Project } from "./project.ts";
+import { findNewer } from "./stale-jar.ts";
+
+/**
+ * Runs `mvn package` without tests, unless the jar is newer than the sources. Returns the jar. Throws SL-JAVA-COMPILE.
+ */
+export async function buildWithMaven(
+  { runtime, onEvent }: JavaContext<BuildEvent>,
+  project: Project,
+  mainClass: string,
+  java: Java,
+): Promise<string> {
+  const { fs } = runtime;
+  const folder = project.root;
+  const target = join(project.folder, "target");
+  const old = await findJar(fs, target, mainClass);
+  if (old !== null && (await findNewer(fs, await listJavaSources(fs, folder), old)) === null) return old;
+  onEvent({ type: "mavenBuildStarted", folder });
+  let firstError: string | undefined;
+  const args = ["-B", "-q", "-f", folder, "-DskipTests", "-Dmaven.jar.forceCreation=true", "package"];
+  const onLine = (line: string) => {
+    if (/\[ERROR\] (?!COMPILATION ERROR)/.test(line)) firstError ??= line;
+  };
+  const run = await runTool(runtime, "mvn", args, onLine, { JAVA_HOME: java.home });
+  const jar = run?.code === 0 ? await findJar(fs, target, mainClass) : null;
+  if (jar === null) throw mavenBuildError(folder, run, firstError);
+  return jar;
+}
+
+/** A build may leave a jar with the libraries and one without. The one that it has written last is the complete one. */
+async function findJar(fs: FileSystem, target: string, mainClass: string): Promise<string | null> {
+  const names = (await listFolderIfExists(fs, target)).filter((name) => /^(?!original-).*\.jar$/.test(name));
+  const jars = await Promise.all(
+    names.map(async (name) => ({ path: join(target, name), stat: await fs.stat(join(target, name)) })),
+  );
+  for (const { path } of jars.sort((a, b) => (b.stat?.modifiedMs ?? 0) - (a.stat?.modifiedMs ?? 0))) {
+    // Best effort: a broken jar of an earlier build may lie beside the right one.
+    if ((await listJarClasses(fs, path).catch(() => null))?.has(mainClass) === true) return path;
+  }
+  return null;
+}

@@ -1,0 +1,81 @@
+/**
+ * Reads folders and the names of libraries from a pom.xml and its parents. Maven resolves the libraries.
+ * This code is pure. Source: Maven, POM Reference.
+ */
+import {
+  createPomReader,
+  findXml,
+  hasName,
+  type PomReader,
+  type Poms,
+  readArtifact,
+  type XmlElement,
+} from "../../tools/index.ts";
+import { type BuildFile, type ResourceFolder, splitDependencies } from "./build-file.ts";
+
+/** Plugins that write sources, or compile another language. */
+const generator = /protoc|protobuf|thrift|avro|antlr|jaxb|xjc|javacc|cxf|scala|kotlin|groovy|templating|generat|2pojo/;
+
+export function parsePom(poms: Poms): BuildFile {
+  const read = createPomReader(poms);
+  const findAll = (...path: string[]) => poms.flatMap((pom) => findXml(pom, ...path));
+  const managed = findAll("dependencyManagement", "dependencies", "dependency");
+  // Programs for Storm often have one profile for the IDE and one for the cluster, which differ only in Storm's scope.
+  const declared = [
+    ...findAll("dependencies", "dependency"),
+    ...findAll("profiles", "profile", "dependencies", "dependency"),
+  ]
+    .map((element) => readDependency(element, managed, read))
+    .filter(({ scope }) => scope !== "test");
+  const artifacts = declared.filter(({ scope }) => scope !== "system").map(({ artifact }) => artifact);
+  const plugins = findAll("build", "plugins", "plugin");
+  return {
+    ...splitDependencies(artifacts.filter((each, index) => artifacts.findIndex((one) => hasName(one, each)) === index)),
+    release: readRelease(poms, plugins, read),
+    poms,
+    jars: declared.flatMap(({ systemPath }) => systemPath ?? []),
+    resources: findAll("build", "resources", "resource").map((element) => readResources(element, read)),
+    mainClass: poms.slice(0, 1).flatMap((pom) => findMainClasses(pom, read))[0] ?? null,
+    generatesCode:
+      plugins.some((plugin) => generator.test(read(plugin, "artifactId") ?? "")) ||
+      plugins.some((plugin) => findXml(plugin, "configuration", "annotationProcessorPaths").length > 0),
+  };
+}
+
+function readDependency(element: XmlElement, managed: readonly XmlElement[], read: PomReader) {
+  const own = readArtifact(element, read);
+  const entry = managed.find((each) => hasName(readArtifact(each, read), own)) ?? element;
+  return {
+    artifact: { ...own, version: own.version || readArtifact(entry, read).version },
+    scope: read(element, "scope") ?? read(entry, "scope"),
+    systemPath: read(element, "systemPath"),
+  };
+}
+
+function readRelease(poms: readonly XmlElement[], plugins: readonly XmlElement[], read: PomReader): number | null {
+  const names = ["release", "target"];
+  const releases = [
+    ...poms.flatMap((pom) => names.map((name) => read(pom, "properties", `maven.compiler.${name}`))),
+    ...plugins.flatMap((plugin) => names.map((name) => read(plugin, "configuration", name))),
+  ];
+  return releases.map((release) => Number(release?.replace(/^1\./, ""))).find((release) => release > 0) ?? null;
+}
+
+function readResources(element: XmlElement, read: PomReader): ResourceFolder {
+  const includes = findXml(element, "includes", "include").flatMap((each) => read(each) ?? []);
+  const excludes = findXml(element, "excludes", "exclude").flatMap((each) => read(each) ?? []);
+  const target = read(element, "targetPath");
+  return {
+    folder: read(element, "directory") ?? "src/main/resources",
+    // A path with a property, or one that leads upwards, means a place outside of the jar.
+    ...(target === undefined || /\$\{|\.\.|^\//.test(target) ? {} : { target }),
+    ...(includes.length === 0 ? {} : { includes }),
+    ...(excludes.length === 0 ? {} : { excludes }),
+  };
+}
+
+/** Each plugin has the element at another depth. */
+function findMainClasses(element: XmlElement, read: PomReader): string[] {
+  if (element.name === "mainClass") return [read(element) ?? ""].filter((name) => name !== "");
+  return element.children.flatMap((child) => findMainClasses(child, read));
+}

@@ -1,0 +1,175 @@
+/** Finds the programs in a Java source file or folder, and the files that one of them needs. */
+import { basename, dirname, join, resolve } from "../../platform/base/paths.ts";
+import type { FileSystem } from "../../runtime/index.ts";
+import type { JarCommand } from "../jar-errors.ts";
+import { noSourceError, otherLanguageError } from "./build-errors.ts";
+import { findFluxProgram } from "./flux-project.ts";
+import { chooseMainClass, listChoices, type MainClass, type ProgramChoice, type Programs } from "./main-class.ts";
+import { collectNeeded } from "./needed-sources.ts";
+import { findProject, listOwnJars, listResources, type Project } from "./project.ts";
+import { listClassNames, type SourceFile } from "./source-file.ts";
+import { isSourcePath, SourceTree } from "./source-tree.ts";
+
+/** What the user has typed. */
+export interface ProgramName {
+  /** The command that hints name. */
+  readonly command: JarCommand;
+  /** A file `.java` or a folder, as the user has written it. */
+  readonly path: string;
+  /** The program's arguments. The first may name the main class. */
+  readonly argv: readonly string[];
+  /** Options that a command in a hint must have, too. Default: none. */
+  readonly options?: readonly string[];
+}
+
+/** All paths are absolute. */
+export interface ProgramFiles {
+  /** The project of the main class, and then the others whose sources it needs. */
+  readonly projects: readonly [Project, ...Project[]];
+  /** That of the main class comes first. */
+  readonly sources: readonly SourceFile[];
+  /** The path of each further file, by its path in the jar. */
+  readonly resources: ReadonlyMap<string, string>;
+  /** The libraries that lie in the projects. */
+  readonly jars: readonly string[];
+}
+
+/** The languages that storm-lab does not compile, by the file of their build tool. */
+const otherLanguages = { "build.sbt": "Scala", "project.clj": "Clojure" } as const;
+/** Frameworks read the names of classes from such resources. */
+const settingsFile = /\.(properties|ya?ml|xml)$|^META-INF\/services\//;
+
+/**
+ * Returns true for a file `.java`, and for a folder with Java sources, or with the build file of a program
+ * for Java's platform.
+ */
+export async function isJavaSource(fs: FileSystem, path: string): Promise<boolean> {
+  if (path.endsWith(".java")) return true;
+  if ((await fs.stat(path))?.kind !== "directory") return false;
+  for (const name of ["pom.xml", ...Object.keys(otherLanguages)])
+    if ((await fs.stat(join(path, name))) !== null) return true;
+  return (await new SourceTree(fs).listBelow(resolve(path))).some(isSourcePath);
+}
+
+/**
+ * Returns the absolute paths of all files that a build may read: sources, resources and build files.
+ * An edit may change the list.
+ */
+export async function listJavaSources(fs: FileSystem, path: string): Promise<string[]> {
+  const tree = new SourceTree(fs);
+  const { sources, given } = await readNamed(tree, path);
+  const [first] = sources;
+  const all = given === null && first !== undefined ? (await readProgramFiles(tree, first, null)).sources : sources;
+  const projects = await findProjects(tree, all, given);
+  const resources = await Promise.all(projects.map(async (each) => [...(await listResources(tree, each)).values()]));
+  return [
+    ...new Set([
+      ...all.map((source) => source.path),
+      ...projects.flatMap((each) => each.buildFiles),
+      ...resources.flat(),
+    ]),
+  ];
+}
+
+/** Returns the programs among which the user has to choose. It is empty if there is no need to. */
+export async function listProgramChoices(fs: FileSystem, name: ProgramName): Promise<ProgramChoice[]> {
+  return listChoices(name, await readPrograms(new SourceTree(fs), name.path));
+}
+
+/**
+ * Returns the folder in which the program runs.
+ * Returns null if that is the user's own, or the build will say what is wrong.
+ */
+export async function findWorkingFolder(fs: FileSystem, name: ProgramName): Promise<string | null> {
+  const tree = new SourceTree(fs);
+  const found = await findProgram(tree, name).catch(() => null);
+  return found && getWorkingFolder(await findProject(tree, found.source.path, found.given));
+}
+
+/** Relative paths count from the project's folder, as in an IDE. */
+export function getWorkingFolder({ folder, isLoose }: Project): string | null {
+  return isLoose ? null : folder;
+}
+
+/** Throws SL-FILE-MISSING and SL-JAR-CLASS. `given`: the folder that the user has named; null for a file. */
+export async function findProgram(
+  tree: SourceTree,
+  name: ProgramName,
+  onLongList: (commands: readonly string[]) => void = () => {},
+): Promise<MainClass & { readonly given: string | null }> {
+  const programs = await readPrograms(tree, name.path);
+  const { sources, given } = programs;
+  const flux = await findFluxProgram(tree, name, programs);
+  if (flux !== null) return { ...flux, given };
+  if (given !== null && sources.every(({ mainClasses }) => mainClasses.length === 0)) {
+    const language = await findOtherLanguage(tree, given);
+    if (language !== undefined) throw otherLanguageError(name, language);
+  }
+  if (sources.length === 0) throw noSourceError(name.path);
+  return { ...chooseMainClass(name, programs, onLongList), given };
+}
+
+export async function readProgramFiles(
+  tree: SourceTree,
+  main: SourceFile,
+  given: string | null,
+): Promise<ProgramFiles> {
+  const project = await findProject(tree, main.path, given);
+  const ownResources = await listResources(tree, project);
+  const repository = given !== null && given.length < project.root.length ? given : project.root;
+  const scope = project.isLoose ? { project: null, repository: null } : { project: project.folder, repository };
+  const sources = await collectNeeded(tree, main, await listNamedClasses(tree.fs, ownResources), scope);
+  const found = project.isLoose ? [] : await findProjects(tree, sources, repository);
+  const others = found.filter(({ folder, buildFiles }) => folder !== project.folder && buildFiles.length > 0);
+  const otherResources = await Promise.all(others.map((each) => listResources(tree, each)));
+  const jars = await Promise.all([project, ...others].map((each) => listOwnJars(tree, each)));
+  const resources = new Map([...otherResources, ownResources].flatMap((each) => [...each]));
+  return { projects: [project, ...others], sources, resources, jars: jars.flat() };
+}
+
+async function readNamed(tree: SourceTree, path: string): Promise<Pick<Programs, "sources" | "given">> {
+  const absolute = resolve(path);
+  const kind = (await tree.fs.stat(absolute))?.kind;
+  if (kind === "directory") return { sources: await tree.readBelow(absolute), given: absolute };
+  return { sources: kind === undefined ? [] : [await tree.read(absolute)], given: null };
+}
+
+async function readPrograms(tree: SourceTree, path: string): Promise<Programs> {
+  const { sources, given } = await readNamed(tree, path);
+  const mains = sources.filter(({ mainClasses }) => mainClasses.length > 0);
+  const projects = await findProjects(tree, mains, given);
+  const usual = projects.length === 1 ? (projects[0]?.build.mainClass ?? null) : null;
+  const [file] = given === null && mains.length === 0 ? sources : [];
+  return { sources, given, usual, neighbours: file === undefined ? [] : await readNeighbours(tree, file) };
+}
+
+/** A user who names a bolt's file is shown the programs around it. */
+async function readNeighbours(tree: SourceTree, { path }: SourceFile): Promise<SourceFile[]> {
+  const { folder, isLoose } = await findProject(tree, path, null);
+  return isLoose ? tree.readFolder(folder) : tree.readBelow(folder);
+}
+
+async function findProjects(
+  tree: SourceTree,
+  sources: readonly SourceFile[],
+  given: string | null,
+): Promise<Project[]> {
+  const projects = new Map<string, Project>();
+  for (const path of new Map(sources.map((source) => [dirname(source.path), source.path])).values()) {
+    const project = await findProject(tree, path, given);
+    if (!projects.has(project.folder)) projects.set(project.folder, project);
+  }
+  return [...projects.values()];
+}
+
+async function listNamedClasses(fs: FileSystem, resources: ReadonlyMap<string, string>): Promise<string[]> {
+  const names: string[][] = [];
+  for (const [name, path] of resources)
+    if (settingsFile.test(name)) names.push(listClassNames(Buffer.from(await fs.readFile(path)).toString()));
+  return [...new Set(names.flat())];
+}
+
+async function findOtherLanguage(tree: SourceTree, folder: string): Promise<"Scala" | "Clojure" | undefined> {
+  const names = (await tree.list(folder)).files.map((path) => basename(path));
+  return Object.entries(otherLanguages).find(([name]) => names.includes(name))?.[1];
+}

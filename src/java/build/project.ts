@@ -1,0 +1,153 @@
+/** Finds the project to which a source belongs. A repository may have many, such as one for each chapter of a book. */
+import { posix } from "node:path";
+import { basename, dirname, join, relative, resolve } from "../../platform/base/paths.ts";
+import { type FileSystem, ignoreDenied, listFiles, readBytesIfExists, readTextIfExists } from "../../runtime/index.ts";
+import { findXml, isXmlProblem, mavenFileError, parseXml, readXmlText, type XmlElement } from "../../tools/index.ts";
+import { type BuildFile, emptyBuildFile, type ResourceFolder } from "./build-file.ts";
+import { parseGradleScript, parseLeiningenScript } from "./build-scripts.ts";
+import { parsePom } from "./pom.ts";
+import type { SourceTree } from "./source-tree.ts";
+
+/** All paths are absolute. */
+export interface Project {
+  readonly folder: string;
+  /**
+   * True means that the user has named a file that belongs to no project.
+   * `folder` is then the file's own, and may hold anything.
+   */
+  readonly isLoose: boolean;
+  /** The folder with the projects that it may use: that of its outermost parent, or its own. */
+  readonly root: string;
+  /** The name by which a sibling depends on it. Null means that it has no pom. */
+  readonly artifactId: string | null;
+  readonly build: BuildFile;
+  /** The files from which `build` comes. */
+  readonly buildFiles: readonly string[];
+}
+
+/** The first that a folder has counts. Old copies of storm-starter have m2-pom.xml. */
+const buildFileNames = ["pom.xml", "build.gradle", "build.gradle.kts", "m2-pom.xml", "project.clj"];
+/** Eclipse and IntelliJ IDEA mark a project's folder with these. */
+const ideFileNames = [".classpath", ".idea"];
+/** Poms that name each other as parents end here. */
+const parentsMax = 8;
+
+/** `given`: the folder that the user has named. Null means that it was a file. Throws SL-MAVEN-FILE. */
+export async function findProject(tree: SourceTree, source: string, given: string | null): Promise<Project> {
+  const { fs } = tree;
+  const own = dirname(source);
+  const aboveSrc = /^(.*)\/src(?:\/|$)/.exec(own)?.[1];
+  // A build file that lies far above may have nothing to do with the source.
+  const top = [own, aboveSrc, given].reduce<string>((a, b) => (b && b.length < a.length ? b : a), own);
+  for (let folder = own; ; folder = dirname(folder)) {
+    const files = await tree.list(folder).then(
+      (entries) => entries.files,
+      (error: unknown) => ignoreDenied<string[]>(error, []),
+    );
+    const buildFile = buildFileNames.map((name) => join(folder, name)).find((path) => files.includes(path));
+    if (buildFile !== undefined) return readProject(fs, buildFile);
+    if (folder === top || folder === dirname(folder)) break;
+  }
+  const isLayout = aboveSrc !== undefined && (await isProjectFolder(fs, aboveSrc, own, given));
+  const folder = isLayout ? aboveSrc : (given ?? own);
+  const isLoose = !isLayout && given === null;
+  return { folder, isLoose, root: folder, artifactId: null, build: emptyBuildFile, buildFiles: [] };
+}
+
+/** Returns the absolute path of each further file, by its path in the jar. */
+export async function listResources(tree: SourceTree, project: Project): Promise<Map<string, string>> {
+  const resources = new Map<string, string>();
+  for (const { folder, target = "", includes = [], excludes = [] } of listResourceFolders(project)) {
+    const from = resolve(project.folder, folder);
+    // A stranger's pom must not send other files of this machine to a cluster.
+    if (relative(project.root, from).startsWith("..")) continue;
+    const isFlat = includes.length > 0 && includes.every((pattern) => !pattern.includes("/"));
+    for (const path of isFlat ? (await tree.list(from)).files : await listBelow(tree, project, from)) {
+      const name = relative(from, path);
+      const isIncluded = includes.length === 0 || includes.some((pattern) => matches(name, pattern));
+      const isExcluded = name.endsWith(".java") || excludes.some((pattern) => matches(name, pattern));
+      if (isIncluded && !isExcluded) resources.set(join(target, name), path);
+    }
+  }
+  return resources;
+}
+
+/** Returns the libraries that lie in the project, as in those of Eclipse. Storm itself and its logging are left out. */
+export async function listOwnJars(tree: SourceTree, { folder, isLoose, build }: Project): Promise<string[]> {
+  const folders = isLoose ? [] : await Promise.all(["lib", "libs"].map((name) => tree.listBelow(join(folder, name))));
+  const named = build.jars.map((path) => resolve(folder, path));
+  const stats = await Promise.all(named.map((path) => tree.fs.stat(path)));
+  const paths = new Set([...named.filter((_, index) => stats[index] !== null), ...folders.flat()]);
+  const ofStorm = /^(j?storm-(core-|client-|server-|shaded-deps-)?\d|logback|slf4j|log4j|lombok)/;
+  return [...paths].filter((path) => path.endsWith(".jar") && !ofStorm.test(basename(path)));
+}
+
+/**
+ * In a folder of resources any name counts, also `.env` or `node_modules`.
+ * The project's own folder also holds what tools have made.
+ */
+async function listBelow(tree: SourceTree, project: Project, folder: string): Promise<string[]> {
+  if (`${project.folder}/`.startsWith(`${folder}/`)) return tree.listBelow(folder);
+  return (await listFiles(tree.fs, folder, ".git")).map((name) => join(folder, name)).sort();
+}
+
+function listResourceFolders({ isLoose, build, buildFiles }: Project): ResourceFolder[] {
+  // A ShellBolt finds its programs in the jar's folder `resources`.
+  const scripts = { folder: "resources", target: "resources" };
+  if (isLoose) return [scripts];
+  const ofEclipse = [
+    { folder: "src", includes: ["*.properties", "*.yaml", "*.xml", "*.txt"] },
+    { ...scripts, folder: "src/resources" },
+  ];
+  const usual = [scripts, { folder: "multilang" }, { folder: "src/main/resources" }];
+  return [...(buildFiles.length === 0 ? ofEclipse : []), ...usual, ...build.resources];
+}
+
+/** Maven reads a pattern that ends with a slash as all below that folder. */
+function matches(name: string, pattern: string): boolean {
+  return posix.matchesGlob(name, pattern.replace(/\/$/, "/**"));
+}
+
+/** A folder `src` alone is no sign of a project, since many people keep all their code in one. */
+async function isProjectFolder(fs: FileSystem, folder: string, own: string, given: string | null): Promise<boolean> {
+  if (given !== null && folder.length >= given.length) return true;
+  if (`${own}/`.startsWith(`${folder}/src/main/`)) return true;
+  const stats = await Promise.all(ideFileNames.map((name) => fs.stat(join(folder, name))));
+  return stats.some((stat) => stat !== null);
+}
+
+async function readProject(fs: FileSystem, buildFile: string): Promise<Project> {
+  const folder = dirname(buildFile);
+  const text = (await readTextIfExists(fs, buildFile)) ?? "";
+  const project = { folder, isLoose: false, root: folder, artifactId: null, buildFiles: [buildFile] };
+  if (buildFile.endsWith(".clj")) return { ...project, build: parseLeiningenScript(text) };
+  if (!buildFile.endsWith(".xml")) {
+    const properties = (await readTextIfExists(fs, join(folder, "gradle.properties"))) ?? "";
+    return { ...project, build: parseGradleScript(text, properties) };
+  }
+  const own = await parseXml(await fs.readFile(buildFile));
+  if (isXmlProblem(own)) throw mavenFileError(buildFile, own);
+  const poms = await readParents(fs, buildFile, own);
+  const buildFiles = [...poms.keys()];
+  const root =
+    buildFiles.map((path) => dirname(path)).findLast((each) => `${folder}/`.startsWith(`${each}/`)) ?? folder;
+  const artifactId = readXmlText(own, "artifactId") ?? null;
+  return { ...project, root, artifactId, buildFiles, build: parsePom([...poms.values()]) };
+}
+
+/** Returns a pom and the parents that lie on this machine, by their paths. */
+async function readParents(fs: FileSystem, first: string, pom: XmlElement): Promise<Map<string, XmlElement>> {
+  const poms = new Map([[first, pom]]);
+  for (const [path, child] of poms) {
+    const [parent] = findXml(child, "parent");
+    if (parent === undefined || poms.size > parentsMax) break;
+    const named = resolve(dirname(path), readXmlText(parent, "relativePath") || "..");
+    const file = named.endsWith(".xml") ? named : join(named, "pom.xml");
+    const bytes = await readBytesIfExists(fs, file);
+    if (bytes === null) continue;
+    const found = await parseXml(bytes);
+    if (isXmlProblem(found)) throw mavenFileError(file, found);
+    if (readXmlText(found, "artifactId") === readXmlText(parent, "artifactId")) poms.set(file, found);
+  }
+  return poms;
+}

@@ -1,0 +1,89 @@
+/** Gets the class path of a pom from Maven, takes Storm out of it, and keeps the result for later builds. */
+import { createHash } from "node:crypto";
+import type { StormLabError } from "../../platform/base/index.ts";
+import { dirname } from "../../platform/base/paths.ts";
+import { readTextIfExists, replaceFile } from "../../runtime/index.ts";
+import {
+  type ArtifactRequest,
+  findLibrarySet,
+  getAvailableArtifacts,
+  getLibrarySet,
+  hasName,
+  type MissingArtifact,
+  missingArtifactsError,
+} from "../../tools/index.ts";
+import type { BuildEvent, JavaContext } from "../context.ts";
+import { isProgramLibrary } from "./build-file.ts";
+
+export interface Libraries {
+  /** Absolute paths, in the order of the class path. */
+  readonly jars: readonly string[];
+  /** Why a library is missing. Null means that none is. It matters only if the program does not compile. */
+  readonly failure: StormLabError | null;
+  /** Call it when the program has compiled. Later builds then take the same jars, without Maven. */
+  remember(): Promise<void>;
+}
+
+interface Resolution {
+  readonly jars: readonly string[];
+  /** What the user is told about. */
+  readonly missing: readonly MissingArtifact[];
+}
+
+const incomplete = {
+  en: "the program may lack a library: Maven is missing, has no network, or refuses pom.xml",
+  zh: "程序可能缺少某个库：本机没有 Maven，或者连不上网络，或者 Maven 不接受 pom.xml",
+};
+
+export const noLibraries: Libraries = { jars: [], failure: null, remember: async () => {} };
+
+/**
+ * Gets the artifacts and all that they need, as far as Maven can. `packages`: those that the code takes from libraries.
+ * A list that lacks an artifact is kept only for code with the same ones, since other code may need what is missing.
+ * It is not kept if Maven or the network was missing, since the program may need a driver when it runs.
+ * The artifacts of a `LibrarySet` need no Maven.
+ */
+export async function resolveArtifacts(
+  { runtime, labHome, onEvent }: JavaContext<BuildEvent>,
+  request: ArtifactRequest,
+  packages: readonly string[] = [],
+): Promise<Libraries> {
+  const { fs, random } = runtime;
+  const set = findLibrarySet(request.artifacts);
+  if (set !== null) {
+    const onMissing = (coordinates: readonly string[]) => onEvent({ type: "librariesDownloadStarted", coordinates });
+    return { ...noLibraries, jars: [...(await getLibrarySet(runtime, labHome, set, onMissing)).values()] };
+  }
+  const getPath = (key: unknown) =>
+    `${labHome}/java/libraries/${createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 16)}.json`;
+  const report = ({ jars, missing }: Resolution): Libraries => {
+    for (const artifact of missing) onEvent({ type: "artifactMissing", artifact });
+    const leftOut = missing.filter(({ release }) => release === null);
+    return { ...noLibraries, jars, failure: leftOut.length === 0 ? null : missingArtifactsError(leftOut) };
+  };
+  const complete = getPath(request);
+  const partial = getPath([request, packages]);
+  for (const path of [complete, partial]) {
+    const kept = JSON.parse((await readTextIfExists(fs, path)) ?? "null") as Resolution | null;
+    const stats = await Promise.all(kept?.jars.map((jar) => fs.stat(jar)) ?? []);
+    if (kept !== null && !stats.includes(null)) return report(kept);
+  }
+  onEvent({ type: "artifactsDownloadStarted", artifacts: request.artifacts });
+  const { files, missing, failure } = await getAvailableArtifacts(runtime, request);
+  const jars = Object.entries(files).flatMap(([coordinates, path]) => {
+    const [group = "", artifact = ""] = coordinates.split(":");
+    return path.endsWith(".jar") && isProgramLibrary({ group, artifact }) ? path : [];
+  });
+  // A program that compiles all the same may lack a driver.
+  if (failure !== null)
+    return { jars, failure, remember: async () => onEvent({ type: "jarWarning", text: incomplete }) };
+  // Old Storms need libraries for their UI that Maven Central lacks, so only those that the pom names are reported.
+  const resolution = { jars, missing: missing.filter((each) => request.artifacts.some((one) => hasName(one, each))) };
+  const write = async (path: string) => {
+    await fs.makeDirectory(dirname(path));
+    await replaceFile(fs, path, Buffer.from(JSON.stringify(resolution)), `.${random.uint32()}`);
+  };
+  if (missing.some(({ release }) => release === null)) return { ...report(resolution), remember: () => write(partial) };
+  await write(complete);
+  return report(resolution);
+}

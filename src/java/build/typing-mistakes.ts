@@ -1,0 +1,67 @@
+/** Says in the user's language what javac's messages about mistyped code mean. This code is pure. */
+import type { Text } from "../../platform/i18n/index.ts";
+import type { CompileError } from "./javac.ts";
+
+export interface TypingMistake {
+  readonly what: Text;
+  /** Default: to correct the line. */
+  readonly hint?: Text;
+  /** True means that javac's further errors follow from this one. */
+  readonly isOfSyntax: boolean;
+}
+
+/** What a Chinese input method types for these keys. Unicode's normalization knows the full-width forms. */
+const keys: Readonly<Record<string, string>> = {
+  "。": ".",
+  "“": '"',
+  "”": '"',
+  "‘": "'",
+  "’": "'",
+  "【": "[",
+  "】": "]",
+  "《": "<",
+  "》": ">",
+};
+const kinds: Readonly<Record<string, string>> = { class: "类", method: "方法", variable: "变量" };
+
+/** Returns undefined for any other error. */
+export function describeTypingMistake({ message, details }: CompileError): TypingMistake | undefined {
+  const code = /^illegal character: '\\u([0-9a-f]{4})'/.exec(message)?.[1];
+  if (code !== undefined) return describeCharacter(String.fromCharCode(Number.parseInt(code, 16)));
+  const what = describeSyntax(message);
+  if (what !== undefined) return { what, isOfSyntax: true };
+  const [, kind = "", name] = /^ +symbol: +(class|method|variable) ([^\s(]+)/m.exec(details.join("\n")) ?? [];
+  if (name === undefined) return undefined;
+  return {
+    what: { en: `Java knows no ${kind} ${name} here`, zh: `Java 在这里找不到${kinds[kind]} ${name}` },
+    isOfSyntax: false,
+  };
+}
+
+function describeCharacter(typed: string): TypingMistake | undefined {
+  const meant = keys[typed] ?? typed.normalize("NFKC");
+  if (!/^[ -~]$/.test(meant)) return undefined;
+  const what =
+    meant === " "
+      ? {
+          en: "this line has a full-width or non-breaking space, and Java needs a plain one",
+          zh: "这一行有全角空格或不换行空格，Java 只认半角空格",
+        }
+      : {
+          en: `this line has the full-width ${typed} in place of ${meant}`,
+          zh: `这一行的 ${typed} 是全角（中文）符号，应当写成半角的 ${meant}`,
+        };
+  const hint = { en: "switch your input method to English, and type it again", zh: "把输入法切换到英文，再重新输入它" };
+  return { what, hint, isOfSyntax: true };
+}
+
+function describeSyntax(message: string): Text | undefined {
+  const expected = /^'(.)'(?: or ',')? expected$/.exec(message)?.[1];
+  if (expected !== undefined)
+    return { en: `Java expects a ${expected} in this line`, zh: `Java 认为这一行少了一个 ${expected}` };
+  if (message === "unclosed string literal")
+    return { en: 'a string lacks its closing "', zh: '字符串少了结尾的半角引号 "' };
+  if (message.startsWith("reached end of file"))
+    return { en: "the file ends before each { has its }", zh: "文件已经结束，但还有 { 没有对应的 }" };
+  return undefined;
+}

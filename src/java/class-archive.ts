@@ -1,0 +1,150 @@
+/**
+ * Lets a JVM start from an archive of classes that Java has parsed and verified already (class data sharing). It needs
+ * no shell, and no command waits for it. Decision 142 says why.
+ *
+ * | step | who | file |
+ * |---|---|---|
+ * | 1 | the first JVM lists the classes that it loads | `NAME.jsa.work/loaded-N` |
+ * | 2 | `finish` starts a Java that dumps these classes | `NAME.jsa.work/list`, then `NAME.jsa.work/dump` |
+ * | 3 | the next `openClassArchive` verifies and publishes the dump | `NAME.jsa` |
+ */
+import { createHash } from "node:crypto";
+import { getErrorMessage } from "../platform/base/index.ts";
+import { delimiter } from "../platform/base/paths.ts";
+import { type FileSystem, type Runtime, readTextIfExists, replaceFile, systemFeatures } from "../runtime/index.ts";
+import { runTool } from "../tools/index.ts";
+
+export interface ClassArchiveOptions {
+  readonly javaHome: string;
+  /** The start of the archive's path. A digest of this Java and the class path follows. */
+  readonly prefix: string;
+  /** The start of the JVM's class path. The archive has classes only from there, and from Java itself. */
+  readonly classPath: readonly string[];
+  /** A JVM that has not loaded this class has done too little. Default: Storm's class for a running executor. */
+  readonly requiredClass?: string;
+  /** True means that the dump may outlive this process. False means that `finish` waits for it, and publishes it. */
+  readonly isDetached: boolean;
+}
+
+/** What one JVM has to do with the archive. */
+export interface ClassArchive {
+  /** Options of `java`. */
+  readonly flags: readonly string[];
+  /** True means that there is no archive yet, and that this JVM lists its classes for one. */
+  readonly isListing: boolean;
+  hasLoadedRequiredClass(): Promise<boolean>;
+  /** Call it when the JVM has done its typical work, or has ended. It may be called repeatedly, and never rejects. */
+  finish(): Promise<void>;
+}
+
+const executorClass = "org/apache/storm/executor/Executor";
+/** After a dump that has failed, the next attempt comes so much later. */
+const retryMs = 3_600_000;
+const none: ClassArchive = {
+  flags: [],
+  isListing: false,
+  hasLoadedRequiredClass: async () => false,
+  finish: async () => {},
+};
+
+/** Call it before each JVM. An archive only saves time, so a failure is logged, and the JVM starts without one. */
+export async function openClassArchive(runtime: Runtime, options: ClassArchiveOptions): Promise<ClassArchive> {
+  const { fs, processes } = runtime;
+  // Whoever tunes Java may have an archive, or options that this one does not fit.
+  if (processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:") === true) return none;
+  try {
+    const digest = await computeDigest(fs, options);
+    if (digest === null) return none;
+    const archive = `${options.prefix}-${digest}.jsa`;
+    // Java would warn on its standard output if the jars have changed.
+    if ((await fs.stat(archive)) !== null || (await publishDump(runtime, options, archive)))
+      return { ...none, flags: [`-XX:SharedArchiveFile=${archive}`, "-Xlog:cds*=off"] };
+    return (await isDumpDue(runtime, archive)) ? await beginList(runtime, options, archive) : none;
+  } catch (error) {
+    logFailure(runtime, error);
+    return none;
+  }
+}
+
+/** Returns null if this Java has no archive of its own classes. It may then have other options, as OpenJ9 has. */
+async function computeDigest(fs: FileSystem, { javaHome, classPath }: ClassArchiveOptions): Promise<string | null> {
+  // On Windows, the JVM lies below `bin`.
+  const own = await Promise.all(["lib", "bin"].map((folder) => fs.stat(`${javaHome}/${folder}/server/classes.jsa`)));
+  if (own.every((stat) => stat === null)) return null;
+  // An update of Java may keep its folder.
+  const modules = await fs.stat(`${javaHome}/lib/modules`);
+  const parts = [javaHome, modules?.size, modules?.modifiedMs, ...classPath];
+  return createHash("sha1").update(parts.map(String).join(" ")).digest("hex").slice(0, 8);
+}
+
+async function isDumpDue({ fs, clock }: Runtime, archive: string): Promise<boolean> {
+  const list = await fs.stat(`${archive}.work/list`);
+  return (list === null || clock.nowMs() - list.modifiedMs > retryMs) && (await fs.stat(archive)) === null;
+}
+
+async function beginList(runtime: Runtime, options: ClassArchiveOptions, archive: string): Promise<ClassArchive> {
+  const { fs, random } = runtime;
+  const { requiredClass = executorClass } = options;
+  const file = `${archive}.work/loaded-${random.uint32()}`;
+  await fs.makeDirectory(`${archive}.work`);
+  // This fails in a folder that a sandbox has made read-only.
+  await fs.writeFile(file, Buffer.alloc(0));
+  const read = async () => (await readTextIfExists(fs, file)) ?? "";
+  const finish = async () => {
+    const loaded = await read();
+    // A JVM that still runs, or was killed, leaves half a line.
+    const wholeLines = loaded.slice(0, loaded.lastIndexOf("\n") + 1);
+    if (loaded.includes(requiredClass) && (await isDumpDue(runtime, archive)))
+      await dump(runtime, options, archive, wholeLines);
+    await fs.remove(file);
+  };
+  return {
+    flags: [`-XX:DumpLoadedClassList=${file}`],
+    isListing: true,
+    hasLoadedRequiredClass: async () => (await read()).includes(requiredClass),
+    finish: () => finish().catch((error: unknown) => logFailure(runtime, error)),
+  };
+}
+
+async function dump(runtime: Runtime, options: ClassArchiveOptions, archive: string, classes: string): Promise<void> {
+  const { fs, processes } = runtime;
+  const work = `${archive}.work`;
+  await fs.writeFile(`${work}/list`, Buffer.from(classes));
+  const java = `${options.javaHome}/bin/java`;
+  const args = ["-Xshare:dump", `-XX:SharedClassListFile=${work}/list`, ...listDumpOptions(options, archive)];
+  const child = await processes.spawn({
+    ...(systemFeatures.hasPosixTools ? { program: "nice", args: [java, ...args] } : { program: java, args }),
+    // Windows cannot remove the folder in which a process runs, so that must be none of the user's.
+    cwd: options.javaHome,
+    detached: options.isDetached,
+    output: { stdout: `${work}/log`, stderr: `${work}/log` },
+  });
+  if (options.isDetached) return;
+  await child.exited;
+  if (!(await publishDump(runtime, options, archive))) throw new Error(`see ${work}/log`);
+}
+
+/**
+ * Returns false if there is no whole dump. Java checks an archive's checksums only on request, so that is done here.
+ */
+async function publishDump(runtime: Runtime, options: ClassArchiveOptions, archive: string): Promise<boolean> {
+  const { fs, random } = runtime;
+  const work = `${archive}.work`;
+  if ((await fs.stat(`${work}/dump`)) === null) return false;
+  const args = ["-Xshare:on", "-XX:+VerifySharedSpaces", ...listDumpOptions(options, archive), "-version"];
+  if ((await runTool(runtime, `${options.javaHome}/bin/java`, args))?.code !== 0) return false;
+  // A power failure must not leave half an archive. Windows cannot sync Java's read-only file, so this is a copy.
+  await replaceFile(fs, archive, await fs.readFile(`${work}/dump`), `.${random.uint32()}`);
+  // Windows keeps the list of a worker that still runs.
+  for (const path of [`${work}/dump`, work])
+    await fs.remove(path).catch((error: unknown) => logFailure(runtime, error));
+  return true;
+}
+
+function listDumpOptions({ classPath }: ClassArchiveOptions, archive: string): string[] {
+  return [`-XX:SharedArchiveFile=${archive}.work/dump`, "-cp", classPath.join(delimiter)];
+}
+
+function logFailure({ log }: Runtime, error: unknown): void {
+  log.debug(`A step in making a class archive has failed: ${getErrorMessage(error)}`);
+}

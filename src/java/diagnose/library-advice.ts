@@ -1,0 +1,126 @@
+/** Explains the exceptions whose cause lies in a library, and not in the program. This code is pure. */
+
+import { findOtherService } from "../needs/clients.ts";
+import type { JavaException } from "./java-exception.ts";
+import { type Advice, adviseOtherService } from "./need-advice.ts";
+
+/** Java 17 words the message as `'void a.B.m()'`, or as `a.B: method 'void <init>()' not found`. */
+const missingMethod = /^(?:'\S+ ([\w$.]+)\.[\w$<>]+\(|([\w$.]+): method )/;
+const missingClass = /^(NoClassDefFoundError|ClassNotFoundException)$/;
+/** Since Java 17, a library cannot look into Java's own classes. Some of those are gone, and String has changed. */
+const refusedByJava =
+  /does not ("opens|export) |^sun[./](misc|reflect)[./]|AppClassLoader cannot be cast|\[B cannot be cast to class \[C/;
+
+/** Apache Storm 2.8 has these libraries under their own names, and before the program's. */
+const librariesOfStorm: Readonly<Record<string, RegExp>> = {
+  SnakeYAML: /^org\.yaml\.snakeyaml\./,
+  Jackson: /^com\.fasterxml\.jackson\.(core|databind|annotation)\./,
+  Kryo: /^com\.esotericsoftware\.(kryo|shaded)\./,
+  Metrics: /^com\.codahale\.metrics\.[A-Z]/,
+};
+
+/** The last release of each line of Storm before 2. */
+const lastReleases = ["0.9.7", "0.10.2", "1.0.6", "1.1.3", "1.2.4"];
+
+/** Returns undefined unless a class or a method of a library is missing, or a library needs an older Java. */
+export function adviseLibraryConflict(
+  { type, message, frames }: JavaException,
+  isOwn: (frame: string) => boolean,
+  findLibrary: (className: string) => string | null = () => null,
+): Advice | undefined {
+  const frame = frames.find((each) => !isOfJava(each));
+  if (frame === undefined) return undefined;
+  const caller = getClassName(frame);
+  if (refusedByJava.test(message)) return adviseJava(caller);
+  const [, quoted, named] = (type === "NoSuchMethodError" && missingMethod.exec(message)) || [];
+  const owner = missingClass.test(type) ? message.replaceAll("/", ".") : (quoted ?? named);
+  if (owner === undefined) return undefined;
+  const [library] = Object.entries(librariesOfStorm).find(([, classes]) => classes.test(owner)) ?? [];
+  if (library !== undefined)
+    return {
+      why: {
+        en: `${caller} needs another version of ${library} than the one that Apache Storm brings`,
+        zh: `${caller} 需要的 ${library} 版本和 Apache Storm 自带的不同`,
+      },
+      hint: isOwn(frame)
+        ? { en: `write ${frame} for today's ${library}`, zh: `按现在的 ${library} 改写 ${frame}` }
+        : {
+            en: `name a newer version of the library with ${caller} in pom.xml`,
+            zh: `在 pom.xml 里改用 ${caller} 所在的库的较新版本`,
+          },
+    };
+  if (isOwn(frame) || (missingClass.test(type) && findLibrary(owner) === null)) return undefined;
+  return {
+    why: {
+      en: `two libraries do not fit each other: ${caller} needs another version of ${owner}`,
+      zh: `两个库不匹配：${caller} 需要另一个版本的 ${owner}`,
+    },
+    hint: {
+      en: `name the fitting version of the library with ${owner} in pom.xml; mvn dependency:tree shows the one that Maven has chosen`,
+      zh: `在 pom.xml 里写明 ${owner} 所在的库的匹配版本；mvn dependency:tree 会显示 Maven 现在选的版本`,
+    },
+  };
+}
+
+/** Returns undefined unless the exception comes from the client of a service that storm-lab does not provide. */
+export function adviseOtherClient(
+  chain: readonly JavaException[],
+  isOwn: (frame: string) => boolean,
+): Advice | undefined {
+  // The first has its own advice, and the second is the answer of a server that has been reached.
+  if (/^ClassNotFoundException$|SQL/.test(chain.at(-1)?.type ?? "")) return undefined;
+  const [name] = chain.toReversed().flatMap(({ message, frames }) => {
+    // Such a client may also call the program, whose exception is then its own.
+    const ownIndex = frames.findIndex(isOwn);
+    const signs = [...frames.slice(0, ownIndex < 0 ? undefined : ownIndex), ...message.split(" ").slice(-1)];
+    return signs.flatMap((sign) => findOtherService(sign) ?? []);
+  });
+  return name === undefined ? undefined : adviseOtherService(name);
+}
+
+/** For a stack without a frame of the program. Returns undefined unless a library has thrown the exception. */
+export function adviseLibraryFault(
+  chain: readonly JavaException[],
+  findLibrary: (className: string) => string | null,
+): Advice | undefined {
+  const frame = chain.at(-1)?.frames.find((each) => !isOfJava(each));
+  const [, name, version = ""] = /^(.+?)-(\d.*)\.jar$/.exec((frame && findLibrary(getClassName(frame))) ?? "") ?? [];
+  if (name === undefined) return undefined;
+  const line = `${version.split(".", 2).join(".")}.`;
+  const last = (name.startsWith("storm-") && lastReleases.find((each) => each.startsWith(line))) || `${line}x`;
+  const check = { en: "if the message names a setting of yours, check that", zh: "如果消息提到了你的配置，请检查它" };
+  return {
+    why: {
+      en: `it was thrown inside the library ${name} ${version}; its stack has no class of the program`,
+      zh: `它是在 ${name} ${version} 这个库内部抛出的，调用栈里没有程序自己的类`,
+    },
+    hint:
+      last === version
+        ? check
+        : {
+            en: `${check.en}. Otherwise name the last release of its line in pom.xml: ${name} ${last}`,
+            zh: `${check.zh}。否则请在 pom.xml 里改用这个系列的最后一个版本：${name} ${last}`,
+          },
+  };
+}
+
+function adviseJava(caller: string): Advice {
+  return {
+    why: {
+      en: `${caller} uses an inner part of Java 8, and Apache Storm needs Java 17 or later`,
+      zh: `${caller} 用到了 Java 8 的内部实现，而 Apache Storm 需要 Java 17 或更新的版本`,
+    },
+    hint: {
+      en: "name a newer version of its library in pom.xml, or run the project in your IDE with JDK 8",
+      zh: "在 pom.xml 里改用它所在的库的较新版本，或者在 IDE 里用 JDK 8 运行这个项目",
+    },
+  };
+}
+
+function isOfJava(frame: string): boolean {
+  return /^(java|jdk|sun)\./.test(frame);
+}
+
+function getClassName(frame: string): string {
+  return frame.replace(/\.[^.]*\(.*/, "");
+}

@@ -1,0 +1,264 @@
+/** Names a beginner's mistake in one sentence, from the exception of Storm 2.8 that it causes. This code is pure. */
+import { defineError, exitCodes, pluralize, type StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { ClassFile } from "../bridge/class-file.ts";
+import type { JavaException } from "./java-exception.ts";
+import { type Declaration, outlineProgram, type ProgramOutline } from "./program-outline.ts";
+
+interface Mistake {
+  /** `File.java:line`. Default: where the program has thrown. */
+  readonly site?: string | undefined;
+  readonly what: Text;
+  readonly why: Text;
+  readonly hint: Text;
+}
+
+interface Rule {
+  /** Matches `Type: message`, followed by the frames without Java's own, one a line. */
+  readonly pattern: RegExp;
+  /** `groups` are those of the pattern. `className` is the program's class that has thrown. */
+  describe(groups: readonly string[], outline: ProgramOutline, className: string): Mistake;
+}
+
+export const javaMistakeError = defineError({
+  code: "SL-JAVA-MISTAKE",
+  meaning: {
+    en: "A Java topology has a common mistake, such as a missing declare or a misspelt field.",
+    zh: "Java topology 里有一个常见的错误，例如漏写了 declare，或写错了字段名。",
+  },
+  hint: {
+    en: "Correct the line that the message names. With --verbose, the command also shows Java's whole stack trace.",
+    zh: "改正消息指出的那一行。加上 --verbose，命令还会显示 Java 完整的调用栈。",
+  },
+  exitCode: exitCodes.refused,
+});
+
+/** Returns undefined for any other exception. `frame` is the innermost one of the program. */
+export function findMistakeError(
+  chain: readonly JavaException[],
+  frame: string | undefined,
+  ownClasses: readonly ClassFile[],
+): StormLabError | undefined {
+  const [, className = "", thrownAt] = /^(.*)\.[^.]+\((?:(.+:\d+)|.*)\)$/.exec(frame ?? "") ?? [];
+  for (const { type, message, frames } of chain) {
+    const text = [`${type}: ${message}`, ...frames.filter((each) => !/^(java|jdk)\./.test(each))].join("\n");
+    for (const { pattern, describe } of rules) {
+      const groups = pattern.exec(text)?.slice(1);
+      if (groups === undefined) continue;
+      const { site = thrownAt, what, why, hint } = describe(groups, outlineProgram(ownClasses), className);
+      const located = site === undefined ? what : { en: `${site}: ${what.en}`, zh: `${site}：${what.zh}` };
+      return javaMistakeError({ what: located, why, hint });
+    }
+  }
+  return undefined;
+}
+
+const fieldAdvice = {
+  why: { en: "a tuple has only the fields that its sender declares", zh: "tuple 只有发送方声明过的字段" },
+  hint: {
+    en: "write the same name here and in the sender's new Fields(…); upper and lower case differ",
+    zh: "这里和发送方的 new Fields(…) 要写同一个名字，注意区分大小写",
+  },
+};
+
+const rules: readonly Rule[] = [
+  {
+    pattern: /Component: \[(.+?)\] subscribes from non-existent stream: \[(.+?)\] of component \[(.+?)\]/,
+    describe: ([bolt = "", stream = "", source = ""], outline) => ({
+      site:
+        (stream === "default" ? findDeclaration(outline, source)?.site : undefined) ??
+        findGroupingSite(outline, bolt, source),
+      what:
+        stream === "default"
+          ? {
+              en: `"${source}" does not call declare, but "${bolt}" reads from it`,
+              zh: `“${source}”没有调用 declare，而“${bolt}”要读取它的输出`,
+            }
+          : {
+              en: `"${bolt}" reads the stream "${stream}", which "${source}" does not declare`,
+              zh: `“${bolt}”要读取 stream“${stream}”，而“${source}”没有声明它`,
+            },
+      why: { en: "a bolt can read only a stream that is declared", zh: "bolt 只能读取声明过的 stream" },
+      hint: adviseDeclare(stream),
+    }),
+  },
+  {
+    pattern: /^IllegalArgumentException: Unknown stream ID: (.+)\norg\.apache\.storm\.daemon\.Task\./,
+    describe: ([stream = ""]) => ({
+      what:
+        stream === "default"
+          ? {
+              en: "this component emits a tuple, but does not call declare",
+              zh: "这个组件发出了 tuple，却没有调用 declare",
+            }
+          : {
+              en: `this component emits on the stream "${stream}", which it does not declare`,
+              zh: `这个组件向 stream“${stream}”发出了 tuple，却没有声明它`,
+            },
+      why: {
+        en: "Storm 1 dropped such a tuple, and Storm 2 refuses it",
+        zh: "Storm 1 会丢弃这样的 tuple，Storm 2 会报错",
+      },
+      hint: adviseDeclare(stream),
+    }),
+  },
+  {
+    pattern: /Component: \[(.+?)\] subscribes from non-existent component \[(.+?)\]/,
+    describe: ([bolt = "", source = ""], outline) => {
+      const ids = [...new Set(outline.components.map(({ id }) => id))];
+      const list = ids.includes(undefined) || ids.includes(source) ? "" : ids.join(", ");
+      return {
+        site: findGroupingSite(outline, bolt, source),
+        what: {
+          en: `"${bolt}" reads from "${source}", but no component has this name${list && `; there are: ${list}`}`,
+          zh: `“${bolt}”要读取“${source}”，但没有这个名字的组件${list && `；现有的组件：${list}`}`,
+        },
+        why: {
+          en: "a grouping names the component from which the bolt reads",
+          zh: "grouping 里写的是 bolt 要读取的组件",
+        },
+        hint: {
+          en: "write the name that it has in setSpout or setBolt, or add that component",
+          zh: "写上它在 setSpout 或 setBolt 里的名字，或者加入这个组件",
+        },
+      };
+    },
+  },
+  {
+    pattern: /Component: \[(.+?)\] subscribes from stream: .* of component \[(.+?)\].* non-existent fields: \[(.+?)\]/,
+    describe: ([bolt = "", source = "", field = ""], outline) => ({
+      site: findGroupingSite(outline, bolt, source),
+      what: describeMissingField(field, listFields(outline, [source], field)),
+      ...fieldAdvice,
+    }),
+  },
+  {
+    pattern: /^IllegalArgumentException: (.+) does not exist\norg\.apache\.storm\.tuple\.Fields\./,
+    describe: ([field = ""], outline, className) => {
+      const inputs = outline.components.filter((each) => each.className === className).flatMap((each) => each.inputs);
+      const sources = inputs.map(({ names }) => names[0] ?? "");
+      const isDeclared = sources.some((id) => findDeclaration(outline, id)?.fields.includes(field));
+      return {
+        what: describeMissingField(field, listFields(outline, sources, field)),
+        ...(isDeclared ? otherInputAdvice : fieldAdvice),
+      };
+    },
+  },
+  {
+    pattern: /^IllegalArgumentException: Trying to select non-existent field: '(.+)' from .*<\[(.*)\]>/,
+    describe: ([field = "", fields = ""]) => ({ what: describeMissingField(field, fields), ...fieldAdvice }),
+  },
+  {
+    pattern:
+      /^IllegalArgumentException: Tuple created with wrong number of fields\. Expected (\d+) fields but got (\d+)/,
+    describe: ([declared, emitted]) => ({
+      what: {
+        en: `this component emits ${pluralize(Number(emitted), "value")}, but declares ${pluralize(Number(declared), "field")}`,
+        zh: `这个组件发出了 ${emitted} 个值，却声明了 ${declared} 个字段`,
+      },
+      why: { en: "each value of a tuple has one name", zh: "tuple 里的每个值都对应一个字段名" },
+      hint: {
+        en: "give new Values(…) and new Fields(…) equally many arguments",
+        zh: "让 new Values(…) 和 new Fields(…) 的参数一样多",
+      },
+    }),
+  },
+  {
+    pattern:
+      /^\w*IndexOutOfBoundsException: Index (\S+) out of bounds for length (\d+)\n\S+\.TupleImpl\.get\w+(?<!ByField)\(/,
+    describe: ([index, length]) => ({
+      what: {
+        en: `this line reads the position ${index}, but the tuple has ${pluralize(Number(length), "value")}`,
+        zh: `这一行读取下标 ${index}，但 tuple 只有 ${length} 个值`,
+      },
+      why: { en: "the first value has the position 0", zh: "第一个值的下标是 0" },
+      hint: { en: "compare the position with the sender's new Values(…)", zh: "对照发送方的 new Values(…) 检查下标" },
+    }),
+  },
+  {
+    // An Integer in place of a Long may be a change of Storm 2.
+    pattern:
+      /^ClassCastException: (?!.*Integer cannot .*\.Long\b)class \S*?(\w+) cannot be cast .*\n\S+\.TupleImpl\.(get\w+)\(/,
+    describe: ([type, method]) => ({
+      what: { en: `${method} reads a value of the type ${type}`, zh: `${method} 读到的值是 ${type} 类型` },
+      why: { en: "a tuple does not convert its values", zh: "tuple 不会转换值的类型" },
+      hint: { en: "read the type that the sender emits", zh: "发送方发出什么类型，就按什么类型读取" },
+    }),
+  },
+  {
+    pattern:
+      /^NullPointerException: Cannot invoke "[\w.]+\.storm\.[\w.]+OutputCollector\..* because "(this\.\w+)" is null/,
+    describe: ([field]) => ({
+      what: {
+        en: `${field} is null, since open or prepare has not set it`,
+        zh: `${field} 是 null，因为 open 或 prepare 没有给它赋值`,
+      },
+      why: { en: "Storm hands over the collector only once", zh: "Storm 只传入一次 collector" },
+      hint: { en: `write there: ${field} = collector;`, zh: `在那里写上：${field} = collector;` },
+    }),
+  },
+  {
+    pattern: /^IllegalStateException: (?:Spout|Bolt) '(.+)' contains a non-serializable field of type ([^\s,]+)/,
+    describe: ([id, type], { components }) => ({
+      site: components.find((each) => each.id === id)?.site,
+      what: { en: `"${id}" holds a ${type}, which is not serializable`, zh: `“${id}”里有一个 ${type}，它不能序列化` },
+      why: { en: "Storm sends a copy of each component to the workers", zh: "Storm 要把每个组件的副本发给 worker" },
+      hint: { en: "create that object in open or prepare", zh: "改为在 open 或 prepare 里创建这个对象" },
+    }),
+  },
+  {
+    pattern: /^IllegalArgumentException: (?:Spout|Bolt) has already been declared for id (.+)/,
+    describe: ([id]) => ({
+      what: { en: `another component is already named "${id}"`, zh: `已经有一个组件叫“${id}”了` },
+      why: { en: "groupings find a component by its name", zh: "grouping 靠名字找到组件" },
+      hint: { en: "give this one another name", zh: "给这个组件换一个名字" },
+    }),
+  },
+];
+
+const otherInputAdvice = {
+  why: {
+    en: "this tuple is a tick, or comes from another input of the bolt",
+    zh: "这个 tuple 是 tick，或来自这个 bolt 的另一个输入",
+  },
+  hint: {
+    en: "first ask TupleUtils.isTick(tuple), or tuple.getSourceComponent()",
+    zh: "先用 TupleUtils.isTick(tuple) 或 tuple.getSourceComponent() 判断一下",
+  },
+};
+
+function adviseDeclare(stream: string): Text {
+  const call = stream === "default" ? "declare(" : `declareStream("${stream}", `;
+  const line = `declarer.${call}new Fields(…));`;
+  return {
+    en: `declare the stream in the sender's declareOutputFields: ${line}`,
+    zh: `在发送方的 declareOutputFields 里写上：${line}`,
+  };
+}
+
+/** An empty `list` means that the fields are unknown. */
+function describeMissingField(field: string, list: string): Text {
+  return {
+    en: `the tuple has no field "${field}"${list && `; the declared fields are: ${list}`}`,
+    zh: `tuple 里没有字段“${field}”${list && `；已声明的字段：${list}`}`,
+  };
+}
+
+/** Lists the fields of these components, each with its class. If one of them is unknown, it lists those of all. */
+function listFields(outline: ProgramOutline, sources: readonly string[], missing: string): string {
+  const known = sources.flatMap((id) => findDeclaration(outline, id) ?? []);
+  const isKnown = known.length > 0 && known.length === sources.length;
+  return [...new Set(isKnown ? known : outline.declarations)]
+    .filter(({ fields }) => fields.length > 0 && !fields.includes(missing))
+    .map(({ className, fields }) => `${fields.join(", ")} (${className.split(/[.$]/).at(-1)})`)
+    .join("; ");
+}
+
+function findDeclaration({ components, declarations }: ProgramOutline, id: string): Declaration | undefined {
+  const component = components.find((each) => each.id === id);
+  return declarations.find(({ className }) => className === component?.className);
+}
+
+function findGroupingSite({ components }: ProgramOutline, bolt: string, source: string): string | undefined {
+  return components.find(({ id }) => id === bolt)?.inputs.find(({ names }) => names[0] === source)?.site;
+}

@@ -1,0 +1,344 @@
+/** Explains why the program in a jar has failed, from the exception that Java has printed. This code is pure. */
+
+import { pluralize, quoteTypedArg, type StormLabError, suggest } from "../../platform/base/index.ts";
+import { basename } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { ClassFile } from "../bridge/class-file.ts";
+import { type JarCommand, jarFailedError } from "../jar-errors.ts";
+import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
+import { adviseLibraryConflict, adviseLibraryFault, adviseOtherClient } from "./library-advice.ts";
+import { findMistakeError } from "./mistakes.ts";
+import { type Advice, adviseNeed, appendSentence } from "./need-advice.ts";
+import { adviseStorm2Change } from "./storm-2-changes.ts";
+import { findUnmetNeed, type UnmetNeed } from "./unmet-need.ts";
+
+export interface ProgramRun {
+  readonly command: JarCommand;
+  readonly jar: string;
+  readonly mainClass: string;
+  readonly args: readonly string[];
+  /** The version of Apache Storm that has run the program. */
+  readonly stormVersion: string;
+  /** Says what was found missing before the start. Default: nothing was. */
+  readonly foreseen?: Text | null;
+  /** Returns the file name of the library with a class or its package, or null. Default: the libraries are unknown. */
+  readonly findLibrary?: (className: string) => string | null;
+  /** They tell where the components and their fields are declared. Default: none. */
+  readonly ownClasses?: readonly ClassFile[];
+}
+
+/** Java prints this before the exception that ends `main`. */
+export const mainFailed = 'Exception in thread "main" ';
+/** Storm 2.8 logs this before the exception of a spout or bolt. */
+const taskFailed = "[ERROR] Async loop died!\n";
+/** A supervisor logs this before the exception of a component's `close`. */
+const slotFailed = "[ERROR] Error when processing event\n";
+/** Storm logs this before the exception that has ended any other thread. */
+const threadFailed = "[ERROR] Received error in thread ";
+/** Storm logs this before it ends Java, also after an error of its own. */
+const stormHalted = "[ERROR] Halting process: ";
+/** A deep stack trace with several causes fits into this. */
+const errorCharactersMax = 64_000;
+/** How the StormSubmitter of Storm 2.8, those of older versions, and nimbus refuse a name. */
+const refusedNames = [
+  /^Topology name (.+) is either not allowed or it already exists/,
+  /^Topology with name `(.+)` already exists/,
+  /^(\S+) is already (?:active|alive)/,
+];
+/**
+ * A link error that is about a member of Storm's, or about one of its interfaces.
+ * Any method may have a parameter of Storm's.
+ */
+const stormMember = /(^|[' ])org[./]apache[./]storm[\w$./]+\(|(interface|class|Class) org\.apache\.storm\./;
+const localCluster = /org[./]apache[./]storm[./]LocalCluster\b/;
+/** Frames of Java itself, of Storm and its Kryo, of the launcher, of the bridge and of a check. */
+const foreignFrame = /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab)\./;
+
+/** Keeps a part of Java's standard error: the exception of `main` if there is one, otherwise the last lines. */
+export class ErrorOutput {
+  text = "";
+
+  add(line: string): void {
+    const start = line.indexOf(mainFailed);
+    if (this.text.startsWith(mainFailed)) this.text = `${this.text}${line}\n`.slice(0, errorCharactersMax);
+    else this.text = start >= 0 ? `${line.slice(start)}\n` : `${this.text}${line}\n`.slice(-errorCharactersMax);
+  }
+}
+
+/**
+ * Returns SL-JAR-FAILED. `code` is null if a signal ended the program. `errors` is the text of its `ErrorOutput`.
+ * `need` and `firstException`: the first ones in all of its output.
+ */
+export function programFailedError(
+  run: ProgramRun,
+  code: number | null,
+  errors: string,
+  need: UnmetNeed | null = findUnmetNeed(errors),
+  firstException: string | null = null,
+): StormLabError {
+  const chain = readFatalException(errors);
+  const mistake = findMistakeError(chain, findOwnFrame(chain, run.mainClass), run.ownClasses ?? []);
+  if (mistake !== undefined) return mistake;
+  const program = { en: `${run.mainClass} of ${basename(run.jar)}`, zh: `${basename(run.jar)} 的 ${run.mainClass}` };
+  const known = chain.map((exception) => ({ exception, advice: advise(exception, run) })).find(({ advice }) => advice);
+  const exception = known?.exception ?? chain.at(-1);
+  const ending =
+    code === null
+      ? { en: "was ended by a signal", zh: "被信号结束" }
+      : { en: `ended with exit code ${code}`, zh: `以退出码 ${code} 结束` };
+  const how =
+    exception === undefined
+      ? ending
+      : { en: `threw ${formatJavaException(exception)}`, zh: `抛出了 ${formatJavaException(exception)}` };
+  const what = { en: `${program.en} ${how.en}`, zh: `${program.zh} ${how.zh}` };
+  const advice = chooseAdvice(run, chain, known?.advice, need);
+  // Programs often print an exception and go on, and then fail for a reason that says nothing.
+  const isEarlier =
+    firstException !== null && !chain.some((each) => firstException.includes(formatJavaException(each)));
+  if (!isEarlier || known !== undefined || need !== null) return jarFailedError({ what, ...advice });
+  const earlier = {
+    en: `The program's first exception was ${firstException}`,
+    zh: `程序的第一个异常是 ${firstException}`,
+  };
+  return jarFailedError({ what, why: appendSentence(advice.why, earlier), hint: advice.hint });
+}
+
+/** `known`: the advice for the exception's own usual cause. */
+function chooseAdvice(
+  run: ProgramRun,
+  chain: readonly JavaException[],
+  known: Advice | undefined,
+  need: UnmetNeed | null,
+): Advice {
+  const { mainClass, foreseen = null, findLibrary = () => null } = run;
+  const isOwn = (frame: string) => isOwnFrame(frame, mainClass) && isInGroupOf(frame, mainClass);
+  const frame = findOwnFrame(chain, mainClass);
+  const ofNeed = need === null ? undefined : adviseEarlierNeed(need, run, frame);
+  const ofClient = adviseOtherClient(chain, isOwn);
+  // Without its server, it does not help to mend such a client. HBase's client first misses its ZooKeeper.
+  if (ofClient !== undefined)
+    return need !== null && "server" in need && need.server !== "ZooKeeper" ? (ofNeed ?? ofClient) : ofClient;
+  const ofLibrary = frame !== undefined && isOwn(frame) ? undefined : adviseLibraryFault(chain, findLibrary);
+  if (known === undefined && ofNeed !== undefined) return ofNeed;
+  const { why, hint } = known ?? ofLibrary ?? adviseUnknown(chain, frame, foreseen !== null);
+  return { why: appendSentence(why, foreseen), hint };
+}
+
+function adviseUnknown(chain: readonly JavaException[], frame: string | undefined, lacksSomething: boolean): Advice {
+  if (frame === undefined && isThrownInStorm(chain)) return insideStorm;
+  return {
+    why:
+      frame === undefined
+        ? { en: "Java's own message is above", zh: "原因见上面 Java 的输出" }
+        : { en: `it was thrown at ${frame}`, zh: `抛出的位置：${frame}` },
+    hint: lacksSomething
+      ? {
+          en: "first give the program what is missing, or take that part out",
+          zh: "先补上程序缺少的东西，或者去掉那一部分",
+        }
+      : { en: "correct the program or its arguments", zh: "改正程序或它的参数" },
+  };
+}
+
+/** True if this line of standard error announces an exception that ends the program. */
+export function isFailureLine(line: string): boolean {
+  return [mainFailed, taskFailed, slotFailed, threadFailed, stormHalted].some((text) => `${line}\n`.includes(text));
+}
+
+/** True if the program has ended by an exception in the `close` of a spout, or in the `cleanup` of a bolt. */
+export function hasFailedToClose(errors: string): boolean {
+  const frames = readFatalException(errors).flatMap((exception) => exception.frames);
+  return /\.(close|cleanup)\(.*\norg\.apache\.storm\.executor\.ExecutorShutdown\./.test(frames.join("\n"));
+}
+
+/** Returns the innermost frame of the program. That of a library counts only if there is none. */
+function findOwnFrame(chain: readonly JavaException[], mainClass: string): string | undefined {
+  const frames = chain.toReversed().flatMap((exception) => exception.frames);
+  const candidates = frames.filter((frame) => isOwnFrame(frame, mainClass));
+  return candidates.find((frame) => isInGroupOf(frame, mainClass)) ?? candidates[0];
+}
+
+/** A group is the first two words of a package, such as `org.example`. */
+function isInGroupOf(frame: string, mainClass: string): boolean {
+  const getGroup = (name: string) => /^([a-z]\w*\.){0,2}/.exec(name)?.[0];
+  return getGroup(frame) === getGroup(mainClass);
+}
+
+/** A program may have a package below Storm's own. */
+export function isOwnFrame(frame: string, mainClass: string): boolean {
+  const ownPackage = mainClass.slice(0, mainClass.lastIndexOf(".") + 1);
+  const isBelowStorm = /^org\.apache\.storm\.\w+\./.test(ownPackage);
+  return !foreignFrame.test(frame) || frame.startsWith(isBelowStorm ? ownPackage : mainClass);
+}
+
+function isThrownInStorm(chain: readonly JavaException[]): boolean {
+  return chain.some(({ frames }) => frames.some((frame) => frame.startsWith("org.apache.storm.")));
+}
+
+/**
+ * Returns the exception of `main`, or else of the first failed task, or else Storm's reason to halt.
+ * Others were only logged.
+ */
+function readFatalException(errors: string): JavaException[] {
+  if (errors.startsWith(mainFailed)) return readJavaException(errors);
+  const start = [taskFailed, slotFailed, threadFailed, stormHalted]
+    .map((text) => errors.indexOf(text))
+    .find((index) => index >= 0);
+  return start === undefined ? [] : readJavaException(errors.slice(start));
+}
+
+/** Returns undefined for an exception that has no usual cause. */
+function advise({ type, message, frames }: JavaException, run: ProgramRun): Advice | undefined {
+  const name = refusedNames.map((pattern) => pattern.exec(message)?.[1]).find((found) => found !== undefined);
+  const isRefusal = type === "AlreadyAliveException" || frames[0]?.startsWith("org.apache.storm.") === true;
+  if (name !== undefined && isRefusal) {
+    if (/[/.:\\]/.test(name)) return badName;
+    return run.command === "submit" ? adviseKill(name) : undefined;
+  }
+  if (type === "NoSuchMethodException" && message.startsWith(`${run.mainClass}.main(`)) return noMain;
+  if (type === "InvalidTopologyException") return invalidTopology;
+  // Only the tuples of ackers belong there.
+  if (frames.find((frame) => !/^(java|jdk)\./.test(frame))?.includes(".SpoutExecutor.tupleActionFn(")) return wrongTask;
+  const changed = adviseStorm2Change({ type, message, frames });
+  if (changed !== undefined) return changed;
+  const isMissingClass = type === "NoClassDefFoundError" || type === "ClassNotFoundException";
+  const isLinkError = isMissingClass || /^(NoSuchMethod|NoSuchField|AbstractMethod)Error$/.test(type);
+  // The stand-in for LocalCluster can only submit and kill, and a client gets none.
+  const isOfLocalCluster = isLinkError
+    ? localCluster.test(message)
+    : frames[0]?.startsWith("stormlab.submit.Submitter.openCluster(") === true;
+  if (isOfLocalCluster && (run.command === "submit" || run.command === "run")) return adviseLocal(run);
+  if (isLinkError && !isMissingClass && stormMember.test(message)) return adviseVersion(run.stormVersion);
+  const conflict = adviseLibraryConflict(
+    { type, message, frames },
+    (frame) => isInGroupOf(frame, run.mainClass),
+    run.findLibrary,
+  );
+  if (conflict !== undefined) return conflict;
+  if (isMissingClass && !message.startsWith("Could not initialize"))
+    return missingClass[run.command === "submit" ? "submit" : "local"];
+  const isInMain = frames[0]?.startsWith(`${run.mainClass}.main(`) === true;
+  if (type === "ArrayIndexOutOfBoundsException" && isInMain && message.endsWith(`for length ${run.args.length}`))
+    return adviseArguments(run, frames[0] ?? "");
+  return undefined;
+}
+
+/** The exception may have another cause than the need, so its place is named, too. */
+function adviseEarlierNeed(need: UnmetNeed, { command }: ProgramRun, frame: string | undefined): Advice {
+  const { why, hint } = adviseNeed(need, command);
+  if (frame === undefined) return { why, hint };
+  return { why: { en: `${why.en}. It failed at ${frame}`, zh: `${why.zh}。出错的位置：${frame}` }, hint };
+}
+
+function adviseKill(name: string): Advice {
+  const kill = `storm-lab kill ${quoteTypedArg(name)} -w 0`;
+  return {
+    why: { en: `a topology named ${name} runs on this cluster`, zh: `这个集群上已有名为 ${name} 的 topology` },
+    hint: suggest(
+      {
+        en: "{0}   ends it; or add --replace to the same command",
+        zh: "{0}   会终止它；也可以在同一条命令后加上 --replace",
+      },
+      kill,
+    ),
+  };
+}
+
+function adviseVersion(version: string): Advice {
+  return {
+    why: {
+      en: `the jar was built for another version of Storm, and runs on ${version} here`,
+      zh: `这个 jar 是为另一个版本的 Storm 构建的，而这里运行的是 ${version}`,
+    },
+    hint: {
+      en: `name Storm ${version} in pom.xml; then: mvn clean package`,
+      zh: `在 pom.xml 里改用 Storm ${version}；再运行：mvn clean package`,
+    },
+  };
+}
+
+function adviseLocal({ command }: ProgramRun): Advice {
+  const ofSubmit = {
+    en: "on a cluster, a LocalCluster can only submit and kill, and the program asks more of it",
+    zh: "在集群上，LocalCluster 只能提交和终止 topology，而程序还要它做别的事",
+  };
+  const ofRun = {
+    en: "the program makes a LocalCluster, so it is no client",
+    zh: "程序创建了 LocalCluster，所以它不是客户端",
+  };
+  return {
+    why: command === "run" ? ofRun : ofSubmit,
+    hint: { en: `write local for ${command} in the same command`, zh: `把同一条命令里的 ${command} 换成 local` },
+  };
+}
+
+function adviseArguments({ args }: ProgramRun, frame: string): Advice {
+  return {
+    why: {
+      en: `the program got ${pluralize(args.length, "argument")}, and probably reads a further one at ${frame}`,
+      zh: `程序得到 ${args.length} 个参数，而 ${frame} 很可能还要读更多`,
+    },
+    hint: { en: "write the program's arguments after the name of its class", zh: "把程序的参数写在类名之后" },
+  };
+}
+
+const insideStorm: Advice = {
+  why: {
+    en: "it was thrown inside Apache Storm; its stack has no class of the program",
+    zh: "它是在 Apache Storm 内部抛出的，调用栈里没有程序自己的类",
+  },
+  hint: {
+    en: "if the message names a key or a class of yours, check that. Otherwise the fault may be Storm's: run the command again",
+    zh: "如果消息提到了你的配置项或类，请检查它。否则可能是 Storm 自己的问题：请再运行一次",
+  },
+};
+
+const wrongTask: Advice = {
+  why: {
+    en: "a tuple for a bolt has come to a spout, so a custom grouping has returned a task that is no target",
+    zh: "发给 bolt 的 tuple 到了 spout 那里，说明自定义 grouping 返回的 task 不是它的目标",
+  },
+  hint: {
+    en: "chooseTasks must return elements of the list that prepare got, not positions in it: targetTasks.get(index)",
+    zh: "chooseTasks 必须返回 prepare 收到的列表里的元素，而不是下标：targetTasks.get(index)",
+  },
+};
+
+const badName: Advice = {
+  why: { en: "a topology's name must not contain / . : or \\", zh: "topology 的名字不能含有 / . : 或 \\" },
+  hint: {
+    en: "give it another name in submitTopology; then build and run it again",
+    zh: "在 submitTopology 里换一个名字，再重新构建并运行",
+  },
+};
+
+const noMain: Advice = {
+  why: { en: "this class has no method public static void main", zh: "这个类没有 public static void main 方法" },
+  hint: { en: "name the class that builds the topology", zh: "请写出构建 topology 的那个类" },
+};
+
+const invalidTopology: Advice = {
+  why: { en: "nimbus has refused the topology", zh: "nimbus 拒绝了这个 topology" },
+  hint: {
+    en: "correct what the message names; then build and run it again",
+    zh: "改正消息里指出的问题，再重新构建并运行",
+  },
+};
+
+const notInJar = { en: "this class is neither in the jar nor in Storm", zh: "jar 和 Storm 里都没有这个类" };
+const missingClass: Readonly<Record<"submit" | "local", Advice>> = {
+  submit: {
+    why: notInJar,
+    hint: {
+      en: "add its library with --jars or --artifacts, or pack it into the jar with maven-shade-plugin",
+      zh: "用 --jars 或 --artifacts 添加它所在的库，或用 maven-shade-plugin 把它打进 jar",
+    },
+  },
+  local: {
+    why: notInJar,
+    hint: {
+      en: "name its library in pom.xml. For a finished jar, pack its library into the jar with maven-shade-plugin",
+      zh: "在 pom.xml 里写上它所在的库。如果运行的是现成的 jar，请用 maven-shade-plugin 把这个库打进 jar",
+    },
+  },
+};

@@ -1,0 +1,183 @@
+/**
+ * Finds in Java's output the first server, file or table that a program could not reach.
+ * Programs often print that exception and go on, and then fail for a reason that says nothing. This code is pure.
+ */
+import { splitLines } from "../../platform/base/index.ts";
+import { servicePorts } from "../../services/index.ts";
+import { findOtherService } from "../needs/clients.ts";
+import { type Connection, type failureReasons, parseConnection } from "../needs/connections.ts";
+
+export type UnmetNeed = MissingServer | MissingFile | MissingTable;
+
+export interface MissingTable {
+  readonly kind: "table";
+  readonly database: string;
+  readonly table: string;
+}
+
+export interface MissingServer {
+  /** `clientBug`: ZooKeeper's client 3.4.14 resolves no address at all since Java 14. */
+  readonly kind: keyof typeof failureReasons | "clientBug";
+  /** Null means that the output does not say. The same holds for the next two. */
+  readonly host: string | null;
+  readonly port: number | null;
+  /** Such as `Kafka` or `HBase`. */
+  readonly server: string | null;
+}
+
+export interface MissingFile {
+  readonly kind: "file";
+  /** As the program has it. */
+  readonly path: string;
+  /** True means that the program wanted to write it, so its folder is missing. */
+  readonly isWritten: boolean;
+  /** A file of the project with the same name, as a path from the project's folder. */
+  readonly namesake?: string | undefined;
+}
+
+type Server = keyof typeof servers;
+
+/** With this option of Java, the exception of a connection names the address. */
+export const addressesInExceptions = "-Djdk.includeInExceptions=hostInfo";
+
+/** Kafka's old clients call ZooKeeper's, so that comes before them. */
+const servers = {
+  Redis: { port: servicePorts.redis, client: /\bredis\.clients\.|\bio\.lettuce\./ },
+  MySQL: { port: servicePorts.mysql, client: /\bcom\.mysql\.|\borg\.mariadb\./ },
+  ZooKeeper: { port: servicePorts.zookeeper, client: /\borg\.apache\.zookeeper\./ },
+  Kafka: { port: servicePorts.kafka, client: /bootstrap\.servers|\bkafka\.(clients|common|network)\./ },
+} as const;
+
+/** Java writes `name/address:port`, and leaves out a name that it does not have. */
+const socketAddress = String.raw`(?<name>[\w.-]*)/(?<address>[\d.]+|\[[\w:%]+\]):(?<port>\d+)`;
+const hostAndPort = String.raw`(?<name>[\w.-]+):(?<port>\d+)`;
+/**
+ * The system words a refusal in its own language, so these patterns rely on the exception's class.
+ * The first that matches counts.
+ */
+const serverLines = (
+  [
+    [
+      "unreachable",
+      `(NoRouteToHostException|[Cc]onnect(ion)? timed out|Network is unreachable)(.*?: ${socketAddress})?`,
+    ],
+    ["refused", `(ConnectException: |Connection refused)(.*?${socketAddress})?`],
+    ["unknownHost", String.raw`UnknownHostException: (.*\((?=[\w.-]+\)$))?(?<name>[\w.-]+)(:|\)?$)`],
+    ["unknownHost", `server ${hostAndPort} from bootstrap.servers as DNS resolution failed`],
+    ["unknownHost", `DNS resolution failed for url in bootstrap.servers: ${hostAndPort}`],
+    ["unknownHost", String.raw`Unable to canonicalize address (?<name>[\w.-]+)/<unresolved>:(?<port>\d+)`],
+    ["unknownHost", String.raw`java\.nio\.channels\.UnresolvedAddressException`],
+  ] as const
+).map(([kind, source]) => ({ kind, pattern: new RegExp(source) }));
+const fileLines = [
+  /FileNotFoundException: (?:File (?:does not exist: )?'?(.+?)'? does not exist|File does not exist: (.+))/,
+  /FileNotFoundException: (.+) \((?!Permission denied|Is a directory|Access is denied|拒绝访问|权限不够|是一个目录)[^()]*\)$/,
+  /NoSuchFileException: (.+)/,
+  /^(\S+) \((?:No such file or directory|The system cannot find the \w+ specified|系统找不到指定的..。)\)$/,
+];
+/** This is tried on each line that a program prints, so it is quick. */
+const suspectLine = /Exception|refused|timed out|unreachable|DNS res|No such file|cannot find|doesn't exist|找不到/;
+const traceLine = /^(\s+at |\s+\.\.\. \d+ more|\s*(Caused by|Suppressed): )/;
+/** The frames of a client library come within so many lines. */
+const traceLinesMax = 40;
+/** An address is near the start of its line. Patterns are slow on a long one. */
+const lineCharactersMax = 1000;
+
+export class NeedReader {
+  #found: UnmetNeed | null = null;
+  /** The line that shows a need, and the stack below it so far. */
+  #trace: string[] = [];
+
+  /** What the agent has reported. It limits their addresses. */
+  readonly #connections = new Map<string, Connection>();
+
+  /** What the agent has observed comes before what the program has printed. Null means that neither shows one. */
+  get first(): UnmetNeed | null {
+    const connections = [...this.#connections.values()];
+    // A client goes on to the next address of its server.
+    const isReached = (server: string | null) =>
+      server !== null &&
+      server in servers &&
+      connections.some((each) => each.server === server && /mapped|direct/.test(each.outcome));
+    const failed = connections.flatMap(({ outcome: kind, ...target }) =>
+      kind === "mapped" || kind === "direct" || isReached(target.server) ? [] : { ...target, kind },
+    );
+    const observed = failed.find(({ port }) => port !== null) ?? failed[0];
+    const printed = addAddress(this.#found ?? parseNeed(this.#trace), connections);
+    // An unknown server may be one that a library only asks for updates.
+    const isSideIssue = observed?.server === null && printed !== null && !("host" in printed);
+    return isSideIssue ? printed : (observed ?? printed);
+  }
+
+  add(whole: string): void {
+    const connection = parseConnection(whole);
+    if (connection !== null) {
+      this.#connections.set(`${connection.host}:${connection.port}`, connection);
+      return;
+    }
+    if (this.#found !== null) return;
+    const line = whole.slice(0, lineCharactersMax).trimEnd();
+    if (this.#trace.length > 0 && this.#trace.length < traceLinesMax && traceLine.test(line)) this.#trace.push(line);
+    else {
+      this.#found = parseNeed(this.#trace);
+      this.#trace = suspectLine.test(line) && parseNeed([line]) !== null ? [line] : [];
+    }
+  }
+}
+
+export function findUnmetNeed(output: string): UnmetNeed | null {
+  const reader = new NeedReader();
+  for (const line of splitLines(output)) reader.add(line);
+  return reader.first;
+}
+
+/** An exception may lack its address. If the program has used only one unknown server, it is that one. */
+function addAddress(need: UnmetNeed | null, connections: readonly Connection[]): UnmetNeed | null {
+  const [only, ...others] = connections.filter(({ server }) => server === null);
+  const isUnnamed = need !== null && "host" in need && need.host === null && need.server === null;
+  return isUnnamed && only !== undefined && others.length === 0 ? { ...need, host: only.host, port: only.port } : need;
+}
+
+function parseNeed(trace: readonly string[]): UnmetNeed | null {
+  if (trace.length === 0) return null;
+  const text = trace.join("\n");
+  // Libraries ask for this machine's own name, and do without it.
+  if (text.includes("InetAddress.getLocalHost(")) return null;
+  // A wrapper may repeat only a part of its cause's message.
+  const needs = trace
+    .map((line) => parseFile(line, text) ?? parseTable(line) ?? parseServer(line, text))
+    .filter((need) => need !== null);
+  return needs.find((need) => !("host" in need) || need.host !== null) ?? needs[0] ?? null;
+}
+
+function parseFile(line: string, trace: string): MissingFile | null {
+  const path = fileLines.flatMap((pattern) => pattern.exec(line)?.slice(1) ?? []).find((group) => group !== undefined);
+  const isWritten = /\b(FileOutputStream\.open|Files\.newOutputStream)/.test(trace);
+  return path === undefined ? null : { kind: "file", path, isWritten };
+}
+
+function parseTable(line: string): MissingTable | null {
+  const [, database, table = ""] = /Table '([^.']+)\.([^']+)' doesn't exist/.exec(line) ?? [];
+  return database === undefined ? null : { kind: "table", database, table };
+}
+
+function parseServer(line: string, trace: string): MissingServer | null {
+  const known = serverLines.find(({ pattern }) => pattern.test(line));
+  if (known === undefined) return null;
+  const { name, address, port: digits } = known.pattern.exec(line)?.groups ?? {};
+  // A client that tries `localhost` with IPv6 goes on to IPv4.
+  if (name === "localhost" && address?.startsWith("[") === true) return null;
+  const host = name || address || null;
+  const port = digits === undefined ? null : Number(digits);
+  const names = Object.keys(servers) as Server[];
+  const server =
+    names.find((each) => servers[each].port === port) ??
+    names.find((each) => servers[each].client.test(trace)) ??
+    findServiceInTrace(trace, port);
+  const isBug = line.includes("Unable to canonicalize") && /^(localhost|[\d.]+)$/.test(host ?? "");
+  return { kind: isBug ? "clientBug" : known.kind, host, port, server };
+}
+
+function findServiceInTrace(trace: string, port: number | null): string | null {
+  return trace.split(/\s+at /).flatMap((frame) => findOtherService(frame, port ?? 0) ?? [])[0] ?? null;
+}

@@ -1,0 +1,121 @@
+/**
+ * Lists the classes in a jar with the Java that each needs.
+ * It reads piece by piece, since jars of Java topologies are large.
+ */
+
+import { exitCodes, type StormLabError } from "../platform/base/index.ts";
+import {
+  locateZipDirectory,
+  parseZipDirectory,
+  readZipEntryStart,
+  type ZipEntry,
+  zipHeaderBytesMax,
+  zipTailBytes,
+} from "../platform/base/zip-archive.ts";
+import type { Text } from "../platform/i18n/index.ts";
+import type { FileHandle, FileSystem } from "../runtime/index.ts";
+import { jarError } from "./jar-errors.ts";
+
+/** So many packed bytes hold the start of a class. */
+const classStartBytes = 1024;
+/** A class begins with its signature; its major version is that of its Java plus 44. Source: JVM specification, 4.1. */
+const classFile = { signature: 0xcafebabe, majorOffset: 44 } as const;
+const classSuffix = ".class";
+/**
+ * Java takes classes from `META-INF/versions/N` only from version N on, and reads no `module-info` on the class path.
+ */
+const notLoaded = /^META-INF\/|(^|\/)module-info\.class$/;
+/**
+ * So much is read at once. One piece holds the longest header with its name and extra field, and the start of a class.
+ */
+const chunk = { bytes: 4 * 1024 * 1024, entryBytesMax: zipHeaderBytesMax + classStartBytes } as const;
+
+/** The oldest Java that runs each class, by full names: `org.example.WordCount` → 17. 0: the class does not tell. */
+export type JarClasses = ReadonlyMap<string, number>;
+
+/** Throws SL-JAR. */
+export async function listJarClasses(fs: FileSystem, path: string): Promise<JarClasses> {
+  const file = await openJar(fs, path);
+  try {
+    const entries = await readDirectory(file, path);
+    const classes = new Map<string, number>();
+    let held: { from: number; bytes: Buffer } | null = null;
+    for (const entry of entries.sort((a, b) => a.offset - b.offset)) {
+      const { name, offset: at } = entry;
+      if (!name.endsWith(classSuffix) || notLoaded.test(name)) continue;
+      if (held === null || at + chunk.entryBytesMax > held.from + chunk.bytes)
+        held = { from: at, bytes: await read(file, at, at + chunk.bytes) };
+      classes.set(
+        name.slice(0, -classSuffix.length).replaceAll("/", "."),
+        readJavaVersion(held.bytes.subarray(at - held.from), entry),
+      );
+    }
+    return classes;
+  } finally {
+    await file.close();
+  }
+}
+
+/** Reads the whole jar. Throws SL-JAR. */
+export async function readJar(fs: FileSystem, path: string): Promise<{ bytes: Buffer; entries: ZipEntry[] }> {
+  const file = await openJar(fs, path);
+  try {
+    const entries = await readDirectory(file, path);
+    return { bytes: await read(file, 0, await file.size()), entries };
+  } finally {
+    await file.close();
+  }
+}
+
+async function openJar(fs: FileSystem, path: string): Promise<FileHandle> {
+  const stat = await fs.stat(path);
+  if (stat?.kind !== "file")
+    throw invalidJarError(
+      path,
+      stat === null ? { en: "there is no such file", zh: "没有这个文件" } : { en: "it is a folder", zh: "它是文件夹" },
+    );
+  return fs.open(path, "read").catch((error: unknown) => {
+    throw invalidJarError(path, { en: "it cannot be read", zh: "无法读取" }, error);
+  });
+}
+
+/** `bytes` begins with the header of a class. For a broken one, Java itself says later what is wrong. */
+function readJavaVersion(bytes: Buffer, entry: ZipEntry): number {
+  try {
+    const start = readZipEntryStart(bytes, entry, classStartBytes);
+    return start.readUInt32BE(0) === classFile.signature ? start.readUInt16BE(6) - classFile.majorOffset : 0;
+  } catch {
+    return 0;
+  }
+}
+
+async function readDirectory(file: FileHandle, path: string): Promise<ZipEntry[]> {
+  const size = await file.size();
+  const places = locateZipDirectory(await read(file, Math.max(0, size - zipTailBytes), size), size);
+  if (places === null) throw invalidJarError(path, { en: "it is not a zip archive", zh: "它不是 zip 压缩包" });
+  for (const { from, to, shift } of places) {
+    const entries = parseZipDirectory(await read(file, from, to), shift);
+    if (entries !== null) return entries;
+  }
+  throw invalidJarError(path, { en: "its list of files is broken", zh: "它的文件列表已损坏" });
+}
+
+async function read(file: FileHandle, from: number, to: number): Promise<Buffer> {
+  const bytes = Buffer.alloc(to - from);
+  let have = 0;
+  while (have < bytes.length) {
+    const count = await file.read(bytes.subarray(have), from + have);
+    if (count === 0) break;
+    have += count;
+  }
+  return bytes.subarray(0, have);
+}
+
+function invalidJarError(path: string, why: Text, cause?: unknown): StormLabError {
+  return jarError({
+    what: { en: `${path} is not a jar`, zh: `${path} 不是 jar` },
+    why,
+    exitCode: exitCodes.usage,
+    cause,
+  });
+}

@@ -1,0 +1,215 @@
+/** The errors of a jar and of the program in it. */
+
+import {
+  apacheHomeError,
+  defineError,
+  exitCodes,
+  findNearest,
+  formatUnsetCommand,
+  quoteTypedArg,
+  type StormLabError,
+  suggest,
+  suggestCommand,
+} from "../platform/base/index.ts";
+import { basename } from "../platform/base/paths.ts";
+import { apacheJavaError } from "../tools/index.ts";
+import { fluxMainClass } from "./bridge/flux.ts";
+
+export type JarCommand = "submit" | "local" | "check" | "run";
+
+/**
+ * Returns the class that the user names. `rest`: the command's arguments after the jar.
+ * Throws SL-JAR-CLASS if there is none.
+ */
+export function requireClass(
+  command: JarCommand,
+  jar: string,
+  rest: readonly string[],
+  classes: ReadonlySet<string>,
+): string {
+  const [mainClass] = rest;
+  if (mainClass === undefined || mainClass.startsWith("-")) throw classNotFoundError(command, jar, rest, classes);
+  if (classes.has(mainClass) || mainClass === fluxMainClass) return mainClass;
+  const hasPackage = mainClass.includes(".");
+  // A word such as word-count is the topology's name, even if a bolt's class has a similar one.
+  // Without a class to put before it, the similar one is the better guess.
+  const looksLikeName = !/^[A-Z]/.test(mainClass) && guessMainClass(classes) !== undefined;
+  const isArgument = !hasPackage && (looksLikeName || suggestClass(mainClass, classes) === undefined);
+  if (isArgument) throw classNotFoundError(command, jar, rest, classes);
+  // On a cluster the class may also be one of Storm's own.
+  if (command === "local" || command === "run" || !hasPackage) throw wrongClassError(command, jar, rest, classes);
+  return mainClass;
+}
+
+export const jarClassError = defineError({
+  code: "SL-JAR-CLASS",
+  meaning: {
+    en: "The command names no class that submits the topology, or the jar does not have that class.",
+    zh: "没有指定提交 topology 的主类，或 jar 里没有这个类。",
+  },
+  hint: {
+    en: "Write the class's full name after the jar: storm-lab submit APP.jar org.example.WordCountTopology.",
+    zh: "在 jar 后面写出完整的类名：storm-lab submit APP.jar org.example.WordCountTopology。",
+  },
+  exitCode: exitCodes.usage,
+});
+
+function classNotFoundError(
+  command: JarCommand,
+  jar: string,
+  args: readonly string[],
+  classes: ReadonlySet<string>,
+): StormLabError {
+  const file = basename(jar);
+  return jarClassError({
+    what: { en: `the command does not say which class of ${file} to run`, zh: `没有写明运行 ${file} 的哪个类` },
+    why: {
+      en: "a jar has many classes; the one that submits the topology must stand after the jar, before its arguments",
+      zh: "jar 里有很多类；负责提交 topology 的那个类要写在 jar 之后、它的参数之前",
+    },
+    hint: suggestCommand(formatCommand(command, [jar, guessMainClass(classes) ?? "CLASS"], args)),
+  });
+}
+
+export function wrongClassError(
+  command: JarCommand,
+  jar: string,
+  [mainClass = "", ...args]: readonly string[],
+  classes: ReadonlySet<string>,
+): StormLabError {
+  const file = basename(jar);
+  const meant = suggestClass(mainClass, classes);
+  return jarClassError({
+    what: { en: `${file} has no class ${mainClass}`, zh: `${file} 里没有类 ${mainClass}` },
+    why: { en: "its name is wrong, or its package is missing", zh: "类名写错了，或缺少包名" },
+    hint:
+      meant === undefined
+        ? {
+            en: `jar tf ${quoteTypedArg(jar)} lists what is in it`,
+            zh: `jar tf ${quoteTypedArg(jar)} 会列出其中的内容`,
+          }
+        : suggestCommand(formatCommand(command, [jar, meant], args)),
+  });
+}
+
+export const jarFailedError = defineError({
+  code: "SL-JAR-FAILED",
+  meaning: {
+    en: "A Java program ended with an error. Java's message shows why.",
+    zh: "Java 程序出错退出了，原因见 Java 的输出。",
+  },
+  hint: {
+    en: "Correct the program, or write its arguments after its class.",
+    zh: "改正程序，或在类名后面写上它需要的参数。",
+  },
+  exitCode: exitCodes.refused,
+});
+
+/** Nimbus ends the connection of a call that is too long, as Storm's does. So the program learns no reason. */
+export function submissionBrokenError(callBytesMax: number): StormLabError {
+  const limit = `${Math.round(callBytesMax / 1024)} kB (nimbus.thrift.max_buffer_size)`;
+  return jarFailedError({
+    what: { en: "nimbus closed the connection while it got the topology", zh: "nimbus 在接收 topology 时断开了连接" },
+    why: {
+      en: `the topology is probably too large: its spouts, bolts and conf may take ${limit}`,
+      zh: `topology 很可能太大：它的 spout、bolt 和配置最多只能占 ${limit}`,
+    },
+    hint: suggest(
+      {
+        en: "load large data in open or prepare, not in a constructor; {0}   shows the size",
+        zh: "在 open 或 prepare 里加载大的数据，不要在构造函数里；{0}   会显示大小",
+      },
+      "storm-lab logs nimbus",
+    ),
+  });
+}
+
+/** Whose Java the nodes run: this machine's, a copy of that in a container's image, or each host's own. */
+export type JavaSource = "local" | "image" | "host";
+
+/** `versions`: which Java each node has. */
+export function noJavaOnNodesError(versions: string, source: JavaSource): StormLabError {
+  const hints = {
+    local: suggest(
+      {
+        en: "the supervisors do not find this terminal's Java; {0}   shows how to restart them",
+        zh: "supervisor 找不到这个终端里的 Java；{0}   会给出重启它们的命令",
+      },
+      "storm-lab doctor",
+    ),
+    image: suggest(
+      {
+        en: "install Java on this machine, such as the package openjdk-17-jre-headless; then run {0}",
+        zh: "在本机安装 Java，例如软件包 openjdk-17-jre-headless，再运行 {0}",
+      },
+      "storm-lab up",
+    ),
+    host: {
+      en: "unpack JDK 17 into ~/.jdks on the nodes, and wait a minute; or ask the cluster's owner to submit with --fetch-jdk",
+      zh: "把 JDK 17 解压到各节点的 ~/.jdks，集群一分钟内就会发现。也可以请集群的所有者用 --fetch-jdk 提交一次",
+    },
+  };
+  return apacheJavaError({
+    what: { en: "no node of this cluster can run Java topologies", zh: "这个集群没有能运行 Java topology 的节点" },
+    why: { en: `they need Java 17 or later (${versions})`, zh: `需要 Java 17 或更新的版本（${versions}）` },
+    hint: hints[source],
+  });
+}
+
+/** Options of the program stand after two dashes, so that storm-lab takes none of them for its own. */
+export function formatCommand(command: JarCommand, program: readonly string[], args: readonly string[]): string {
+  const dashes = args.some((arg) => arg.startsWith("-")) ? ["--"] : [];
+  return `storm-lab ${command} ${[...program, ...dashes, ...args].map(quoteTypedArg).join(" ")}`;
+}
+
+/** `home`: the folder that STORM_HOME or --storm-home names. */
+export function stormTooOldError(
+  home: string,
+  version: string,
+  environment: Readonly<Record<string, string | undefined>>,
+): StormLabError {
+  const unset = formatUnsetCommand("STORM_HOME", environment);
+  return apacheHomeError({
+    what: {
+      en: `Apache Storm ${version} is too old to run a jar here`,
+      zh: `Apache Storm ${version} 太旧，无法在这里运行 jar`,
+    },
+    why: {
+      en: `STORM_HOME or --storm-home names ${home}, but storm-lab needs Storm 2 or later`,
+      zh: `STORM_HOME 或 --storm-home 指向 ${home}，而 storm-lab 需要 Storm 2 或更新的版本`,
+    },
+    hint: suggest(
+      {
+        en: "{0}   and leave out --storm-home; then storm-lab gets the right Storm itself",
+        zh: "{0}   并去掉 --storm-home；storm-lab 会自己获取合适的 Storm",
+      },
+      unset,
+    ),
+  });
+}
+
+/** Finds a class with the same name in another package, or else the most similar name. */
+function suggestClass(className: string, classes: ReadonlySet<string>): string | undefined {
+  const simple = getSimpleName(className);
+  const all = [...classes];
+  const same = all.find((name) => getSimpleName(name).toLowerCase() === simple.toLowerCase());
+  return same ?? findNearest(className, all, Math.max(1, Math.floor(className.length / 5))) ?? undefined;
+}
+
+/** Finds a class with a typical name for a program that submits a topology. */
+function guessMainClass(classes: ReadonlySet<string>): string | undefined {
+  return [...classes].find((name) => /(Topology|Main)$/.test(name));
+}
+
+function getSimpleName(name: string): string {
+  return name.slice(name.lastIndexOf(".") + 1);
+}
+
+export const jarError = defineError({
+  code: "SL-JAR",
+  meaning: { en: "The file is not a jar, or it is damaged.", zh: "指定的文件不是 jar，或已经损坏。" },
+  hint: {
+    en: "build it again, for example with mvn package, and give the path of the jar",
+    zh: "重新构建它（例如 mvn package），再指定 jar 的路径",
+  },
+});

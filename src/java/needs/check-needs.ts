@@ -1,0 +1,75 @@
+/** Looks whether the services and files that a program needs are there, and says so. */
+
+import { dirname } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { type Runtime, systemFeatures } from "../../runtime/index.ts";
+import { isService, type Service } from "../../services/index.ts";
+import { SourceTree } from "../build/source-tree.ts";
+import { findNamesake } from "../diagnose/namesake.ts";
+import type { FileNeed, Needs } from "./find-needs.ts";
+
+export interface NeedsReport {
+  /** Each names a missing file, or a service that storm-lab does not provide. */
+  readonly warnings: readonly Text[];
+  /** The services that the program uses, and that storm-lab could add. */
+  readonly wanted: readonly Service[];
+  /** The project's files with SQL, as absolute paths, if the program uses MySQL. */
+  readonly sqlFiles: readonly string[];
+}
+
+const sqlFilesMax = 3;
+
+/** `present`: the services that are there. `folder`: that of the project; null if there is none. */
+export async function checkNeeds(
+  runtime: Runtime,
+  needs: Needs,
+  present: readonly Service[],
+  folder: string | null,
+): Promise<NeedsReport> {
+  const files = await Promise.all(needs.files.map((file) => checkFile(runtime, file, folder)));
+  return {
+    warnings: [...needs.others.map(describeOther), ...files.filter((text) => text !== null)],
+    wanted: needs.servers.filter(isService).filter((each) => !present.includes(each)),
+    sqlFiles: needs.servers.includes("mysql") && folder !== null ? await listSqlFiles(runtime, folder) : [],
+  };
+}
+
+/** Returns the absolute paths of a project's first files with SQL. */
+export async function listSqlFiles({ fs }: Runtime, folder: string): Promise<string[]> {
+  const paths = await new SourceTree(fs).listBelow(folder);
+  return paths.filter((path) => path.endsWith(".sql")).slice(0, sqlFilesMax);
+}
+
+function describeOther(name: string): Text {
+  return {
+    en: `The program uses ${name}, which storm-lab does not provide.`,
+    zh: `程序用到了 ${name}，storm-lab 不提供它。`,
+  };
+}
+
+/** Returns null if nothing is known to be wrong. */
+async function checkFile({ fs }: Runtime, { path, use, site }: FileNeed, folder: string | null): Promise<Text | null> {
+  const slashed = systemFeatures.hasDrives || use === "writes" ? path.replaceAll("\\", "/") : path;
+  // Best effort: the program cannot use a path that cannot be looked at, whatever the reason is.
+  const exists = async (each: string) => (await fs.stat(each).catch(() => null)) !== null;
+  if (await exists(use === "writes" ? dirname(slashed) : slashed)) return null;
+  // Elsewhere, a path of Windows with backslashes is the name of one file in the working folder.
+  if (use === "writes" && !systemFeatures.hasDrives && !path.includes("/")) return null;
+  if (use === "writes")
+    return {
+      en: `${site} writes ${path}, but its folder is not there.`,
+      zh: `${site} 要写入 ${path}，但它所在的文件夹不存在。`,
+    };
+  const namesake = folder === null ? undefined : await findNamesake(fs, folder, path);
+  // The program may be about to create it, unless its folder is missing, too.
+  if (namesake === undefined && use === "names" && (await exists(dirname(path.replaceAll("\\", "/"))))) return null;
+  const missing = {
+    en: `${site} ${use} ${path}, which is not there.`,
+    zh: `${site} ${use === "reads" ? "要读取" : "用到了"} ${path}，但它不存在。`,
+  };
+  if (namesake === undefined) return missing;
+  return {
+    en: `${missing.en} The project has ${namesake}; write that path in its place.`,
+    zh: `${missing.zh}项目里有 ${namesake}，请改用这个路径。`,
+  };
+}

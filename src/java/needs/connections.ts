@@ -1,0 +1,63 @@
+/** Reads the lines in which ConnectionHooks.java reports the addresses that a program uses. This code is pure. */
+
+import type { Text } from "../../platform/i18n/index.ts";
+import { isLoopback } from "../../runtime/index.ts";
+import { type Server, serverTitles, servicePorts } from "../../services/index.ts";
+import { findOtherService } from "./clients.ts";
+
+export interface Connection {
+  readonly host: string;
+  /** Null means that the program has only looked the host up. */
+  readonly port: number | null;
+  /** Such as `Kafka` or `HBase`. Null means that neither the client nor the port tells it. */
+  readonly server: string | null;
+  /** `mapped`: it leads to storm-lab's service. `direct`: it stays as it is. With the others it has failed. */
+  readonly outcome: "mapped" | "direct" | "blocked" | "refused" | "unreachable" | "unknownHost";
+}
+
+const connectionLine = /storm-lab: connection to (.*):(\d+) \((\w+)\) by (\S+): (\w+)$/;
+
+/** Returns null for any other line. */
+export function parseConnection(line: string): Connection | null {
+  const [, host, port, server = "", caller = "", outcome] = connectionLine.exec(line.trimEnd()) ?? [];
+  if (host === undefined) return null;
+  const title = server === "other" ? findOtherService(caller, Number(port)) : serverTitles[server as Server];
+  return { host, port: Number(port) || null, server: title, outcome: outcome as Connection["outcome"] };
+}
+
+/** Names as much of a server as is known, such as "Kafka at node1:9092". */
+export function describeTarget({
+  host,
+  port,
+  server,
+}: {
+  host: string | null;
+  port: number | null;
+  server: string | null;
+}): Text {
+  const address = host === null || port === null ? host : `${host}:${port}`;
+  if (address === null) return { en: server ?? "a server", zh: server ?? "服务器" };
+  return server === null
+    ? { en: address, zh: address }
+    : { en: `${server} at ${address}`, zh: `${address} 上的 ${server}` };
+}
+
+export function describeConnection(connection: Connection): Text {
+  const target = describeTarget(connection);
+  const { outcome, host, port } = connection;
+  const start = { en: `The program connects to ${target.en}`, zh: `程序连接 ${target.zh}` };
+  const isUsual = isLoopback(host) && Object.values<number | null>(servicePorts).includes(port);
+  if (outcome === "direct" || (outcome === "mapped" && isUsual)) return { en: `${start.en}.`, zh: `${start.zh}。` };
+  if (outcome === "mapped")
+    return { en: `${start.en}, which leads to this machine.`, zh: `${start.zh}，已被引到本机。` };
+  const reason = failureReasons[outcome];
+  return { en: `${start.en}, but ${reason.en}.`, zh: `${start.zh}，但${reason.zh}。` };
+}
+
+/** Why a connection has failed. */
+export const failureReasons = {
+  blocked: { en: "storm-lab has blocked it", zh: "这个连接被 storm-lab 拦下了" },
+  refused: { en: "nothing listens there", zh: "那里没有程序在监听" },
+  unreachable: { en: "that machine does not answer", zh: "那台机器没有响应" },
+  unknownHost: { en: "no machine has that name", zh: "没有叫这个名字的机器" },
+} as const;

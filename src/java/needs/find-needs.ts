@@ -1,0 +1,77 @@
+/**
+ * Finds which clients a program calls, and which files and databases it names. It may miss or add something.
+ * Addresses are not searched: the agent observes them. This code is pure.
+ */
+
+import type { Server } from "../../services/index.ts";
+import { findOtherService, jdbcClient, serverClients } from "./clients.ts";
+import type { Constants } from "./constants.ts";
+
+/** A file with an absolute path. */
+export interface FileNeed {
+  readonly path: string;
+  /** `names` means that the code only passes the path on. */
+  readonly use: "reads" | "writes" | "names";
+  readonly site: string;
+}
+
+export interface Needs {
+  readonly servers: readonly Server[];
+  /** The names in the URLs for MySQL. */
+  readonly databases: readonly string[];
+  readonly files: readonly FileNeed[];
+  /** The names of services that storm-lab does not provide. */
+  readonly others: readonly string[];
+}
+
+export interface ProgramFacts {
+  /** The calls of the program's own code, such as `java/net/Socket.<init>:()V`. */
+  readonly calls: readonly string[];
+  readonly constants: readonly Constants[];
+  /** Returns the texts of its settings. Is called only if the program uses JDBC. */
+  readonly readSettings: () => readonly string[];
+  readonly hasMysqlDriver: boolean;
+}
+
+const commentedText = /<!--[\s\S]*?-->|^\s*[#!;].*/gm;
+const jdbcUrl = /jdbc:\w+:[^\s"'<]*/g;
+/** The group is the database. */
+const mysqlUrl = /^jdbc:(?:mysql|mariadb):(?:\/\/[^/]*\/([\w-]+))?/;
+const absolutePath = /^(?:[A-Za-z]:[\\/]|\/(?:home|Users|root|opt|usr|var|tmp|mnt|data|export)\/)[^\p{Cc}*?]*$/u;
+/** Other paths may be those of znodes, or of HDFS. */
+const likelyFile = /\.\w{1,10}$|^[A-Za-z]:|^\/(home|Users)\//;
+const readingCall =
+  /^java\/(io\/File(Reader|InputStream)\.|nio\/file\/Files\.(read|lines|newBufferedR|newIn))|FileUtils\.(read|list)|File\.list/;
+const writingCall =
+  /^java\/(io\/(File(Writer|OutputStream)|Print(Writer|Stream))\.<init>|nio\/file\/Files\.(write|newBufferedW|newOut))/;
+
+export function findNeeds({ calls, constants, readSettings, hasMysqlDriver }: ProgramFacts): Needs {
+  const names = calls.map((call) => call.replaceAll("/", "."));
+  const uses = (client: RegExp) => names.some((name) => client.test(name));
+  const strings = constants.flatMap(({ values }) => values);
+  const texts = uses(jdbcClient)
+    ? [...strings, ...readSettings().map((text) => text.replaceAll(commentedText, ""))]
+    : [];
+  const urls = texts.flatMap((text) => text.replaceAll("\\:", ":").match(jdbcUrl) ?? []);
+  const mysqlUrls = urls.map((url) => mysqlUrl.exec(url)).filter((url) => url !== null);
+  const usesMysql = mysqlUrls.length > 0 || (urls.length === 0 && hasMysqlDriver && uses(jdbcClient));
+  const signs = [...names, ...urls, ...strings.filter((text) => text.includes("://"))];
+  return {
+    servers: (Object.keys(serverClients) as Server[]).filter(
+      (each) => uses(serverClients[each]) || (each === "mysql" && usesMysql),
+    ),
+    databases: [...new Set(mysqlUrls.flatMap(([, name]) => name ?? []))],
+    files: [...new Map(constants.flatMap(listFiles).map((file) => [file.path, file])).values()],
+    others: [...new Set(signs.flatMap((sign) => findOtherService(sign) ?? []))],
+  };
+}
+
+function listFiles({ target, values, site }: Constants): FileNeed[] {
+  const [use = "names"] = [
+    ...(readingCall.test(target) ? (["reads"] as const) : []),
+    ...(writingCall.test(target) ? (["writes"] as const) : []),
+  ];
+  return values.flatMap((path) =>
+    absolutePath.test(path) && (use === "reads" || likelyFile.test(path)) ? { path, use, site } : [],
+  );
+}

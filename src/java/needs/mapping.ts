@@ -1,0 +1,27 @@
+/** Makes the system properties that ServicesAgent.java reads. This code is pure. */
+import { type ExternalServer, getServiceAddress, type Service } from "../../services/index.ts";
+
+/** Where a program's connections may go. */
+export interface Mapping {
+  /** The services that storm-lab provides. Without any, connections are only reported. */
+  readonly services: readonly Service[];
+  /** The user's own servers. Only their usual ports on loopback are redirected to them. Default: none. */
+  readonly external?: readonly Pick<ExternalServer, "name" | "address">[];
+  /** The `host:port` of Kafka's ZooKeeper. Default: the usual port of this machine. */
+  readonly zooKeeper?: string | undefined;
+  /** Connections to these hosts stay as they are. */
+  readonly allowedHosts: readonly string[];
+  /** True means that storm-lab has started MySQL, so a missing database may be created. */
+  readonly ownsMysql: boolean;
+}
+
+export function listMappingOptions({ services, external = [], zooKeeper, allowedHosts, ownsMysql }: Mapping): string[] {
+  return [
+    ...services.map((service) => `service.${service}=${getServiceAddress(service)}`),
+    ...(services.includes("kafka") ? [`service.zookeeper=${zooKeeper ?? getServiceAddress("zookeeper")}`] : []),
+    ...external.map(({ name, address }) => `external.${name}=${address}`),
+    `allowed.hosts=${allowedHosts.join(",")}`,
+    // An allowed host may have a MySQL of the user's.
+    `mysql.create=${ownsMysql && allowedHosts.length === 0}`,
+  ].map((property) => `-Dstorm-lab.${property}`);
+}

@@ -1,0 +1,182 @@
+/**
+ * The code that a program's `main` can reach: which calls it makes, and a copy of its jar in which some
+ * of them go elsewhere.
+ */
+import { basename, dirname, resolve } from "../../platform/base/paths.ts";
+import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
+import { signature } from "../bridge/adapt-jars.ts";
+import { ClassFile } from "../bridge/class-file.ts";
+import { ClassPath } from "../bridge/class-path.ts";
+import { JarFile } from "../bridge/jar-file.ts";
+import { isLibrary, openStormJars } from "../bridge/link-jars.ts";
+import { findReachable } from "../bridge/reachability.ts";
+import { isClientClass } from "../needs/clients.ts";
+import { listClassConstants, settingsFile } from "../needs/constants.ts";
+import { findNeeds, type Needs } from "../needs/find-needs.ts";
+import { type CallRedirects, findRewriter, formatCall, hasCall, rewriteClasses } from "../rewriter/rewrite-classes.ts";
+import type { PreparedProgram } from "./prepare-program.ts";
+
+/** A call in the program's own code. */
+export interface LocatedCall {
+  readonly owner: string;
+  readonly name: string;
+  /** The constant strings that the code has loaded since its last call. */
+  readonly strings: readonly string[];
+  /** `file:line`. Undefined means that the class has no lines. */
+  readonly site: string | undefined;
+}
+
+const mysqlDrivers = ["com/mysql/jdbc/Driver.class", "org/mariadb/jdbc/Driver.class"];
+
+export class ProgramCode {
+  /** The calls of the program's own classes, and those of its libraries, in the form of the keys of `CallRedirects`. */
+  readonly calls = { own: new Set<string>(), libraries: new Set<string>() };
+  readonly #ownClasses: ClassFile[] = [];
+  readonly #jars: readonly JarFile[];
+  readonly #jar: JarFile | undefined;
+  /** True for a class that may have been packed into the jar with its library. */
+  readonly #mayBePacked: (name: string) => boolean;
+
+  /** `skipped` matches the names of classes whose code does not count. Throws SL-JAR. */
+  static async read(
+    fs: FileSystem,
+    { home, linked, run }: Pick<PreparedProgram, "home" | "linked"> & { readonly run: { readonly mainClass: string } },
+    skipped?: RegExp,
+  ): Promise<ProgramCode> {
+    const storm = await openStormJars(fs, home, /^storm-(?!shaded).*\.jar$/);
+    const jars = await Promise.all(linked.paths.map((path) => JarFile.open(fs, path)));
+    return new ProgramCode(storm, jars, run.mainClass.replaceAll(".", "/"), skipped);
+  }
+
+  constructor(storm: readonly JarFile[], jars: readonly JarFile[], mainClass: string, skipped?: RegExp) {
+    this.#jars = jars;
+    this.#jar = jars[0];
+    this.#mayBePacked = (name) => jars.length === 1 && dirname(name) !== dirname(mainClass);
+    const classPath = new ClassPath(storm, jars);
+    const { loaded, methods } = findReachable(classPath, mainClass, skipped);
+    for (const name of loaded) {
+      const file = classPath.isInStorm(name) || skipped?.test(name) === true ? null : classPath.load(name);
+      if (file === null) continue;
+      const isOwn = !isLibrary(name, mainClass) && this.#jar?.has(`${name}.class`) === true;
+      if (isOwn) this.#ownClasses.push(file);
+      // Storm creates some classes by their names, so each method of the program's own classes counts.
+      for (const member of [...file.members.values()].filter((each) => isOwn || methods.has(each)))
+        for (const { index } of file.listInstructions(member))
+          for (const call of file.listReferences(index))
+            if (call.descriptor.startsWith("(")) this.calls[isOwn ? "own" : "libraries"].add(formatCall(call));
+    }
+  }
+
+  get ownClasses(): readonly ClassFile[] {
+    return this.#ownClasses;
+  }
+
+  /** The names of the program's own classes, as Java prints them: `org.example.Count$1`. */
+  get ownClassNames(): string[] {
+    return this.#ownClasses.map(({ name }) => name.replaceAll("/", "."));
+  }
+
+  /** Returns the calls of the program's own classes, in the order of their code. */
+  listLocatedCalls(): LocatedCall[] {
+    return this.#ownClasses.flatMap((file) =>
+      [...file.members.values()].flatMap((member) => {
+        const lines = file.listLines(member);
+        const strings: string[] = [];
+        return file.listInstructions(member).flatMap(({ at, index }) => {
+          const text = file.getString(index);
+          if (text !== null) strings.push(text);
+          const line = lines.findLast((each) => each.at <= at)?.line;
+          const site = line === undefined || file.sourceFile === null ? undefined : `${file.sourceFile}:${line}`;
+          const calls = file.listReferences(index).filter(({ descriptor }) => descriptor.startsWith("("));
+          return calls.map(({ owner, name }) => ({ owner, name, strings: strings.splice(0), site }));
+        });
+      }),
+    );
+  }
+
+  /** `args`: those of `main`. They may name files with settings, from the program's working `folder`. */
+  async findNeeds(fs: FileSystem, args: readonly string[], folder: string): Promise<Needs> {
+    const paths = args
+      .filter((arg) => settingsFile.test(arg) && !arg.endsWith(".xml"))
+      .map((arg) => resolve(folder, arg));
+    // Best effort: an argument may be any text.
+    const given = await Promise.all(
+      paths.map(async (path) => (await readTextIfExists(fs, path).catch(() => null)) ?? ""),
+    );
+    // A jar may contain the clients, and not all of their packages look like a library's.
+    const classes = this.#ownClasses.filter(
+      ({ name }) => !this.#mayBePacked(name) || !isClientClass(name.replaceAll("/", ".")),
+    );
+    const own = new Set(classes.map(({ name }) => name));
+    const listCalls = (file: ClassFile) =>
+      file.constants.flatMap((_, index) => file.listReferences(index)).filter(({ owner }) => !own.has(owner));
+    const jar = this.#jar;
+    const names = [...(jar?.names ?? [])].filter((name) => settingsFile.test(name));
+    return findNeeds({
+      calls: classes.flatMap(listCalls).map(formatCall),
+      constants: [...classes.flatMap(listClassConstants), { target: "main", values: args, site: "main" }],
+      readSettings: () => [...given, ...names.map((name) => jar?.read(name)?.toString() ?? "")],
+      hasMysqlDriver: mysqlDrivers.some((name) => this.#jars.some((each) => each.has(name))),
+    });
+  }
+
+  /**
+   * Returns the file name of the library that has this class, or else its package, such as `jedis-2.9.0.jar`.
+   * Null means that none has.
+   */
+  findLibrary(className: string): string | null {
+    const file = `${className.replaceAll(".", "/")}.class`;
+    const isNeighbour = (name: string) => name.endsWith(".class") && dirname(name) === dirname(file);
+    const jar =
+      this.#jars.find((each) => each.has(file)) ?? this.#jars.find((each) => [...each.names].some(isNeighbour));
+    return jar === undefined || jar === this.#jar ? null : basename(jar.path);
+  }
+
+  /**
+   * Returns a copy of the program's first jar. Null: its own classes make none of these calls, or its Storm has no ASM.
+   */
+  async redirect({ toolchain }: PreparedProgram, redirects: CallRedirects): Promise<Buffer | null> {
+    const classes = this.#ownClasses.filter((file) => hasCall(file, redirects));
+    const rewriter = await findRewriter(toolchain);
+    if (this.#jar === undefined || classes.length === 0 || rewriter === null) return null;
+    const [rewritten = []] = await rewriteClasses(rewriter, [{ classes, redirects }]);
+    const changes = new Map<string, Buffer | null>(rewritten.map(({ name, bytes }) => [`${name}.class`, bytes]));
+    for (const name of this.#jar.names) if (signature.test(name)) changes.set(name, null);
+    return this.#jar.copy(changes);
+  }
+
+  /**
+   * Returns a changed copy of a library for each jar that has it. `files` matches the names of its entries.
+   * The list is empty if none of its classes makes one of these calls, or if the program's Storm has no ASM.
+   */
+  async redirectLibrary({ toolchain }: PreparedProgram, files: RegExp, redirects: CallRedirects): Promise<Buffer[]> {
+    const jobs = this.#jars.flatMap((jar) => {
+      const names = [...jar.names].filter((name) => files.test(name) && name.endsWith(".class"));
+      const all = names.flatMap((name) => jar.read(name) ?? []).map((bytes) => new ClassFile(bytes));
+      const classes = all.filter((file) => hasCall(file, redirects));
+      return classes.length === 0 ? [] : [{ jar, classes }];
+    });
+    const rewriter = await findRewriter(toolchain);
+    if (jobs.length === 0 || rewriter === null) return [];
+    const rewritten = await rewriteClasses(
+      rewriter,
+      jobs.map(({ classes }) => ({ classes, redirects })),
+    );
+    return jobs.map(({ jar }, at) => {
+      const changes = new Map<string, Buffer | null>(rewritten[at]?.map(({ name, bytes }) => [`${name}.class`, bytes]));
+      for (const name of jar.names) if (!files.test(name)) changes.set(name, null);
+      return jar.copy(changes);
+    });
+  }
+
+  /** Returns the classes that the jars offer as JDBC drivers, such as `com.mysql.jdbc.Driver`. */
+  listJdbcDrivers(): string[] {
+    return this.#jars.flatMap(
+      (jar) =>
+        jar
+          .read("META-INF/services/java.sql.Driver")
+          ?.toString()
+          .match(/^[\w.]+/gm) ?? [],
+    );
+  }
+}

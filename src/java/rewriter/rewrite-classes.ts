@@ -1,0 +1,135 @@
+/**
+ * The one way in which storm-lab changes bytecode.
+ * Rewriter.java does the work with ASM, which is among Apache Storm's own libraries. Decision 075 says why.
+ */
+
+import { exitCodes, type StormLabError, verbatim } from "../../platform/base/index.ts";
+import { basename, delimiter, dirname } from "../../platform/base/paths.ts";
+import { createTemporaryFolder } from "../../runtime/index.ts";
+import { runTool } from "../../tools/index.ts";
+import { ClassFile, type Reference } from "../bridge/class-file.ts";
+import { jarError } from "../jar-errors.ts";
+import { findStormJars } from "../storm-home.ts";
+import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
+
+/**
+ * The static method that takes the place of each call, by a key of `formatCall`. It takes the object of an instance
+ * method first. A constructor can only get another descriptor. The key of a class itself stands for each cast to it.
+ */
+export type CallRedirects = ReadonlyMap<string, Reference>;
+
+/**
+ * Applies to each name, descriptor, signature and string of a class. `pattern` must mean the same in Java.
+ * `to` may contain `$1`.
+ */
+export interface Replacement {
+  readonly pattern: RegExp;
+  readonly to: string;
+}
+
+/** Names are replaced first, so `redirects` has the new ones. */
+export interface RewriteJob {
+  readonly classes: readonly ClassFile[];
+  readonly replacements?: readonly Replacement[];
+  readonly redirects?: CallRedirects;
+  /** A further interface for a class, by the name of that class. */
+  readonly interfaces?: ReadonlyMap<string, string>;
+  /** Methods to remove, as `formatCall` writes them. */
+  readonly removals?: readonly string[];
+}
+
+export interface Rewriter extends Toolchain {
+  /** The path of ASM's jar. */
+  readonly asm: string;
+}
+
+/** The tool ends before Java's better compiler and collector pay. */
+const quickStart = ["-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"];
+
+/** Returns null if this Storm has no ASM 9 or later, as before Storm 2.6. */
+export async function findRewriter(toolchain: Toolchain): Promise<Rewriter | null> {
+  const jars = await findStormJars(toolchain.runtime.fs, toolchain.stormHome);
+  const asm = jars.find((path) => /^asm-(9|\d\d)\.[\d.]*jar$/.test(basename(path)));
+  return asm === undefined ? null : { ...toolchain, asm };
+}
+
+/**
+ * Returns the changed classes of each job, in their order. It starts Java once.
+ * Throws SL-JAR if ASM cannot read a class.
+ */
+export async function rewriteClasses(rewriter: Rewriter, jobs: readonly RewriteJob[]): Promise<ClassFile[][]> {
+  const { runtime, java, asm } = rewriter;
+  const { fs } = runtime;
+  await using work = await createTemporaryFolder(runtime, "storm-lab-rewrite-");
+  for (const [path, bytes] of await loadSupportClasses(rewriter, "rewriter")) {
+    await fs.makeDirectory(dirname(`${work.path}/${path}`));
+    await fs.writeFile(`${work.path}/${path}`, bytes);
+  }
+  const input = `${work.path}/input`;
+  const output = `${work.path}/output`;
+  await fs.writeFile(input, encodeList(jobs, encodeJob));
+  const args = [...quickStart, "-cp", [work.path, asm].join(delimiter), "stormlab.rewriter.Rewriter", input, output];
+  const run = await runTool(runtime, java, args);
+  if (run?.code !== 0) throw rewriteFailedError(run?.output ?? `${java} does not start`);
+  const bytes = Buffer.from(await fs.readFile(output));
+  let at = 0;
+  const readClass = () => {
+    const start = at + 4;
+    at = start + bytes.readUInt32BE(at);
+    return new ClassFile(bytes.subarray(start, at));
+  };
+  return jobs.map(({ classes }) => classes.map(readClass));
+}
+
+/** Returns a key such as `java/lang/Thread.sleep:(J)V`. */
+export function formatCall({ owner, name, descriptor }: Reference): string {
+  return `${owner}.${name}:${descriptor}`;
+}
+
+/** True if the class has one of these calls. */
+export function hasCall(file: ClassFile, redirects: CallRedirects): boolean {
+  return file.constants.some((_, index) => file.listReferences(index).some((call) => redirects.has(formatCall(call))));
+}
+
+function encodeJob(job: RewriteJob): Buffer {
+  const { classes, replacements = [], redirects = new Map(), interfaces = new Map(), removals = [] } = job;
+  return Buffer.concat([
+    encodeList(replacements, ({ pattern, to }) => encodeTexts(pattern.source, to)),
+    encodeList([...redirects], ([call, { owner, name, descriptor }]) => encodeTexts(call, owner, name, descriptor)),
+    encodeList([...interfaces], ([owner, added]) => encodeTexts(owner, added)),
+    encodeList(removals, (method) => encodeTexts(method)),
+    encodeList(classes, ({ bytes }) => encodeBytes(bytes)),
+  ]);
+}
+
+function encodeTexts(...texts: readonly string[]): Buffer {
+  return Buffer.concat(texts.map((text) => encodeBytes(Buffer.from(text))));
+}
+
+/** A list begins with the number of its items, and bytes with their number. */
+function encodeList<Item>(items: readonly Item[], encode: (item: Item) => Buffer): Buffer {
+  return Buffer.concat([encodeCount(items.length), ...items.map(encode)]);
+}
+
+function encodeBytes(bytes: Buffer): Buffer {
+  return Buffer.concat([encodeCount(bytes.length), bytes]);
+}
+
+function encodeCount(count: number): Buffer {
+  const bytes = Buffer.alloc(4);
+  bytes.writeUInt32BE(count);
+  return bytes;
+}
+
+function rewriteFailedError(output: string): StormLabError {
+  const lines = output.split("\n").filter((line) => !line.startsWith("Picked up "));
+  return jarError({
+    what: { en: "storm-lab could not adapt the classes of a jar", zh: "storm-lab 无法改写 jar 里的类" },
+    why: verbatim(lines.find((line) => line.startsWith("Exception in thread")) ?? lines.join("\n")),
+    hint: {
+      en: "build the jar again, or name the folder of its sources",
+      zh: "重新构建这个 jar，或指定它的源码文件夹",
+    },
+    exitCode: exitCodes.preflight,
+  });
+}

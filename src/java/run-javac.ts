@@ -1,0 +1,72 @@
+/** Starts the compiler of a JDK from 8 on, for a user's sources and for storm-lab's own. */
+import { delimiter, dirname } from "../platform/base/paths.ts";
+import { createTemporaryFolder, type FileSystem, listFiles, type Runtime } from "../runtime/index.ts";
+import { type Java, runTool } from "../tools/index.ts";
+import { noCompilerError } from "./jvm.ts";
+
+export interface JavacJob {
+  /** The paths of files in UTF-8. No other source is compiled. */
+  readonly sources: readonly string[];
+  readonly classPath: readonly string[];
+  /** The Java that the classes are for. Null means the compiler's own. */
+  readonly release: number | null;
+  readonly options: readonly string[];
+  /** Options of the Java that runs the compiler. Default: none. */
+  readonly jvmOptions?: readonly string[];
+}
+
+export interface JavacRun {
+  /** The files by their paths in a jar, sorted. Null means that the compiler has failed. */
+  readonly classes: ReadonlyMap<string, Uint8Array> | null;
+  /** What the compiler has printed, in English. */
+  readonly lines: readonly string[];
+}
+
+/** The compiler runs as a class, because the Java of a container has it, but lacks the program `javac`. */
+const compilerClass = "com.sun.tools.javac.Main";
+/** javac ends before Java's better compiler and collector pay. */
+const quickStart = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"];
+const plainOutput = [
+  "-Duser.language=en",
+  ...["file", "stderr", "sun.stderr"].map((name) => `-D${name}.encoding=UTF-8`),
+];
+
+/** Throws SL-APACHE-JAVA if this Java has no compiler. */
+export async function runJavac(
+  runtime: Runtime,
+  java: Java,
+  { sources, classPath, release, options, jvmOptions = [] }: JavacJob,
+): Promise<JavacRun> {
+  const { fs } = runtime;
+  await using output = await createTemporaryFolder(runtime, "storm-lab-javac-");
+  const args = [
+    ...[...quickStart, ...plainOutput, ...jvmOptions, ...(await chooseCompiler(fs, java.home, release))],
+    ...["-encoding", "UTF-8", "-nowarn", ...options, "-sourcepath", output.path],
+    ...["-cp", classPath.join(delimiter), "-d", output.path, ...sources],
+  ];
+  const lines: string[] = [];
+  const run = await runTool(runtime, `${java.home}/bin/java`, args, (line) => lines.push(line));
+  if (
+    run === null ||
+    run.output.includes("jdk.compiler not found") ||
+    run.output.includes(`main class ${compilerClass}`)
+  )
+    throw await noCompilerError(runtime, java);
+  if (run.code !== 0) return { classes: null, lines };
+  const classes = new Map<string, Uint8Array>();
+  for (const path of (await listFiles(fs, output.path)).toSorted())
+    classes.set(path, await fs.readFile(`${output.path}/${path}`));
+  return { classes, lines };
+}
+
+async function chooseCompiler(fs: FileSystem, home: string, release: number | null): Promise<string[]> {
+  const target = release === null ? [] : ["-source", `${release}`, "-target", `${release}`];
+  // JDK 8 keeps its compiler in a jar, and its `java` may be that of its folder `jre`.
+  for (const tools of [`${home}/lib/tools.jar`, `${dirname(home)}/lib/tools.jar`])
+    if ((await fs.stat(tools)) !== null) return ["-cp", tools, compilerClass, ...target];
+  // `--release` needs this file, which describes the libraries of earlier Javas.
+  const usesRelease = release !== null && (await fs.stat(`${home}/lib/ct.sym`)) !== null;
+  const isModular = (await fs.stat(`${home}/lib/modules`)) !== null;
+  const start = isModular ? ["-m", `jdk.compiler/${compilerClass}`] : ["-cp", `${home}/lib`, compilerClass];
+  return [...start, ...(usesRelease ? ["--release", `${release}`] : target)];
+}

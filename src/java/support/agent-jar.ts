@@ -1,0 +1,25 @@
+/** Writes the jars of the agents that workers and local runs start with. */
+import { dirname } from "../../platform/base/paths.ts";
+import { replaceFile } from "../../runtime/index.ts";
+import { loadSupportClasses, type Toolchain } from "./support-classes.ts";
+import { findSupportSources } from "./support-sources.ts";
+
+const premainClasses = {
+  "services-agent": "stormlab.services.ServicesAgent",
+  "progress-agent": "stormlab.progress.ProgressAgent",
+} as const;
+
+/** Returns the option of Java that starts the agent. Its jar stays, since a worker may start again at any time. */
+export async function writeAgentJar(toolchain: Toolchain, agent: keyof typeof premainClasses): Promise<string> {
+  const { fs, random } = toolchain.runtime;
+  const file = `${toolchain.labHome}/java/${(await findSupportSources(fs, agent)).id}.jar`;
+  if ((await fs.stat(file)) === null) {
+    const { zip } = await import("../../platform/base/zip.ts");
+    const classes = await loadSupportClasses(toolchain, agent);
+    const manifest = `Manifest-Version: 1.0\nPremain-Class: ${premainClasses[agent]}\nCan-Retransform-Classes: true\n`;
+    const jar = zip(new Map([["META-INF/MANIFEST.MF", Buffer.from(manifest)], ...classes]));
+    await fs.makeDirectory(dirname(file));
+    await replaceFile(fs, file, jar, `.${random.uint32()}`);
+  }
+  return `-javaagent:${file}`;
+}

@@ -1,0 +1,43 @@
+/** Compiles storm-lab's own Java sources for Java 8, with any JDK from 8 on. */
+import { defineError, exitCodes, verbatim } from "../../platform/base/index.ts";
+import { dirname } from "../../platform/base/paths.ts";
+import { encodeZip, packFile } from "../../platform/base/zip-archive.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { javaMin } from "../../tools/index.ts";
+import { runJavac } from "../run-javac.ts";
+
+/**
+ * Returns the jar. `java`: the path of that program. Throws SL-APACHE-JAVA if it has no compiler, and SL-JAVA-SUPPORT.
+ */
+export async function compileSupportJar(
+  runtime: Runtime,
+  java: string,
+  sources: readonly string[],
+  classPath: readonly string[],
+): Promise<Buffer> {
+  const home = dirname(dirname(java));
+  const job = { sources, classPath, release: 8, options: ["-proc:none", "-Xmaxerrs", "1"] };
+  const { classes, lines } = await runJavac(runtime, { home, version: javaMin }, job);
+  if (classes === null) throw compileError(home, lines.join("\n"));
+  return encodeZip(new Map([...classes].map(([path, bytes]) => [path, packFile(Buffer.from(bytes))])));
+}
+
+const compileError = defineError({
+  code: "SL-JAVA-SUPPORT",
+  meaning: {
+    en: "A checkout of storm-lab compiles its own Java classes at their first use. The compiler has refused them.",
+    zh: "从源码运行的 storm-lab 会在第一次用到时编译自己的 Java 类。编译器拒绝了它们。",
+  },
+  hint: {
+    en: "set JAVA_HOME to JDK 17 or later; or install a release of storm-lab, which has these classes",
+    zh: "把 JAVA_HOME 设为 JDK 17 或更新的版本；或者安装 storm-lab 的发行版，它自带这些类",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (home: string, output: string) => ({
+    what: {
+      en: `the Java in ${home} cannot compile storm-lab's own classes`,
+      zh: `${home} 里的 Java 无法编译 storm-lab 自己的类`,
+    },
+    why: verbatim(output.split("\n").find((line) => line.includes("error: ")) ?? output),
+  }),
+});

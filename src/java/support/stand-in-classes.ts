@@ -1,0 +1,31 @@
+/** Loads the classes that take the place of Storm's daemons, for `local`, `check` and `submit`. */
+import { must } from "../../platform/base/index.ts";
+import { dirname } from "../../platform/base/paths.ts";
+import { replaceFile } from "../../runtime/index.ts";
+import { accessFlags, ClassFile } from "../bridge/class-file.ts";
+import { loadSupportClasses, type Toolchain } from "./support-classes.ts";
+import { findSupportSources } from "./support-sources.ts";
+
+/** Works like `loadSupportClasses`. The classes below `org/` replace Storm's, if they come first on the class path. */
+export async function loadWithStandIns(
+  toolchain: Toolchain,
+  jar: "local-mode" | "submitter" | "check-agent",
+): Promise<Map<string, Buffer>> {
+  const classes = await loadSupportClasses(toolchain, jar);
+  // The class lacks most methods of its interfaces. The compiler refuses that, but Java does not.
+  const localCluster = must(classes.get("org/apache/storm/LocalCluster.class"), "the stand-in for LocalCluster");
+  const { flags, constantsEnd } = new ClassFile(localCluster);
+  localCluster.writeUInt16BE(flags & ~accessFlags.abstract, constantsEnd);
+  return classes;
+}
+
+/** Returns a jar of these classes, which must come before Storm's on the class path. */
+export async function writeStandInJar(toolchain: Toolchain, jar: "local-mode" | "submitter"): Promise<string> {
+  const { fs, random } = toolchain.runtime;
+  const file = `${toolchain.labHome}/java/local/${(await findSupportSources(fs, jar)).id}.jar`;
+  if ((await fs.stat(file)) !== null) return file;
+  const { zip } = await import("../../platform/base/zip.ts");
+  await fs.makeDirectory(dirname(file));
+  await replaceFile(fs, file, zip(await loadWithStandIns(toolchain, jar)), `.${random.uint32()}`);
+  return file;
+}

@@ -1,0 +1,65 @@
+/** The Java sources that belong to storm-lab itself. They are one tree, from which each jar takes some packages. */
+import { createHash } from "node:crypto";
+import { type FileSystem, getPackageFolder } from "../../runtime/index.ts";
+
+const supportSourceFolder = "src/jvm/src/main/java";
+
+const launcher = ["stormlab/reflect", "stormlab/channel", "stormlab/launcher"];
+const local = ["stormlab/local", "stormlab/watermarks"];
+const localCluster = "org/apache/storm/LocalCluster.java";
+const transactionalState = "org/apache/storm/trident/topology/state/TransactionalState.java";
+
+/** The packages and single files of each jar, below `supportSourceFolder`. */
+export const supportJars = {
+  launcher: [...local, ...launcher],
+  bridge: ["stormlab/bridge"],
+  rewriter: ["stormlab/rewriter", "stormlab/bytecode"],
+  extension: ["stormlab/listening"],
+  "local-mode": ["stormlab/localcluster", ...local, "stormlab/standins", localCluster, ...launcher],
+  submitter: [
+    "stormlab/submit",
+    "stormlab/standins/NimbusStandIn.java",
+    "org/apache/storm/LocalDRPC.java",
+    localCluster,
+    ...launcher,
+  ],
+  "services-agent": ["stormlab/services", "stormlab/bytecode"],
+  "progress-agent": [
+    "stormlab/progress",
+    "stormlab/watermarks",
+    "stormlab/bytecode",
+    "stormlab/reflect",
+    "stormlab/channel/Json.java",
+  ],
+  "check-agent": [
+    "stormlab/check",
+    "stormlab/bytecode",
+    "stormlab/standins",
+    localCluster,
+    transactionalState,
+    ...launcher,
+  ],
+} as const;
+
+export type SupportJar = keyof typeof supportJars;
+
+export interface SupportSources {
+  readonly paths: readonly string[];
+  /** The jar's name with a digest of the sources, so that a jar of other sources is never taken. */
+  readonly id: string;
+  /** A release has the jar there. */
+  readonly releasedJar: string;
+}
+
+export async function findSupportSources(fs: FileSystem, jar: SupportJar): Promise<SupportSources> {
+  const paths: string[] = [];
+  for (const each of supportJars[jar]) {
+    const path = `${getPackageFolder()}/${supportSourceFolder}/${each}`;
+    const files = path.endsWith(".java") ? [path] : (await fs.list(path)).toSorted().map((name) => `${path}/${name}`);
+    for (const file of files) if (file.endsWith(".java")) paths.push(file);
+  }
+  const hash = createHash("sha256");
+  for (const path of paths) hash.update(await fs.readFile(path));
+  const id = `${jar}-${hash.digest("hex").slice(0, 12)}`;
+  return { paths, id, releasedJar: `${getPackageFolder()}/dist/java/${id}.jar` };
+}

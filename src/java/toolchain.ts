@@ -1,0 +1,20 @@
+/** What each JVM needs, with or without a user's program: Apache Storm, storm-lab's own classes, class archives. */
+export { type ClassArchive, openClassArchive } from "./class-archive.ts";
+export { parseJavaOptions } from "./jvm.ts";
+export { openLocalArchive } from "./local-archive.ts";
+export { listAgentOptions } from "./needs/agent-options.ts";
+export { listOpenOptions } from "./open-packages.ts";
+export {
+  type CallRedirects,
+  findRewriter,
+  formatCall,
+  type RewriteJob,
+  type Rewriter,
+  rewriteClasses,
+} from "./rewriter/rewrite-classes.ts";
+export { findStormJars, installStorm, resolveStorm } from "./storm-home.ts";
+export { writeAgentJar } from "./support/agent-jar.ts";
+export { compileSupportJar } from "./support/compile-support.ts";
+export { loadWithStandIns, writeStandInJar } from "./support/stand-in-classes.ts";
+export { cacheClassesForChecks, loadSupportClasses, type Toolchain } from "./support/support-classes.ts";
+export { findSupportSources, type SupportJar, supportJars } from "./support/support-sources.ts";

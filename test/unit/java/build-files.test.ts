@@ -1,0 +1,163 @@
+/** Checks what is read from the build files of Maven, Gradle and Leiningen, and which libraries a program gets. */
+import assert from "node:assert/strict";
+import { readFile, writeFile } from "node:fs/promises";
+import { describe, it } from "node:test";
+import { parseGradleScript, parseLeiningenScript } from "../../../src/java/build/build-scripts.ts";
+import { listLibraryPackages } from "../../../src/java/build/libraries.ts";
+import { parsePom } from "../../../src/java/build/pom.ts";
+import { resolveArtifacts } from "../../../src/java/build/resolve-artifacts.ts";
+import { parseSourceFile } from "../../../src/java/build/source-file.ts";
+import { realFileSystem as fs, type Runtime } from "../../../src/runtime/index.ts";
+import { type Artifact, buildPom, isXmlProblem, parseXml } from "../../../src/tools/index.ts";
+import { createTemporaryDirectory, repositoryRoot } from "../../kit/index.ts";
+
+function formatArtifacts(artifacts: readonly Artifact[]): string[] {
+  return artifacts.map(({ group, artifact, version }) => `${group}:${artifact}:${version}`);
+}
+
+describe("a pom", () => {
+  const formatDependency = (name: string, version: string) =>
+    `<dependency><groupId>${name.replace(":", "</groupId><artifactId>")}</artifactId><version>${version}</version></dependency>`;
+  const storm = formatDependency("org.apache.storm:storm-core", "1.1.1");
+
+  const parseRoot = async (bytes: Uint8Array) => {
+    const root = await parseXml(bytes);
+    assert.ok(!isXmlProblem(root));
+    return root;
+  };
+  const parse = async (...poms: string[]) =>
+    parsePom(await Promise.all(poms.map((pom) => parseRoot(Buffer.from(`<project>${pom}</project>`)))));
+
+  it("names no library if it has only Storm, under any of its names", async () => {
+    const own = parsePom([await parseRoot(await readFile(`${repositoryRoot}/labs/projects/java/pom.xml`))]);
+    assert.deepEqual([own.dependencies, own.stormVersion, own.release], [[], "2.8.3", 17]);
+    for (const name of ["org.apache.storm:storm-core", "storm:storm", "com.alibaba.jstorm:jstorm-core"]) {
+      const { dependencies, stormVersion } = await parse(
+        `<dependencies>${formatDependency(name, "0.9")}</dependencies>`,
+      );
+      assert.deepEqual([dependencies, stormVersion], [[], "0.9"]);
+    }
+  });
+
+  it("takes libraries, properties and managed versions from its parent", async () => {
+    const jedis = formatDependency("redis.clients:jedis", `\${jedis}`);
+    const gson = (version: string) => formatDependency("com.google.code.gson:gson", version);
+    const { dependencies, stormVersion } = await parse(
+      `<dependencies>${jedis}${gson("")}${formatDependency("a:b", `\${unknown}`)}</dependencies>`,
+      `<properties><jedis>2.9.0</jedis></properties><dependencies>${storm}</dependencies>
+       <dependencyManagement><dependencies>${gson("2.8.9")}</dependencies></dependencyManagement>`,
+    );
+    assert.deepEqual(formatArtifacts(dependencies), [
+      "redis.clients:jedis:2.9.0",
+      "com.google.code.gson:gson:2.8.9",
+      "a:b:",
+    ]);
+    assert.equal(stormVersion, "1.1.1");
+  });
+
+  it("needs `mvn package` only for a plugin that writes sources", async () => {
+    const hasPlugin = async (name: string) =>
+      (await parse(`<build><plugins><plugin><artifactId>${name}</artifactId></plugin></plugins></build>`))
+        .generatesCode;
+    assert.deepEqual(
+      await Promise.all(["avro-maven-plugin", "maven-shade-plugin", "clojure-maven-plugin"].map(hasPlugin)),
+      [true, false, false],
+    );
+  });
+});
+
+describe("the libraries of a program", () => {
+  const list = (code: string, ...libraries: string[]) =>
+    listLibraryPackages([parseSourceFile("/A.java", Buffer.from(code))], libraries);
+
+  it("are needed for a connector below Storm's packages, also if it is a jar of the project", () => {
+    const code = "import org.apache.storm.redis.bolt.*; import storm.trident.mysql.*; import org.apache.storm.tuple.*;";
+    assert.deepEqual(list(code, "storm-redis-1.1.1.jar", "trident-mysql"), [
+      "org.apache.storm.redis.bolt",
+      "storm.trident.mysql",
+    ]);
+  });
+
+  /**
+   * Returns how often Maven is asked by two builds that compile. `output`: what Maven fails with.
+   * Null: there is no Maven.
+   */
+  async function countDownloads(output: string | null): Promise<number> {
+    await using directory = await createTemporaryDirectory();
+    const mirror = "<mirror><mirrorOf>central</mirrorOf><url>http://127.0.0.1/school/</url></mirror>";
+    await fs.makeDirectory(directory.join(".m2"));
+    await writeFile(directory.join(".m2", "settings.xml"), `<settings><mirrors>${mirror}</mirrors></settings>`);
+    const spawn = async ({ program, args }: { program: string; args: string[] }) => {
+      if (program !== "mvn" || output === null) throw new Error(`there is no ${program}`);
+      const pom = args[args.indexOf("-f") + 1] ?? "";
+      await writeFile(pom.replace("pom.xml", "artifacts.txt"), "");
+      const code = (await readFile(pom, "utf8")).includes("driver") ? 1 : 0;
+      return {
+        onOutput: (listener: (stream: string, line: string) => void) => listener("stdout", output),
+        exited: Promise.resolve({ code }),
+      };
+    };
+    const runtime = {
+      fs,
+      random: { uint32: () => process.pid },
+      processes: { spawn, environment: { HOME: directory.path } },
+    } as unknown as Runtime;
+    let count = 0;
+    const onEvent = ({ type }: { type: string }) => void (type === "artifactsDownloadStarted" && count++);
+    const context = { runtime, labHome: directory.path, onEvent };
+    const artifacts = [{ group: "a", artifact: "driver", version: "1" }];
+    const request = { artifacts, poms: [buildPom(artifacts)], excluded: [] };
+    await (await resolveArtifacts(context, request, ["java.sql"])).remember();
+    await resolveArtifacts(context, request, ["java.sql"]);
+    return count;
+  }
+
+  it("are asked for again if Maven or the network was missing, but not if they are gone", async () => {
+    assert.equal(await countDownloads(null), 2);
+    const failed = "[ERROR] Could not transfer artifact a:driver:pom:1 from/to";
+    assert.equal(await countDownloads(`${failed} school (http://127.0.0.1/school/)`), 2);
+    assert.equal(await countDownloads(`${failed} gone (http://127.0.0.1/gone/)`), 1);
+    assert.equal(await countDownloads("[ERROR] Could not transfer artifact a:driver:pom:1 from/to central (URL)"), 2);
+    assert.equal(await countDownloads("[ERROR] Could not find artifact a:driver:jar:1 in central (URL)"), 1);
+  });
+
+  it("are not needed for a nested class of its own", () => {
+    assert.deepEqual(list("package a.b; import a.b.Outer.Inner; class A { Inner inner; }", "jedis"), []);
+  });
+});
+
+describe("a build script", () => {
+  it("of Gradle names its libraries in either form, with variables", () => {
+    const script = `def jedisVersion = '2.9.0'
+      dependencies {
+        compileOnly "org.apache.storm:storm-client:\${stormVersion}"
+        implementation("redis.clients:jedis:$jedisVersion")
+        compile group: 'joda-time', name: 'joda-time', version: '2.3'
+        testCompile 'junit:junit:4.12'
+        // compile 'a:b:1'
+      }`;
+    const { dependencies, stormVersion } = parseGradleScript(script, "stormVersion=2.4.0\n");
+    assert.deepEqual(formatArtifacts(dependencies), ["redis.clients:jedis:2.9.0", "joda-time:joda-time:2.3"]);
+    assert.equal(stormVersion, "2.4.0");
+  });
+
+  it("of Gradle names libraries in a list, in a block of one line, and between patterns of files", () => {
+    const script = `jar { from 'conf/*' }
+      dependencies { compile 'a:one:1' }
+      dependencies {
+        compile 'a:two:2', // compile 'a:old:1'
+          'a:three:3'
+      }
+      jar { exclude '**/*.md' }`;
+    assert.deepEqual(formatArtifacts(parseGradleScript(script, "").dependencies), ["a:one:1", "a:two:2", "a:three:3"]);
+  });
+
+  it("of Leiningen names libraries and resources", () => {
+    const script = `(defproject a "1" :resource-paths ["scripts"]
+      :dependencies [[joda-time "2.3"] [redis.clients/jedis "2.9.0" :exclusions [a]]] ; [b "1"]
+      :profiles {:dev {:dependencies [[storm "0.9.0.1"]]}} :plugins [[lein-x "1"]])`;
+    const { dependencies, stormVersion, resources } = parseLeiningenScript(script);
+    assert.deepEqual(formatArtifacts(dependencies), ["joda-time:joda-time:2.3", "redis.clients:jedis:2.9.0"]);
+    assert.deepEqual([stormVersion, resources], ["0.9.0.1", [{ folder: "scripts" }]]);
+  });
+});

@@ -1,0 +1,35 @@
+/** Tests that the labs' poms need no Maven. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { describe, it } from "node:test";
+import { parsePom } from "../../../src/java/build/pom.ts";
+import { findLibrarySet, isXmlProblem, librarySets, parseXml } from "../../../src/tools/index.ts";
+import { assertEvery, repositoryRoot } from "../../kit/index.ts";
+
+async function readDependencies(lab: string) {
+  const bytes = readFileSync(`${repositoryRoot}/labs/${lab}/java/starter/pom.xml`);
+  const pom = await parseXml(bytes);
+  assert.ok(!isXmlProblem(pom));
+  return parsePom([pom]).dependencies;
+}
+
+describe("the sets of pinned libraries", () => {
+  it("are found for the poms of labs 23 and 24, in any order", async () => {
+    assert.equal(findLibrarySet(await readDependencies("23-lock")), librarySets.curator);
+    assert.equal(findLibrarySet((await readDependencies("24-pipeline")).toReversed()), librarySets.kafkaAndRedis);
+  });
+
+  it("are not taken for another version, or for fewer or more libraries", async () => {
+    const lock = await readDependencies("23-lock");
+    const pipeline = await readDependencies("24-pipeline");
+    const others = [lock.map((each) => ({ ...each, version: "4.3.0" })), pipeline.slice(1), [...lock, ...pipeline]];
+    assertEvery(others, (artifacts) => findLibrarySet(artifacts) === null);
+  });
+
+  it("have the checksums of the versions that they declare", () => {
+    for (const { declared, checksums } of Object.values(librarySets))
+      assertEvery([...declared], ({ group, artifact, version }) =>
+        checksums.includes(`${group}:${artifact}:${version} `),
+      );
+  });
+});
