@@ -22,7 +22,7 @@ export { adviseNeed, appendSentence, formatNeedWarning } from "./diagnose/need-a
 export { ErrorOutput, hasFailedToClose, mainFailed, programFailedError } from "./diagnose/program-failure.ts";
 export { TraceFilter } from "./diagnose/trace-filter.ts";
 export { TraceFolder } from "./diagnose/trace-folder.ts";
-export { addressesInExceptions, NeedReader, type UnmetNeed } from "./diagnose/unmet-need.ts";
+export { NeedReader, type UnmetNeed } from "./diagnose/unmet-need.ts";
 export { type JarClasses, listJarClasses } from "./jar-classes.ts";
 export {
   type JavaSource,

@@ -3,6 +3,7 @@ import { delimiter, dirname } from "../platform/base/paths.ts";
 import { createTemporaryFolder, type FileSystem, listFiles, type Runtime } from "../runtime/index.ts";
 import { type Java, runTool } from "../tools/index.ts";
 import { noCompilerError } from "./jvm.ts";
+import { shortLivedOptions } from "./jvm-options.ts";
 
 export interface JavacJob {
   /** The paths of files in UTF-8. No other source is compiled. */
@@ -24,8 +25,6 @@ export interface JavacRun {
 
 /** The compiler runs as a class, because the Java of a container has it, but lacks the program `javac`. */
 const compilerClass = "com.sun.tools.javac.Main";
-/** javac ends before Java's better compiler and collector pay. */
-const quickStart = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"];
 const plainOutput = [
   "-Duser.language=en",
   ...["file", "stderr", "sun.stderr"].map((name) => `-D${name}.encoding=UTF-8`),
@@ -40,7 +39,7 @@ export async function runJavac(
   const { fs } = runtime;
   await using output = await createTemporaryFolder(runtime, "storm-lab-javac-");
   const args = [
-    ...[...quickStart, ...plainOutput, ...jvmOptions, ...(await chooseCompiler(fs, java.home, release))],
+    ...[...shortLivedOptions, ...plainOutput, ...jvmOptions, ...(await chooseCompiler(fs, java.home, release))],
     ...["-encoding", "UTF-8", "-nowarn", ...options, "-sourcepath", output.path],
     ...["-cp", classPath.join(delimiter), "-d", output.path, ...sources],
   ];

@@ -1,9 +1,9 @@
 /** What each JVM needs, with or without a user's program: Apache Storm, storm-lab's own classes, class archives. */
 export { type ClassArchive, openClassArchive } from "./class-archive.ts";
 export { parseJavaOptions } from "./jvm.ts";
+export { listJvmOptions } from "./jvm-options.ts";
 export { openLocalArchive } from "./local-archive.ts";
 export { listAgentOptions } from "./needs/agent-options.ts";
-export { listOpenOptions } from "./open-packages.ts";
 export {
   type CallRedirects,
   findRewriter,

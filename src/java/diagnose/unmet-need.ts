@@ -37,9 +37,6 @@ export interface MissingFile {
 
 type Server = keyof typeof servers;
 
-/** With this option of Java, the exception of a connection names the address. */
-export const addressesInExceptions = "-Djdk.includeInExceptions=hostInfo";
-
 /** Kafka's old clients call ZooKeeper's, so that comes before them. */
 const servers = {
   Redis: { port: servicePorts.redis, client: /\bredis\.clients\.|\bio\.lettuce\./ },

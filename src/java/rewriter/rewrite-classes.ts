@@ -9,6 +9,7 @@ import { createTemporaryFolder } from "../../runtime/index.ts";
 import { runTool } from "../../tools/index.ts";
 import { ClassFile, type Reference } from "../bridge/class-file.ts";
 import { jarError } from "../jar-errors.ts";
+import { shortLivedOptions } from "../jvm-options.ts";
 import { findStormJars } from "../storm-home.ts";
 import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
 
@@ -43,9 +44,6 @@ export interface Rewriter extends Toolchain {
   readonly asm: string;
 }
 
-/** The tool ends before Java's better compiler and collector pay. */
-const quickStart = ["-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"];
-
 /** Returns null if this Storm has no ASM 9 or later, as before Storm 2.6. */
 export async function findRewriter(toolchain: Toolchain): Promise<Rewriter | null> {
   const jars = await findStormJars(toolchain.runtime.fs, toolchain.stormHome);
@@ -68,7 +66,14 @@ export async function rewriteClasses(rewriter: Rewriter, jobs: readonly RewriteJ
   const input = `${work.path}/input`;
   const output = `${work.path}/output`;
   await fs.writeFile(input, encodeList(jobs, encodeJob));
-  const args = [...quickStart, "-cp", [work.path, asm].join(delimiter), "stormlab.rewriter.Rewriter", input, output];
+  const args = [
+    ...shortLivedOptions,
+    "-cp",
+    [work.path, asm].join(delimiter),
+    "stormlab.rewriter.Rewriter",
+    input,
+    output,
+  ];
   const run = await runTool(runtime, java, args);
   if (run?.code !== 0) throw rewriteFailedError(run?.output ?? `${java} does not start`);
   const bytes = Buffer.from(await fs.readFile(output));

@@ -1,6 +1,6 @@
 /** Finds Java on a node of storm-lab's own engine, and gets Apache Storm for its Java topologies. */
 
-import { listAgentOptions, listOpenOptions, type Toolchain, writeAgentJar } from "../../../java/toolchain.ts";
+import { listAgentOptions, listJvmOptions, type Toolchain, writeAgentJar } from "../../../java/toolchain.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
@@ -14,7 +14,6 @@ import {
   getStormBlobKey,
   isSoftwareInstalled,
   type Java,
-  listUtf8Options,
   resolveSoftware,
   runTool,
   unpackSoftware,
@@ -62,8 +61,7 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
     const logging = formatLoggingFile(await writeWorkerLogging(runtime, storm.home));
     const program = java === null ? "java" : `${java.home}/bin/java`;
     const options = [
-      ...(await listOpenOptions(runtime.fs, program)),
-      ...listUtf8Options(),
+      ...(await listJvmOptions(runtime.fs, program, "worker")),
       ...(java === null ? [] : await archiveOptions(java.home)),
     ];
     writing ??= writeSupport({ runtime, labHome: base, java: program, stormHome: storm.home }).finally(() => {

@@ -1,6 +1,12 @@
 /** Makes the command of Apache Storm's local mode, with all that lets it start sooner. */
 
-import { findRewriter, openLocalArchive, type Toolchain, writeStandInJar } from "../../../java/toolchain.ts";
+import {
+  findRewriter,
+  listJvmOptions,
+  openLocalArchive,
+  type Toolchain,
+  writeStandInJar,
+} from "../../../java/toolchain.ts";
 import { buildJarProcess, listStormJars } from "../../../tools/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { writeLauncher } from "../jar-launcher/shared-files.ts";
@@ -44,8 +50,6 @@ const noMetricStore = "storm.metricstore.class=org.apache.storm.metricstore.NoOp
 const ownName = `storm.local.hostname=${localAddress}`;
 /** A LocalCluster refuses blobs. The workers find further jars on the class path. */
 const noUploads = "-Dstorm.dependency.jars=";
-/** A trial ends before Java's better compiler pays. The user's own options come later, and win. */
-const quickStart = ["-XX:TieredStopAtLevel=1", "-Dlog4j2.disableJmx=true"];
 
 /** `java`: the path of that program. `home`: the folder of Apache Storm. `conf`: the keys that the user has given. */
 export async function prepareLocalCommand(
@@ -76,6 +80,7 @@ export async function prepareLocalCommand(
     ...(shortSleeps === null ? [] : [noMetricStore]),
     ...given,
   ];
+  const jvmOptions = await listJvmOptions(runtime.fs, java, "local");
   const archive = await openLocalArchive(runtime, labHome, java, [...replacements, ...listStormJars(home, "lib")]);
   return {
     hasDaemons,
@@ -88,7 +93,7 @@ export async function prepareLocalCommand(
         flags: [
           noUploads,
           `-Dstorm-lab.conf.keys=${Object.keys(forced).join(",")}`,
-          ...quickStart,
+          ...jvmOptions,
           ...listListenOptions(localAddress),
           ...archive.flags,
           ...flags,

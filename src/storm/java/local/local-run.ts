@@ -4,7 +4,6 @@
  */
 
 import {
-  addressesInExceptions,
   appendSentence,
   describeConnection,
   ErrorOutput,
@@ -16,7 +15,6 @@ import {
   TraceFolder,
   type UnmetNeed,
 } from "../../../java/index.ts";
-import { listOpenOptions } from "../../../java/toolchain.ts";
 import { must, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { StormTopology } from "../../../platform/wire/thrift/index.ts";
@@ -28,7 +26,7 @@ import {
   waitForAbort,
   withTimeout,
 } from "../../../runtime/index.ts";
-import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../tools/index.ts";
+import { addStormLabToPath, formatLoggingFile } from "../../../tools/index.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
 import { nameComponents } from "../../client/index.ts";
 import { breakpointSecsMax } from "../../conf/index.ts";
@@ -212,9 +210,6 @@ export class JavaProgram {
       this.#scope.defer(() => runtime.fs.remove(folder));
       await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));
       const flags = [
-        ...(await listOpenOptions(runtime.fs, java)),
-        ...listUtf8Options(),
-        addressesInExceptions,
         // On Windows, Storm puts the names of its folders right behind this path.
         `-Djava.io.tmpdir=${folder}/tmp/`,
         `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,

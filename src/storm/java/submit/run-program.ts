@@ -1,7 +1,6 @@
 /** Runs a program that talks to a cluster, like `storm jar`. Its LocalCluster is a stand-in: see Submitter.java. */
 
 import {
-  addressesInExceptions,
   describeConnection,
   ErrorOutput,
   type JarOptions,
@@ -12,15 +11,9 @@ import {
   spawnJava,
   type UnmetNeed,
 } from "../../../java/index.ts";
-import { listOpenOptions, type Toolchain, writeStandInJar } from "../../../java/toolchain.ts";
+import { listJvmOptions, type Toolchain, writeStandInJar } from "../../../java/toolchain.ts";
 import { Scope } from "../../../runtime/index.ts";
-import {
-  buildJarProcess,
-  formatLoggingFile,
-  type JarProcessOptions,
-  listUtf8Options,
-  workerLibrary,
-} from "../../../tools/index.ts";
+import { buildJarProcess, formatLoggingFile, type JarProcessOptions, workerLibrary } from "../../../tools/index.ts";
 import { writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
 
 export interface ProgramContext extends JavaContext<ProgramEvent> {
@@ -52,9 +45,6 @@ interface SubmitterListener {
   onIdle(): void;
 }
 
-/** Most programs end within seconds, before Java's better compiler pays. */
-const quickStart = "-XX:TieredStopAtLevel=1";
-
 export async function runProgram(context: ProgramContext, options: ProgramOptions): Promise<ProgramResult> {
   const { runtime, labHome, signal, onEvent } = context;
   const { java, stormHome, inheritStdout, jvmOptions = [] } = options;
@@ -68,14 +58,7 @@ export async function runProgram(context: ProgramContext, options: ProgramOption
     replacements: [await writeStandInJar(toolchain, "submitter")],
     mainClass: "stormlab.submit.Submitter",
     args: options.argv,
-    flags: [
-      quickStart,
-      logging,
-      addressesInExceptions,
-      ...(await listOpenOptions(runtime.fs, java)),
-      ...listUtf8Options(inheritStdout),
-      ...jvmOptions,
-    ],
+    flags: [...(await listJvmOptions(runtime.fs, java, "client", inheritStdout)), logging, ...jvmOptions],
   });
 
   const errors = new ErrorOutput();

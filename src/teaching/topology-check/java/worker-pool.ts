@@ -4,11 +4,11 @@
  */
 
 import type { PreparedProgram } from "../../../java/index.ts";
-import { listOpenOptions, loadWithStandIns, openLocalArchive, type Toolchain } from "../../../java/toolchain.ts";
+import { listJvmOptions, loadWithStandIns, openLocalArchive, type Toolchain } from "../../../java/toolchain.ts";
 import { delimiter } from "../../../platform/base/paths.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { zipFiles } from "../../../storm/user-code/index.ts";
-import { addStormLabToPath, formatLoggingFile, listStormJars, listUtf8Options } from "../../../tools/index.ts";
+import { addStormLabToPath, formatLoggingFile, listStormJars } from "../../../tools/index.ts";
 import { type JavaProcess, startJavaProcess } from "./java-process.ts";
 
 export interface PoolOptions {
@@ -43,11 +43,7 @@ export type ProcessKind = "warm" | "new";
 const standbyCount = 2;
 /** A warm process has this long to end its worker. */
 const killMsMax = 3000;
-/**
- * A run ends before Java's better compiler pays. A killed Java would leave its file of counters.
- * The heap is that of Storm's workers.
- */
-const quickStart = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Dlog4j2.disableJmx=true"];
+/** That of Storm's workers. */
 const workerHeap = "-Xmx768m";
 
 /** LogAppender.java needs the lines of the level INFO. */
@@ -179,12 +175,16 @@ export class WorkerPool implements AsyncDisposable {
     const { runtime, folder, program, jvmOptions } = this.#options;
     const properties = [
       ...(this.#options.hasOverlay ? [`-javaagent:${this.#agent.files}=${folder}`] : []),
-      ...(await listOpenOptions(runtime.fs, program.java)),
       `-Dstorm.home=${program.home}`,
       `-Djava.io.tmpdir=${folder}/tmp/`,
       `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
     ];
-    const options = [...quickStart, ...listUtf8Options(), ...properties, ...flags, ...jvmOptions];
+    const options = [
+      ...(await listJvmOptions(runtime.fs, program.java, "check")),
+      ...properties,
+      ...flags,
+      ...jvmOptions,
+    ];
     const java = await startJavaProcess(runtime, {
       program: program.java,
       args: [...options, "-cp", classPath.join(delimiter), ...args],
