@@ -2,7 +2,7 @@
 
 import type { Text } from "../platform/i18n/index.ts";
 import type { Runtime } from "../runtime/index.ts";
-import type { Artifact, MissingArtifact, StormInstallEvent } from "../tools/index.ts";
+import type { Artifact, ArtifactRepository, MissingArtifact, StormInstallEvent } from "../tools/index.ts";
 
 export interface JavaContext<Event = ProgramEvent> {
   readonly runtime: Runtime;
@@ -19,6 +19,10 @@ export interface JarOptions {
   readonly argv: readonly string[];
   /** Further jars for the program and the workers, as absolute paths. Default: none. */
   readonly jars?: readonly string[];
+  /** Maven artifacts for the program and the workers. Default: none. */
+  readonly artifacts?: readonly Artifact[];
+  /** Further repositories for `artifacts`. Default: none. */
+  readonly repositories?: readonly ArtifactRepository[];
   /**
    * Apache Storm's folder, archive or version. Absent or empty:
    * the cluster's version, or storm-lab's default without a cluster.

@@ -37,7 +37,7 @@ export function requireClass(
   const isArgument = !hasPackage && (looksLikeName || suggestClass(mainClass, classes) === undefined);
   if (isArgument) throw classNotFoundError(command, jar, rest, classes);
   // On a cluster the class may also be one of Storm's own.
-  if (command === "local" || command === "run" || !hasPackage) throw wrongClassError(command, jar, rest, classes);
+  if (command !== "submit" || !hasPackage) throw wrongClassError(command, jar, rest, classes);
   return mainClass;
 }
 

@@ -29,6 +29,7 @@ export {
   buildZooKeeperProcess,
   describeStormProcess,
   formatLoggingFile,
+  formatStormOptions,
   type JarProcessOptions,
   listStormJars,
   listUtf8Options,

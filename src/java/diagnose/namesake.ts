@@ -2,6 +2,7 @@
 import { relative } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import { SourceTree } from "../build/source-tree.ts";
+import type { UnmetNeed } from "./unmet-need.ts";
 
 /**
  * Returns the file below `folder` whose path ends most like `wanted`, as a path from `folder`.
@@ -12,4 +13,10 @@ export async function findNamesake(fs: FileSystem, folder: string, wanted: strin
   const parts = wanted.split(/[/\\]+/);
   const endings = parts.map((_, index) => `/${parts.slice(index).join("/")}`);
   return endings.flatMap((ending) => paths.filter((path) => `/${path}`.endsWith(ending)))[0];
+}
+
+/** Returns `need` with the namesake of its missing file. `folder`: that of the project; null if there is none. */
+export async function addNamesake(fs: FileSystem, folder: string | null, need: UnmetNeed): Promise<UnmetNeed> {
+  if (need.kind !== "file" || folder === null) return need;
+  return { ...need, namesake: await findNamesake(fs, folder, need.path) };
 }

@@ -76,14 +76,16 @@ function suggestServer({ kind, host, server }: MissingServer, command: JarComman
     };
   if (service === undefined) return kind === "refused" ? startServer : correctAddress;
   const option = `--with ${service}`;
+  // A check reads a Kafka that runs already.
+  const startsIt = command === "local" || (command === "check" && service !== "kafka");
   if (kind === "blocked") {
-    const starter = command === "local" ? "local" : "up";
+    const starter = command === "local" || command === "check" ? command : "up";
     return {
       en: `add --allow-host ${host} if that server is yours. For storm-lab's own ${server}, add ${option} to ${starter}`,
       zh: `如果那是你自己的服务器，请加上 --allow-host ${host}。要用 storm-lab 的 ${server}，请给 ${starter} 加上 ${option}`,
     };
   }
-  if (command === "local")
+  if (startsIt)
     return {
       en: `add ${option} to the same command; it starts ${server} on this machine`,
       zh: `在同一条命令后加上 ${option}，它会在本机启动 ${server}`,

@@ -196,6 +196,7 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
     return run.command === "submit" ? adviseKill(name) : undefined;
   }
   if (type === "NoSuchMethodException" && message.startsWith(`${run.mainClass}.main(`)) return noMain;
+  if (message.startsWith("No DRPC servers configured") && run.command === "local") return noDrpcServer;
   if (type === "InvalidTopologyException") return invalidTopology;
   // Only the tuples of ackers belong there.
   if (frames.find((frame) => !/^(java|jdk)\./.test(frame))?.includes(".SpoutExecutor.tupleActionFn(")) return wrongTask;
@@ -215,8 +216,7 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
     run.findLibrary,
   );
   if (conflict !== undefined) return conflict;
-  if (isMissingClass && !message.startsWith("Could not initialize"))
-    return missingClass[run.command === "submit" ? "submit" : "local"];
+  if (isMissingClass && !message.startsWith("Could not initialize")) return adviseMissingClass(run);
   const isInMain = frames[0]?.startsWith(`${run.mainClass}.main(`) === true;
   if (type === "ArrayIndexOutOfBoundsException" && isInMain && message.endsWith(`for length ${run.args.length}`))
     return adviseArguments(run, frames[0] ?? "");
@@ -293,6 +293,20 @@ const insideStorm: Advice = {
   },
 };
 
+const noDrpcServer: Advice = {
+  why: {
+    en: "the topology waits for calls from a cluster's DRPC server, and a local run has none",
+    zh: "这个 topology 等待集群的 DRPC 服务器发来调用，而本地运行没有 DRPC 服务器",
+  },
+  hint: suggest(
+    {
+      en: "submit it to a cluster, and call it with {0}. Without a cluster, give its spout a LocalDRPC, and call that in main",
+      zh: "把它提交到集群，再用 {0} 调用。不用集群时，给它的 spout 一个 LocalDRPC，并在 main 里调用",
+    },
+    "storm-lab drpc call FUNCTION ARGUMENT",
+  ),
+};
+
 const wrongTask: Advice = {
   why: {
     en: "a tuple for a bolt has come to a spout, so a custom grouping has returned a task that is no target",
@@ -325,20 +339,16 @@ const invalidTopology: Advice = {
   },
 };
 
-const notInJar = { en: "this class is neither in the jar nor in Storm", zh: "jar 和 Storm 里都没有这个类" };
-const missingClass: Readonly<Record<"submit" | "local", Advice>> = {
-  submit: {
-    why: notInJar,
+function adviseMissingClass({ command }: ProgramRun): Advice {
+  const withOptions =
+    command === "run"
+      ? { en: "", zh: "" }
+      : { en: "add it with --jars or --artifacts, or ", zh: "用 --jars 或 --artifacts 添加它，或" };
+  return {
+    why: { en: "this class is neither in the jar nor in Storm", zh: "jar 和 Storm 里都没有这个类" },
     hint: {
-      en: "add its library with --jars or --artifacts, or pack it into the jar with maven-shade-plugin",
-      zh: "用 --jars 或 --artifacts 添加它所在的库，或用 maven-shade-plugin 把它打进 jar",
+      en: `name its library in pom.xml. For a finished jar, ${withOptions.en}pack it into the jar with maven-shade-plugin`,
+      zh: `在 pom.xml 里写上它所在的库。如果运行的是现成的 jar，请${withOptions.zh}用 maven-shade-plugin 把它打进 jar`,
     },
-  },
-  local: {
-    why: notInJar,
-    hint: {
-      en: "name its library in pom.xml. For a finished jar, pack its library into the jar with maven-shade-plugin",
-      zh: "在 pom.xml 里写上它所在的库。如果运行的是现成的 jar，请用 maven-shade-plugin 把这个库打进 jar",
-    },
-  },
-};
+  };
+}

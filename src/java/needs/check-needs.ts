@@ -26,12 +26,17 @@ export async function checkNeeds(
   present: readonly Service[],
   folder: string | null,
 ): Promise<NeedsReport> {
-  const files = await Promise.all(needs.files.map((file) => checkFile(runtime, file, folder)));
   return {
-    warnings: [...needs.others.map(describeOther), ...files.filter((text) => text !== null)],
+    warnings: await listNeedWarnings(runtime, needs, folder),
     wanted: needs.servers.filter(isService).filter((each) => !present.includes(each)),
     sqlFiles: needs.servers.includes("mysql") && folder !== null ? await listSqlFiles(runtime, folder) : [],
   };
+}
+
+/** Returns the `warnings` of a `NeedsReport`. */
+export async function listNeedWarnings(runtime: Runtime, needs: Needs, folder: string | null): Promise<Text[]> {
+  const files = await Promise.all(needs.files.map((file) => checkFile(runtime, file, folder)));
+  return [...needs.others.map(describeOther), ...files.filter((text) => text !== null)];
 }
 
 /** Returns the absolute paths of a project's first files with SQL. */

@@ -5,6 +5,8 @@ import { type ExternalServer, getServiceAddress, type Service } from "../../serv
 export interface Mapping {
   /** The services that storm-lab provides. Without any, connections are only reported. */
   readonly services: readonly Service[];
+  /** The loopback ports of those that are private. Not even an allowed host bypasses them. Default: none. */
+  readonly privatePorts?: Readonly<Partial<Record<Service, number>>>;
   /** The user's own servers. Only their usual ports on loopback are redirected to them. Default: none. */
   readonly external?: readonly Pick<ExternalServer, "name" | "address">[];
   /** The `host:port` of Kafka's ZooKeeper. Default: the usual port of this machine. */
@@ -15,9 +17,11 @@ export interface Mapping {
   readonly ownsMysql: boolean;
 }
 
-export function listMappingOptions({ services, external = [], zooKeeper, allowedHosts, ownsMysql }: Mapping): string[] {
+export function listMappingOptions(mapping: Mapping): string[] {
+  const { services, privatePorts = {}, external = [], zooKeeper, allowedHosts, ownsMysql } = mapping;
   return [
     ...services.map((service) => `service.${service}=${getServiceAddress(service)}`),
+    ...Object.entries(privatePorts).map(([service, port]) => `private.${service}=${port}`),
     ...(services.includes("kafka") ? [`service.zookeeper=${zooKeeper ?? getServiceAddress("zookeeper")}`] : []),
     ...external.map(({ name, address }) => `external.${name}=${address}`),
     `allowed.hosts=${allowedHosts.join(",")}`,

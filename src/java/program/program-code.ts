@@ -8,13 +8,13 @@ import { signature } from "../bridge/adapt-jars.ts";
 import { ClassFile } from "../bridge/class-file.ts";
 import { ClassPath } from "../bridge/class-path.ts";
 import { JarFile } from "../bridge/jar-file.ts";
-import { isLibrary, openStormJars } from "../bridge/link-jars.ts";
+import { isLibrary, type LinkedJars, openStormJars } from "../bridge/link-jars.ts";
 import { findReachable } from "../bridge/reachability.ts";
 import { isClientClass } from "../needs/clients.ts";
 import { listClassConstants, settingsFile } from "../needs/constants.ts";
 import { findNeeds, type Needs } from "../needs/find-needs.ts";
 import { type CallRedirects, findRewriter, formatCall, hasCall, rewriteClasses } from "../rewriter/rewrite-classes.ts";
-import type { PreparedProgram } from "./prepare-program.ts";
+import type { Toolchain } from "../support/support-classes.ts";
 
 /** A call in the program's own code. */
 export interface LocatedCall {
@@ -40,7 +40,7 @@ export class ProgramCode {
   /** `skipped` matches the names of classes whose code does not count. Throws SL-JAR. */
   static async read(
     fs: FileSystem,
-    { home, linked, run }: Pick<PreparedProgram, "home" | "linked"> & { readonly run: { readonly mainClass: string } },
+    { home, linked, run }: { home: string; linked: LinkedJars; run: { mainClass: string } },
     skipped?: RegExp,
   ): Promise<ProgramCode> {
     const storm = await openStormJars(fs, home, /^storm-(?!shaded).*\.jar$/);
@@ -135,7 +135,7 @@ export class ProgramCode {
   /**
    * Returns a copy of the program's first jar. Null: its own classes make none of these calls, or its Storm has no ASM.
    */
-  async redirect({ toolchain }: PreparedProgram, redirects: CallRedirects): Promise<Buffer | null> {
+  async redirect(toolchain: Toolchain, redirects: CallRedirects): Promise<Buffer | null> {
     const classes = this.#ownClasses.filter((file) => hasCall(file, redirects));
     const rewriter = await findRewriter(toolchain);
     if (this.#jar === undefined || classes.length === 0 || rewriter === null) return null;
@@ -149,7 +149,7 @@ export class ProgramCode {
    * Returns a changed copy of a library for each jar that has it. `files` matches the names of its entries.
    * The list is empty if none of its classes makes one of these calls, or if the program's Storm has no ASM.
    */
-  async redirectLibrary({ toolchain }: PreparedProgram, files: RegExp, redirects: CallRedirects): Promise<Buffer[]> {
+  async redirectLibrary(toolchain: Toolchain, files: RegExp, redirects: CallRedirects): Promise<Buffer[]> {
     const jobs = this.#jars.flatMap((jar) => {
       const names = [...jar.names].filter((name) => files.test(name) && name.endsWith(".class"));
       const all = names.flatMap((name) => jar.read(name) ?? []).map((bytes) => new ClassFile(bytes));

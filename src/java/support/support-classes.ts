@@ -104,5 +104,6 @@ export async function cacheClassesForChecks(
   const { java } = await readLocalJavaFacts(context.runtime, [storm]);
   if (typeof java === "string") return;
   const toolchain = { ...context, java: `${java.home}/bin/java`, stormHome: storm.home };
-  for (const jar of ["bridge", "rewriter", "check-agent"] as const) await loadSupportClasses(toolchain, jar);
+  for (const jar of ["bridge", "rewriter", "check-agent", "services-agent"] as const)
+    await loadSupportClasses(toolchain, jar);
 }

@@ -35,7 +35,7 @@ const silenceMsMax = 120_000;
  */
 export async function checkFile(
   runtime: Runtime,
-  given: Omit<TopologyFile, "calls" | "folder">,
+  given: Omit<TopologyFile, "calls" | "conf" | "folder">,
   options: CheckOptions,
   context: FileCheckContext,
 ): Promise<CheckReport> {
@@ -43,6 +43,7 @@ export async function checkFile(
   const source = {
     file: resolve(given.file),
     args: given.args,
+    conf: options.conf,
     calls: options.calls ?? [],
     folder: resolve(folder.path),
   };

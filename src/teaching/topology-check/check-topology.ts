@@ -37,6 +37,7 @@ export async function checkTopology(file: string, options: CheckTopologyOptions 
     signal: true,
     expect: true,
     result: true,
+    conf: true,
     calls: true,
     seeds: true,
     exhaustive: true,

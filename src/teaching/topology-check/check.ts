@@ -3,6 +3,7 @@
  * and the runs with faults.
  */
 import type { Text } from "../../platform/i18n/index.ts";
+import type { Conf } from "../../storm/topology/index.ts";
 
 import type { Baseline } from "./analysis/diagnosis.ts";
 import { listCompared } from "./analysis/view.ts";
@@ -24,6 +25,8 @@ export interface CheckOptions {
    * Default: it is inferred.
    */
   readonly result?: string | undefined;
+  /** Overrides keys of the topology's conf. Default: none. */
+  readonly conf?: Conf | undefined;
   /** The calls that a DRPC topology gets. Default: none. */
   readonly calls?: readonly DrpcCall[] | undefined;
   /**

@@ -273,3 +273,10 @@ export function noteNoSqlFile(): Text {
     zh: "check 用的是它自己的一个空的 MySQL。如果程序不自己建表，请加上 --sql 文件。",
   };
 }
+
+export function noteUnobservedRedis(): Text {
+  return {
+    en: "Connections to port 6379 went to a private Redis. check observes only the writes of Jedis, so it cannot judge that Redis.",
+    zh: "到 6379 端口的连接已重定向到私有的 Redis。check 只能观察 Jedis 的写入，所以无法判断这个 Redis 里的结果。",
+  };
+}

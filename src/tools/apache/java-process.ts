@@ -46,7 +46,7 @@ export function describeStormProcess(daemon: keyof typeof mainClass, options: St
   const args = [
     "-server",
     `-Ddaemon.name=${daemon}`,
-    `-Dstorm.options=${overrides.map(formEncode).join(",")}`,
+    formatStormOptions(overrides),
     `-Dstorm.home=${home}`,
     `-Dstorm.log.dir=${logFolder}`,
     `-Dstorm.conf.file=${basename(config)}`,
@@ -99,7 +99,7 @@ export function buildJarProcess({ home, library, jar, jars, artifacts, ...rest }
     ],
     `-Dstorm.home=${home}`,
     `-Dstorm.conf.file=${rest.config ?? ""}`,
-    `-Dstorm.options=${rest.overrides.map(formEncode).join(",")}`,
+    formatStormOptions(rest.overrides),
     `-Dstorm.jar=${jar}`,
     `-Dstorm.dependency.jars=${jars.join(",")}`,
     `-Dstorm.dependency.artifacts=${JSON.stringify(artifacts)}`,
@@ -139,6 +139,11 @@ export function formatLoggingFile(file: string): string {
 /** Storm 3 keeps the jars that daemons and workers share in `lib-common`. Java skips a folder that is missing. */
 export function listStormJars(home: string, library: JarProcessOptions["library"]): string[] {
   return ["", "/lib-common", `/${library}`, "/extlib"].map((folder) => `${home}${folder}/*`);
+}
+
+/** Returns the option of Java for Storm's `-c`. Each of `overrides` is `KEY=VALUE`. */
+export function formatStormOptions(overrides: readonly string[]): string {
+  return `-Dstorm.options=${overrides.map(formEncode).join(",")}`;
 }
 
 /** Encodes like Python's quote_plus, which Storm decodes. */

@@ -1,7 +1,7 @@
 /** Tests the channel to a JVM with a simulated `java`. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { spawnJava } from "../../../src/java/index.ts";
+import { spawnJava } from "../../../src/java/java-channel.ts";
 import { Scope } from "../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 

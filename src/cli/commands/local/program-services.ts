@@ -1,12 +1,11 @@
 /** Says what a Java program needs, offers what is missing, and starts the services before Java starts. */
 
-import { checkNeeds, type Needs } from "../../../java/index.ts";
+import { checkNeeds, type Mapping, type Needs } from "../../../java/index.ts";
 import { escapeControls, quoteTypedArg } from "../../../platform/base/index.ts";
 import { relative } from "../../../platform/base/paths.ts";
 import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { allServices, getLocalEndpoint, isService, type Service, serviceTitles } from "../../../services/index.ts";
-import type { Provision } from "../../../storm/java/local/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getShellCommand } from "../../shell.ts";
 import { canPromptAtKeyboard, confirm } from "../cluster/confirm.ts";
@@ -50,7 +49,7 @@ export class ProgramServices implements AsyncDisposable {
     this.#args = args;
   }
 
-  async provide({ runtime, screen, needs, folder, onBusy }: ProvisionJob): Promise<Provision> {
+  async provide({ runtime, screen, needs, folder, onBusy }: ProvisionJob): Promise<Mapping> {
     const { language } = screen.t;
     const t = createTranslator(texts, language);
     let request = this.#args.request ?? { services: [], sqlFiles: [], allowedHosts: [] };
@@ -66,7 +65,7 @@ export class ProgramServices implements AsyncDisposable {
       const titles = report.wanted.map((each) => serviceTitles[each]).join(", ");
       screen.printNote(t("uses", { titles }));
       const isAccepted = this.#canAsk && (await this.#ask(t("offer", { titles }), onBusy));
-      if (this.#context.interrupted.aborted) return { mapping: { ...request, ownsMysql: false }, warnings };
+      if (this.#context.interrupted.aborted) return { ...request, ownsMysql: false };
       screen.printNote(isAccepted ? t("nextTime") : t("command", { titles }));
       screen.printNote(`    ${escapeControls(this.#formatCommand(offered))}`);
       if (isAccepted) request = offered;
@@ -83,7 +82,7 @@ export class ProgramServices implements AsyncDisposable {
     const ownsMysql =
       services.includes("mysql") &&
       (await (await loadServices()).isOwnMysql(runtime, getLocalEndpoint("mysql")).catch(() => false));
-    return { mapping: { ...request, ownsMysql }, warnings };
+    return { ...request, ownsMysql };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

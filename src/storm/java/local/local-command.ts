@@ -1,12 +1,6 @@
 /** Makes the command of Apache Storm's local mode, with all that lets it start sooner. */
 
-import {
-  findRewriter,
-  listJvmOptions,
-  openLocalArchive,
-  type Toolchain,
-  writeStandInJar,
-} from "../../../java/toolchain.ts";
+import { findRewriter, openLocalArchive, type Toolchain, writeStandInJar } from "../../../java/toolchain.ts";
 import { buildJarProcess, listStormJars } from "../../../tools/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { writeLauncher } from "../jar-launcher/shared-files.ts";
@@ -80,7 +74,6 @@ export async function prepareLocalCommand(
     ...(shortSleeps === null ? [] : [noMetricStore]),
     ...given,
   ];
-  const jvmOptions = await listJvmOptions(runtime.fs, java, "local");
   const archive = await openLocalArchive(runtime, labHome, java, [...replacements, ...listStormJars(home, "lib")]);
   return {
     hasDaemons,
@@ -93,7 +86,6 @@ export async function prepareLocalCommand(
         flags: [
           noUploads,
           `-Dstorm-lab.conf.keys=${Object.keys(forced).join(",")}`,
-          ...jvmOptions,
           ...listListenOptions(localAddress),
           ...archive.flags,
           ...flags,

@@ -1,36 +1,28 @@
 /** Prepares the program in a jar to run on this machine, in Apache Storm's own local mode. */
 
 import {
+  type BuildEvent,
+  callsKafka,
   type JarOptions,
   type JavaContext,
-  type LinkEvent,
   listJarClasses,
-  listMappingOptions,
+  listRedirectOptions,
   type Mapping,
   type Needs,
-  type PreparedProgram,
-  ProgramCode,
-  prepareProgram,
-  programFailedError,
-  serverClients,
+  openProgram,
+  type Program,
 } from "../../../java/index.ts";
-import { listAgentOptions } from "../../../java/toolchain.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
+import { Scope } from "../../../runtime/index.ts";
 import type { Until } from "../../local/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { prepareLocalCommand } from "./local-command.ts";
 import { isOwnLogger } from "./local-log.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
-import { isSelfContained, needsDaemons, usesNetwork } from "./program-needs.ts";
+import { isSelfContained, needsDaemons } from "./program-needs.ts";
 import { unpackResources } from "./resource-folder.ts";
 import type { LocalStandby } from "./standby.ts";
 import { type StayEvent, Staying } from "./staying.ts";
-
-export interface Provision {
-  readonly mapping: Mapping;
-  /** Those of `checkNeeds`. */
-  readonly warnings: readonly Text[];
-}
 
 export interface LocalJarOptions
   extends JarOptions,
@@ -45,7 +37,7 @@ export interface LocalJarOptions
   readonly onConnection: (text: Text) => void;
   readonly onStaying: (event: StayEvent) => void;
   /** Is called before Java starts. It may start services. */
-  readonly provide: (needs: Needs) => Promise<Provision>;
+  readonly provide: (needs: Needs) => Promise<Mapping>;
 }
 
 export interface LocalJar {
@@ -54,28 +46,29 @@ export interface LocalJar {
   readonly program: JavaProgram;
 }
 
-/**
- * Checks the jar and this machine's Java, and installs Apache Storm if it is missing.
- * Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK, SL-JAR-JAVA, SL-APACHE-JAVA and SL-APACHE-HOME.
- */
-export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: LocalJarOptions): Promise<LocalJar> {
-  const { runtime } = context;
+/** Throws what `openProgram` throws. */
+export function prepareLocalJar(context: JavaContext<BuildEvent>, options: LocalJarOptions): Promise<LocalJar> {
+  const scope = new Scope(context.runtime);
+  return scope.start(async () =>
+    prepareRun(scope, scope.use(await openProgram(context, { ...options, command: "local" })), options),
+  );
+}
+
+/** The end of the run closes `scope`. */
+async function prepareRun(scope: Scope, opened: Program, options: LocalJarOptions): Promise<LocalJar> {
   const { argv, jvmOptions = [], onOutput, onOpenPort } = options;
-  const prepared = await prepareProgram(context, "local", options);
-  const { java, home, linked, run } = prepared;
-  const code = await ProgramCode.read(runtime.fs, prepared);
-  const command = await prepareLocalCommand(context, java, home, {
+  const { java, home, linked, run, code, toolchain } = opened;
+  const { runtime } = toolchain;
+  const command = await prepareLocalCommand(toolchain, java, home, {
     conf: options.conf,
     needsDaemons: needsDaemons(code),
   });
-  const description = { mainClass: run.mainClass, isSelfContained: !command.hasDaemons && isSelfContained(code) };
+  scope.defer(() => command.finish());
+  const description = { program: opened, isSelfContained: !command.hasDaemons && isSelfContained(code) };
   const classes = new Set((await listJarClasses(runtime.fs, linked.paths[0] ?? options.jar)).keys());
-  const { flags, foreseen, staying } = await prepareServices(prepared, code, options).catch(async (error: unknown) => {
-    await command.finish();
-    await linked[Symbol.asyncDispose]();
-    throw error;
-  });
+  const { flags, staying } = await prepareServices(opened, options);
   const resources = await unpackResources(runtime, linked.paths[0] ?? options.jar, code);
+  if (resources !== null) scope.use(resources);
   // `getResource("/")` returns the first place that Java searches, and a Java that has started
   // cannot get an earlier one.
   const resourceFlags = resources === null ? [] : [`-Xbootclasspath/a:${resources.path}`];
@@ -88,7 +81,6 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
     java,
     workingFolder: options.workingFolder ?? null,
     argsWith: (ofRun) => command.buildArgs(program, [...ownFlags, ...jvmOptions, ...ofRun]),
-    foreseen,
     onConnection: options.onConnection,
     staying,
     hasDaemons: command.hasDaemons,
@@ -98,16 +90,7 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
     onWarning: options.onWarning,
     onOpenPort: command.isLoopbackOnly ? () => {} : onOpenPort,
     isOwnLogger: (name) => isOwnLogger(name, run.mainClass, classes),
-    onStopped: async () => {
-      await command.finish();
-      await resources?.[Symbol.asyncDispose]();
-      await linked[Symbol.asyncDispose]();
-    },
-    failed: (...failure) =>
-      programFailedError(
-        { ...run, foreseen, ownClasses: code.ownClasses, findLibrary: (name) => code.findLibrary(name) },
-        ...failure,
-      ),
+    onStopped: () => scope.close(),
   };
   return {
     mainClass: run.mainClass,
@@ -115,27 +98,13 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
   };
 }
 
-async function prepareServices(
-  { toolchain, run, workingFolder }: PreparedProgram,
-  code: ProgramCode,
-  options: LocalJarOptions,
-) {
-  const needs = await code.findNeeds(toolchain.runtime.fs, run.args, workingFolder);
-  const { mapping, warnings } = await options.provide(needs);
-  const calls = [...code.calls.own, ...code.calls.libraries];
+async function prepareServices(program: Program, options: LocalJarOptions) {
+  const mapping = await options.provide(program.needs);
   // Flux makes its spouts by reflection, so its calls do not show them.
-  const usesKafka =
-    mapping.services.includes("kafka") || calls.some((call) => serverClients.kafka.test(call.replaceAll("/", ".")));
-  const until = options.until ?? (usesKafka ? "auto" : "idle");
-  const hasAgent =
-    usesKafka || usesNetwork(code) || [...mapping.services, ...needs.servers, ...needs.others].length > 0;
+  const until = options.until ?? (mapping.services.includes("kafka") || callsKafka(program) ? "auto" : "idle");
   const flags = [
-    ...(hasAgent ? [...(await listAgentOptions(toolchain)), ...listMappingOptions(mapping)] : []),
+    ...(await listRedirectOptions(program, mapping)),
     ...(until === "idle" ? [] : [`-Dstorm-lab.until=${until}`]),
   ];
-  const foreseen =
-    warnings.length === 0
-      ? null
-      : { en: warnings.map(({ en }) => en).join(" "), zh: warnings.map(({ zh }) => zh).join("") };
-  return { flags, foreseen, staying: new Staying(until, options.onStaying) };
+  return { flags, staying: new Staying(until, options.onStaying) };
 }

@@ -1,7 +1,7 @@
 /** Decides which lines of Java's log a local run shows. This code is pure. */
 
 import { formatJavaException, readJavaException } from "../../../java/diagnose/java-exception.ts";
-import { NeedReader } from "../../../java/index.ts";
+import { ProgramOutput } from "../../../java/index.ts";
 import { lateTupleMessage } from "../../../tools/apache/log-files.ts";
 
 /** Begins each line that is for this process. */
@@ -111,14 +111,12 @@ export class LocalLog {
   lateTuples = 0;
   /** The first warning, error or exception that was shown, without its time. */
   firstWarning: string | null = null;
-  /** The first exception that was shown before the components were told to close, as `Type: message`. */
-  firstException: string | null = null;
   /** True once Storm has begun to end Java, since a worker or a daemon has died. */
   isHalting = false;
   /** True once the components are told to close. A library then warns of each connection that is cut. */
   isClosing = false;
-  /** It also reads the events of libraries that are not shown. */
-  readonly needs = new NeedReader();
+  /** Its needs also come from the events of libraries that are not shown. */
+  readonly output = new ProgramOutput();
   readonly #warnings = new Set<string>();
   readonly #isOwnLogger: (name: string) => boolean;
 
@@ -133,8 +131,8 @@ export class LocalLog {
     if (!line.startsWith(mark)) this.#read(lines);
     const [exception = null] = readJavaException(first).map(formatJavaException);
     this.firstWarning ??= problemLine.exec(first)?.[1] ?? exception;
-    // Storm interrupts a sleeping spout when the program itself ends its topology.
-    if (!this.isClosing && !first.includes("InterruptedException")) this.firstException ??= exception;
+    if (!this.isClosing) this.output.noteException(first);
+    for (const each of lines) this.output.errors.add(each);
     this.isHalting ||= haltLine.test(first);
     return lines;
   }
@@ -160,7 +158,7 @@ export class LocalLog {
 
   /** What fails while Storm halts is no cause. */
   #read(lines: readonly string[]): void {
-    if (!this.isHalting) for (const line of lines) this.needs.add(line);
+    if (!this.isHalting) for (const line of lines) this.output.needs.add(line);
   }
 }
 

@@ -4,14 +4,15 @@
  */
 
 import {
+  addNamesake,
   appendSentence,
   describeConnection,
-  ErrorOutput,
-  findNamesake,
   formatNeedWarning,
   hasFailedToClose,
+  launchJvm,
+  type Program,
   parseConnection,
-  spawnJava,
+  prepareRunFolder,
   TraceFolder,
   type UnmetNeed,
 } from "../../../java/index.ts";
@@ -26,7 +27,6 @@ import {
   waitForAbort,
   withTimeout,
 } from "../../../runtime/index.ts";
-import { addStormLabToPath, formatLoggingFile } from "../../../tools/index.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
 import { nameComponents } from "../../client/index.ts";
 import { breakpointSecsMax } from "../../conf/index.ts";
@@ -56,9 +56,7 @@ export interface JavaRunOptions {
   /** True means that Java runs nimbus and supervisors. */
   readonly hasDaemons: boolean;
   /** A Java that is started ahead learns this later, so it is not called before there is a program. */
-  readonly describeProgram: () => { readonly mainClass: string; readonly isSelfContained: boolean };
-  /** Says what was found missing before the start. The end repeats it. Default: nothing was. */
-  readonly foreseen?: Text | null;
+  readonly describeProgram: () => { readonly program: Program; readonly isSelfContained: boolean };
   /** Called once for each address that the program uses, if it has the agent. */
   readonly onConnection?: (text: Text) => void;
   /** Decides whether the run stays. Default: it ends when it is idle. */
@@ -81,13 +79,6 @@ export interface JavaRunOptions {
   readonly isOwnLogger: (name: string) => boolean;
   /** Called when Java has ended. */
   readonly onStopped: () => PromiseLike<void>;
-  /** The error of a program that ended with this exit code. `errors` is the text of its `ErrorOutput`. */
-  readonly failed: (
-    code: number | null,
-    errors: string,
-    need: UnmetNeed | null,
-    firstException: string | null,
-  ) => StormLabError;
 }
 
 /** Longer than anybody waits. This process ends the program before. */
@@ -101,7 +92,6 @@ const statusMs = 1000;
 const foldedTraces = { en: "a stack trace that comes again is left out", zh: "重复出现的调用栈不再显示" };
 
 export class JavaProgram {
-  readonly #errors = new ErrorOutput();
   readonly #traces = new TraceFolder();
   readonly #log: LocalLog;
   readonly #options: JavaRunOptions;
@@ -142,7 +132,7 @@ export class JavaProgram {
     if (this.#scope.signal.aborted) return null;
     const [code] = this.#topologies;
     if (code === undefined || this.#status?.topologies[0] === undefined) {
-      const reason = describeNoTopology(this.#options.describeProgram().mainClass);
+      const reason = describeNoTopology(this.#program.run.mainClass);
       this.#options.onEnding({ kind: "end", isComplete: false, reason });
       return null;
     }
@@ -184,8 +174,8 @@ export class JavaProgram {
    */
   async describeFirstProblem(): Promise<Text | null> {
     const need = await this.#findUnmetNeed();
-    const exception = this.#log.firstException;
-    const { foreseen = null } = this.#options;
+    const exception = this.#log.output.firstException;
+    const { foreseen = null } = this.#program.run;
     if (need !== null) return appendSentence(formatNeedWarning(need, "local"), need.kind === "file" ? null : foreseen);
     if (exception === null) return foreseen;
     const printed = {
@@ -206,19 +196,16 @@ export class JavaProgram {
     const { runtime, java, argsWith, hasDaemons, workingFolder } = this.#options;
     const folder = this.#folder;
     return this.#scope.start(async () => {
-      await runtime.fs.makeDirectory(`${folder}/tmp`);
       this.#scope.defer(() => runtime.fs.remove(folder));
-      await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));
+      const { env, flags: ofFolder } = await prepareRunFolder(runtime, folder, logging);
       const flags = [
-        // On Windows, Storm puts the names of its folders right behind this path.
-        `-Djava.io.tmpdir=${folder}/tmp/`,
-        `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
+        ...ofFolder,
         `-Dstorm.local.sleeptime=${ttlSecs}`,
         `-Dstorm-lab.run.folder=${folder}`,
         ...(hasDaemons ? [`-Dstorm.local.zookeeper=127.0.0.1:${await this.#serveZooKeeper()}`] : []),
       ];
-      const env = { PATH: await addStormLabToPath(runtime, `${folder}/bin`) };
-      this.#java = await spawnJava<LocalJvm, LocalListener>(runtime, this.#scope, {
+      this.#java = await launchJvm<LocalJvm, LocalListener>(runtime, this.#scope, {
+        role: "local",
         program: java,
         args: argsWith(flags),
         env,
@@ -278,7 +265,8 @@ export class JavaProgram {
     if (this.#scope.signal.aborted) return;
     const hasTuples = this.#status?.topologies.some((each) => countActivity(each).spoutEmits > 0) === true;
     for (const ending of new Set(endings)) if (hasTuples || !ending.isComplete) this.#options.onEnding(ending);
-    if (!hasTuples) throw noTuplesError(this.#log.firstWarning, await this.#findUnmetNeed(), this.#options.foreseen);
+    if (!hasTuples)
+      throw noTuplesError(this.#log.firstWarning, await this.#findUnmetNeed(), this.#program.run.foreseen);
   }
 
   /** Takes the next step of each topology. Returns null while one of them goes on. */
@@ -304,7 +292,7 @@ export class JavaProgram {
    * Gives each new status to `isDone`, until that says so, Java ends, or the user stops the run. Throws SL-JAR-FAILED.
    */
   async #watch(isDone: (status: RunStatus) => boolean): Promise<void> {
-    const { runtime, failed } = this.#options;
+    const { runtime } = this.#options;
     const { signal } = this.#scope;
     while (!signal.aborted && !this.#isOver) {
       await this.#changed.promise;
@@ -320,13 +308,15 @@ export class JavaProgram {
     }
     if (signal.aborted) return;
     const code = this.#exitCode === 0 ? undefined : this.#exitCode;
-    if (code !== undefined || this.#log.isHalting)
-      throw failed(
-        code === undefined ? 1 : code,
-        this.#errors.text,
-        await this.#findUnmetNeed(),
-        this.#log.firstException,
-      );
+    if (code !== undefined || this.#log.isHalting) throw await this.#explain(code === undefined ? 1 : code);
+  }
+
+  get #program(): Program {
+    return this.#options.describeProgram().program;
+  }
+
+  #explain(exitCode: number | null): Promise<StormLabError> {
+    return this.#program.explain(this.#log.output.summarize(exitCode));
   }
 
   get #isOver(): boolean {
@@ -335,9 +325,8 @@ export class JavaProgram {
 
   async #findUnmetNeed(): Promise<UnmetNeed | null> {
     const { runtime, workingFolder } = this.#options;
-    const need = this.#log.needs.first;
-    if (need?.kind !== "file" || workingFolder === null) return need;
-    return { ...need, namesake: await findNamesake(runtime.fs, workingFolder, need.path) };
+    const need = this.#log.output.needs.first;
+    return need && addNamesake(runtime.fs, workingFolder, need);
   }
 
   /** A program that tries again and again may never end. */
@@ -354,7 +343,7 @@ export class JavaProgram {
   }
 
   async #endJava(): Promise<void> {
-    const { runtime, failed } = this.#options;
+    const { runtime } = this.#options;
     const { child, channel } = must(this.#java, "the Java of a run");
     try {
       if (this.hasEnded || this.#topologies.length === 0) return;
@@ -364,8 +353,8 @@ export class JavaProgram {
       const isInTime = await withTimeout(runtime.timers, stretchTimeout(runtime.timers, closeMs), settled, () => false);
       if (!isInTime)
         this.#closeError = closeTimeoutError({ en: "a Java spout or bolt", zh: "一个 Java 组件" }, closeMs);
-      else if (this.hasEnded && hasFailedToClose(this.#errors.text))
-        this.#closeError = failed(1, this.#errors.text, await this.#findUnmetNeed(), this.#log.firstException);
+      else if (this.hasEnded && hasFailedToClose(this.#log.output.errors.text))
+        this.#closeError = await this.#explain(1);
     } finally {
       child.signal("SIGKILL");
       await child.exited;
@@ -377,13 +366,12 @@ export class JavaProgram {
     if (line.startsWith(`${mark}Starting inprocess zookeeper at port `)) onOpenPort(Number(/\d+/.exec(line)?.[0]));
     const connection = parseConnection(line);
     if (stream === "stdout" || connection !== null) {
-      this.#log.needs.add(line);
+      this.#log.output.needs.add(line);
       if (connection === null) onOutput(stream, line);
       else this.#options.onConnection?.(describeConnection(connection));
       return;
     }
     for (const logged of this.#log.add(line)) {
-      this.#errors.add(logged);
       const hadFolded = this.#traces.hasFolded;
       const shown = this.#traces.add(logged);
       if (this.#traces.hasFolded && !hadFolded) onWarning(foldedTraces);

@@ -35,16 +35,6 @@ const exceptions = [
   /^org\/apache\/storm\/.*\.(register\w*Metric|getSharedExecutor)/,
 ];
 
-const networkCall =
-  /^(javax?\/net\/(Socket(Factory)?\.|HttpURLConnection\.getResponseCode|http\/)|java\/nio\/channels\/SocketChannel\.)/;
-/** Libraries also read their own resources in this way. */
-const urlCall = /^java\/net\/URL\.open/;
-
-/** True if the program or one of its libraries may open a connection. */
-export function usesNetwork({ calls: { own, libraries } }: Code): boolean {
-  return [...own, ...libraries].some((call) => networkCall.test(call)) || [...own].some((call) => urlCall.test(call));
-}
-
 /** True if the program may ask more of its cluster than to submit and to kill. */
 export function needsDaemons({ calls: { own, libraries } }: Code): boolean {
   const isForDaemons = (call: string) =>

@@ -52,7 +52,6 @@ export async function startLocalStandby(
     onOpenPort: (port) => taker?.onOpenPort(port),
     isOwnLogger: (name) => taker?.isOwnLogger(name) === true,
     onStopped: () => command.finish().then(() => taker?.onStopped()),
-    failed: (...failure) => must(taker, "the program of a standby").failed(...failure),
   });
   const stop = async () => void (await waiting.stop());
   await waiting.start();

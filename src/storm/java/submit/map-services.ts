@@ -1,14 +1,12 @@
 /** Leads a submitted program to the services of its cluster: its `main`, and its workers. */
 
 import {
-  type JarOptions,
-  type LinkedJars,
   listMappingOptions,
+  listRedirectOptions,
   type Mapping,
   type Needs,
-  ProgramCode,
+  type Program,
 } from "../../../java/index.ts";
-import { listAgentOptions, type Toolchain } from "../../../java/toolchain.ts";
 import { getServiceAddress } from "../../../services/index.ts";
 import { agentOptionsKey } from "../worker/launch-command.ts";
 
@@ -23,19 +21,16 @@ export type Provide = (needs: Needs) => Promise<Mapping>;
  * `isLocal`: the cluster and its services are on this machine. Otherwise only the workers get the agent.
  */
 export async function mapServices(
-  toolchain: Toolchain & { readonly mainClass: string },
-  linked: LinkedJars,
-  { argv, workingFolder, provide }: JarOptions & { readonly provide?: Provide | undefined },
+  program: Program,
+  provide: Provide | undefined,
   isLocal: boolean,
 ): Promise<{ readonly jvmOptions: readonly string[]; readonly overrides: readonly string[] }> {
-  const none = { jvmOptions: [], overrides: [] };
-  if (provide === undefined) return none;
-  const code = await ProgramCode.read(toolchain.runtime.fs, { home: toolchain.stormHome, linked, run: toolchain });
-  const needs = await code.findNeeds(toolchain.runtime.fs, argv.slice(1), workingFolder ?? ".");
+  if (provide === undefined) return { jvmOptions: [], overrides: [] };
+  const { needs } = program;
   const mapping = await provide(needs);
-  if (mapping.services.length === 0 && !mapping.external?.length) return none;
+  const jvmOptions = isLocal ? await listRedirectOptions(program, mapping) : [];
+  if (mapping.services.length === 0 && !mapping.external?.length) return { jvmOptions, overrides: [] };
   const options = listMappingOptions(mapping);
-  const jvmOptions = isLocal ? [...(await listAgentOptions(toolchain)), ...options] : [];
   return {
     jvmOptions,
     overrides: [

@@ -2,16 +2,16 @@
 
 import {
   describeConnection,
-  ErrorOutput,
   type JarOptions,
   type JavaContext,
-  NeedReader,
+  launchJvm,
+  type Program,
+  type ProgramEnd,
   type ProgramEvent,
+  ProgramOutput,
   parseConnection,
-  spawnJava,
-  type UnmetNeed,
 } from "../../../java/index.ts";
-import { listJvmOptions, type Toolchain, writeStandInJar } from "../../../java/toolchain.ts";
+import { writeStandInJar } from "../../../java/toolchain.ts";
 import { Scope } from "../../../runtime/index.ts";
 import { buildJarProcess, formatLoggingFile, type JarProcessOptions, workerLibrary } from "../../../tools/index.ts";
 import { writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
@@ -22,19 +22,10 @@ export interface ProgramContext extends JavaContext<ProgramEvent> {
 }
 
 export interface ProgramOptions
-  extends Pick<Toolchain, "java" | "stormHome">,
-    Pick<JarOptions, "argv" | "workingFolder" | "jvmOptions">,
-    Pick<JarProcessOptions, "jar" | "jars" | "front" | "artifacts" | "config" | "overrides"> {
+  extends Pick<JarOptions, "jvmOptions">,
+    Pick<JarProcessOptions, "config" | "overrides"> {
   /** True: the program shares this process's standard input and output, and only its errors come as events. */
   readonly inheritStdout: boolean;
-}
-
-export interface ProgramResult {
-  /** Null means that a signal has ended the program. */
-  readonly code: number | null;
-  /** The text of its `ErrorOutput`. */
-  readonly errors: string;
-  readonly need: UnmetNeed | null;
 }
 
 /** The events of Submitter.java. */
@@ -45,29 +36,35 @@ interface SubmitterListener {
   onIdle(): void;
 }
 
-export async function runProgram(context: ProgramContext, options: ProgramOptions): Promise<ProgramResult> {
+export async function runProgram(
+  context: ProgramContext,
+  program: Program,
+  options: ProgramOptions,
+): Promise<ProgramEnd> {
   const { runtime, labHome, signal, onEvent } = context;
-  const { java, stormHome, inheritStdout, jvmOptions = [] } = options;
-  const toolchain = { runtime, labHome, onEvent, java, stormHome };
+  const { inheritStdout, jvmOptions = [] } = options;
+  const { java, home: stormHome, toolchain, linked, artifacts, run } = program;
+  const [jar = run.jar, ...jars] = linked.paths;
   const logging = `-Dlog4j.configurationFile=${formatLoggingFile(await writeSubmitterLogging(runtime, labHome))}`;
   const { args } = buildJarProcess({
     ...options,
+    ...{ jar, jars, artifacts, front: linked.front },
     home: stormHome,
     library: workerLibrary,
     launcher: await writeLauncher(toolchain),
     replacements: [await writeStandInJar(toolchain, "submitter")],
     mainClass: "stormlab.submit.Submitter",
-    args: options.argv,
-    flags: [...(await listJvmOptions(runtime.fs, java, "client", inheritStdout)), logging, ...jvmOptions],
+    args: [run.mainClass, ...run.args],
+    flags: [logging, ...jvmOptions],
   });
 
-  const errors = new ErrorOutput();
-  const needs = new NeedReader();
+  const output = new ProgramOutput();
   await using scope = new Scope(runtime);
-  const { child } = await spawnJava<object, SubmitterListener>(runtime, scope, {
+  const { child } = await launchJvm<object, SubmitterListener>(runtime, scope, {
+    role: "client",
     program: java,
     args,
-    cwd: options.workingFolder ?? ".",
+    cwd: program.workingFolder,
     output: inheritStdout ? "terminal" : "pipe",
     handlers: {
       onLocalClusterRedirected: () => onEvent({ type: "localClusterRedirected" }),
@@ -80,11 +77,10 @@ export async function runProgram(context: ProgramContext, options: ProgramOption
           ? { type: "output", stream, line }
           : { type: "connection", text: describeConnection(connection) },
       );
-      errors.add(line);
-      needs.add(line);
+      output.add(line);
     },
   });
   signal.addEventListener("abort", () => child.signal("SIGTERM"), { signal: scope.signal });
   const { code } = await child.exited;
-  return { code, errors: errors.text, need: needs.first };
+  return output.summarize(code);
 }

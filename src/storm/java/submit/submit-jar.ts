@@ -3,36 +3,13 @@
  * The program's StormSubmitter uploads and submits the topology.
  */
 
-import {
-  findCompatibleJava,
-  fluxMainClass,
-  formatNeedWarning,
-  type JarClasses,
-  type JarOptions,
-  type JavaContext,
-  type JavaSource,
-  linkJars,
-  listJarClasses,
-  ProgramCode,
-  programFailedError,
-  requireClass,
-  submissionBrokenError,
-  wrongClassError,
-} from "../../../java/index.ts";
-import { installStorm, resolveStorm } from "../../../java/toolchain.ts";
-import {
-  type ApacheSoftware,
-  type Artifact,
-  type ArtifactRepository,
-  apacheStormVersion,
-  getArtifacts,
-} from "../../../tools/index.ts";
+import { type JarOptions, type JavaSource, openProgram, submissionBrokenError } from "../../../java/index.ts";
+import { type ApacheSoftware, apacheStormVersion } from "../../../tools/index.ts";
 import { ComponentNameCache, type NimbusClient } from "../../client/index.ts";
 import { ComponentNames } from "../../client/ui-snapshot.ts";
 import { findIgnoredKeys, hasDebugger } from "../../conf/index.ts";
 import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts";
 import type { Conf } from "../../topology/index.ts";
-import type { JavaEvent } from "./events.ts";
 import { requireJavaOnNodes } from "./java-on-nodes.ts";
 import { mapServices, type Provide } from "./map-services.ts";
 import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-proxy.ts";
@@ -57,10 +34,6 @@ export interface SubmitJarContext extends ProxyContext {
 }
 
 export interface SubmitJarOptions extends JarOptions, ProxyOptions {
-  /** Maven artifacts for the program and the workers. Default: none. */
-  readonly artifacts?: readonly Artifact[];
-  /** Further repositories for `artifacts`. Default: none. */
-  readonly repositories?: readonly ArtifactRepository[];
   /** Only for a cluster that `up` has made. Default: nobody looks at what the program needs. */
   readonly provide?: Provide | undefined;
   /** False: does not wait until the topologies have slots. Default: true. */
@@ -91,65 +64,29 @@ const brokenSubmission = /TTransportException: (?!.*Timeout)[\s\S]*Nimbus\$Clien
  * Java starts, and SL-JAR-FAILED if the program fails.
  */
 export async function submitJar(context: SubmitJarContext, options: SubmitJarOptions): Promise<SubmitJarResult> {
-  const { runtime, client, site, labHome, onEvent } = context;
-  const { jar, argv, jars = [] } = options;
-  const found = new Map<string, JarClasses>();
-  for (const path of [jar, ...jars]) found.set(path, await listJarClasses(runtime.fs, path));
-  const classes = new Set([...found.values()].flatMap((each) => [...each.keys()]));
-  const mainClass = requireClass("submit", jar, argv, classes);
-  const { engine, oldestJava, stormVersion, callBytesMax } = await requireJavaOnNodes(
-    context,
-    client,
-    site?.javaSource,
-    context.nodesWithJdk,
-  );
-  const version =
-    engine === "storm-lab" ? (stormVersion ?? apacheStormVersion) : (await client.calls.getLeader()).version;
-  // Apache's nimbus wants a client of its own version.
-  // The cluster's own programs have one, even if Maven Central does not.
-  const ofCluster = site?.software.find(({ program }) => program === "apache-storm");
-  const software = resolveStorm(labHome, options.stormHome || (ofCluster?.source ?? version));
-  const java = await findCompatibleJava(runtime, found, mainClass, oldestJava, software);
-  const storm = await installStorm(context, software);
-  const artifacts = await downloadArtifacts(context, options);
-  const running = { mainClass, java, stormHome: storm.home, stormVersion: storm.version ?? version };
-  await using linked = await linkJars(context, {
-    ...running,
-    jars: [jar, ...jars],
-    artifacts: Object.values(artifacts),
-  });
-  const [linkedJar = jar, ...linkedJars] = linked.paths;
+  const { runtime, client, labHome, onEvent } = context;
+  let asked: ReturnType<typeof inspectCluster> | undefined;
+  const describeCluster = () => (asked ??= inspectCluster(context));
+  await using program = await openProgram(context, { ...options, command: "submit", describeCluster });
+  const { engine, stormVersion, callBytesMax, isLocal } = await describeCluster();
   // Nodes on this machine have the same folder.
-  if (engine === "storm-lab" && site?.sharesDownloads !== true) await uploadStorm(context, client, storm.home, version);
+  if (engine === "storm-lab" && !isLocal) await uploadStorm(context, client, program.home, stormVersion);
   const before = new Set((await client.calls.getTopologySummaries()).map(({ id }) => id));
-  const mapped = await mapServices({ ...context, ...running }, linked, options, site?.sharesDownloads === true);
+  const mapped = await mapServices(program, options.provide, isLocal);
   const run = `run-${runtime.random.uint32()}`;
   await runtime.fs.makeDirectory(labHome);
   await using proxy = await openNimbusProxy(context, options);
-  const { code, errors, need } = await runProgram(context, {
-    ...options,
-    ...{ java, stormHome: storm.home, jar: linkedJar, jars: linkedJars, front: linked.front, artifacts },
+  const end = await runProgram(context, program, {
     config: proxy.config,
     overrides: [...proxy.overrides, ...mapped.overrides, `${runKey}=${run}`],
     inheritStdout: options.inheritStdout === true,
     jvmOptions: [...mapped.jvmOptions, ...(options.jvmOptions ?? [])],
   });
   if (context.signal.aborted) return { status: "interrupted" };
-  if (code !== 0 && brokenSubmission.test(errors)) throw submissionBrokenError(callBytesMax);
-  if (code !== 0 && !classes.has(mainClass) && mainClass !== fluxMainClass)
-    throw wrongClassError("submit", jar, argv, classes);
-  if (code !== 0) {
-    const stormVersion = storm.version ?? version;
-    const { ownClasses } = await ProgramCode.read(runtime.fs, { home: storm.home, linked, run: running });
-    throw programFailedError(
-      { command: "submit", jar, mainClass, args: argv.slice(1), stormVersion, ownClasses },
-      code,
-      errors,
-      need,
-    );
-  }
-  if (need !== null) onEvent({ type: "jarWarning", text: formatNeedWarning(need, "submit") });
-  const codeBytes = (await runtime.fs.stat(linkedJar))?.size ?? 0;
+  if (end.exitCode !== 0)
+    throw brokenSubmission.test(end.errors) ? submissionBrokenError(callBytesMax) : await program.explain(end);
+  if (end.need !== null) onEvent({ type: "jarWarning", text: await program.describeNeed(end.need) });
+  const codeBytes = (await runtime.fs.stat(program.linked.paths[0] ?? options.jar))?.size ?? 0;
   const topologies: SubmittedTopology[] = [];
   for (const [name, conf] of await fetchSubmittedConfs(run, before, client)) {
     for (const key of engine === "storm-lab" ? findIgnoredKeys(conf) : []) onEvent({ type: "keyIgnored", key, name });
@@ -162,17 +99,21 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
     onEvent({ type: "submitted", topology, names });
     topologies.push(topology);
   }
-  return { status: "finished", mainClass, topologies };
+  return { status: "finished", mainClass: program.run.mainClass, topologies };
 }
 
-/** Returns the files by their coordinates. Throws SL-JAR-ARTIFACTS. */
-async function downloadArtifacts(
-  { runtime, onEvent }: JavaContext<JavaEvent>,
-  { artifacts = [], repositories = [] }: SubmitJarOptions,
-): Promise<Readonly<Record<string, string>>> {
-  if (artifacts.length === 0) return {};
-  onEvent({ type: "artifactsDownloadStarted", artifacts });
-  return getArtifacts(runtime, artifacts, repositories);
+/** Throws SL-APACHE-JAVA if no node can run Java. */
+async function inspectCluster(context: SubmitJarContext) {
+  const { client, site } = context;
+  const nodes = await requireJavaOnNodes(context, client, site?.javaSource, context.nodesWithJdk);
+  const stormVersion =
+    nodes.engine === "storm-lab"
+      ? (nodes.stormVersion ?? apacheStormVersion)
+      : (await client.calls.getLeader()).version;
+  // Apache's nimbus wants a client of its own version.
+  // The cluster's own programs have one, even if Maven Central does not.
+  const stormSource = site?.software.find(({ program }) => program === "apache-storm")?.source ?? stormVersion;
+  return { ...nodes, stormVersion, stormSource, isLocal: site?.sharesDownloads === true };
 }
 
 /**

@@ -4,14 +4,14 @@ import { type CheckOptions, runCheck } from "../check.ts";
 import type { FileCheckContext } from "../check-file.ts";
 import { outsideRefusedError } from "../errors.ts";
 import type { CheckReport } from "../report.ts";
-import { openJavaRunner } from "./java-runner.ts";
+import { type JavaRunnerOptions, openJavaRunner } from "./java-runner.ts";
 
 /**
  * Throws SL-CHECK-OUTSIDE, what `openJavaRunner` throws, SL-JAR-FAILED if a task throws without a fault,
  * and the signal's reason.
  */
 export async function checkJar(
-  program: JarOptions,
+  program: JarOptions & Pick<JavaRunnerOptions, "services" | "allowedHosts">,
   options: CheckOptions,
   context: FileCheckContext & JavaContext<BuildEvent>,
 ): Promise<CheckReport> {

@@ -1,6 +1,6 @@
 /** A JVM of a check. It serves several runs, so its listener changes. */
 
-import { ErrorOutput, spawnJava } from "../../../java/index.ts";
+import { launchJvm, ProgramOutput } from "../../../java/index.ts";
 import { type Calls, type Notifier, type Runtime, Scope, type SpawnOptions } from "../../../runtime/index.ts";
 import type { CheckListener, CheckWorker, Command } from "./messages.ts";
 
@@ -9,7 +9,7 @@ export interface JavaProcess {
   readonly notify: Notifier<CheckWorker>;
   /** Resolves with the exit code. Null means that a signal has ended it. */
   readonly exited: Promise<number | null>;
-  readonly errors: ErrorOutput;
+  readonly output: ProgramOutput;
   /** Replaces the listener. The events that it lacks are dropped. */
   listen(listener: Partial<CheckListener>): void;
   /** No event comes after this call. */
@@ -32,21 +32,22 @@ const ignoreAll: CheckListener = {
 
 export async function startJavaProcess(
   runtime: Runtime,
-  options: Pick<SpawnOptions, "program" | "args" | "env" | "cwd">,
+  options: Required<Pick<SpawnOptions, "program" | "args" | "env" | "cwd">>,
 ): Promise<JavaProcess> {
   const scope = new Scope(runtime);
-  const errors = new ErrorOutput();
-  const { child, channel } = await spawnJava<CheckWorker, CheckListener>(runtime, scope, {
+  const output = new ProgramOutput();
+  const { child, channel } = await launchJvm<CheckWorker, CheckListener>(runtime, scope, {
     ...options,
+    role: "check",
     output: "talk",
     handlers: ignoreAll,
-    onOutput: (_stream, line) => errors.add(line),
+    onOutput: (_stream, line) => output.add(line),
   });
   return {
     call: channel.call,
     notify: channel.notify,
     exited: child.exited.then(({ code }) => code),
-    errors,
+    output,
     listen: (listener) => channel.listen({ ...ignoreAll, ...listener }),
     kill: () => {
       channel.listen(ignoreAll);

@@ -1,8 +1,8 @@
 /** One run on Java's workers: starts them, carries their tuples, kills and restarts them, and records their events. */
 
 import { formatJavaException, readJavaException } from "../../../java/diagnose/java-exception.ts";
-import { mainFailed } from "../../../java/index.ts";
-import { findMax } from "../../../platform/base/index.ts";
+import type { ProgramEnd } from "../../../java/index.ts";
+import { findMax, must } from "../../../platform/base/index.ts";
 import { pause, type Runtime, stretchTimeout } from "../../../runtime/index.ts";
 import { lateRunError } from "../errors.ts";
 import { FailureCounts } from "../failure-counts.ts";
@@ -53,7 +53,7 @@ export interface JavaRunOptions extends Pick<StartCommand, "overlay" | "readsClo
   /** Kills the worker in this Java. No message of it comes after the call. */
   readonly killWorker: (java: JavaProcess) => Promise<void>;
   /** Returns the error for a Java that has ended by itself, or for the exception of a task. */
-  readonly explainFailure: (code: number | null, errors: string) => Error;
+  readonly explainFailure: (end: ProgramEnd) => Promise<Error>;
 }
 
 /** Sends one message to a worker. */
@@ -287,7 +287,7 @@ export class JavaRun {
     const isQuick = this.#getWaitedMs() < probeMs.quickFor;
     await pause(this.#options.runtime.timers, isQuick ? probeMs.quick : probeMs.slow, signal);
     signal.throwIfAborted();
-    if (this.#failure !== null) throw this.#failure();
+    if (this.#failure !== null) throw await this.#failure();
     const statuses = this.#slots.flatMap(({ status }) => status ?? []);
     if (statuses.length < this.#slots.length) return null;
     for (const slot of this.#slots) slot.status = null;
@@ -334,7 +334,7 @@ export class JavaRun {
       void java.exited.then((code) => {
         if (slot.java !== java) return;
         this.#exitedMs = this.#now();
-        this.#fail(() => this.#options.explainFailure(code, java.errors.text));
+        this.#fail(() => this.#options.explainFailure(java.output.summarize(code)));
       });
       java.notify.start(this.#createStartCommand(worker));
     };
@@ -425,7 +425,10 @@ export class JavaRun {
       this.#events.push({ task: cause.task, kind: "error", text });
       this.#counts.exceptions++;
       this.#restart(worker);
-    } else this.#fail(() => this.#options.explainFailure(1, `${mainFailed}${cause.trace}`));
+    } else {
+      const { output } = must(this.#slots[worker]?.java, "the process of a dying worker");
+      this.#fail(() => this.#options.explainFailure(output.summarizeThrow(cause.trace)));
+    }
   }
 
   #fail(explain: () => unknown): void {

@@ -4,10 +4,10 @@ import {
   type BuildEvent,
   type JarOptions,
   type JavaContext,
-  type PreparedProgram,
-  ProgramCode,
-  prepareProgram,
-  programFailedError,
+  listRedirectOptions,
+  openProgram,
+  type Program,
+  type ProgramCode,
 } from "../../../java/index.ts";
 import { type CallRedirects, findRewriter, parseJavaOptions } from "../../../java/toolchain.ts";
 import { escapeControls } from "../../../platform/base/index.ts";
@@ -22,8 +22,9 @@ import {
   withTimeout,
 } from "../../../runtime/index.ts";
 import { nameComponents } from "../../../storm/client/index.ts";
-import { isBatchCoordinatorId } from "../../../storm/topology/index.ts";
+import { type Conf, isBatchCoordinatorId } from "../../../storm/topology/index.ts";
 import { unpackCode } from "../../../storm/user-code/index.ts";
+import { formatStormOptions } from "../../../tools/index.ts";
 import { assertCallsFit } from "../calls.ts";
 import { RunFiles } from "../files/run-files.ts";
 import { listSpouts, listUserComponents } from "../graph.ts";
@@ -59,6 +60,8 @@ import { ProcessChoice, readsClock, usesProcessState } from "./warm-processes.ts
 import { type PoolOptions, type ProcessKind, WorkerPool } from "./worker-pool.ts";
 
 export interface JavaRunnerOptions extends JarOptions, RecorderOptions, ServerOptions {
+  /** Overrides keys of the topology's conf. Default: none. */
+  readonly conf?: Conf | undefined;
   /** The input of a DRPC topology. Default: none. */
   readonly calls?: readonly DrpcCall[] | undefined;
 }
@@ -85,18 +88,19 @@ const sleeps: CallRedirects = new Map([
 
 /**
  * Runs the program's `main` up to its first submission, which reaches no cluster.
- * No spout or bolt starts before the first run. Throws what `prepareProgram` throws, SL-JAR-FAILED if `main` fails,
+ * No spout or bolt starts before the first run. Throws what `openProgram` throws, SL-JAR-FAILED if `main` fails,
  * SL-CHECK-CALLS, and SL-CHECK-JAVA if it submits no topology.
  */
 export async function openJavaRunner(context: JavaContext<BuildEvent>, options: JavaRunnerOptions): Promise<Runner> {
   const { runtime, labHome } = context;
-  const program = await prepareProgram(context, "check", options);
+  const program = await openProgram(context, { ...options, command: "check", skippedClasses });
   const scope = new Scope(runtime);
-  scope.use(program.linked);
+  scope.use(program);
   return scope.start(async () => {
     const temporary = scope.use(await createTemporaryFolder(runtime, "storm-lab-check-"));
-    const code = await ProgramCode.read(runtime.fs, program, skippedClasses);
-    const servers = await startPrivateServers(scope, context, { program, code, folder: temporary.path }, options);
+    const { code } = program;
+    const overrides = Object.entries(options.conf ?? {}).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
+    const servers = await startPrivateServers(scope, context, { program, folder: temporary.path }, options);
     // The overlay needs ASM, which an old Storm lacks. The user is then asked before a file is written.
     const hasOverlay = mayChangeFiles(code.calls) && (await findRewriter(program.toolchain)) !== null;
     const poolOptions = {
@@ -106,12 +110,15 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
       hasOverlay,
       folder: temporary.path,
       jars: [...servers.jars, ...program.linked.paths],
-      jvmOptions: [...(options.jvmOptions ?? []), ...servers.jvmOptions],
+      jvmOptions: [
+        formatStormOptions(overrides),
+        ...(options.jvmOptions ?? []),
+        ...(await listRedirectOptions(program, servers.mapping)),
+      ],
       sharedJars: servers.sharedJars,
     };
     const pool = scope.use(await WorkerPool.open(poolOptions));
-    const run = { ...program.run, ownClasses: code.ownClasses };
-    const topology = await captureTopology(context, pool, run, options.signal);
+    const topology = await captureTopology(context, pool, program, options.signal);
     const { calls = [] } = options;
     // The states of Trident can be judged without the calls that read them.
     if (calls.length > 0 || !topology.components.some(({ id }) => isBatchCoordinatorId(id)))
@@ -145,14 +152,14 @@ async function createRunner(
   { calls, partitions, topics, servers }: RunInput,
 ): Promise<Omit<Runner, typeof Symbol.asyncDispose>> {
   const unknownSpouts = reachesKafka(code.calls, components) ? [kafka] : [];
-  const reached = [...new Set([...listOutside(code.calls, conf), ...unknownSpouts])].filter(
+  const reached = [...new Set([...listOutside(code.calls, conf), ...unknownSpouts, ...servers.unobserved])].filter(
     (each) => !servers.replaced.includes(each),
   );
   const outside = reached.filter((each) => each !== fileWrites || !hasOverlay);
   const reachesServers = outside.some((each) => each !== fileWrites && each !== childProcesses);
   const hasChildren = outside.includes(childProcesses);
   // A sleep may protect a server from too many requests.
-  const shortened = reachesServers ? null : await code.redirect(program, sleeps);
+  const shortened = reachesServers ? null : await code.redirect(program.toolchain, sleeps);
   const shortenedJar = `${folder}/short-sleeps.jar`;
   if (shortened !== null) await runtime.fs.writeFile(shortenedJar, shortened);
   const jars = allJars.map((path) => (shortened !== null && path === program.linked.paths[0] ? shortenedJar : path));
@@ -187,17 +194,20 @@ async function createRunner(
         messageTimeoutMs: 1000 * Number(conf["topology.message.timeout.secs"] ?? messageTimeoutSecs),
         takeProcess: () => pool.take({ jars, jvmOptions, isTrident }, kind),
         killWorker: (java) => ((kind === "warm" || hasChildren) && !signal.aborted ? pool.release(java) : java.kill()),
-        explainFailure: (exitCode, errors) => {
+        explainFailure: (end) => {
           // A reference that fails without the hidden files is only dropped.
           const isTrial = scenario.seed === referenceSeed && scenario.hiddenFiles !== undefined;
-          if (kind === "new" && !isTrial) showOutput(context, errors);
-          return programFailedError({ ...program.run, ownClasses: code.ownClasses }, exitCode, errors);
+          if (kind === "new" && !isTrial) showOutput(context, end.errors);
+          return program.explain(end);
         },
       },
       // Trident has its own order and pace.
       isTrident ? { ...scenario, input: "unchanged" } : scenario,
     );
     const record = await run.run(signal);
+    // Later runs have faults, or hide files on purpose.
+    const need = runs === 1 && scenario.hiddenFiles === undefined ? pool.findUnmetNeed() : null;
+    if (need !== null) context.onEvent({ type: "jarWarning", text: await program.describeNeed(need) });
     isSteady.set(key, isSteady.get(key) !== false && !(batches ?? run).hasPaused && !reachesServers);
     const isResult = (key: string) => !run.store.has(`redis/${key}`) && !(isTrident && isBookkeeping(key));
     const read = await readServers(servers, record, { code, outside, isResult });
@@ -258,7 +268,7 @@ function chooseProcessKind(
 async function captureTopology(
   context: JavaContext<BuildEvent>,
   pool: WorkerPool,
-  run: PreparedProgram["run"],
+  program: Program,
   signal: AbortSignal,
 ): Promise<CapturedTopology> {
   const java = await pool.startCapture();
@@ -283,10 +293,10 @@ async function captureTopology(
   await java.kill();
   signal.throwIfAborted();
   if (topology === null || typeof topology !== "object") {
-    showOutput(context, java.errors.text);
-    if (topology === 0) throw noTopologyError(run.mainClass);
-    if (topology === "late") throw mainLateError(run.mainClass);
-    throw programFailedError(run, topology, java.errors.text);
+    showOutput(context, java.output.errors.text);
+    if (topology === 0) throw noTopologyError(program.run.mainClass);
+    if (topology === "late") throw mainLateError(program.run.mainClass);
+    throw await program.explain(java.output.summarize(topology));
   }
   return topology;
 }

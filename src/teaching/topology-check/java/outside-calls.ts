@@ -21,13 +21,21 @@ export const skippedClasses = new RegExp(
   `${kafkaSpouts.source}|^(redis/clients|com/(mysql|zaxxer|mchange|alibaba/druid)|org/mariadb)/`,
 );
 
-/** These clients need another kind of Redis than a plain single server, or they do not connect through Jedis. */
-const otherRedisClients =
-  /^(io\/lettuce|org\/redisson)\/|^(redis\/clients|org\/apache\/storm\/redis)\/.*(Cluster|Sentinel)/;
+const otherRedisClients = /^(io\/lettuce|org\/redisson)\//;
+const redisClusterClients = /^(redis\/clients|io\/lettuce|org\/(redisson|apache\/storm\/redis))\/.*(Cluster|Sentinel)/;
 
-/** Returns true if the program uses Redis, and a check can lead all its connections to a server of its own. */
+/** Returns true if the program needs another kind of Redis than a plain single server. */
+export function usesRedisCluster(calls: ProgramCode["calls"]): boolean {
+  return listOwners(calls).some((owner) => redisClusterClients.test(owner));
+}
+
+/** Returns true if the program uses Redis, and a check can observe all its writes. */
 export function usesOnlyJedis(calls: ProgramCode["calls"]): boolean {
-  return listOutside(calls, {}).includes(redis) && !listOwners(calls).some((owner) => otherRedisClients.test(owner));
+  return (
+    listOutside(calls, {}).includes(redis) &&
+    !usesRedisCluster(calls) &&
+    !listOwners(calls).some((owner) => otherRedisClients.test(owner))
+  );
 }
 
 /**

@@ -1,17 +1,19 @@
-/** Starts a Redis and a MySQL for a Java program that needs them, and leads its clients there. */
+/** Starts a Redis and a MySQL for a Java program that needs them, and lets the check observe the writes there. */
 
 import {
   type BuildEvent,
   type JarOptions,
   type JavaContext,
   listSqlFiles,
-  type PreparedProgram,
+  type Mapping,
+  type Program,
   type ProgramCode,
 } from "../../../java/index.ts";
-import type { CallRedirects } from "../../../java/toolchain.ts";
+import { type CallRedirects, findRewriter } from "../../../java/toolchain.ts";
 import { relative } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Runtime, Scope } from "../../../runtime/index.ts";
+import { allServices, type Service } from "../../../services/index.ts";
 import {
   installMissingServers,
   PrivateMysql,
@@ -21,14 +23,27 @@ import {
 } from "../../../services/servers.ts";
 import type { ResultObject } from "../../../storm/results/values.ts";
 import { storedLimits } from "../limits.ts";
-import { noteNoSqlFile, noteSqlFile } from "../reasons.ts";
+import { noteNoSqlFile, noteSqlFile, noteUnobservedRedis } from "../reasons.ts";
 import type { RunRecord } from "../runner.ts";
-import { hasDatabase, jdbc, redis, usesJdbcBatches, usesOnlyJedis } from "./outside-calls.ts";
+import {
+  hasDatabase,
+  jdbc,
+  kafka,
+  listOutside,
+  redis,
+  usesJdbcBatches,
+  usesOnlyJedis,
+  usesRedisCluster,
+} from "./outside-calls.ts";
 import { toMysqlContent, toRedisContent } from "./stored-content.ts";
 
 export interface ServerOptions extends Pick<JarOptions, "workingFolder"> {
   /** Ends the wait for the servers, and for the program's `main`. */
   readonly signal: AbortSignal;
+  /** The services that the user has named. Those that the code shows are added. Default: none. */
+  readonly services?: readonly Service[];
+  /** A program with services may connect to these other machines. Default: none. */
+  readonly allowedHosts?: readonly string[];
   /** The paths of the files that make MySQL's tables. Default: those of the project. */
   readonly sqlFiles?: readonly string[] | undefined;
 }
@@ -42,7 +57,9 @@ export interface PrivateServers {
   readonly jars: string[];
   /** The changed copies of the JDBC drivers. Java registers a driver once, so the workers of a process share them. */
   readonly sharedJars: string[];
-  readonly jvmOptions: string[];
+  /** The names of the servers whose client the check cannot observe. Their content is no result. */
+  readonly unobserved: string[];
+  readonly mapping: Mapping;
   readonly notes: Text[];
 }
 
@@ -53,41 +70,44 @@ const driverFiles =
 /** Druid's drivers only wrap another one. */
 const knownDrivers = /^(com\.mysql|org\.mariadb|com\.alibaba\.druid)\./;
 
-const socketCalls = [
-  "java/net/Socket.connect:(Ljava/net/SocketAddress;I)V",
-  "java/net/Socket.getOutputStream:()Ljava/io/OutputStream;",
-];
-/** All versions of Jedis from 2.1 to 5.1 connect through these calls. */
-const jedisRedirects = redirectTo("stormlab/check/RedirectedJedis", socketCalls);
-const driverRedirects = redirectTo("stormlab/check/RedirectedMysql", [
-  ...socketCalls,
-  "java/net/Socket.connect:(Ljava/net/SocketAddress;)V",
-  "com/mysql/jdbc/SocketFactory.connect:(Ljava/lang/String;ILjava/util/Properties;)Ljava/net/Socket;",
-]);
-
 /** The servers end with `scope`. `folder` exists. Throws SL-SERVICE-MISSING, SL-SERVICE-START and SL-SERVICE-SQL. */
 export async function startPrivateServers(
   scope: Scope,
   context: JavaContext<BuildEvent>,
-  { program, code, folder }: { program: PreparedProgram; code: ProgramCode; folder: string },
+  { program, folder }: { program: Program; folder: string },
   options: ServerOptions,
 ): Promise<PrivateServers> {
   const { runtime } = context;
-  const { signal } = options;
-  const copyLibrary = async (name: string, files: RegExp, redirects: CallRedirects) => {
-    const jars = await code.redirectLibrary(program, files, redirects);
+  const { signal, services = [] } = options;
+  const { code, toolchain } = program;
+  const copyLibrary = async (name: string, files: RegExp, observer: string) => {
+    const jars = await code.redirectLibrary(toolchain, files, observeWrites(observer));
     for (const [at, jar] of jars.entries()) await runtime.fs.writeFile(`${folder}/${name}-${at}.jar`, jar);
     return jars.map((_, at) => `${folder}/${name}-${at}.jar`);
   };
-  const { servers: needed, databases } = await code.findNeeds(runtime.fs, program.run.args, program.workingFolder);
-  const jars = usesOnlyJedis(code.calls) ? await copyLibrary("jedis", /^redis\/clients\//, jedisRedirects) : [];
-  const needsMysql = needed.includes("mysql") || (options.sqlFiles ?? []).length > 0;
-  const sharedJars = needsMysql ? await copyLibrary("driver", driverFiles, driverRedirects) : [];
-  const servers: PrivateServers = { byName: new Map(), replaced: [], jars, sharedJars, jvmOptions: [], notes: [] };
-  if (jars.length > 0) {
+  const { servers: needed, databases } = program.needs;
+  const jars = usesOnlyJedis(code.calls) ? await copyLibrary("jedis", /^redis\/clients\//, "JedisWrites") : [];
+  const needsMysql = [...needed, ...services].includes("mysql") || (options.sqlFiles ?? []).length > 0;
+  const sharedJars = needsMysql ? await copyLibrary("driver", driverFiles, "MysqlWrites") : [];
+  const servers: Omit<PrivateServers, "mapping"> = {
+    byName: new Map(),
+    replaced: [],
+    jars,
+    sharedJars,
+    unobserved: [],
+    notes: [],
+  };
+  const usesRedis = needed.includes("redis") || listOutside(code.calls, {}).includes(redis);
+  const needsRedis = (usesRedis || services.includes("redis")) && !usesRedisCluster(code.calls);
+  // The agent needs ASM, which an old Storm lacks.
+  if (needsRedis && (await findRewriter(toolchain)) !== null) {
     await installMissingServers(context, ["redis"], signal);
     servers.byName.set(redis, await PrivateRedis.start(runtime, scope, folder, signal));
-    servers.replaced.push(redis);
+    if (jars.length > 0) servers.replaced.push(redis);
+    else if (usesRedis) {
+      servers.unobserved.push(redis);
+      servers.notes.push(noteUnobservedRedis());
+    }
   }
   if (sharedJars.length > 0) {
     const files = await findSqlFiles(runtime, options);
@@ -98,19 +118,34 @@ export async function startPrivateServers(
     for (const { path, error } of server.loaded) servers.notes.push(noteSqlFile(path, error));
     if (code.listJdbcDrivers().every((name) => knownDrivers.test(name))) servers.replaced.push(jdbc);
   }
-  for (const [name, { port }] of servers.byName)
-    servers.jvmOptions.push(`-Dstorm-lab.check.${name.toLowerCase()}=${port}`);
-  return servers;
+  return { ...servers, mapping: mapServers(servers.byName, code, options) };
+}
+
+function mapServers(
+  byName: PrivateServers["byName"],
+  code: ProgramCode,
+  { services = [], allowedHosts = [] }: ServerOptions,
+): Mapping {
+  const privatePorts = Object.fromEntries([...byName].map(([name, { port }]) => [name.toLowerCase(), port]));
+  // Storm's spouts for Kafka are replaced, so only the program's own clients need the broker.
+  const needsBroker = services.includes("kafka") && listOutside(code.calls, {}).includes(kafka);
+  return {
+    services: allServices.filter((each) => each in privatePorts || (each === "kafka" && needsBroker)),
+    privatePorts,
+    allowedHosts,
+    ownsMysql: byName.has(mysql),
+  };
 }
 
 /** Call it after a run. `outside`: what the code still reaches. `isResult` selects keys, tables and columns. */
 export async function readServers(
-  { byName }: PrivateServers,
+  { byName, unobserved }: PrivateServers,
   { events }: RunRecord,
   { code, outside, isResult }: { code: ProgramCode; outside: readonly string[]; isResult: (name: string) => boolean },
 ): Promise<Pick<RunRecord, "stored" | "databases">> {
   const stored: ResultObject = {};
   for (const [name, server] of byName) {
+    if (unobserved.includes(name)) continue;
     const read = await server.read(storedLimits, isResult);
     const content = name === mysql ? toMysqlContent(read, isResult) : toRedisContent(read);
     if (content !== null) stored[name] = content;
@@ -130,17 +165,9 @@ async function findSqlFiles(runtime: Runtime, { sqlFiles = [], workingFolder }: 
   return (await readSqlFiles(runtime, paths)).sort((a, b) => rank(a) - rank(b));
 }
 
-/** Each call goes to the static method of the same name, which gets the object first. No host is looked up. */
-function redirectTo(owner: string, calls: readonly string[]): CallRedirects {
-  const lookUp = {
-    owner: "stormlab/check/PrivateServers",
-    name: "getAllByName",
-    descriptor: "(Ljava/lang/String;)[Ljava/net/InetAddress;",
-  };
-  const redirects = calls.map((call) => {
-    const [type = "", name = "", rest = ""] = call.split(/\.|:\(/);
-    const descriptor = `(L${type.startsWith("java/") ? type : "java/lang/Object"};${rest}`;
-    return [call, { owner, name, descriptor }] as const;
-  });
-  return new Map([...redirects, [`java/net/InetAddress.${lookUp.name}:${lookUp.descriptor}`, lookUp]]);
+/** Jedis 2.1 to 5.1 and the JDBC drivers all write to their socket's stream. `observer` is a class of `src/jvm`. */
+function observeWrites(observer: string): CallRedirects {
+  const name = "getOutputStream";
+  const target = { owner: `stormlab/check/${observer}`, name, descriptor: "(Ljava/net/Socket;)Ljava/io/OutputStream;" };
+  return new Map([[`java/net/Socket.${name}:()Ljava/io/OutputStream;`, target]]);
 }

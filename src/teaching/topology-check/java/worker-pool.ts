@@ -3,18 +3,24 @@
  * New ones start ahead, while the run before them still waits.
  */
 
-import type { PreparedProgram } from "../../../java/index.ts";
-import { listJvmOptions, loadWithStandIns, openLocalArchive, type Toolchain } from "../../../java/toolchain.ts";
+import {
+  type NeedReader,
+  type Program,
+  prepareRunFolder,
+  type RunFolder,
+  type UnmetNeed,
+} from "../../../java/index.ts";
+import { loadWithStandIns, openLocalArchive, type Toolchain } from "../../../java/toolchain.ts";
 import { delimiter } from "../../../platform/base/paths.ts";
 import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { zipFiles } from "../../../storm/user-code/index.ts";
-import { addStormLabToPath, formatLoggingFile, listStormJars } from "../../../tools/index.ts";
+import { listStormJars } from "../../../tools/index.ts";
 import { type JavaProcess, startJavaProcess } from "./java-process.ts";
 
 export interface PoolOptions {
   readonly runtime: Runtime;
   readonly labHome: string;
-  readonly program: PreparedProgram;
+  readonly program: Program;
   /** A private folder, which the caller removes. */
   readonly folder: string;
   readonly jvmOptions: readonly string[];
@@ -56,9 +62,10 @@ const logging = `<configuration>
 export class WorkerPool implements AsyncDisposable {
   readonly #options: PoolOptions;
   readonly #agent: AgentJars;
-  readonly #env: Readonly<Record<string, string>>;
+  readonly #runFolder: RunFolder;
   readonly #standbys: Record<ProcessKind, Promise<JavaProcess>[]> = { warm: [], new: [] };
   readonly #running = new Map<JavaProcess, Promise<void>>();
+  readonly #needs: NeedReader[] = [];
   /** True at first, and after a warm process has had to end. */
   #needsWarmStandby = true;
   #started = 0;
@@ -66,16 +73,14 @@ export class WorkerPool implements AsyncDisposable {
 
   static async open(options: PoolOptions): Promise<WorkerPool> {
     const { runtime, folder } = options;
-    await runtime.fs.makeDirectory(`${folder}/tmp`);
-    await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));
-    const env = { PATH: await addStormLabToPath(runtime, `${folder}/bin`) };
-    return new WorkerPool(options, await writeAgent(options.program.toolchain, folder), env);
+    const runFolder = await prepareRunFolder(runtime, folder, logging);
+    return new WorkerPool(options, await writeAgent(options.program.toolchain, folder), runFolder);
   }
 
-  constructor(options: PoolOptions, agent: AgentJars, env: Readonly<Record<string, string>>) {
+  constructor(options: PoolOptions, agent: AgentJars, runFolder: RunFolder) {
     this.#options = options;
     this.#agent = agent;
-    this.#env = env;
+    this.#runFolder = runFolder;
   }
 
   /** Starts the user's `main`. */
@@ -112,6 +117,11 @@ export class WorkerPool implements AsyncDisposable {
       standbys.push(standby);
     }
     return standbys.shift() as Promise<JavaProcess>;
+  }
+
+  /** Returns the first server, file or table that one of the processes has missed so far, or null. */
+  findUnmetNeed(): UnmetNeed | null {
+    return this.#needs.flatMap(({ first }) => first ?? [])[0] ?? null;
   }
 
   /** Lets a process kill its worker. The process is kept only if it answers that nothing of the worker is left. */
@@ -176,21 +186,16 @@ export class WorkerPool implements AsyncDisposable {
     const properties = [
       ...(this.#options.hasOverlay ? [`-javaagent:${this.#agent.files}=${folder}`] : []),
       `-Dstorm.home=${program.home}`,
-      `-Djava.io.tmpdir=${folder}/tmp/`,
-      `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
+      ...this.#runFolder.flags,
     ];
-    const options = [
-      ...(await listJvmOptions(runtime.fs, program.java, "check")),
-      ...properties,
-      ...flags,
-      ...jvmOptions,
-    ];
+    const options = [...properties, ...flags, ...jvmOptions];
     const java = await startJavaProcess(runtime, {
       program: program.java,
       args: [...options, "-cp", classPath.join(delimiter), ...args],
-      env: this.#env,
+      env: this.#runFolder.env,
       cwd: program.workingFolder,
     });
+    this.#needs.push(java.output.needs);
     const cleaned = java.exited.then(onExit).then(() => void this.#running.delete(java));
     this.#running.set(java, cleaned);
     return java;

@@ -9,14 +9,17 @@ import type { PlannableTopology } from "./scenario-plan.ts";
 import type { TopologyFile } from "./user-code-host.ts";
 
 /** Throws what `loadTopology` throws, and SL-CHECK-CALLS. */
-export async function loadDescribed(runtime: Runtime, { file, args, calls }: TopologyFile): Promise<PlannableTopology> {
+export async function loadDescribed(
+  runtime: Runtime,
+  { file, args, calls, conf: overrides }: TopologyFile,
+): Promise<PlannableTopology> {
   const [loaded, declarations] = await recordDeclarations(findCallSite, () =>
     runInModuleScope(() => loadTopology(runtime, file, args)),
   );
   const { name, conf, topology } = loaded;
   return {
     name,
-    conf,
+    conf: { ...conf, ...overrides },
     topology: { description: topology.description },
     drpcRoles: findDrpcRoles(loaded, calls),
     declarations,

@@ -202,11 +202,12 @@ export class SimulatedRunner implements Runner {
   }
 
   async #loadCopy(simulated: Runtime, overlay: FileOverlay): Promise<LoadedCopy> {
-    const { file, args, calls } = this.#source;
+    const { file, args, calls, conf } = this.#source;
     const globals = new VirtualGlobals(simulated.clock, simulated.random, this.#real.timers);
     const store = createStore(overlay);
     const enter = <T>(call: () => T): T => current.run(store, () => globals.run(call));
-    const loaded = await enter(() => runInModuleScope(() => loadTopologyCopy(this.#real, file, args)));
+    const copy = await enter(() => runInModuleScope(() => loadTopologyCopy(this.#real, file, args)));
+    const loaded = { ...copy, conf: { ...copy.conf, ...conf } };
     globals.moveTimers(simulated.timers, (thrown) => this.#handleUncaught(thrown));
     const processes = replaceMembers(simulated.processes, {
       spawn: ({ program, args: words }) =>

@@ -1,10 +1,14 @@
 /** What the command line lends to a process that runs the user's code. */
+
+import type { Conf } from "../../../storm/topology/index.ts";
 import type { DrpcCall } from "../runner.ts";
 
 export interface TopologyFile {
   /** An absolute path. */
   readonly file: string;
   readonly args: readonly string[];
+  /** Overrides keys of the topology's conf. Default: none. */
+  readonly conf?: Conf | undefined;
   /** The input of a DRPC topology. */
   readonly calls: readonly DrpcCall[];
   /** A private folder for the files that the code writes. The check removes it. */

@@ -83,7 +83,7 @@ export class CheckWorkerProcess implements CheckWorker {
   }
 
   async load(
-    { file, args, calls, folder }: TopologyFile,
+    { file, args, calls, conf, folder }: TopologyFile,
     scenario: Scenario,
     overrides: Conf,
     worker: number,
@@ -91,7 +91,7 @@ export class CheckWorkerProcess implements CheckWorker {
     const runtime = this.#runtime;
     this.#redirectFiles(folder);
     const loaded = await runInModuleScope(() => loadTopology(runtime, file, args));
-    const scenarioPlan = planScenario(loaded, scenario, overrides);
+    const scenarioPlan = planScenario({ ...loaded, conf: { ...loaded.conf, ...conf } }, scenario, overrides);
     const options = {
       runtime,
       loaded,

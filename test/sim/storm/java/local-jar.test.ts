@@ -20,7 +20,7 @@ async function setUp(java: Java) {
       onEnding: () => {},
       onStaying: () => {},
       onConnection: () => {},
-      provide: async () => ({ mapping: { services: [], allowedHosts: [], ownsMysql: false }, warnings: [] }),
+      provide: async () => ({ services: [], allowedHosts: [], ownsMysql: false }),
     },
   );
   const { program } = await machine.world.finish(prepared, { what: "the checks" });
@@ -42,7 +42,7 @@ describe("a jar in local mode", { skip: posixOnly("sh to find Java") }, () => {
       "a.Main",
       "first",
     ]);
-    assert.match(args[1] ?? "", /:\/storm\/lib\/\*:/);
+    assert.match(args[args.indexOf("-cp") + 1] ?? "", /:\/storm\/lib\/\*:/);
     assert.match(readProperty(args, "storm.local.zookeeper"), /^127\.0\.0\.1:[1-9]\d*$/);
     assert.deepEqual(lines, ["hello"]);
   });

@@ -25,7 +25,7 @@ it("the log finds a need in an event that it does not show, but not in the clust
   const refused = (port: number) => `lost\u2424java.net.ConnectException: Connection refused: /127.0.0.1:${port}`;
   assert.deepEqual(log.add(event("WARN", "org.apache.storm.utils.NimbusClient", refused(6627))), []);
   assert.deepEqual(log.add(event("DEBUG", "org.apache.kafka.common.network.Selector", refused(9092))), []);
-  assert.deepEqual(log.needs.first, { kind: "refused", host: "127.0.0.1", port: 9092, server: "Kafka" });
+  assert.deepEqual(log.output.needs.first, { kind: "refused", host: "127.0.0.1", port: 9092, server: "Kafka" });
 });
 
 it("an exception that the program has only printed counts as a warning", () => {
@@ -39,11 +39,11 @@ it("the first exception is kept, also after a warning, but none from the time of
   log.add("10:00:00 TimeTriggerPolicy [ERROR] handler.onTrigger failed");
   log.add("java.lang.AbstractMethodError: no getContext");
   log.add("java.lang.IllegalStateException: later");
-  assert.equal(log.firstException, "AbstractMethodError: no getContext");
+  assert.equal(log.output.firstException, "AbstractMethodError: no getContext");
   const closing = new LocalLog(() => false);
   closing.isClosing = true;
   closing.add("java.lang.InterruptedException: sleep interrupted");
-  assert.equal(closing.firstException, null);
+  assert.equal(closing.output.firstException, null);
 });
 
 it("a logger below org.apache is the program's if its jar has the class, unless that is a library's", () => {

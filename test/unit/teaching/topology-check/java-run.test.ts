@@ -52,7 +52,7 @@ it("a status from before a timeout causes no second one, which would fail the re
       },
       takeProcess: async () => createWorker(commands),
       killWorker: async () => {},
-      explainFailure: () => new Error("no worker ends"),
+      explainFailure: async () => new Error("no worker ends"),
     },
     {
       ...{ seed: 10, placement: {}, input: "unchanged", tuplesMax: 1 },

@@ -60,8 +60,10 @@ public final class Capture extends NimbusStandIn {
 
     /** Never returns: what main does after its submission, such as a sleep or a kill, is no part of the topology. */
     @Override
-    public void submit(String name, Map<String, Object> conf, StormTopology topology, SubmitOptions options) {
+    public void submit(String name, Map<String, Object> given, StormTopology topology, SubmitOptions options) {
         try {
+            // StormSubmitter lets the keys of --conf win, but a LocalCluster does not.
+            Map<String, Object> conf = Utils.merge(given, Utils.readCommandLineOpts());
             StormCommon.validateBasic(topology);
             StormCommon.validateStructure(topology);
             Files.write(new File(folder, TOPOLOGY_FILE).toPath(), Utils.serialize(topology));

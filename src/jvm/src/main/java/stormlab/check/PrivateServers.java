@@ -1,8 +1,7 @@
 package stormlab.check;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,8 +11,6 @@ import stormlab.channel.Json;
 
 /** The connections of a worker to the check's own Redis and MySQL, and its writes there. */
 public final class PrivateServers {
-    static final String HOST = "127.0.0.1";
-
     /** The first of several tasks writes so much later, as over a slow network. So a race between them shows. */
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(3);
 
@@ -21,28 +18,25 @@ public final class PrivateServers {
 
     private PrivateServers() {}
 
-    public static InetAddress[] getAllByName(String host) {
-        return new InetAddress[] {InetAddress.getLoopbackAddress()};
-    }
-
-    static void connect(Socket socket, int port, int timeoutMs) throws IOException {
-        stopIfOrphaned();
-        socket.connect(new InetSocketAddress(HOST, port), timeoutMs);
-        add(socket);
+    /** Throws unless {@code ServicesAgent} has redirected the socket, so no command reaches a server of the user's. */
+    static OutputStream openOutput(Socket socket, String service) throws IOException {
+        if (socket.getPort() != Integer.getInteger("storm-lab.private." + service)) {
+            throw new IOException("storm-lab could not redirect " + socket + " to its private " + service);
+        }
+        stopIfOrphaned(socket);
+        SOCKETS.removeIf(Socket::isClosed);
+        SOCKETS.add(socket);
+        return socket.getOutputStream();
     }
 
     /** The threads of a pool outlive their worker in a warm process, and must not fill that pool again. */
-    static void stopIfOrphaned() {
+    private static void stopIfOrphaned(Socket socket) throws IOException {
         WatchedTask task = WatchedTask.CURRENT.get();
         while (task != null && !WatchedTask.ALL.contains(task)) {
+            socket.close();
             Thread.interrupted();
             LockSupport.park();
         }
-    }
-
-    static void add(Socket socket) {
-        SOCKETS.removeIf(Socket::isClosed);
-        SOCKETS.add(socket);
     }
 
     /** The servers then roll open transactions back, as after {@code kill -9}. */

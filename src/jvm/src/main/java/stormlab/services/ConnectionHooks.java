@@ -73,7 +73,7 @@ public final class ConnectionHooks {
         String host = HOSTS.getName(address);
         String name = host + ":" + address.getPort();
         boolean isAllowed = !HAS_SERVICES || HOSTS.isAllowed(address);
-        if (!isAllowed && server != null && server.isProvided()) {
+        if (server != null && server.isProvided() && (!isAllowed || server.isPrivate())) {
             report(name, server, caller, "mapped");
             return server.getAddress();
         }

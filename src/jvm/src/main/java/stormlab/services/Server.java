@@ -39,9 +39,14 @@ enum Server {
         return getProperty() != null;
     }
 
+    /** True for the server of a check, which the program's clients reach even in place of an allowed host. */
+    boolean isPrivate() {
+        return getPrivatePort() != null;
+    }
+
     /** Returns where storm-lab's server is. It must be provided. */
     InetSocketAddress getAddress() {
-        return parseAddress(getProperty());
+        return isPrivate() ? new InetSocketAddress("127.0.0.1", getPrivatePort()) : parseAddress(getProperty());
     }
 
     /** Returns the hosts of the user's own servers, each with a comma before it. */
@@ -61,6 +66,10 @@ enum Server {
         boolean isUsual =
                 address.getPort() == usualPort && address.getHostString().matches("localhost|127\\.0\\.0\\.1");
         return isUsual && getExternalProperty() != null ? parseAddress(getExternalProperty()) : address;
+    }
+
+    private Integer getPrivatePort() {
+        return Integer.getInteger("storm-lab.private." + this);
     }
 
     private String getExternalProperty() {

@@ -36,6 +36,7 @@ import stormlab.bytecode.Methods;
  *
  * <ul>
  *   <li>{@code storm-lab.service.NAME}: the address of a service that storm-lab provides.
+ *   <li>{@code storm-lab.private.NAME}: the loopback port that replaces this address in a check.
  *   <li>{@code storm-lab.external.NAME}: the address of the user's own server for a service.
  *   <li>{@code storm-lab.allowed.hosts}: the hosts that the user allows, with commas between them.
  *   <li>{@code storm-lab.cluster.hosts}: the hosts that count as this machine does.
@@ -61,7 +62,7 @@ public final class ServicesAgent implements ClassFileTransformer {
         if (Boolean.getBoolean("storm-lab.mysql.create")) {
             agent.createDatabases();
         }
-        if (Server.REDIS.isProvided() && isOpenRedis()) {
+        if (Server.REDIS.isProvided() && (Server.REDIS.isPrivate() || isOpenRedis())) {
             agent.dropRedisPasswords();
         }
         instrumentation.addTransformer(agent, true);

@@ -3,19 +3,13 @@ package stormlab.check;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
-import java.net.SocketAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/**
- * The classes of Jedis call these methods in place of Java's; see private-servers.ts. Each connection then goes to the
- * check's own Redis.
- */
-public final class RedirectedJedis {
-    private static final int PORT = Integer.getInteger("storm-lab.check.redis", 0);
-
+/** Observes the writes of Jedis, whose rewritten classes call it; see private-servers.ts. */
+public final class JedisWrites {
     /** Any other command counts as a write. */
     private static final Pattern READS =
             Pattern.compile("PING|QUIT|SELECT|CLIENT|HELLO|INFO|AUTH|TIME|DBSIZE|MULTI|(UN)?WATCH|KEYS|TYPE"
@@ -23,14 +17,10 @@ public final class RedirectedJedis {
                     + "|L(RANGE|INDEX)|S(M?ISMEMBER|MEMBERS)|[SZ]CARD"
                     + "|Z(SCORE|(REV)?RANK|(REV)?RANGE(BY\\w+)?)|(Z|PF|BIT)COUNT");
 
-    private RedirectedJedis() {}
-
-    public static void connect(Socket socket, SocketAddress named, int timeoutMs) throws IOException {
-        PrivateServers.connect(socket, PORT, timeoutMs);
-    }
+    private JedisWrites() {}
 
     public static OutputStream getOutputStream(Socket socket) throws IOException {
-        return new RedisCommandStream(socket.getOutputStream(), RedirectedJedis::record);
+        return new RedisCommandStream(PrivateServers.openOutput(socket, "redis"), JedisWrites::record);
     }
 
     /**

@@ -1,0 +1,39 @@
+/** Starts the JVMs of `local`, `dev`, `submit`, `run` and `check`. */
+import type { ChildChannel, Runtime, Scope } from "../runtime/index.ts";
+import { addStormLabToPath, formatLoggingFile } from "../tools/index.ts";
+import { type JavaOptions, spawnJava } from "./java-channel.ts";
+import { type JvmRole, listJvmOptions } from "./jvm-options.ts";
+
+/** What a JVM that runs spouts and bolts needs to use its temporary folder. */
+export interface RunFolder {
+  readonly flags: readonly string[];
+  /** Its PATH lets a ShellBolt find `storm-lab`. */
+  readonly env: Readonly<Record<string, string>>;
+}
+
+/**
+ * Works like `spawnJava`, with the options of `role` before `args`. It takes no `Program`, because a JVM may start
+ * while its program is still being compiled.
+ */
+export async function launchJvm<Remote, Local extends object>(
+  runtime: Runtime,
+  scope: Scope,
+  { role, ...options }: JavaOptions<Local> & { readonly role: JvmRole; readonly program: string },
+): Promise<ChildChannel<Remote, Local>> {
+  const common = await listJvmOptions(runtime.fs, options.program, role, options.output === "terminal");
+  return spawnJava(runtime, scope, { ...options, args: [...common, ...options.args] });
+}
+
+/** `logging`: the configuration of Log4j, as XML. The caller removes `folder`. */
+export async function prepareRunFolder(runtime: Runtime, folder: string, logging: string): Promise<RunFolder> {
+  await runtime.fs.makeDirectory(`${folder}/tmp`);
+  await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));
+  return {
+    flags: [
+      // On Windows, Storm puts the names of its folders right behind this path.
+      `-Djava.io.tmpdir=${folder}/tmp/`,
+      `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
+    ],
+    env: { PATH: await addStormLabToPath(runtime, `${folder}/bin`) },
+  };
+}

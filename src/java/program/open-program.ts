@@ -1,0 +1,124 @@
+/** Prepares a program in the same way for each command, and explains its failure. Decision 173 says why. */
+import type { StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { Scope } from "../../runtime/index.ts";
+import { apacheStormVersion, getArtifacts } from "../../tools/index.ts";
+import { fluxMainClass } from "../bridge/flux.ts";
+import { type LinkedJars, linkJars } from "../bridge/link-jars.ts";
+import { findCompatibleJava } from "../bytecode.ts";
+import type { BuildEvent, JarOptions, JavaContext } from "../context.ts";
+import { addNamesake } from "../diagnose/namesake.ts";
+import { appendSentence, formatNeedWarning } from "../diagnose/need-advice.ts";
+import { type ProgramRun, programFailedError } from "../diagnose/program-failure.ts";
+import type { ProgramEnd } from "../diagnose/program-output.ts";
+import type { UnmetNeed } from "../diagnose/unmet-need.ts";
+import { listJarClasses } from "../jar-classes.ts";
+import { type JarCommand, requireClass, wrongClassError } from "../jar-errors.ts";
+import { listNeedWarnings } from "../needs/check-needs.ts";
+import type { Needs } from "../needs/find-needs.ts";
+import { installStorm, resolveStorm } from "../storm-home.ts";
+import type { Toolchain } from "../support/support-classes.ts";
+import { ProgramCode } from "./program-code.ts";
+
+export interface ProgramRequest extends JarOptions {
+  readonly command: JarCommand;
+  /** Is called once the jar has been checked. Default: the program runs without a cluster. */
+  readonly describeCluster?: () => Promise<TargetCluster>;
+  /** Matches the names of classes whose code does not count, because the command replaces them. Default: none. */
+  readonly skippedClasses?: RegExp;
+}
+
+/** The cluster whose workers will run the program. */
+export interface TargetCluster {
+  /** The folder, archive or version of its Apache Storm. */
+  readonly stormSource: string;
+  readonly stormVersion: string;
+  /** The oldest major version of Java on its nodes. Null means that it is unknown. */
+  readonly oldestJava: number | null;
+  /** True means that its nodes see this machine's files. */
+  readonly isLocal: boolean;
+}
+
+/** Disposing removes its temporary files. */
+export interface Program extends AsyncDisposable {
+  /** The path of the program `java`. */
+  readonly java: string;
+  /** The folder of Apache Storm. */
+  readonly home: string;
+  readonly toolchain: Toolchain;
+  /** The folder in which the program runs. */
+  readonly workingFolder: string;
+  readonly linked: LinkedJars;
+  /** The files of the Maven artifacts that a cluster gets, by their coordinates. Without a cluster, `linked` has them. */
+  readonly artifacts: Readonly<Record<string, string>>;
+  readonly code: ProgramCode;
+  readonly needs: Needs;
+  /** What an error says about the program. */
+  readonly run: ProgramRun;
+  /** Returns SL-JAR-FAILED, SL-JAVA-MISTAKE or SL-JAR-CLASS, with advice. */
+  explain(end: ProgramEnd): Promise<StormLabError>;
+  /** Returns the warning for a program that has missed a server, a file or a table, and has gone on. */
+  describeNeed(need: UnmetNeed): Promise<Text>;
+}
+
+/**
+ * Checks the jar and this machine's Java, installs what is missing, bridges the jars, and finds the program's needs.
+ * Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK, SL-JAR-JAVA, SL-JAR-ARTIFACTS, SL-APACHE-JAVA and SL-APACHE-HOME.
+ */
+export async function openProgram(context: JavaContext<BuildEvent>, request: ProgramRequest): Promise<Program> {
+  const { runtime, labHome } = context;
+  const { fs } = runtime;
+  const { command, jar, argv, jars = [], workingFolder = null } = request;
+  const found = new Map([[jar, await listJarClasses(fs, jar)]]);
+  // Reading all libraries takes time. It is needed only for the main class, and for nodes with another Java.
+  if (request.describeCluster !== undefined || !found.get(jar)?.has(argv[0] ?? ""))
+    for (const path of jars) found.set(path, await listJarClasses(fs, path));
+  const classes = new Set([...found.values()].flatMap((each) => [...each.keys()]));
+  const mainClass = requireClass(command, jar, argv, classes);
+  const cluster = await request.describeCluster?.();
+  const software = resolveStorm(labHome, request.stormHome || (cluster?.stormSource ?? apacheStormVersion));
+  const java = await findCompatibleJava(runtime, found, mainClass, cluster?.oldestJava ?? null, software);
+  const { home, version } = await installStorm(context, software);
+  const stormVersion = version ?? cluster?.stormVersion ?? apacheStormVersion;
+  const artifacts = await downloadArtifacts(context, request);
+  const files = Object.values(artifacts).filter((path) => path.endsWith(".jar"));
+  const paths = cluster === undefined ? { jars: [jar, ...jars, ...files] } : { jars: [jar, ...jars], artifacts: files };
+  const scope = new Scope(runtime);
+  return scope.start(async () => {
+    const linked = scope.use(await linkJars(context, { ...paths, mainClass, java, stormHome: home, stormVersion }));
+    const code = await ProgramCode.read(fs, { home, linked, run: { mainClass } }, request.skippedClasses);
+    const args = argv.slice(1);
+    const needs = await code.findNeeds(fs, args, workingFolder ?? ".");
+    const visible = cluster?.isLocal === false ? { ...needs, files: [] } : needs;
+    const warnings = await listNeedWarnings(runtime, visible, workingFolder);
+    const run: ProgramRun = {
+      ...{ command, jar, mainClass, args, stormVersion },
+      foreseen: warnings.length === 0 ? null : warnings.reduce((all, each) => appendSentence(all, each)),
+      ownClasses: code.ownClasses,
+      findLibrary: (name) => code.findLibrary(name),
+    };
+    return {
+      ...{ java, home, linked, code, needs, run },
+      toolchain: { ...context, java, stormHome: home },
+      workingFolder: workingFolder ?? ".",
+      artifacts: cluster === undefined ? {} : artifacts,
+      explain: async ({ exitCode, errors, need, firstException }) => {
+        if (!classes.has(mainClass) && mainClass !== fluxMainClass) return wrongClassError(command, jar, argv, classes);
+        const located = need && (await addNamesake(fs, workingFolder, need));
+        return programFailedError(run, exitCode, errors, located, firstException);
+      },
+      describeNeed: async (need) => formatNeedWarning(await addNamesake(fs, workingFolder, need), command),
+      [Symbol.asyncDispose]: () => scope.close(),
+    };
+  });
+}
+
+/** Returns the files by their coordinates. */
+async function downloadArtifacts(
+  { runtime, onEvent }: JavaContext<BuildEvent>,
+  { artifacts = [], repositories = [] }: JarOptions,
+): Promise<Readonly<Record<string, string>>> {
+  if (artifacts.length === 0) return {};
+  onEvent({ type: "artifactsDownloadStarted", artifacts });
+  return getArtifacts(runtime, artifacts, repositories);
+}

@@ -1,0 +1,34 @@
+/** The one way to redirect a program's connections: ServicesAgent.java. Decision 128 says how it works. */
+import { listAgentOptions } from "../needs/agent-options.ts";
+import { serverClients } from "../needs/clients.ts";
+import { listMappingOptions, type Mapping } from "../needs/mapping.ts";
+import { findRewriter } from "../rewriter/rewrite-classes.ts";
+import type { Program } from "./open-program.ts";
+
+const networkCall =
+  /^(javax?\/net\/(Socket(Factory)?\.|HttpURLConnection\.getResponseCode|http\/)|java\/nio\/channels\/SocketChannel\.)/;
+/** Libraries also read their own resources in this way. */
+const urlCall = /^java\/net\/URL\.open/;
+
+/** Returns the options of Java. There are none for a program that has no services and opens no connection. */
+export async function listRedirectOptions(program: Program, mapping: Mapping): Promise<string[]> {
+  const hasServers = mapping.services.length > 0 || (mapping.external ?? []).length > 0;
+  // Without servers the agent only reports. It needs ASM, which an old Storm lacks.
+  const hasAgent = hasServers || (mayConnect(program) && (await findRewriter(program.toolchain)) !== null);
+  return hasAgent ? [...(await listAgentOptions(program.toolchain)), ...listMappingOptions(mapping)] : [];
+}
+
+/** True if the program or one of its libraries calls a client of Kafka. */
+export function callsKafka({ code: { calls } }: Program): boolean {
+  return [...calls.own, ...calls.libraries].some((call) => serverClients.kafka.test(call.replaceAll("/", ".")));
+}
+
+function mayConnect(program: Program): boolean {
+  const { own, libraries } = program.code.calls;
+  return (
+    program.needs.servers.length + program.needs.others.length > 0 ||
+    callsKafka(program) ||
+    [...own, ...libraries].some((call) => networkCall.test(call)) ||
+    [...own].some((call) => urlCall.test(call))
+  );
+}
