@@ -29,6 +29,8 @@ export interface CommandSpec {
    * command in their long form.
    */
   readonly takesRest?: boolean;
+  /** Options of related commands that must not go into the rest, by their long flags. Default: none. */
+  readonly refuses?: Readonly<Record<string, Refusal>>;
   /** True means that the command offers to download a missing JDK, and then runs again from its beginning. */
   readonly offersJdk?: boolean;
   /** True means that what follows the first argument is a command line for another program, and `rest` is all of it. */
@@ -81,6 +83,13 @@ export interface OptionSpec {
    * True means that the option stays in `rest`, and whoever gets `rest` reads it. Help and completion still show it.
    */
   readonly passedOn?: boolean;
+}
+
+/** Why an option cannot be used. */
+export interface Refusal {
+  readonly why: Text;
+  /** Default: leave it out, or give it to the program. */
+  readonly hint?: Text;
 }
 
 /** The type of an option or argument. `commands/option-values.ts` has the common ones. */

@@ -11,6 +11,7 @@ import { version } from "./commands/version.ts";
 import { installCrashHandler } from "./crash-handler.ts";
 import { type Interruption, interruptedExitCode, watchForInterruption } from "./interruption.ts";
 import { parseCommandLine, parseGlobalsForError } from "./program.ts";
+import { rejectRefusedOptions } from "./refused-options.ts";
 import { getExitCode, renderError } from "./render-error.ts";
 import { expandAliases, findMisplacedShortOptions } from "./reorder-args.ts";
 import { getShellCommand } from "./shell.ts";
@@ -52,6 +53,7 @@ async function runOnce({ signal }: Interruption): Promise<number> {
       formatCommand,
       openRuntime,
     };
+    rejectRefusedOptions(invocation.spec, argv);
     // With `--`, the user has said which words are for the topology.
     if (!argv.includes("--"))
       for (const [short = "", long = ""] of findMisplacedShortOptions(invocation))

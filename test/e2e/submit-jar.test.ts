@@ -66,7 +66,7 @@ describe("submit of a jar", () => {
     assert.match(await expectRefused(["app.jar", "Main", "--name", "a"], 2), /SL-COMMAND-VALUE.*--name/);
     assert.match(
       await expectRefused(["topology.ts", "--jars", "a.jar"], 2),
-      /SL-COMMAND-VALUE --jars works only with a jar/,
+      /SL-COMMAND-VALUE --jars does not work with topology\.ts/,
     );
   });
 

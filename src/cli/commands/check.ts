@@ -1,10 +1,11 @@
 /** `storm-lab check FILE` finds out which guarantee a topology really has. */
 import { suggestCommand } from "../../platform/base/index.ts";
 import { startCpuWatchdog } from "../../runtime/index.ts";
+import { allServices } from "../../services/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { captureOutput } from "../user-code-output.ts";
-import { fluxOptions } from "./flux-options.ts";
 import { integer } from "./option-values.ts";
+import { programOptions } from "./program-options.ts";
 import { choiceList } from "./service-options.ts";
 import { startedManuallyError } from "./started-manually.ts";
 
@@ -91,7 +92,7 @@ export const checkCommand = defineCommand({
     },
     {
       flags: "--with <services>",
-      type: choiceList(["kafka", "redis", "mysql"]),
+      type: choiceList(allServices),
       repeatable: true,
       summary: {
         en: "kafka: read the topics from this machine's Kafka, whichever address the code names; Redis and MySQL are always private ones",
@@ -148,8 +149,25 @@ export const checkCommand = defineCommand({
         zh: "运行会用到数据库、socket 或其他程序的代码之前不再询问",
       },
     },
-    ...fluxOptions,
+    ...programOptions,
   ],
+  refuses: {
+    "--workers": {
+      why: { en: "check chooses the workers of each run itself", zh: "每次运行的 worker 由 check 自己决定" },
+    },
+    "--until": {
+      why: {
+        en: "check ends each run itself; --tuples limits its input",
+        zh: "每次运行由 check 自己结束；--tuples 可以限制输入",
+      },
+    },
+    "--debugger": {
+      why: {
+        en: "check starts and kills many workers; debug with local",
+        zh: "check 会启动并杀掉许多 worker；请用 local 调试",
+      },
+    },
+  },
   takesRest: true,
   run: async (context, input): Promise<number> =>
     (await import("./check/run-check.ts")).runCheckCommand(context, input),

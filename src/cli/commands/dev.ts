@@ -1,10 +1,9 @@
 /** `storm-lab dev FILE [args]` runs a topology again at each save. */
 import type { ArgumentSpec, OptionSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
-import { fetchJdkOption } from "./fetch-jdk-option.ts";
-import { fluxOptions } from "./flux-options.ts";
+import { programOptions, workersOption } from "./program-options.ts";
 import { serviceOptions, untilOption } from "./service-options.ts";
-import { confOptions } from "./storm-conf.ts";
+import { fileOption } from "./storm-conf.ts";
 
 const args = [
   {
@@ -25,7 +24,7 @@ const options = [
     },
     completes: "cluster",
   },
-  ...confOptions,
+  fileOption,
   {
     flags: "--replace",
     summary: {
@@ -34,9 +33,9 @@ const options = [
     },
   },
   ...serviceOptions,
-  fetchJdkOption,
+  workersOption,
   untilOption,
-  ...fluxOptions,
+  ...programOptions,
 ] as const satisfies readonly OptionSpec[];
 
 export const devCommand = defineCommand({
@@ -64,6 +63,15 @@ export const devCommand = defineCommand({
   },
   args,
   options,
+  refuses: {
+    "--debugger": {
+      why: {
+        en: "each save starts a new process, which the debugger would lose",
+        zh: "每次保存都会启动新进程，调试器会断开",
+      },
+      hint: { en: "write local for dev in the same command", zh: "把同一条命令里的 dev 换成 local" },
+    },
+  },
   takesRest: true,
   run: async (context, input): Promise<void> => (await import("./dev/run-dev.ts")).runDev(context, input),
 });

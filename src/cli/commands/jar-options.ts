@@ -1,56 +1,49 @@
 /**
- * Reads the options of `submit` that concern jars. `--artifacts` and `--artifactRepositories` have the form
+ * Reads the options for the libraries of Java. `--artifacts` and `--artifactRepositories` have the form
  * of `storm jar`. Source: Storm's `bin/storm.py` and AetherUtils, 2.8.
  */
 
-import { commandValueError, quoteTypedArg, type StormLabError, verbatim } from "../../platform/base/index.ts";
-import { basename } from "../../platform/base/paths.ts";
+import { verbatim } from "../../platform/base/index.ts";
 import type { Artifact, ArtifactRepository } from "../../tools/index.ts";
-import { badOptionError } from "./option-values.ts";
+import type { OptionSpec } from "../command.ts";
+import { badOptionError, commaList } from "./option-values.ts";
 
 export interface ArtifactsOptions {
   readonly artifacts: readonly Artifact[];
   readonly repositories: readonly ArtifactRepository[];
 }
 
-/** Options and their flags. The names are those of CommandInput. */
-const forJarsAlone = {
-  stormHome: "--storm-home",
-  jars: "--jars",
-  artifacts: "--artifacts",
-  artifactRepositories: "--artifactRepositories",
-} as const;
-
-/** Throws SL-COMMAND-VALUE for an option that works only with a jar. */
-export function refuseJarsOptions(options: Readonly<Record<string, unknown>>, file: string): void {
-  for (const [option, flag] of Object.entries(forJarsAlone)) {
-    if (options[option] === undefined) continue;
-    throw commandValueError({
-      what: { en: `${flag} works only with a jar`, zh: `${flag} 只用于 jar` },
-      why: { en: `${basename(file)} is not a Java topology`, zh: `${basename(file)} 不是 Java topology` },
-      hint: {
-        en: "leave it out; submit uploads the imports of a TypeScript topology and its folder resources/",
-        zh: "去掉它；TypeScript topology 导入的文件和 resources/ 文件夹会随它一起上传",
-      },
-    });
-  }
-}
-
-/** `option` is a name of CommandInput. */
-export function notForJarsError(option: string): StormLabError {
-  const flag = `--${option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-  return commandValueError({
-    what: { en: `${flag} does not work with a jar`, zh: `${flag} 对 jar 不起作用` },
-    why: {
-      en: "the Java program in it names its topology and submits it by itself",
-      zh: "jar 里的 Java 程序自己给 topology 取名并提交",
+export const jarOptions = [
+  {
+    flags: "--storm-home <folder>",
+    summary: {
+      en: "for Java: Apache Storm's folder, archive or version. Default: the cluster's version, from Maven Central (env: STORM_HOME)",
+      zh: "用于 Java：本机 Apache Storm 的文件夹、压缩包或版本号（环境变量 STORM_HOME）；默认从 Maven Central 获取与集群相同的版本",
     },
-    hint: {
-      en: `leave it out; if it is an option of your program, write it at the end, after two dashes: ${quoteTypedArg("--")} ${flag}`,
-      zh: `去掉它；如果它是你的程序自己的选项，把它写在最后、两个短横线之后：${quoteTypedArg("--")} ${flag}`,
+  },
+  {
+    flags: "--jars <files>",
+    type: commaList,
+    summary: {
+      en: "for Java: other jars that the program needs, with commas between them",
+      zh: "用于 Java：程序需要的其他 jar，用逗号分隔",
     },
-  });
-}
+  },
+  {
+    flags: "--artifacts <names>",
+    summary: {
+      en: "for Java: Maven artifacts that the program needs, with their dependencies. Exclude one with ^: a.b:c:1.0^g.h:i",
+      zh: "用于 Java：程序依赖的 Maven artifact（含传递依赖）。用 ^ 排除某一个：a.b:c:1.0^g.h:i",
+    },
+  },
+  {
+    flags: "--artifactRepositories <places>",
+    summary: {
+      en: "further Maven repositories for --artifacts, each NAME^URL",
+      zh: "--artifacts 使用的其他 Maven 仓库，每个写成 名称^URL",
+    },
+  },
+] as const satisfies readonly OptionSpec[];
 
 /** Throws SL-COMMAND-VALUE. */
 export function parseArtifactsOptions({

@@ -8,22 +8,19 @@ import {
   listProgramChoices,
   type ProgramName,
 } from "../../java/build/index.ts";
-import type { BuildEvent } from "../../java/index.ts";
-import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
+import type { BuildEvent, JarOptions } from "../../java/index.ts";
+import { parseJavaOptions } from "../../java/toolchain.ts";
+import { escapeControls } from "../../platform/base/index.ts";
 import { relative, resolve } from "../../platform/base/paths.ts";
 import { getLabHome, type Runtime, realFileSystem } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import { getShellCommand } from "../shell.ts";
 import { canPromptAtKeyboard, promptLine } from "./cluster/confirm.ts";
 import { printBuildEvent } from "./java-output.ts";
+import { formatProgramWords } from "./program-options.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
 
-export interface JavaProgramFiles {
-  readonly jar: string;
-  /** The class with `main`, followed by its arguments. */
-  readonly argv: readonly string[];
-  /** Those of the options, and the libraries of a pom. */
-  readonly jars: readonly string[];
+export interface JavaProgramFiles extends JarOptions {
   /** Null means that the program runs in the user's own folder. */
   readonly workingFolder: string | null;
 }
@@ -44,7 +41,7 @@ export async function askForProgram(context: CommandContext, name: ProgramName):
   );
   const chosen = choices[Number(await promptLine(context, translate("whichProgram"), "1")) - 1];
   if (chosen === undefined) return name;
-  const command = `${getShellCommand()} ${name.command} ${formatWords(chosen.path, chosen.argv, name.options)}`;
+  const command = `${getShellCommand()} ${name.command} ${formatProgramWords([chosen.path, ...(name.options ?? [])], chosen.argv)}`;
   context.stdout.write(`${translate("nextTime", { command })}\n`);
   return { command: name.command, path: chosen.path, argv: chosen.argv };
 }
@@ -55,18 +52,19 @@ export async function prepareJavaProgram(
   runtime: Runtime,
   options: BuildOptions,
 ): Promise<JavaProgramFiles> {
-  const { command, path, argv, jars = [] } = options;
+  const { command, path, argv, jars = [], stormHome, artifacts = [], repositories = [] } = options;
+  const common = { stormHome, artifacts, repositories, jvmOptions: readJvmOptions() };
   const onEvent = (event: BuildEvent) => printBuildEvent(context, event);
   const buildContext = { runtime, labHome: getLabHome(), onEvent };
   if (!path.endsWith(".jar")) {
     const built = await buildJavaSources(buildContext, options);
     const { jar, mainClass, args, workingFolder } = built;
-    return { jar, argv: [mainClass, ...args], jars: [...built.jars, ...jars], workingFolder };
+    return { ...common, jar, argv: [mainClass, ...args], jars: [...built.jars, ...jars], workingFolder };
   }
   // Best effort: the warning must not keep a jar from running.
   const stale = await findStaleJar(runtime.fs, path).catch(() => null);
   if (stale !== null) {
-    const words = formatWords(relative(".", stale.folder) || ".", argv);
+    const words = formatProgramWords([relative(".", stale.folder) || ".", ...(options.options ?? [])], argv);
     const values = {
       jar: path,
       source: relative(".", stale.source),
@@ -75,11 +73,17 @@ export async function prepareJavaProgram(
     warn(context, getCommandTranslator(context)("staleJar", values));
   }
   // Maven's artifacts may have these libraries in other versions.
-  const implied = (options.artifacts ?? []).length > 0 ? [] : await findImpliedLibraries(buildContext, [path, ...jars]);
-  return { jar: command === "submit" ? resolve(path) : path, argv, jars: [...jars, ...implied], workingFolder: null };
+  const implied = artifacts.length > 0 ? [] : await findImpliedLibraries(buildContext, [path, ...jars]);
+  return {
+    ...common,
+    jar: command === "submit" ? resolve(path) : path,
+    argv,
+    jars: [...jars, ...implied],
+    workingFolder: null,
+  };
 }
 
-function formatWords(path: string, argv: readonly string[], options: readonly string[] = []): string {
-  const dashes = argv.some((arg) => arg.startsWith("-")) ? ["--"] : [];
-  return [path, ...options, ...dashes, ...argv].map(quoteTypedArg).join(" ");
+/** Returns the user's options of Java, from the same variable as Storm's own command. */
+export function readJvmOptions(): string[] {
+  return parseJavaOptions(process.env.STORM_JAR_JVM_OPTS);
 }

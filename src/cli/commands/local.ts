@@ -4,14 +4,11 @@ import { suggest } from "../../platform/base/index.ts";
 import { startLoopWatchdog } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { debuggerOption } from "./debugger-option.ts";
-import { fluxOptions } from "./flux-options.ts";
 import { isJavaProgram } from "./java-program.ts";
-import { integer } from "./option-values.ts";
+import { listSettingWords, programOptions, readProgramSettings, workersOption } from "./program-options.ts";
 import { resolveProgramPath } from "./program-path.ts";
-import { listRequestWords, parseServiceRequest, serviceOptions, untilOption } from "./service-options.ts";
+import { serviceOptions, untilOption } from "./service-options.ts";
 import { startedManuallyError } from "./started-manually.ts";
-
-const workersMax = 64;
 
 export const localCommand = defineCommand({
   name: "local",
@@ -66,60 +63,31 @@ export const localCommand = defineCommand({
       },
     },
   ],
-  options: [
-    {
-      flags: "-w, --workers <count>",
-      type: integer(1, workersMax),
-      summary: { en: "worker processes, with ZeroMQ between them", zh: "worker 进程数；进程之间用 ZeroMQ" },
-      default: 1,
-    },
-    {
-      flags: "-c, --conf <key=value>",
-      summary: {
-        en: "override a key of the topology's conf with JSON or a string; repeat it for several keys",
-        zh: "覆盖 topology 的一个配置项，值可以是 JSON 或字符串；可以多次使用",
-      },
-      repeatable: true,
-    },
-    ...serviceOptions,
-    untilOption,
-    debuggerOption,
-    ...fluxOptions,
-  ],
+  options: [workersOption, ...serviceOptions, untilOption, debuggerOption, ...programOptions],
   takesRest: true,
   run: async (context, input) => {
     const file = await resolveProgramPath(input.args.file);
-    const overrides = input.options.conf;
-    const request = parseServiceRequest(input);
+    const isJava = await isJavaProgram(file);
+    const settings = readProgramSettings(input.options, file, isJava);
+    const { request } = settings;
     const { until, debugger: opensDebugger } = input.options;
-    if (await isJavaProgram(file)) {
+    if (isJava) {
       const { runLocalJar } = await import("./local/local-jar.ts");
       const { askForProgram } = await import("./java-build.ts");
       const { path, argv } = await askForProgram(context, {
         command: "local",
         path: file,
         argv: input.rest,
-        options: [...listRequestWords(request), ...(opensDebugger ? [debuggerOption.flags] : [])],
+        options: [...listSettingWords(settings), ...(opensDebugger ? [debuggerOption.flags] : [])],
       });
-      return await runLocalJar(context, {
-        file: path,
-        args: argv,
-        workers: 1,
-        overrides,
-        request,
-        until,
-        opensDebugger,
-      });
+      return await runLocalJar(context, { ...settings, file: path, args: argv, until, opensDebugger });
     }
     await using _services =
       request.services.length === 0
         ? null
         : await (await import("./run-services.ts")).startRunServices(context, request);
     const { runLocal } = await import("./local/run-local.ts");
-    const { parseOverrides } = await import("../../storm/conf/index.ts");
-    const given = parseOverrides(overrides)["topology.workers"];
-    const workers = typeof given === "number" ? Math.min(given, workersMax) : input.options.workers;
-    await runLocal(context, { file, args: input.rest, workers, overrides, request, until, opensDebugger });
+    await runLocal(context, { ...settings, file, args: input.rest, until, opensDebugger });
     return undefined;
   },
 });

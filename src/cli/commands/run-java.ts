@@ -1,6 +1,5 @@
 /** Runs `storm-lab run` for a program in Java. */
 
-import { parseJavaOptions } from "../../java/toolchain.ts";
 import { exitCodes } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import { getLabHome } from "../../runtime/index.ts";
@@ -29,9 +28,7 @@ export async function runJava(context: CommandContext, path: string, argv: reado
       {
         ...program,
         jar: resolve(program.jar),
-        stormHome,
         confFile,
-        jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
       },
     ),
   );

@@ -1,6 +1,8 @@
 /** The options with which a command asks for Kafka, Redis or MySQL. */
+
+import type { Text } from "../../platform/i18n/index.ts";
 import { allServices, type Service } from "../../services/index.ts";
-import type { OptionSpec, ValueType } from "../command.ts";
+import type { OptionSpec, Refusal, ValueType } from "../command.ts";
 import { badOptionError } from "./option-values.ts";
 
 /** Some of `choices`, with commas between them. PowerShell passes such a list to a script with blanks instead. */
@@ -51,7 +53,6 @@ export const serviceOptions = [
     },
   },
   sqlOption,
-  allowHostOption,
 ] as const satisfies readonly OptionSpec[];
 
 /** `--with` of `up` also has values that are no services. */
@@ -71,6 +72,15 @@ export const untilOption = {
     zh: "不使用集群的运行何时结束；默认情况下，读取 Kafka 的运行持续到 ctrl-c，其他运行在空闲（idle）时结束",
   },
 } as const satisfies OptionSpec;
+
+export const clusterHasServices: Text = {
+  en: "a topology on a cluster uses that cluster's services",
+  zh: "集群上的 topology 使用的是那个集群的服务",
+};
+
+export const runsUntilKilled: Refusal = {
+  why: { en: "a topology on a cluster runs until it is killed", zh: "集群上的 topology 会一直运行，直到被终止" },
+};
 
 export interface ServiceRequest {
   readonly services: readonly Service[];

@@ -11,7 +11,7 @@ import type { OptionValues } from "../define-command.ts";
 import { createProvisionContext, resolveCluster, resolveClusterName } from "./cluster/provision-context.ts";
 import { warn } from "./texts.ts";
 
-const fileOption = {
+export const fileOption = {
   flags: "--config <file>",
   summary: {
     en: "the storm.yaml to read. Default: the one in $STORM_CONF_DIR, or in conf/",

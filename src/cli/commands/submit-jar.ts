@@ -2,20 +2,19 @@
 
 import { createSite, listClusterNames, loadCluster } from "../../../provision/index.ts";
 import type { BuildOptions } from "../../java/build/index.ts";
-import { parseJavaOptions } from "../../java/toolchain.ts";
 import { exitCodes } from "../../platform/base/index.ts";
-import { resolve } from "../../platform/base/paths.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
 import { type SubmitJarOptions, submitJar } from "../../storm/java/index.ts";
 import type { SubmittedTopology } from "../../storm/submit/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
+import { refusedOptionError } from "../refused-options.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
-import { notForJarsError, parseArtifactsOptions } from "./jar-options.ts";
 import { askForProgram, prepareJavaProgram } from "./java-build.ts";
 import { withJavaOutput } from "./java-traces.ts";
 import { createRetryReporter } from "./nimbus-call.ts";
 import { offerJdkIfMissing } from "./node-jdk-offer.ts";
+import { readProgramSettings } from "./program-options.ts";
 import { type ClientContext, openClient } from "./storm-conf.ts";
 import type { submitCommand } from "./submit.ts";
 import { prepareDebugger } from "./submit-debugger.ts";
@@ -26,19 +25,31 @@ import { getCommandTranslator, warn } from "./texts.ts";
 /** `storm jar` handles these options itself. */
 const mavensOptions = ["--mavenLocalRepositoryDirectory", "--proxyUrl", "--proxyUsername", "--proxyPassword"];
 
+const submitsItself = {
+  en: "a Java program names its topology, and submits it by itself",
+  zh: "Java 程序自己给 topology 取名并提交",
+};
+
 export async function runSubmitJar(
   context: CommandContext,
   input: CommandInput<typeof submitCommand>,
   path: string,
 ): Promise<number> {
   const { options, rest } = input;
-  if (options.name !== undefined) throw notForJarsError("name");
-  for (const option of ["inactive", "dryRun", "fresh", "from"] as const)
-    if (options[option]) throw notForJarsError(option);
+  const notForJava = {
+    "--name": options.name,
+    "--inactive": options.inactive,
+    "--dry-run": options.dryRun,
+    "--fresh": options.fresh,
+    "--from": options.from,
+    "--accept-state-loss": options.acceptStateLoss,
+  };
+  for (const [flag, value] of Object.entries(notForJava))
+    if (value !== undefined && value !== false) throw refusedOptionError("Java", flag, { why: submitsItself });
   for (const option of mavensOptions) {
     if (rest.includes(option)) warn(context, getCommandTranslator(context)("mavensOption", { option }));
   }
-  const artifacts = parseArtifactsOptions(options);
+  const { overrides, libraries } = readProgramSettings(options, path, true);
   const program = await askForProgram(context, { command: "submit", path, argv: rest });
   const opened = await openClient(context, input, "submit");
   const { runtime, conf } = opened;
@@ -46,15 +57,11 @@ export async function runSubmitJar(
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
   const debugging = options.debugger ? await prepareDebugger(context, opened, client) : null;
   const topologies = await submitJavaProgram(context, opened, client, {
-    ...{
-      path: program.path,
-      argv: program.argv,
-      overrides: [...options.conf, ...(debugging?.overrides ?? [])],
-      stormHome: options.stormHome,
-      wait: options.wait,
-    },
-    ...artifacts,
-    jars: (options.jars ?? []).map((path) => resolve(path)),
+    ...libraries,
+    path: program.path,
+    argv: program.argv,
+    overrides: [...overrides, ...(debugging?.overrides ?? [])],
+    wait: options.wait,
     replace: options.replace ? () => true : undefined,
     fetchJdk: options.fetchJdk,
     sqlFiles: options.sql,
@@ -90,10 +97,9 @@ export async function submitJavaProgram(
   client: NimbusClient,
   submission: JavaSubmission,
 ): Promise<readonly SubmittedTopology[]> {
-  const stormHome = submission.stormHome ?? process.env.STORM_HOME;
   const { runtime, cluster, file, isForwarded } = opened;
   const nodesWithJdk = await offerJdkIfMissing(context, opened, client, { isAgreed: submission.fetchJdk === true });
-  const program = await prepareJavaProgram(context, runtime, { ...submission, command: "submit", stormHome });
+  const program = await prepareJavaProgram(context, runtime, { ...submission, command: "submit" });
   const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
   const isOwn = (await listClusterNames(provisionContext)).includes(cluster);
   const layout = isOwn ? await loadCluster(provisionContext, cluster) : null;
@@ -117,7 +123,6 @@ export async function submitJavaProgram(
       {
         ...submission,
         ...program,
-        stormHome,
         provide:
           layout === null || site === null
             ? undefined
@@ -128,7 +133,6 @@ export async function submitJavaProgram(
                   { layout, site },
                   { needs, folder: program.workingFolder, sqlFiles, allowedHosts },
                 ),
-        jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
         // With JSON, standard output is only for the list of submitted topologies.
         inheritStdout: context.globals.output === "text",
       },

@@ -17,10 +17,10 @@ import type { CommandInput } from "../define-command.ts";
 import { exitAtHangup } from "../interruption.ts";
 import { findOwnExecutable } from "./cluster/provision-context.ts";
 import { createDataProbe } from "./data-probe.ts";
-import { refuseJarsOptions } from "./jar-options.ts";
 import { isJavaProgram } from "./java-program.ts";
 import { createProvider } from "./kafka-sources.ts";
 import { checkConfForEngine, createRetryReporter } from "./nimbus-call.ts";
+import { readProgramSettings } from "./program-options.ts";
 import { resolveProgramPath } from "./program-path.ts";
 import { SavepointProgressLine } from "./savepoint-output.ts";
 import { openClient } from "./storm-conf.ts";
@@ -32,7 +32,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
   const file = await resolveProgramPath(input.args.file);
   const path = resolve(file);
   if (await isJavaProgram(path)) return (await import("./submit-jar.ts")).runSubmitJar(context, input, file);
-  refuseJarsOptions(options, path);
+  const { overrides } = readProgramSettings(options, file, false);
   if (options.from !== undefined && options.inactive) throw inactiveRestoreError();
   exitAtHangup(process);
   const opened = await openClient(context, input, "submit");
@@ -64,7 +64,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
       args: input.rest,
       workingDirectory: resolve(),
       name: options.name,
-      conf: parseOverrides([...options.conf, ...(debugging?.overrides ?? [])]),
+      conf: parseOverrides([...overrides, ...(debugging?.overrides ?? [])]),
       replace: options.replace ? () => true : undefined,
       inactive: options.inactive,
       fresh: options.fresh,

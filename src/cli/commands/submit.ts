@@ -2,14 +2,13 @@
  * `storm-lab submit FILE [args]` submits a topology file, or a program that submits a topology itself, to a cluster.
  */
 
+import { suggest } from "../../platform/base/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { acceptStateLossOption } from "./cluster/provision-context.ts";
 import { debuggerOption } from "./debugger-option.ts";
-import { fetchJdkOption } from "./fetch-jdk-option.ts";
-import { fluxOptions } from "./flux-options.ts";
-import { commaList } from "./option-values.ts";
-import { allowHostOption, sqlOption } from "./service-options.ts";
-import { clientOptions } from "./storm-conf.ts";
+import { programOptions, workersOption } from "./program-options.ts";
+import { clusterHasServices, runsUntilKilled, sqlOption } from "./service-options.ts";
+import { clusterSelectionOptions } from "./storm-conf.ts";
 
 export const submitCommand = defineCommand({
   name: "submit",
@@ -69,7 +68,7 @@ export const submitCommand = defineCommand({
     },
   ],
   options: [
-    ...clientOptions,
+    ...clusterSelectionOptions,
     { flags: "--name <name>", summary: { en: "submit it under another name", zh: "用另一个名字提交" } },
     {
       flags: "--replace",
@@ -113,39 +112,19 @@ export const submitCommand = defineCommand({
         zh: "先把这个 .sql 文件载入集群的 MySQL 中程序所用的数据库",
       },
     },
-    allowHostOption,
-    fetchJdkOption,
-    ...fluxOptions,
-    {
-      flags: "--storm-home <folder>",
-      summary: {
-        en: "for a jar: Apache Storm's folder, archive or version. Default: the cluster's version, from Maven Central (env: STORM_HOME)",
-        zh: "用于 jar：本机 Apache Storm 的文件夹、压缩包或版本号（环境变量 STORM_HOME）；默认从 Maven Central 获取与集群相同的版本",
-      },
-    },
-    {
-      flags: "--jars <files>",
-      type: commaList,
-      summary: {
-        en: "other jars that the jar needs, here and in the workers, with commas between them",
-        zh: "用于 jar：本机和 worker 都需要的其他 jar，用逗号分隔",
-      },
-    },
-    {
-      flags: "--artifacts <names>",
-      summary: {
-        en: "Maven artifacts that the jar needs, with their dependencies. Exclude one with ^: a.b:c:1.0^g.h:i",
-        zh: "jar 依赖的 Maven artifact（含传递依赖）。用 ^ 排除某一个：a.b:c:1.0^g.h:i",
-      },
-    },
-    {
-      flags: "--artifactRepositories <places>",
-      summary: {
-        en: "further Maven repositories for --artifacts, each NAME^URL",
-        zh: "--artifacts 使用的其他 Maven 仓库，每个写成 名称^URL",
-      },
-    },
+    workersOption,
+    ...programOptions,
   ],
+  refuses: {
+    "--with": {
+      why: clusterHasServices,
+      hint: suggest(
+        { en: "give it to up instead, such as: {0}", zh: "改为把它交给 up，例如：{0}" },
+        "storm-lab up --with redis",
+      ),
+    },
+    "--until": runsUntilKilled,
+  },
   takesRest: true,
   run: async (context, input): Promise<number> => (await import("./submit-run.ts")).runSubmit(context, input),
 });

@@ -1,6 +1,5 @@
 /** Runs `storm-lab check` for a jar, a Java source file or a folder. */
 
-import { parseJavaOptions } from "../../../java/toolchain.ts";
 import { getLabHome } from "../../../runtime/index.ts";
 import type { CheckReport, FileCheckContext } from "../../../teaching/topology-check/index.ts";
 import { checkJar } from "../../../teaching/topology-check/java/index.ts";
@@ -8,20 +7,21 @@ import type { CheckOptions } from "../../../teaching/topology-check/published.ts
 import type { CommandContext } from "../../command.ts";
 import { askForProgram, prepareJavaProgram } from "../java-build.ts";
 import { withJavaOutput } from "../java-traces.ts";
+import { listSettingWords, type ProgramSettings } from "../program-options.ts";
 
 /** `args`: the class with `main`, which sources may leave out, and its arguments. */
 export async function checkJava(
   context: CommandContext,
-  { file, args }: { readonly file: string; readonly args: readonly string[] },
+  { file, args, ...settings }: ProgramSettings & { readonly file: string; readonly args: readonly string[] },
   options: CheckOptions,
   checkContext: FileCheckContext,
 ): Promise<CheckReport> {
   const runtime = context.openRuntime({ name: "check", level: "error", keepsFilesPrivate: true });
-  const stormHome = process.env.STORM_HOME;
-  const program = await askForProgram(context, { command: "check", path: file, argv: args });
-  const built = await prepareJavaProgram(context, runtime, { ...program, stormHome });
+  const words = listSettingWords(settings);
+  const program = await askForProgram(context, { command: "check", path: file, argv: args, options: words });
+  const built = await prepareJavaProgram(context, runtime, { ...program, ...settings.libraries });
   return withJavaOutput(context, "", built.argv, (print) =>
-    checkJar({ ...built, stormHome, jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS) }, options, {
+    checkJar({ ...built, ...settings.request }, options, {
       ...checkContext,
       runtime,
       labHome: getLabHome(),

@@ -1,9 +1,10 @@
 /** Runs a check, shows its progress, and prints its report. */
-import { escapeControls, exitCodes, quoteTypedArg } from "../../../platform/base/index.ts";
+import { escapeControls, exitCodes } from "../../../platform/base/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
 import { createTranslator, wrapText } from "../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
 import { getServiceAddress } from "../../../services/index.ts";
+import { parseOverrides } from "../../../storm/conf/index.ts";
 import { diagramColumns } from "../../../teaching/checker/index.ts";
 import {
   type CheckProgress,
@@ -20,6 +21,13 @@ import type { checkCommand } from "../check.ts";
 import { canPrompt, confirm } from "../cluster/confirm.ts";
 import { isJavaProgram } from "../java-program.ts";
 import { badOptionError } from "../option-values.ts";
+import {
+  formatProgramWords,
+  listSettingWords,
+  onlyForJavaError,
+  type ProgramSettings,
+  readProgramSettings,
+} from "../program-options.ts";
 import { resolveProgramPath } from "../program-path.ts";
 import { renderReport } from "./report-text.ts";
 import { type CheckTranslator, checkMessages } from "./texts.ts";
@@ -35,6 +43,11 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
   const t = createTranslator(checkMessages, globals.language);
   const runtime = context.openRuntime({ name: "check" });
   const startedMs = runtime.clock.monotonicMs();
+  const file = await resolveProgramPath(input.args.file);
+  const isJava = await isJavaProgram(file);
+  const settings = readProgramSettings(input.options, file, isJava);
+  if (!isJava && settings.request.services.includes("mysql"))
+    throw onlyForJavaError(input.options.sql.length > 0 ? "--sql" : "--with mysql", file);
   const progress = new ProgressLine(context, runtime, t);
   const confirmOutside = async (outside: readonly string[]): Promise<boolean> => {
     progress.clear();
@@ -44,11 +57,17 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
   };
   let report: CheckReport;
   try {
-    report = await check(context, runtime, progress, input, {
-      signal: interrupted,
-      onProgress: (each) => progress.show(each),
-      confirmOutside,
-    });
+    report = await check(
+      context,
+      runtime,
+      progress,
+      { ...input, file, isJava, settings },
+      {
+        signal: interrupted,
+        onProgress: (each) => progress.show(each),
+        confirmOutside,
+      },
+    );
   } catch (error) {
     if (interrupted.aborted) return exitCodes.interrupted;
     throw error;
@@ -59,7 +78,7 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
   const folder = input.options.svg ?? (isText ? join(getLabHome(), "check") : null);
   const pictures = folder === null ? new Map() : await writePictures(runtime.fs, resolve(folder), report, t.language);
   const seconds = (runtime.clock.monotonicMs() - startedMs) / 1000;
-  const formatRepeat = (seed: number) => formatCommand(input, seed);
+  const formatRepeat = (seed: number) => formatCommand(input, settings, seed);
   const presentLab = isText && report.verdict === "fails" ? await findPresentLab(runtime) : null;
   const shown = { t, seconds, formatRepeat, pictures, presentLab, isRepeat: input.options.seed !== undefined };
   stdout.write(`${isText ? renderReport(context, report, shown).join("\n") : JSON.stringify(report)}\n`);
@@ -70,16 +89,15 @@ async function check(
   context: CommandContext,
   runtime: Runtime,
   progress: ProgressLine,
-  { args, rest, options }: Input,
+  { rest, options, file, isJava, settings }: Input & { file: string; isJava: boolean; settings: ProgramSettings },
   checkContext: FileCheckContext,
 ): Promise<CheckReport> {
   const { expect, result, seeds, exhaustive, seed, tuples } = options;
-  const file = await resolveProgramPath(args.file);
   const source = { file, args: rest };
   const lines = options.calls === undefined ? [] : await readLines(runtime, "--calls", options.calls);
   const calls = parseCalls([...options.call, ...lines]);
   const topics = Object.fromEntries(await Promise.all(options.topic.map((each) => readTopicFile(runtime, each))));
-  const bootstrapServers = options.with.flat().includes("kafka") ? getServiceAddress("kafka") : undefined;
+  const bootstrapServers = settings.request.services.includes("kafka") ? getServiceAddress("kafka") : undefined;
   const checkOptions = {
     expect,
     result,
@@ -91,11 +109,12 @@ async function check(
     topics,
     bootstrapServers,
     sqlFiles: options.sql,
+    conf: parseOverrides(settings.overrides),
   };
-  if (!(await isJavaProgram(file))) return checkFile(runtime, source, checkOptions, checkContext);
+  if (!isJava) return checkFile(runtime, source, checkOptions, checkContext);
   // Downloads and the compiler print lines of their own.
   progress.clear();
-  return (await import("./check-java.ts")).checkJava(context, source, checkOptions, checkContext);
+  return (await import("./check-java.ts")).checkJava(context, { ...settings, ...source }, checkOptions, checkContext);
 }
 
 async function findPresentLab(runtime: Runtime): Promise<string | null> {
@@ -124,21 +143,18 @@ async function readLines({ fs }: Runtime, option: string, path: string): Promise
     .filter((line) => line !== "");
 }
 
-function formatCommand({ args, rest, options }: Input, seed: number): string {
+function formatCommand({ args, rest, options }: Input, settings: ProgramSettings, seed: number): string {
   const repeated = [
     ...(options.expect === "at-least-once" ? [] : ["--expect", options.expect]),
     ...(options.result === undefined ? [] : ["--result", options.result]),
     ...options.call.flatMap((call) => ["--call", call]),
     ...(options.calls === undefined ? [] : ["--calls", options.calls]),
     ...options.topic.flatMap((topic) => ["--topic", topic]),
-    ...options.sql.flatMap((path) => ["--sql", path]),
-    ...options.with.flat().flatMap((service) => ["--with", service]),
+    ...listSettingWords(settings),
     ...(options.exhaustive ? ["--exhaustive"] : []),
     ...(options.tuples === undefined ? [] : ["--tuples", `${options.tuples}`]),
   ];
-  // The topology may have options with the same names as ours.
-  const own = rest.some((word) => word.startsWith("-")) ? ["--", ...rest] : rest;
-  return `${getShellCommand()} check ${["--seed", String(seed), ...repeated, args.file, ...own].map(quoteTypedArg).join(" ")}`;
+  return `${getShellCommand()} check ${formatProgramWords(["--seed", String(seed), ...repeated, args.file], rest)}`;
 }
 
 /** Writes to standard error, so that the report is alone on standard output. */

@@ -1,8 +1,9 @@
 /** What `dev` and the processes of its runs both read from their command line and environment. */
 import { suggestCommand, wrongUsageError } from "../../../platform/base/index.ts";
 import type { CommandInput } from "../../define-command.ts";
+import { refusedOptionError } from "../../refused-options.ts";
 import type { devCommand } from "../dev.ts";
-import { parseServiceRequest } from "../service-options.ts";
+import { clusterHasServices, parseServiceRequest, runsUntilKilled } from "../service-options.ts";
 import type { ConfSource } from "../storm-conf.ts";
 
 export type DevInput = CommandInput<typeof devCommand>;
@@ -14,17 +15,15 @@ export const fileVariable = "STORM_LAB_DEV_FILE";
 
 /** Returns null for runs on this machine, without a cluster. Throws SL-USAGE. */
 export function parseCluster(input: DevInput): ConfSource | null {
-  const { cluster, config, conf, replace } = input.options;
+  const { cluster, config, conf, replace, until } = input.options;
   if (cluster !== undefined || config !== undefined) {
+    if (until !== undefined) throw refusedOptionError("--cluster", "--until", runsUntilKilled);
     const { services } = parseServiceRequest(input);
     if (services.length === 0) return { file: config, cluster: cluster === "" ? undefined : cluster, overrides: conf };
     const command = `storm-lab up --with ${services.join(",")}`;
     throw wrongUsageError({
       what: { en: "--with and --sql work only without a cluster", zh: "--with 和 --sql 只能在不使用集群时使用" },
-      why: {
-        en: "a topology on a cluster uses that cluster's services",
-        zh: "集群上的 topology 使用的是那个集群的服务",
-      },
+      why: clusterHasServices,
       hint: suggestCommand(command),
     });
   }

@@ -10,8 +10,8 @@ import type { CommandContext } from "../../command.ts";
 import { isJavaProgram } from "../java-program.ts";
 import { createRetryReporter } from "../nimbus-call.ts";
 import type { NodeJdkOffer } from "../node-jdk-offer.ts";
+import { readProgramSettings } from "../program-options.ts";
 import { resolveProgramPath } from "../program-path.ts";
-import { parseServiceRequest } from "../service-options.ts";
 import { type ClientContext, findClusterByFile, openClientFrom } from "../storm-conf.ts";
 import { warn } from "../texts.ts";
 import { type DevInput, fileVariable, parseCluster, sessionVariable } from "./dev-input.ts";
@@ -29,11 +29,12 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   const runtime = opened?.runtime ?? context.openRuntime({ name: "dev", level: "error" });
   const file = await resolveProgramPath(input.args.file);
   const isJava = await isJavaProgram(file);
+  const settings = readProgramSettings(input.options, file, isJava);
   if (!isJava) await checkModuleFile(runtime, resolve(file));
   if (isJava && !file.endsWith(".jar")) await requireJdk(runtime);
   if (opened !== null) await prepareCluster(context, opened, isJava ? { isAgreed: input.options.fetchJdk } : null);
   // Only a run knows the database of a Java program, so the first run loads the files.
-  const request = { ...parseServiceRequest(input), ...(isJava ? { sqlFiles: [] } : {}) };
+  const request = { ...settings.request, ...(isJava ? { sqlFiles: [] } : {}) };
   // The services outlast the runs, so a save costs no start of Kafka.
   await using _services =
     request.services.length === 0

@@ -10,6 +10,7 @@ import type { CommandContext } from "../../command.ts";
 import { findOwnExecutable } from "../cluster/provision-context.ts";
 import { createProvider } from "../kafka-sources.ts";
 import { createRetryReporter } from "../nimbus-call.ts";
+import type { ProgramSettings } from "../program-options.ts";
 import { createResultsClient, watchResults } from "../results-run.ts";
 import { type ClientContext, type ConfSource, openClientFrom } from "../storm-conf.ts";
 import { submitJavaProgram } from "../submit-jar.ts";
@@ -21,7 +22,7 @@ export interface ClusterRun {
   readonly file: string;
   readonly args: readonly string[];
   readonly isJava: boolean;
-  readonly allowedHosts: readonly string[];
+  readonly settings: ProgramSettings;
   /** True means that it also replaces a topology that this session has not submitted. */
   readonly replacesAny: boolean;
 }
@@ -55,13 +56,20 @@ async function submit(
   context: CommandContext,
   opened: ClientContext,
   client: NimbusClient,
-  { source, sessionId, file, args, isJava, replacesAny, allowedHosts }: ClusterRun,
+  { sessionId, file, args, isJava, replacesAny, settings }: ClusterRun,
 ): Promise<readonly SubmittedTopology[]> {
   const { runtime, cluster } = opened;
-  const overrides = [...(source.overrides ?? []), `${devSessionKey}=${sessionId}`];
+  const overrides = [...settings.overrides, `${devSessionKey}=${sessionId}`];
   const replace = replacesAny ? () => true : createSessionFilter(sessionId);
   if (isJava)
-    return submitJavaProgram(context, opened, client, { path: file, argv: args, overrides, replace, allowedHosts });
+    return submitJavaProgram(context, opened, client, {
+      path: file,
+      argv: args,
+      overrides,
+      replace,
+      ...settings.libraries,
+      allowedHosts: settings.request.allowedHosts,
+    });
   return submitFile(
     { runtime, client, signal: context.interrupted, onEvent: (event) => printSubmitEvent(context, cluster, event) },
     {

@@ -7,7 +7,7 @@ import { observeSources, preloadTools } from "../../../storm/user-code/index.ts"
 import type { CommandContext } from "../../command.ts";
 import { isJavaProgram } from "../java-program.ts";
 import type { LocalArgs } from "../local/run-local.ts";
-import { parseServiceRequest } from "../service-options.ts";
+import { readProgramSettings } from "../program-options.ts";
 import { type DevInput, fileVariable, parseCluster, sessionVariable } from "./dev-input.ts";
 
 export async function runOnce(given: CommandContext, input: DevInput): Promise<void> {
@@ -22,7 +22,7 @@ export async function runOnce(given: CommandContext, input: DevInput): Promise<v
   const run = await loadRun(input, file, isJava, sessionId);
   if (!isJava) await preloadTools();
   const isLocalJava = isJava && parseCluster(input) === null;
-  const program = describeRun(input, file);
+  const program = describeRun(input, file, isJava);
   await using standby = isLocalJava
     ? await (await import("../local/local-jar.ts")).startStandby(context, program)
     : null;
@@ -50,11 +50,11 @@ async function loadRun(input: DevInput, file: string, isJava: boolean, sessionId
       file,
       args: rest,
       replacesAny: options.replace,
-      allowedHosts: options.allowHost,
+      settings: readProgramSettings(options, file, isJava),
     };
     return (context: CommandContext) => runOnCluster(context, run);
   }
-  const localArgs = describeRun(input, file);
+  const localArgs = describeRun(input, file, isJava);
   if (isJava) {
     const { runLocalJar } = await import("../local/local-jar.ts");
     return (context: CommandContext, standby: LocalStandby | null) => runLocalJar(context, localArgs, standby);
@@ -63,10 +63,15 @@ async function loadRun(input: DevInput, file: string, isJava: boolean, sessionId
   return (context: CommandContext) => runLocal(context, localArgs);
 }
 
-function describeRun(input: DevInput, file: string): LocalArgs {
-  const { conf: overrides, until } = input.options;
-  const request = parseServiceRequest(input);
-  return { file, args: input.rest, overrides, request, until, workers: 1, fresh: true, isDev: true };
+function describeRun({ options, rest }: DevInput, file: string, isJava: boolean): LocalArgs {
+  return {
+    ...readProgramSettings(options, file, isJava),
+    file,
+    args: rest,
+    until: options.until,
+    fresh: true,
+    isDev: true,
+  };
 }
 
 function startedManuallyError(): StormLabError {

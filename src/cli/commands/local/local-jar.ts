@@ -2,7 +2,6 @@
 
 import { findWorkingFolder } from "../../../java/build/index.ts";
 import { TraceFilter } from "../../../java/index.ts";
-import { parseJavaOptions } from "../../../java/toolchain.ts";
 import { escapeControls, exitCodes } from "../../../platform/base/index.ts";
 import { relative } from "../../../platform/base/paths.ts";
 import { getLabHome } from "../../../runtime/index.ts";
@@ -17,15 +16,19 @@ import {
 } from "../../../storm/java/local/index.ts";
 import { labRunVariable, recordLocalRun } from "../../../tools/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { prepareJavaProgram } from "../java-build.ts";
+import { prepareJavaProgram, readJvmOptions } from "../java-build.ts";
 import { printBuildEvent } from "../java-output.ts";
-import { listRequestWords } from "../service-options.ts";
+import { badOptionError } from "../option-values.ts";
+import { listSettingWords } from "../program-options.ts";
 import { warn } from "../texts.ts";
 import { announceJavaDebugger, chooseDebuggerPort } from "./local-debugger.ts";
 import { warnOfLoss } from "./losses.ts";
 import { ProgramServices } from "./program-services.ts";
-import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
+import { countWorkers, type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
 import { printStayEvent } from "./waiting.ts";
+
+/** The slots of Storm's LocalCluster. */
+const localSlots = 6;
 
 /**
  * Starts Java for a `runLocalJar` that follows.
@@ -33,14 +36,14 @@ import { printStayEvent } from "./waiting.ts";
  */
 export async function startStandby(
   context: CommandContext,
-  { file: path, args: argv, overrides = [], request, until, opensDebugger }: Omit<LocalArgs, "workers">,
+  { file: path, args: argv, overrides, request, libraries, until, opensDebugger }: LocalArgs,
 ): Promise<LocalStandby | null> {
   // Such a run needs options of Java that depend on its program.
-  if ((request?.services.length ?? 0) > 0 || until === "ctrl-c") return null;
+  if (request.services.length > 0 || until === "ctrl-c") return null;
   const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
   const options = {
-    stormHome: process.env.STORM_HOME,
-    jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
+    stormHome: libraries.stormHome,
+    jvmOptions: readJvmOptions(),
     conf: parseOverrides(overrides),
     workingFolder: path.endsWith(".jar") ? null : await findWorkingFolder(runtime.fs, { command: "local", path, argv }),
   };
@@ -57,7 +60,13 @@ export async function runLocalJar(
   localArgs: LocalArgs,
   given: LocalStandby | null = null,
 ): Promise<number> {
-  const { file: path, args: argv, overrides = [] } = localArgs;
+  const { file: path, args: argv, overrides } = localArgs;
+  const workers = countWorkers(localArgs);
+  if (workers > localSlots)
+    throw badOptionError("--workers", `${workers}`, {
+      en: `at most ${localSlots} for Java without a cluster`,
+      zh: `不超过 ${localSlots} 的数（不使用集群的 Java）`,
+    });
   const conf = parseOverrides(overrides);
   const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
   const isRunByLab = process.env[labRunVariable] !== undefined;
@@ -68,17 +77,15 @@ export async function runLocalJar(
   let traces = null as TraceFilter | null;
   let hasGivenUp = false;
   const load: RunLoader = async (screen, _, onBusy) => {
-    const stormHome = process.env.STORM_HOME;
     const built = await prepareJavaProgram(context, runtime, {
       command: "local",
       path,
       argv,
-      stormHome,
-      options: localArgs.request === undefined ? [] : listRequestWords(localArgs.request),
+      ...localArgs.libraries,
+      options: listSettingWords(localArgs),
     });
-    const jvmOptions = parseJavaOptions(process.env.STORM_JAR_JVM_OPTS);
     const port = localArgs.opensDebugger ? await chooseDebuggerPort(runtime, "java") : null;
-    const debugging = planDebugging({ conf, jvmOptions }, port);
+    const debugging = planDebugging({ conf, jvmOptions: readJvmOptions() }, port);
     traces = new TraceFilter(built.argv[0] ?? "", context.globals.verbose, (line) => screen.printed("stderr", line));
     const prepared = await prepareLocalJar(
       { runtime, labHome: getLabHome(), onEvent: (event) => printBuildEvent(context, event) },
@@ -86,8 +93,6 @@ export async function runLocalJar(
         ...built,
         standby,
         conf,
-        stormHome,
-        jvmOptions,
         until: localArgs.until,
         ...debugging,
         provide: (needs) => services.provide({ runtime, screen, needs, folder: built.workingFolder, onBusy }),

@@ -9,7 +9,8 @@ import { allServices, getLocalEndpoint, isService, type Service, serviceTitles }
 import type { CommandContext } from "../../command.ts";
 import { getShellCommand } from "../../shell.ts";
 import { canPromptAtKeyboard, confirm } from "../cluster/confirm.ts";
-import { listRequestWords, type ServiceRequest } from "../service-options.ts";
+import { formatProgramWords, listSettingWords } from "../program-options.ts";
+import type { ServiceRequest } from "../service-options.ts";
 import type { LocalArgs } from "./run-local.ts";
 import type { Screen } from "./screen.ts";
 
@@ -52,7 +53,7 @@ export class ProgramServices implements AsyncDisposable {
   async provide({ runtime, screen, needs, folder, onBusy }: ProvisionJob): Promise<Mapping> {
     const { language } = screen.t;
     const t = createTranslator(texts, language);
-    let request = this.#args.request ?? { services: [], sqlFiles: [], allowedHosts: [] };
+    let { request } = this.#args;
     const running = await listRunning(runtime, needs.servers.filter(isService));
     const report = await checkNeeds(runtime, needs, [...request.services, ...running], folder);
     const { warnings } = report;
@@ -114,15 +115,9 @@ export class ProgramServices implements AsyncDisposable {
   }
 
   #formatCommand(request: ServiceRequest): string {
-    const { file, args, overrides = [], until, isDev } = this.#args;
-    const words = [
-      ...listRequestWords(request),
-      ...overrides.flatMap((each) => ["--conf", each]),
-      ...(until === undefined ? [] : ["--until", until]),
-      ...(args.some((arg) => arg.startsWith("-")) ? ["--"] : []),
-      ...args,
-    ];
-    return `${getShellCommand()} ${isDev === true ? "dev" : "local"} ${[file, ...words].map(quoteTypedArg).join(" ")}`;
+    const { file, args, words, until, isDev } = this.#args;
+    const ours = [file, ...listSettingWords({ request, words }), ...(until === undefined ? [] : ["--until", until])];
+    return `${getShellCommand()} ${isDev === true ? "dev" : "local"} ${formatProgramWords(ours, args)}`;
   }
 }
 

@@ -20,7 +20,7 @@ import type { CommandContext } from "../../command.ts";
 import { getShellCommand, isInDashboard } from "../../shell.ts";
 import { captureOutput } from "../../user-code-output.ts";
 import { listOwnTopics } from "../kafka-sources.ts";
-import type { ServiceRequest } from "../service-options.ts";
+import { type ProgramSettings, workersMax } from "../program-options.ts";
 import type { CommandTranslator } from "../texts.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
 import { waitForNodeDebugger } from "./local-debugger.ts";
@@ -31,20 +31,15 @@ import { endRun, Screen } from "./screen.ts";
 import { UserCodeGuard } from "./user-code-guard.ts";
 import { printStayEvent } from "./waiting.ts";
 
-export interface LocalArgs {
+export interface LocalArgs extends ProgramSettings {
   readonly file: string;
   readonly args: readonly string[];
-  readonly workers: number;
-  /** The values of `--conf`, each `KEY=VALUE`. Default: none. */
-  readonly overrides?: readonly string[];
   /** True means that `file` is a jar, a Java source or a folder of them. Default: false. */
   readonly isJava?: boolean;
   /** True means that states in a database start anew. Default: false. */
   readonly fresh?: boolean;
   /** True means that this is a run of `dev`. Its last lines name no further commands. Default: false. */
   readonly isDev?: boolean;
-  /** The services of `--with`. Default: none. */
-  readonly request?: ServiceRequest;
   /** Default: a run stays if it reads Kafka. */
   readonly until?: Until | undefined;
   /** True means that the run first waits for a debugger. Default: false. */
@@ -70,10 +65,11 @@ const slowJavaMs = 20_000;
 export async function runLocal(context: CommandContext, localArgs: LocalArgs, load?: RunLoader): Promise<void> {
   const runtime = context.openRuntime({
     name: "local",
-    ...(localArgs.workers > 1 ? { links: createZeromqLinks() } : {}),
+    ...(!localArgs.isJava && countWorkers(localArgs) > 1 ? { links: createZeromqLinks() } : {}),
   });
   const screen = new Screen(context, runtime.timers);
-  if (load === undefined && localArgs.opensDebugger) await waitForNodeDebugger(runtime, screen, localArgs.workers);
+  if (load === undefined && localArgs.opensDebugger)
+    await waitForNodeDebugger(runtime, screen, countWorkers(localArgs));
   const userCodeGuard = new UserCodeGuard<LocalRun>(context, () => screen.restore());
   const { globals, stdout } = context;
   // Only a topology file runs in this process.
@@ -118,17 +114,19 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
 
 function loadFile(context: CommandContext, localArgs: LocalArgs): RunLoader {
   return async (screen, runtime) => {
-    const conf = parseOverrides(localArgs.overrides ?? []);
+    const conf = parseOverrides(localArgs.overrides);
     const run = await loadLocalRun({
       runtime,
       ...localArgs,
-      ...(localArgs.opensDebugger ? { workers: 1, conf: { ...conf, ...debuggerConf } } : { conf }),
+      ...(localArgs.opensDebugger
+        ? { workers: 1, conf: { ...conf, ...debuggerConf } }
+        : { workers: countWorkers(localArgs), conf }),
       workerCommand: "local-worker",
       onError: (error) => screen.printError(error),
       onOutput: screen.printed,
       onHang: (hang) => showHang(context, screen, hang),
     });
-    const topics = localArgs.request?.services.includes("kafka") === true ? listOwnTopics(run.kafkaSources ?? []) : [];
+    const topics = localArgs.request.services.includes("kafka") === true ? listOwnTopics(run.kafkaSources ?? []) : [];
     try {
       if (topics.length > 0)
         await (await import("../../../services/servers.ts")).createServiceClient(runtime).createTopics(topics);
@@ -240,22 +238,26 @@ function renderSummary(localArgs: LocalArgs, seconds: number, isStopped: boolean
   ];
 }
 
-function nextCommands(
-  { file, args, workers, isJava, overrides = [], request }: LocalArgs,
-  t: CommandTranslator,
-): Array<readonly [string, string]> {
+/** Returns the number of workers that the user has asked for, or 1. */
+export function countWorkers({ overrides }: LocalArgs): number {
+  const given = parseOverrides(overrides)["topology.workers"];
+  return typeof given === "number" ? Math.min(given, workersMax) : 1;
+}
+
+function nextCommands(localArgs: LocalArgs, t: CommandTranslator): Array<readonly [string, string]> {
+  const { file, args, isJava, words, request } = localArgs;
   const program = getShellCommand();
-  const line = [...overrides.flatMap((each) => ["--conf", each]), file, ...args].map(quoteTypedArg).join(" ");
-  const services = request?.services.length ? ` --with ${request.services.join(",")}` : "";
-  const sql = (request?.sqlFiles ?? []).map((path) => ` --sql ${quoteTypedArg(path)}`).join("");
+  const line = [...words, file, ...args].map(quoteTypedArg).join(" ");
+  const services = request.services.length > 0 ? ` --with ${request.services.join(",")}` : "";
+  const sql = request.sqlFiles.map((path) => ` --sql ${quoteTypedArg(path)}`).join("");
   if (isJava) {
-    const hosts = (request?.allowedHosts ?? []).map((host) => ` --allow-host ${host}`).join("");
+    const hosts = request.allowedHosts.map((host) => ` --allow-host ${host}`).join("");
     const commands = [`${program} up${services}`, `${program} submit${sql}${hosts} ${line}`];
     return [[t("onCluster"), joinCommands(commands, process.env)]];
   }
   const again = `${program} local${services}${sql} ${line}`;
   const next: Array<readonly [string, string]> = [];
-  if (workers === 1) next.push([t("inWorkers"), `${again} --workers 2`]);
+  if (countWorkers(localArgs) === 1) next.push([t("inWorkers"), `${again} --workers 2`]);
   next.push([t("asJson"), `${again} --output json`]);
   const starter = file.replace(/(?<=^|\/)solution(?=\/topology\.ts$)/, "starter");
   // The starter runs with its own short text, since it prints too much for a long one.

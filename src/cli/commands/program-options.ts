@@ -1,0 +1,106 @@
+/** The options that `local`, `dev`, `submit` and `check` share. Each command uses one, or refuses it (decision 173). */
+import { quoteTypedArg, type StormLabError } from "../../platform/base/index.ts";
+import { basename, resolve } from "../../platform/base/paths.ts";
+import type { OptionSpec } from "../command.ts";
+import type { OptionValues } from "../define-command.ts";
+import { refusedOptionError } from "../refused-options.ts";
+import { fetchJdkOption } from "./fetch-jdk-option.ts";
+import { fluxOptions } from "./flux-options.ts";
+import { type ArtifactsOptions, jarOptions, parseArtifactsOptions } from "./jar-options.ts";
+import { integer } from "./option-values.ts";
+import { allowHostOption, listRequestWords, parseServiceRequest, type ServiceRequest } from "./service-options.ts";
+
+/** A local run in TypeScript starts a process for each worker. */
+export const workersMax = 64;
+
+export const workersOption = {
+  flags: "-w, --workers <count>",
+  type: integer(1, workersMax),
+  summary: {
+    en: "the number of workers; without a cluster, TypeScript has 1 by default, and those of Java share one process",
+    zh: "worker 的数量；不使用集群时，TypeScript 默认是 1 个，Java 的 worker 都在一个进程里",
+  },
+} as const satisfies OptionSpec;
+
+/** `--with` and `--sql` belong here, too. Each command declares them, since its help says whose servers they mean. */
+export const programOptions = [
+  {
+    flags: "-c, --conf <key=value>",
+    summary: {
+      en: "override a key of the topology's conf or of storm.yaml with JSON or a string; repeat it for several keys",
+      zh: "覆盖 topology 或 storm.yaml 的一个配置项，值可以是 JSON 或字符串；可以多次使用",
+    },
+    repeatable: true,
+  },
+  allowHostOption,
+  ...jarOptions,
+  fetchJdkOption,
+  ...fluxOptions,
+] as const satisfies readonly OptionSpec[];
+
+type ProgramValues = OptionValues<(typeof programOptions)[number]> & {
+  readonly sql: readonly string[];
+  readonly with?: readonly (readonly string[])[];
+  readonly workers?: number | undefined;
+};
+
+/** What the user has asked for with these options. */
+export interface ProgramSettings {
+  /** The values of `--conf` and `--workers`, each `KEY=VALUE`. */
+  readonly overrides: readonly string[];
+  readonly request: ServiceRequest;
+  readonly libraries: ArtifactsOptions & {
+    /** Absolute paths. */
+    readonly jars: readonly string[];
+    readonly stormHome: string | undefined;
+  };
+  /** The options that ask for `overrides` and `libraries` again. */
+  readonly words: readonly string[];
+}
+
+/** Throws SL-COMMAND-VALUE, also for an option that `file` cannot use. */
+export function readProgramSettings(options: ProgramValues, file: string, isJava: boolean): ProgramSettings {
+  const { conf, workers, jars = [] } = options;
+  const libraryWords = listWords({
+    "--jars": options.jars?.join(","),
+    "--artifacts": options.artifacts,
+    "--artifactRepositories": options.artifactRepositories,
+    "--storm-home": options.stormHome,
+  });
+  const [onlyForJava] = [...libraryWords, ...listWords({ "--allow-host": options.allowHost[0] })];
+  if (!isJava && onlyForJava !== undefined) throw onlyForJavaError(onlyForJava, file);
+  return {
+    overrides: [...conf, ...(workers === undefined ? [] : [`topology.workers=${workers}`])],
+    request: parseServiceRequest({ options: { with: [], ...options } }),
+    libraries: {
+      ...parseArtifactsOptions(options),
+      jars: jars.map((path) => resolve(path)),
+      stormHome: options.stormHome ?? process.env.STORM_HOME,
+    },
+    words: [...conf.flatMap((each) => ["--conf", each]), ...listWords({ "--workers": workers }), ...libraryWords],
+  };
+}
+
+/** Returns the options that a command in a hint needs to have the same settings. */
+export function listSettingWords({ request, words }: Pick<ProgramSettings, "request" | "words">): string[] {
+  return [...listRequestWords(request), ...words];
+}
+
+/** Quotes the words of a command. `args` are the program's, whose options may have the same names as ours. */
+export function formatProgramWords(ours: readonly string[], args: readonly string[]): string {
+  return [...ours, ...(args.some((arg) => arg.startsWith("-")) ? ["--"] : []), ...args].map(quoteTypedArg).join(" ");
+}
+
+export function onlyForJavaError(flag: string, file: string): StormLabError {
+  const name = basename(file);
+  return refusedOptionError(name, flag, {
+    why: {
+      en: `it is only for Java, and ${name} is no Java topology`,
+      zh: `它只用于 Java，而 ${name} 不是 Java topology`,
+    },
+  });
+}
+
+function listWords(values: Readonly<Record<string, string | number | undefined>>): string[] {
+  return Object.entries(values).flatMap(([flag, value]) => (value === undefined ? [] : [flag, `${value}`]));
+}

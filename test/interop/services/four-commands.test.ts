@@ -1,0 +1,145 @@
+/** One table of Java programs by `local`, `dev`, `submit` and `check`. The namespace has only loopback. */
+import assert from "node:assert/strict";
+import { copyFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { buildJavaSources } from "../../../src/java/build/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { getArtifacts } from "../../../src/tools/index.ts";
+import { timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { shareStorm } from "../shared-storm.ts";
+import { createServicesHome, type ServicesHome } from "./services-home.ts";
+
+const commands = ["local", "dev", "submit", "check"] as const;
+type Command = (typeof commands)[number];
+
+/** The command succeeds and its topology prints this, or it fails with this error. */
+type Outcome = { readonly prints: RegExp; readonly exitCode?: number } | { readonly error: RegExp };
+
+interface Row {
+  /** The main class, and options. */
+  readonly words: string;
+  /** True adds `--with redis`, except for `submit`, whose cluster has Redis. */
+  readonly hasRedis?: boolean;
+  /** An error must also have the same words in all commands. */
+  readonly outcome: Outcome;
+  /** The intended differences. */
+  readonly except?: Partial<Record<Command, Outcome>>;
+}
+
+const resourceInJar = { error: /inside the jar.*getResourceAsStream/s };
+
+const rows: readonly Row[] = [
+  { words: "ReadsConf --conf prefix=saw", outcome: { prints: /saw cow/ } },
+  { words: "OwnCluster --conf prefix=given", outcome: { prints: /given cow/ } },
+  { words: "UsesLibrary --jars json.jar", outcome: { prints: /5-long cow/ } },
+  { words: "UsesJedis", hasRedis: true, outcome: { prints: /jedis-OK cow/ } },
+  { words: "NeedsArgument", outcome: { error: /got 0 arguments/ } },
+  { words: "MissesFile", outcome: { error: /write data\/words\.txt in place of that path/ } },
+  { words: "MisspellsSpout", outcome: { error: /SL-JAVA-MISTAKE .*"wrods"/ } },
+  { words: "HidesException", outcome: { error: /first exception was NumberFormatException/ } },
+  { words: "CallsHost", hasRedis: true, outcome: { error: /add --allow-host far\.invalid/ } },
+  { words: "CallsHost --allow-host far.invalid", hasRedis: true, outcome: { error: /no machine has that name/ } },
+  {
+    words: "UsesLettuce",
+    hasRedis: true,
+    outcome: { prints: /lettuce-OK cow/ },
+    // It runs, but check cannot tell without seeing each write.
+    except: { check: { prints: /lettuce-OK cow.*observes only the writes of Jedis/, exitCode: 7 } },
+  },
+  {
+    words: "CountsWorkers --workers 2",
+    outcome: { prints: /workers=2 cow/ },
+    // check places the tasks itself.
+    except: { check: { error: /--workers does not work with check/ } },
+  },
+  {
+    words: "ReadsConf",
+    outcome: { error: /NullPointerException.*ReadsConf\.java:\d+/s },
+    // submit has ended before a bolt runs, so the worker's log has the exception.
+    except: { submit: { prints: /NullPointerException/ } },
+  },
+  {
+    words: "OpensResource",
+    outcome: { prints: /opened cow/ },
+    // A local run has a folder of resources, as an IDE does. A cluster has only the jar, and check predicts a cluster.
+    except: { submit: resourceInJar, check: resourceInJar },
+  },
+  {
+    words: "AnswersCalls",
+    outcome: { error: /a local run has none.*drpc call/s },
+    // Only a cluster has a DRPC server. check makes the calls that it is given.
+    except: { submit: { prints: /Activating spout calls/ }, check: { error: /SL-CHECK-CALLS.*--call/s } },
+  },
+];
+
+const path = join(import.meta.dirname, "projects", "four-commands");
+/** Seed 0 leaves out the runs with faults, which other tests cover. */
+const checkWords = ["--yes", "--seed", "0"];
+
+describe("one program in four commands", { skip: interopSkipped }, () => {
+  let lab: ServicesHome;
+  before(async () => {
+    lab = await createServicesHome();
+    await shareStorm(lab.home);
+    const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+    const context = { runtime, labHome: lab.home, onEvent: () => {} };
+    await buildJavaSources(context, { command: "local", path, argv: ["UsesLettuce"] });
+    const json = { group: "org.json", artifact: "json", version: "20240303", without: [] };
+    for (const jar of Object.values(await getArtifacts(runtime, [json], [])))
+      await copyFile(jar, lab.directory.join("json.jar"));
+    await lab.run(["up", "--zookeeper", "1", "--supervisors", "1", "--with", "redis"]);
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  /** Returns the error that the command has printed, or an empty text. */
+  async function assertOutcome(command: Command, { words, hasRedis }: Row, outcome: Outcome): Promise<string> {
+    const services = hasRedis && command !== "submit" ? ["--with", "redis"] : [];
+    // Only the JSON of a check has what the bolts have printed.
+    const format = "prints" in outcome ? ["--output", "json"] : [];
+    await using run = lab.start([
+      command,
+      path,
+      ...words.split(" "),
+      ...services,
+      ...(command === "check" ? [...checkWords, ...format] : []),
+    ]);
+    if (command === "dev") {
+      await run.waitForLine(/Save a file to run it again/, timeouts.largeCluster);
+      run.signal("SIGINT");
+    }
+    const { code } = await run.exit(timeouts.largeCluster);
+    const output = `${command}:\n${run.stdout}${run.stderr}`;
+    const [error = ""] = /^[x✗] SL-.*(\n .*)*/m.exec(run.stderr) ?? [];
+    if ("error" in outcome) {
+      assert.match(error, outcome.error, output);
+      return error;
+    }
+    assert.equal(error, "", output);
+    if (command !== "dev") assert.equal(code, outcome.exitCode ?? 0, output);
+    if (command === "submit") await assertWorkersPrint(outcome.prints);
+    else assert.match(output, outcome.prints);
+    return error;
+  }
+
+  async function assertWorkersPrint(pattern: RegExp): Promise<void> {
+    try {
+      await lab.runUntilMatch(["logs", "words", "--lines", "1000"], pattern);
+    } finally {
+      await lab.run(["kill", "words", "-w", "0"]);
+      await lab.runUntilMatch(["list"], /^(?![\s\S]*words)/);
+    }
+  }
+
+  for (const row of rows)
+    it(row.words, async () => {
+      let expected: string | undefined;
+      for (const command of commands) {
+        const different = row.except?.[command];
+        const error = await assertOutcome(command, row, different ?? row.outcome);
+        expected ??= error;
+        if (different === undefined) assert.equal(error, expected, `${command}:\n${error}\nlocal:\n${expected}`);
+      }
+    });
+});
