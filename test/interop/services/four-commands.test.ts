@@ -15,7 +15,7 @@ const commands = ["local", "dev", "submit", "check"] as const;
 type Command = (typeof commands)[number];
 
 /** The command succeeds and its topology prints this, or it fails with this error. */
-type Outcome = { readonly prints: RegExp; readonly exitCode?: number } | { readonly error: RegExp };
+type Outcome = { readonly prints: RegExp } | { readonly error: RegExp };
 
 interface Row {
   /** The main class, and options. */
@@ -34,7 +34,9 @@ const rows: readonly Row[] = [
   { words: "ReadsConf --conf prefix=saw", outcome: { prints: /saw cow/ } },
   { words: "OwnCluster --conf prefix=given", outcome: { prints: /given cow/ } },
   { words: "UsesLibrary --jars json.jar", outcome: { prints: /5-long cow/ } },
-  { words: "UsesJedis", hasRedis: true, outcome: { prints: /jedis-OK cow/ } },
+  { words: "UsesJedis", hasRedis: true, outcome: { prints: /jedis-OK cow/ },
+// check also reads its private Redis.
+except: { check: { prints: /"stored":\{"Redis":.*cow/ } } },
   { words: "NeedsArgument", outcome: { error: /got 0 arguments/ } },
   { words: "MissesFile", outcome: { error: /write data\/words\.txt in place of that path/ } },
   { words: "MisspellsSpout", outcome: { error: /SL-JAVA-MISTAKE .*"wrods"/ } },
@@ -46,7 +48,7 @@ const rows: readonly Row[] = [
     hasRedis: true,
     outcome: { prints: /lettuce-OK cow/ },
     // It runs, but check cannot tell without seeing each write.
-    except: { check: { prints: /lettuce-OK cow.*observes only the writes of Jedis/, exitCode: 7 } },
+    except: { check: { prints: /does not see the result.*lettuce-OK cow.*only the writes of Jedis/ } },
   },
   {
     words: "CountsWorkers --workers 2",
@@ -117,7 +119,8 @@ describe("one program in four commands", { skip: interopSkipped }, () => {
       return error;
     }
     assert.equal(error, "", output);
-    if (command !== "dev") assert.equal(code, outcome.exitCode ?? 0, output);
+    if (command === "check") assert.match(output, /"acked-or-failed","verdict":"holds"/);
+    else if (command !== "dev") assert.equal(code, 0, output);
     if (command === "submit") await assertWorkersPrint(outcome.prints);
     else assert.match(output, outcome.prints);
     return error;

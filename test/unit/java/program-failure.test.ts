@@ -210,8 +210,8 @@ describe("the error of a program that has failed", () => {
     assert.equal(why, "it was thrown at a.Main$Count.execute(Main.java:23)");
   });
 
-  it("does not suggest --jars for storm-lab local", () => {
-    assert.doesNotMatch(explain("java.lang.NoClassDefFoundError: b/C", { command: "local" }), /--jars/);
+  it("does not suggest --jars for storm-lab run", () => {
+    assert.doesNotMatch(explain("java.lang.NoClassDefFoundError: b/C", { command: "run" }), /--jars/);
   });
 
   it("does not blame an exception that was only logged", () => {

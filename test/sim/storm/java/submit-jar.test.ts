@@ -71,12 +71,9 @@ describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
     const result = await submit({ overrides: ["topology.workers=2"], jvmOptions: ["-Xmx1g"] });
     assert.deepEqual(result, { status: "finished", mainClass: "a.Main", topologies: [] });
     const [args = []] = started;
-    assert.deepEqual(
-      [args[0], args[1]?.replace(/-\w{12}\.jar/, ".jar")],
-      [
-        "-cp",
-        "/lab/java/local/submitter.jar:/storm/*:/storm/lib-common/*:/storm/lib-worker/*:/storm/extlib/*:/app.jar:/lab/launcher",
-      ],
+    assert.equal(
+      args[args.indexOf("-cp") + 1]?.replace(/-\w{12}\.jar/, ".jar"),
+      "/lab/java/local/submitter.jar:/storm/*:/storm/lib-common/*:/storm/lib-worker/*:/storm/extlib/*:/app.jar:/lab/launcher",
     );
     assert.deepEqual(args.slice(-4), ["-Xmx1g", "stormlab.submit.Submitter", "a.Main", "first"]);
     assert.match(readProperty(args, "storm.options"), /^topology\.workers%3D2,storm-lab\.submit\.run%3Drun-\d+$/);

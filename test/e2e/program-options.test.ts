@@ -1,0 +1,50 @@
+/** `local`, `dev`, `submit` and `check` use each shared option, or refuse it. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { exitCodes } from "../../src/platform/base/index.ts";
+import { createTemporaryDirectory, startStormLab, timeouts } from "../kit/index.ts";
+import { writeTopologyFile } from "./local-runs.ts";
+
+/** Each line is refused for its last option. */
+const refused = [
+  "local a.ts --jars a.jar",
+  "local a.jar --workers 7",
+  "dev a.ts --allow-host far",
+  "dev a.ts --debugger",
+  "dev a.ts --cluster --until idle",
+  "submit a.ts --with redis",
+  "submit a.jar --until=idle",
+  "submit a.jar --accept-state-loss",
+  "check a.ts --sql a.sql",
+  "check a.ts --artifacts a:b:1",
+  "check a.jar --workers 2",
+];
+
+for (const line of refused)
+  it(`refuses ${line}`, async () => {
+    await using run = startStormLab(line.split(" "));
+    await run.assertExit(exitCodes.usage, timeouts.command);
+    assert.match(run.stderr, new RegExp(`SL-COMMAND-VALUE .*${line.match(/--[\w-]+/g)?.at(-1)}`));
+  });
+
+const bolt = `prepare(conf, context, out) {
+  super.prepare(conf, context, out);
+  throw new Error("drink " + conf.drink);
+}`;
+
+it("check gives --conf to a topology in TypeScript, and a refused option after two dashes is the topology's", async () => {
+  await using folder = await createTemporaryDirectory();
+  const file = await writeTopologyFile(folder, { bolt, conf: '{ drink: "water" }' });
+  await using run = startStormLab(["check", file, "--conf", "drink=tea", "--", "--workers", "2"]);
+  await run.exit(timeouts.command);
+  assert.match(run.stderr, /drink tea/);
+});
+
+it("dev runs a topology in TypeScript in the workers of --workers", async () => {
+  await using folder = await createTemporaryDirectory();
+  await using run = startStormLab(["dev", await writeTopologyFile(folder, {}), "--workers", "2"]);
+  await run.waitForLine(/Save a file to run it again/, timeouts.command);
+  run.signal("SIGINT");
+  await run.exit(timeouts.command);
+  assert.match(run.stdout + run.stderr, /in 2 worker/);
+});
