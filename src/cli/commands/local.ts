@@ -68,7 +68,7 @@ export const localCommand = defineCommand({
   run: async (context, input) => {
     const file = await resolveProgramPath(input.args.file);
     const isJava = await isJavaProgram(file);
-    const settings = readProgramSettings(input.options, file, isJava);
+    const settings = readProgramSettings(input, file, isJava);
     const { request } = settings;
     const { until, debugger: opensDebugger } = input.options;
     if (isJava) {

@@ -59,7 +59,12 @@ export interface ProgramSettings {
 }
 
 /** Throws SL-COMMAND-VALUE, also for an option that `file` cannot use. */
-export function readProgramSettings(options: ProgramValues, file: string, isJava: boolean): ProgramSettings {
+export function readProgramSettings(
+  input: { readonly options: ProgramValues },
+  file: string,
+  isJava: boolean,
+): ProgramSettings {
+  const { options } = input;
   const { conf, workers, jars = [] } = options;
   const libraryWords = listWords({
     "--jars": options.jars?.join(","),
@@ -71,7 +76,7 @@ export function readProgramSettings(options: ProgramValues, file: string, isJava
   if (!isJava && onlyForJava !== undefined) throw onlyForJavaError(onlyForJava, file);
   return {
     overrides: [...conf, ...(workers === undefined ? [] : [`topology.workers=${workers}`])],
-    request: parseServiceRequest({ options: { with: [], ...options } }),
+    request: parseServiceRequest(input),
     libraries: {
       ...parseArtifactsOptions(options),
       jars: jars.map((path) => resolve(path)),

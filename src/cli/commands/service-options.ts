@@ -58,7 +58,7 @@ export const serviceOptions = [
 /** `--with` of `up` also has values that are no services. */
 interface ServiceInput {
   readonly options: {
-    readonly with: readonly (readonly string[])[];
+    readonly with?: readonly (readonly string[])[];
     readonly sql: readonly string[];
     readonly allowHost?: readonly string[];
   };
@@ -89,7 +89,7 @@ export interface ServiceRequest {
 }
 
 export function parseServiceRequest({ options }: ServiceInput): ServiceRequest {
-  const named = [...options.with.flat(), ...(options.sql.length > 0 ? ["mysql"] : [])];
+  const named = [...(options.with ?? []).flat(), ...(options.sql.length > 0 ? ["mysql"] : [])];
   return {
     services: allServices.filter((service) => named.includes(service)),
     sqlFiles: options.sql,

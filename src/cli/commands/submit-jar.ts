@@ -49,7 +49,7 @@ export async function runSubmitJar(
   for (const option of mavensOptions) {
     if (rest.includes(option)) warn(context, getCommandTranslator(context)("mavensOption", { option }));
   }
-  const { overrides, libraries } = readProgramSettings(options, path, true);
+  const { overrides, libraries } = readProgramSettings(input, path, true);
   const program = await askForProgram(context, { command: "submit", path, argv: rest });
   const opened = await openClient(context, input, "submit");
   const { runtime, conf } = opened;

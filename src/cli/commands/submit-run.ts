@@ -32,7 +32,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
   const file = await resolveProgramPath(input.args.file);
   const path = resolve(file);
   if (await isJavaProgram(path)) return (await import("./submit-jar.ts")).runSubmitJar(context, input, file);
-  const { overrides } = readProgramSettings(options, file, false);
+  const { overrides } = readProgramSettings(input, file, false);
   if (options.from !== undefined && options.inactive) throw inactiveRestoreError();
   exitAtHangup(process);
   const opened = await openClient(context, input, "submit");

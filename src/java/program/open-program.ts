@@ -49,7 +49,7 @@ export interface Program extends AsyncDisposable {
   /** The folder in which the program runs. */
   readonly workingFolder: string;
   readonly linked: LinkedJars;
-  /** The files of the Maven artifacts that a cluster gets, by their coordinates. Without a cluster, `linked` has them. */
+  /** The files of the Maven artifacts that a cluster gets, by coordinates. Without a cluster, `linked` has them. */
   readonly artifacts: Readonly<Record<string, string>>;
   readonly code: ProgramCode;
   readonly needs: Needs;

@@ -45,7 +45,7 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
   const startedMs = runtime.clock.monotonicMs();
   const file = await resolveProgramPath(input.args.file);
   const isJava = await isJavaProgram(file);
-  const settings = readProgramSettings(input.options, file, isJava);
+  const settings = readProgramSettings(input, file, isJava);
   if (!isJava && settings.request.services.includes("mysql"))
     throw onlyForJavaError(input.options.sql.length > 0 ? "--sql" : "--with mysql", file);
   const progress = new ProgressLine(context, runtime, t);
@@ -61,7 +61,8 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
       context,
       runtime,
       progress,
-      { ...input, file, isJava, settings },
+      input,
+      { file, isJava, settings },
       {
         signal: interrupted,
         onProgress: (each) => progress.show(each),
@@ -89,7 +90,8 @@ async function check(
   context: CommandContext,
   runtime: Runtime,
   progress: ProgressLine,
-  { rest, options, file, isJava, settings }: Input & { file: string; isJava: boolean; settings: ProgramSettings },
+  { rest, options }: Input,
+  { file, isJava, settings }: { file: string; isJava: boolean; settings: ProgramSettings },
   checkContext: FileCheckContext,
 ): Promise<CheckReport> {
   const { expect, result, seeds, exhaustive, seed, tuples } = options;

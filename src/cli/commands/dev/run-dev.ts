@@ -29,7 +29,7 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   const runtime = opened?.runtime ?? context.openRuntime({ name: "dev", level: "error" });
   const file = await resolveProgramPath(input.args.file);
   const isJava = await isJavaProgram(file);
-  const settings = readProgramSettings(input.options, file, isJava);
+  const settings = readProgramSettings(input, file, isJava);
   if (!isJava) await checkModuleFile(runtime, resolve(file));
   if (isJava && !file.endsWith(".jar")) await requireJdk(runtime);
   if (opened !== null) await prepareCluster(context, opened, isJava ? { isAgreed: input.options.fetchJdk } : null);

@@ -50,7 +50,7 @@ async function loadRun(input: DevInput, file: string, isJava: boolean, sessionId
       file,
       args: rest,
       replacesAny: options.replace,
-      settings: readProgramSettings(options, file, isJava),
+      settings: readProgramSettings(input, file, isJava),
     };
     return (context: CommandContext) => runOnCluster(context, run);
   }
@@ -63,9 +63,10 @@ async function loadRun(input: DevInput, file: string, isJava: boolean, sessionId
   return (context: CommandContext) => runLocal(context, localArgs);
 }
 
-function describeRun({ options, rest }: DevInput, file: string, isJava: boolean): LocalArgs {
+function describeRun(input: DevInput, file: string, isJava: boolean): LocalArgs {
+  const { options, rest } = input;
   return {
-    ...readProgramSettings(options, file, isJava),
+    ...readProgramSettings(input, file, isJava),
     file,
     args: rest,
     until: options.until,

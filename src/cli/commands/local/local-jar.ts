@@ -61,12 +61,7 @@ export async function runLocalJar(
   given: LocalStandby | null = null,
 ): Promise<number> {
   const { file: path, args: argv, overrides } = localArgs;
-  const workers = countWorkers(localArgs);
-  if (workers > localSlots)
-    throw badOptionError("--workers", `${workers}`, {
-      en: `at most ${localSlots} for Java without a cluster`,
-      zh: `不超过 ${localSlots} 的数（不使用集群的 Java）`,
-    });
+  requireSlots(localArgs);
   const conf = parseOverrides(overrides);
   const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
   const isRunByLab = process.env[labRunVariable] !== undefined;
@@ -136,6 +131,15 @@ export async function runLocalJar(
     traces?.flush();
   }
   return isRunByLab && hasGivenUp ? exitCodes.deadline : exitCodes.done;
+}
+
+function requireSlots(localArgs: LocalArgs): void {
+  const workers = countWorkers(localArgs);
+  if (workers > localSlots)
+    throw badOptionError("--workers", `${workers}`, {
+      en: `at most ${localSlots} for Java without a cluster`,
+      zh: `不超过 ${localSlots} 的数（不使用集群的 Java）`,
+    });
 }
 
 async function printLastWarnings(context: CommandContext, program: JavaProgram | null): Promise<void> {

@@ -151,10 +151,7 @@ async function createRunner(
   { name, components, conf }: CapturedTopology,
   { calls, partitions, topics, servers }: RunInput,
 ): Promise<Omit<Runner, typeof Symbol.asyncDispose>> {
-  const unknownSpouts = reachesKafka(code.calls, components) ? [kafka] : [];
-  const reached = [...new Set([...listOutside(code.calls, conf), ...unknownSpouts, ...servers.unobserved])].filter(
-    (each) => !servers.replaced.includes(each),
-  );
+  const reached = listReached(code, { components, conf }, servers);
   const outside = reached.filter((each) => each !== fileWrites || !hasOverlay);
   const reachesServers = outside.some((each) => each !== fileWrites && each !== childProcesses);
   const hasChildren = outside.includes(childProcesses);
@@ -225,6 +222,18 @@ async function createRunner(
     topology,
     run: (scenario, signal) => choice.run(signal, (kind) => runIn(kind, scenario, signal)),
   };
+}
+
+/** Returns what the program reaches outside its process, in the words of `listOutside`. */
+function listReached(
+  code: ProgramCode,
+  { components, conf }: Omit<CapturedTopology, "name">,
+  servers: PrivateServers,
+): string[] {
+  const unknownSpouts = reachesKafka(code.calls, components) ? [kafka] : [];
+  return [...new Set([...listOutside(code.calls, conf), ...unknownSpouts, ...servers.unobserved])].filter(
+    (each) => !servers.replaced.includes(each),
+  );
 }
 
 /** Other options may name a port, or a collector that does not fit ours. */
