@@ -1,3 +1,4 @@
+/** Finds the readable names of components in what nimbus answers: ours or Apache Storm's, for TypeScript or Java. */
 import { getComponentConf, type StormTopology } from "../../platform/wire/thrift/index.ts";
 import { ComponentNames, readComponentLabel } from "../topology/index.ts";
 import { labelLinearBolt, labelTridentComponent } from "./java-labels.ts";
