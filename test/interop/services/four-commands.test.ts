@@ -34,9 +34,13 @@ const rows: readonly Row[] = [
   { words: "ReadsConf --conf prefix=saw", outcome: { prints: /saw cow/ } },
   { words: "OwnCluster --conf prefix=given", outcome: { prints: /given cow/ } },
   { words: "UsesLibrary --jars json.jar", outcome: { prints: /5-long cow/ } },
-  { words: "UsesJedis", hasRedis: true, outcome: { prints: /jedis-OK cow/ },
-// check also reads its private Redis.
-except: { check: { prints: /"stored":\{"Redis":.*cow/ } } },
+  {
+    words: "UsesJedis",
+    hasRedis: true,
+    outcome: { prints: /jedis-OK cow/ },
+    // check also reads its private Redis.
+    except: { check: { prints: /"stored":\{"Redis":.*cow/ } },
+  },
   { words: "NeedsArgument", outcome: { error: /got 0 arguments/ } },
   { words: "MissesFile", outcome: { error: /write data\/words\.txt in place of that path/ } },
   { words: "MisspellsSpout", outcome: { error: /SL-JAVA-MISTAKE .*"wrods"/ } },
