@@ -43,3 +43,11 @@ describe("check of a pipeline from Kafka into MySQL", { skip: interopSkipped }, 
       await java.assertNothingLeft();
     });
 });
+
+it("check blames the field of a windowed bolt that writes its totals to MySQL", { skip: interopSkipped }, async () => {
+  await using java = await createJavaCheck();
+  await using run = java.start("--output", "json", join(repositoryRoot, "test", "corpus", "window-totals"));
+  await run.exit(timeouts.test);
+  assert.match(run.stdout, /^\{/, run.stderr);
+  assertExpectation("// check: fails state-in-memory in store", JSON.parse(run.stdout) as CheckReport);
+});

@@ -71,6 +71,8 @@ export function explainLostWrites(
  * The first write has marked it as seen.
  */
 export function findInterruptedWrites(reference: RunSummary, run: RunSummary, view: ComparedView): Evidence | null {
+  // A bolt that writes the totals of a field writes fewer of them after its death, although it ignores nothing.
+  if (listFieldViews(reference, view.component).length > 0) return null;
   const own = listExecutions(run, view);
   for (const interrupted of own.filter(({ diedAt, hasReturned }) => diedAt !== null && !hasReturned)) {
     const tuple = formatValue(interrupted.event.values);

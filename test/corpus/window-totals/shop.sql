@@ -1,0 +1,1 @@
+CREATE TABLE totals (shop VARCHAR(20) PRIMARY KEY, amount INT);
