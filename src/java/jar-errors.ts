@@ -99,8 +99,8 @@ export const jarFailedError = defineError({
     zh: "Java 程序出错退出了，原因见 Java 的输出。",
   },
   hint: {
-    en: "Correct the program, or write its arguments after its class.",
-    zh: "改正程序，或在类名后面写上它需要的参数。",
+    en: "Read the first exception in the output. If the program needs arguments, write them after its class.",
+    zh: "查看输出里的第一个异常。如果程序需要参数，请写在类名后面。",
   },
   exitCode: exitCodes.refused,
 });

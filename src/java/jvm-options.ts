@@ -23,6 +23,9 @@ const tuning: Readonly<Record<JvmRole, readonly string[]>> = {
 /** With this option, the exception of a connection names the address. */
 const addressesInExceptions = "-Djdk.includeInExceptions=hostInfo";
 
+/** Spring Boot would configure Storm's Log4j anew, or fail since Logback is not the logger that runs. */
+const noSpringLogging = "-Dorg.springframework.boot.logging.LoggingSystem=none";
+
 /**
  * Java 8 let libraries look into its own classes. Old versions of Spring need that, and so does Kryo for a persistent
  * window. Java 17 allows it only for packages that are opened at its start.
@@ -46,5 +49,6 @@ export async function listJvmOptions(
     ...(hasModules ? openPackages.map((name) => `--add-opens=java.base/${name}=ALL-UNNAMED`) : []),
     ...listUtf8Options(isTerminal),
     addressesInExceptions,
+    noSpringLogging,
   ];
 }

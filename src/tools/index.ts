@@ -77,6 +77,7 @@ export {
   versionPattern,
 } from "./apache/software.ts";
 export {
+  createXml,
   findXml,
   formatXml,
   isXmlProblem,

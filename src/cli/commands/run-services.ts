@@ -7,6 +7,7 @@ import { getServiceAddress, serviceTitles } from "../../services/index.ts";
 import {
   chooseDatabase,
   createServiceClient,
+  listLoadedDatabases,
   readSqlFiles,
   type ServiceClient,
   type ServiceEvent,
@@ -28,7 +29,7 @@ const texts = {
     zh: "{title} 已经在 {address} 运行。topology 会使用它和它已有的数据，之后它继续运行。",
   },
   ended: { en: "{title} has ended. Its last message: {lastWords}", zh: "{title} 退出了。它最后的消息：{lastWords}" },
-  loaded: { en: "Loaded {file}.", zh: "已载入 {file}。" },
+  loaded: { en: "Loaded {file} into the database {names}.", zh: "已把 {file} 载入数据库 {names}。" },
 } as const satisfies Catalogue;
 
 /** Resolves when the services serve; disposing ends them. `databases`: see `prepareDatabases`. */
@@ -48,10 +49,7 @@ export async function startRunServices(
   return scope;
 }
 
-/**
- * Creates the `databases` that a program names, and loads the files. The first database gets the tables of a file that
- * names none. If the program names none either, they go into one with the file's name.
- */
+/** Creates the `databases` that a program names, and loads each file into the one of `chooseDatabase`. */
 export async function prepareDatabases(
   context: CommandContext,
   client: ServiceClient,
@@ -60,9 +58,13 @@ export async function prepareDatabases(
 ): Promise<void> {
   if (databases.length > 0) await client.createDatabases(databases);
   for (const file of files) {
-    const errors = await client.loadSql(file, databases[0] ?? null);
+    const database = chooseDatabase(file, databases);
+    const errors = await client.loadSql(file, database);
+    const names = escapeControls(listLoadedDatabases(file, database).join(", "));
     for (const error of errors) warn(context, escapeControls(`${file.path}: ${error}`));
-    context.stderr.write(`${createTranslator(texts, context.globals.language)("loaded", { file: file.path })}\n`);
+    context.stderr.write(
+      `${createTranslator(texts, context.globals.language)("loaded", { file: file.path, names })}\n`,
+    );
   }
 }
 
@@ -74,9 +76,10 @@ export async function prepareDatabasesOnce(
   databases: readonly string[],
 ): Promise<void> {
   const client = createServiceClient(runtime);
-  const [first] = paths;
-  const isLoaded = first === undefined || (await client.hasDatabase(chooseDatabase(first, databases[0] ?? null)));
-  await prepareDatabases(context, client, isLoaded ? [] : await readSqlFiles(runtime, paths), databases);
+  const files = await readSqlFiles(runtime, paths);
+  const [first] = files;
+  const isLoaded = first === undefined || (await client.hasDatabase(chooseDatabase(first, databases)));
+  await prepareDatabases(context, client, isLoaded ? [] : files, databases);
 }
 
 function printServiceEvent(context: CommandContext, event: ServiceEvent): void {

@@ -5,6 +5,9 @@ import type { JarFile } from "./jar-file.ts";
 /** A jar that storm-lab has compiled has this file, with the version of the Storm that its sources were written for. */
 export const builtForFile = "META-INF/storm-lab/storm-version";
 
+/** Each jar that storm-lab has compiled has this empty file. Such a jar contains no library. */
+export const compiledMark = "META-INF/storm-lab/compiled";
+
 const stormArtifact = /^storm-(core|client|server)$/;
 
 /** Returns null if the jar does not tell, or if its poms name several versions. */

@@ -8,8 +8,8 @@ const tags = {
   ...{ utf8: 1, long: 5, double: 6, class: 7, string: 8, field: 9, method: 10, interfaceMethod: 11, nameAndType: 12 },
   ...{ methodHandle: 15, invokeDynamic: 18 },
 } as const;
-export const accessFlags = { private: 0x2, static: 0x8, abstract: 0x400 } as const;
-export const opcodes = { invokeSpecial: 183, invokeStatic: 184 } as const;
+export const accessFlags = { public: 0x1, private: 0x2, static: 0x8, interface: 0x200, abstract: 0x400 } as const;
+export const opcodes = { getStatic: 178, putStatic: 179, invokeSpecial: 183, invokeStatic: 184 } as const;
 
 /** A field or a method. */
 export interface Member {

@@ -20,6 +20,7 @@ import { findFluxJars } from "./flux.ts";
 import { JarFile } from "./jar-file.ts";
 import { formatBundledStormWarning, formatLinkWarning, linkCheckVariable, linkError } from "./link-errors.ts";
 import { findLinkProblems, type LinkProblem } from "./link-problems.ts";
+import { listSharedPackages, relocateLibraries, sharedLibraries } from "./shared-libraries.ts";
 import { findChange } from "./storm-changes.ts";
 
 type LinkContext = JavaContext<LinkEvent>;
@@ -95,9 +96,26 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   for (const { path } of jars.filter((jar) => hasStorm(jar) && !basename(jar.path).startsWith("jstorm-core-")))
     onEvent({ type: "jarWarning", text: formatBundledStormWarning({ ...facts, jar: path }) });
   if (isOld) onEvent({ type: "oldStormDetected", builtFor });
-  const copies = await writeCopies(context, adapted);
   const count = options.jars.length;
+  const own = await keepOwnLibraries(context, options, adapted.slice(0, count));
+  const copies = await writeCopies(context, [...own, ...adapted.slice(count)]);
   return { ...copies, paths: copies.paths.slice(0, count), front: copies.paths.slice(count) };
+}
+
+/** Lets the program use its own version of a library, where Storm's does not fit. */
+async function keepOwnLibraries(
+  context: LinkContext,
+  options: LinkOptions,
+  adapted: readonly AdaptedJar[],
+): Promise<readonly AdaptedJar[]> {
+  const { fs } = context.runtime;
+  const jars = adapted.map(({ jar }) => jar);
+  const packages = listSharedPackages(jars, await findStormJars(fs, options.stormHome));
+  const names = packages.flatMap((each) => sharedLibraries[each] ?? []);
+  const storm = await Promise.all(names.map((each) => openStormJars(fs, options.stormHome, each)));
+  return relocateLibraries(adapted, packages, storm.flat(), async (jobs) =>
+    rewriteClasses(await requireRewriter(context, options), jobs),
+  );
 }
 
 /** A program for the cluster often has a branch with a LocalCluster, so the jars of the daemons always count. */

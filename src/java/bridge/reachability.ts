@@ -18,11 +18,20 @@ const callbacks = ["run:()V", "call:()Ljava/lang/Object;", "readObject:(Ljava/io
 /** A method that catches one of these expects that something is missing. */
 const linkageError = /^java\/lang\/(Linkage|NoClassDefFound|NoSuchMethod|NoSuchField|IncompatibleClassChange)Error$/;
 
-/** `skipped` matches the names of classes whose methods will not run. */
-export function findReachable(classPath: ClassPath, mainClass: string, skipped?: RegExp): Reachable {
+/** `skipped` matches the names of classes whose methods will not run. Each method of `roots` may run, too. */
+export function findReachable(
+  classPath: ClassPath,
+  mainClass: string,
+  skipped?: RegExp,
+  roots: readonly ClassFile[] = [],
+): Reachable {
   const analysis = new Analysis(classPath, skipped);
   analysis.follow({ owner: mainClass, name: "main", descriptor: "([Ljava/lang/String;)V" });
-  return analysis.finish();
+  // What `main` reaches comes first.
+  const ofMain = analysis.finish();
+  for (const { name: owner, members } of roots)
+    for (const { name, descriptor } of members.values()) analysis.follow({ owner, name, descriptor });
+  return roots.length === 0 ? ofMain : analysis.finish();
 }
 
 class Analysis {

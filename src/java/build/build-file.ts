@@ -28,6 +28,8 @@ export interface ResourceFolder {
   readonly includes?: readonly string[];
   /** Patterns of files that stay out. Default: none. */
   readonly excludes?: readonly string[];
+  /** True means that Maven puts the pom's properties into the files. Default: false. */
+  readonly isFiltered?: boolean;
 }
 
 export const emptyBuildFile: BuildFile = {
@@ -60,10 +62,13 @@ const ofRunningStorm = [
   /^(com\.esotericsoftware[\w.]*:(kryo|minlog|reflectasm)|org\.apache\.storm:(storm-)?shaded-deps)$/,
 ];
 
-/** False for Storm itself, for its logging and its serializer, and for Lombok. storm-lab has its own of each. */
+/** storm-lab has its own Lombok. Spring Boot's tools would end `main` with an exception, and start it again. */
+const developmentTools = ["org.projectlombok:lombok", "org.springframework.boot:spring-boot-devtools"];
+
+/** False for Storm itself, for its logging and its serializer, and for the tools of an IDE. */
 export function isProgramLibrary(name: ArtifactName): boolean {
   const text = `${name.group}:${name.artifact}`;
-  return !isStorm(name) && text !== "org.projectlombok:lombok" && !ofRunningStorm.some((each) => each.test(text));
+  return !isStorm(name) && !developmentTools.includes(text) && !ofRunningStorm.some((each) => each.test(text));
 }
 
 function isStorm(name: ArtifactName): boolean {

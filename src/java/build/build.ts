@@ -1,4 +1,5 @@
 /** Compiles Java sources into a jar. The jar is kept under a checksum of all that it was made from. */
+
 import { createHash } from "node:crypto";
 import { basename, dirname, resolve } from "../../platform/base/paths.ts";
 import { zip } from "../../platform/base/zip.ts";
@@ -11,7 +12,7 @@ import {
   readLocalJavaFacts,
   requireJava,
 } from "../../tools/index.ts";
-import { builtForFile } from "../bridge/built-for.ts";
+import { builtForFile, compiledMark } from "../bridge/built-for.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
 import { compileFailedError, formatCompileErrors, isMissingCode, mainClassError } from "./build-errors.ts";
@@ -21,6 +22,7 @@ import { findLibraries } from "./libraries.ts";
 import { buildWithMaven } from "./maven-build.ts";
 import { findProgram, getWorkingFolder, type ProgramFiles, type ProgramName, readProgramFiles } from "./program.ts";
 import { noLibraries, resolveArtifacts } from "./resolve-artifacts.ts";
+import { readResource } from "./resource-filter.ts";
 import { SourceTree } from "./source-tree.ts";
 
 export interface BuildOptions extends ProgramName {
@@ -99,8 +101,8 @@ async function buildJar(
   const { fs, random } = context.runtime;
   const { sources, resources, projects } = program;
   const [{ folder, build }] = projects;
-  const files = new Map<string, Uint8Array>();
-  for (const [name, path] of resources) files.set(name, await fs.readFile(path));
+  const files = new Map<string, Uint8Array>([[compiledMark, new Uint8Array()]]);
+  for (const [name, path] of resources) files.set(name, await readResource(fs, projects, path));
   const libraryStats = await Promise.all(tools.libraries.map((path) => fs.stat(path)));
   const texts = sources.map(({ name, text }) => [name, text]);
   const sizes = [...files].map(([name, bytes]) => [name, bytes.length]);

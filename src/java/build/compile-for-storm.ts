@@ -2,12 +2,16 @@
  * Compiles sources against the Storm that they were written for.
  * Their jar then runs on today's Storm, as any old jar does.
  */
+
+import { basename } from "../../platform/base/paths.ts";
 import { type Java, javaMin, type PinnedLibrary, pinnedLibraries } from "../../tools/index.ts";
+import { sharedLibraries } from "../bridge/shared-libraries.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { installStorm1 } from "../storm-home.ts";
 import type { BuildFile } from "./build-file.ts";
 import { type Compilation, compile } from "./javac.ts";
 import { installLibraries, usesPackage } from "./libraries.ts";
+import { keepsParameterNames } from "./pom.ts";
 import { hasStorm1Signatures, looksLikeStorm1, type SourceFile } from "./source-file.ts";
 
 export interface Tools {
@@ -34,6 +38,9 @@ const oldLibraries: Readonly<Record<string, PinnedLibrary>> = {
   "com.esotericsoftware.kryo": "kryo",
 };
 
+/** These versions read the program's classes themselves, and do not know those of Java 17. */
+const oldSpring = /\/spring-core-([2-4]|5\.[0-2])\.[^/]*$/;
+
 /** No other Storm mends an error of syntax, or a package that is not Storm's. */
 const notOfStorm = [
   / expected$|^(illegal |unclosed |reached end of file|not a statement)/,
@@ -52,10 +59,14 @@ export async function compileForAnyStorm(
   const { java } = tools;
   // Nodes may have an older Java than this machine.
   const release = Math.min(java.version, Math.max(javaMin, build.release ?? 0));
+  const oldRelease = tools.libraries.some((path) => oldSpring.test(path)) ? Math.max(8, build.release ?? 0) : release;
   const [lombok = null] = await installLibraries(context, usesPackage(sources, "lombok") ? ["lombok"] : []);
   const compileFor = async (target: Target): Promise<StormCompilation> => {
-    const classPath = [...(await listStormJars(context, sources, target, tools.storm)), ...tools.libraries];
-    const compilation = await compile(context, { java, sources, release, classPath, lombok });
+    const storm = await listStormJars(context, sources, target, tools.storm);
+    const classPath = [...storm.filter((path) => !isShared(path)), ...tools.libraries, ...storm.filter(isShared)];
+    const options = { java, sources, classPath, lombok, keepsParameterNames: keepsParameterNames(build.poms) };
+    const old = oldRelease < release ? await compile(context, { ...options, release: oldRelease }) : null;
+    const compilation = old?.errors.length === 0 ? old : await compile(context, { ...options, release });
     return { ...compilation, builtFor: chooseVersion(sources, target, build.stormVersion) };
   };
   const [first, ...others] = listTargets(sources, build.stormVersion);
@@ -76,6 +87,11 @@ export async function compileForAnyStorm(
 export async function installCompilerLibraries(context: JavaContext<BuildEvent>): Promise<void> {
   await installStorm1(context);
   await installLibraries(context, Object.keys(pinnedLibraries) as PinnedLibrary[]);
+}
+
+/** True for a library of Storm's of which the project's own version counts. */
+function isShared(path: string): boolean {
+  return Object.values(sharedLibraries).some((file) => file.test(basename(path)));
 }
 
 function listTargets(sources: readonly SourceFile[], declared: string | null): [Target, ...Target[]] {

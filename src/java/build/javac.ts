@@ -14,6 +14,8 @@ export interface CompileOptions {
   readonly classPath: readonly string[];
   /** The Java that the classes are for; at most that of `java`. */
   readonly release: number;
+  /** Default: false. */
+  readonly keepsParameterNames?: boolean;
   /** The jar of Lombok, which writes methods while javac works. Null: the sources do not use it. */
   readonly lombok: string | null;
 }
@@ -39,7 +41,7 @@ const generatorClass = "com/sun/tools/javac/jvm/Code$State";
 /** Compiles copies in UTF-8, under the names that javac demands. Throws SL-APACHE-JAVA if this Java has no compiler. */
 export async function compile(
   { runtime, labHome }: Pick<JavaContext, "runtime" | "labHome">,
-  { java, sources, classPath, release, lombok }: CompileOptions,
+  { java, sources, classPath, release, lombok, keepsParameterNames = false }: CompileOptions,
 ): Promise<Compilation> {
   const { fs } = runtime;
   await using work = await createTemporaryFolder(runtime, "storm-lab-javac-");
@@ -62,6 +64,7 @@ export async function compile(
     release: release < java.version ? release : null,
     options: [
       ...(lombok === null ? ["-proc:none"] : ["-processorpath", lombok]),
+      ...(keepsParameterNames ? ["-parameters"] : []),
       "-g",
       "-Xlint:none",
       "-Xmaxerrs",

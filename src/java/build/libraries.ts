@@ -20,17 +20,30 @@ import { listClassNames, listLikelyPackages, listPackages, type SourceFile } fro
 
 /**
  * These serve where no pom brings them: for single files, for finished jars, and for a Storm that is gone.
- * `file` matches the name of a jar that has the package, too.
+ * `file` matches the name of a jar that has the package, too, and `neededBy` that of one which takes it for granted.
  */
-const implied: ReadonlyArray<{ packageName: string; file: RegExp; libraries: readonly PinnedLibrary[] }> = [
+const implied: ReadonlyArray<{
+  packageName: string;
+  file: RegExp;
+  neededBy?: RegExp;
+  libraries: readonly PinnedLibrary[];
+}> = [
   { packageName: "com.google.common", file: /^guava-/, libraries: ["guava"] },
   { packageName: "org.json.simple", file: /^json[-_]simple/, libraries: ["jsonSimple"] },
   { packageName: "org.joda.time", file: /^joda-time-/, libraries: ["jodaTime"] },
   { packageName: "org.apache.commons.collections", file: /^commons-collections-3/, libraries: ["commonsCollections"] },
   { packageName: "clojure", file: /^clojure-\d/, libraries: ["clojure"] },
-  { packageName: "javax.xml.bind", file: /^jaxb-(impl|runtime)-/, libraries: ["jaxbApi", "jaxbRuntime"] },
+  {
+    packageName: "javax.xml.bind",
+    file: /^jaxb-(impl|runtime)-/,
+    neededBy: /^hibernate-(core|validator)-[45]/,
+    libraries: ["jaxbApi", "jaxbRuntime"],
+  },
   { packageName: "com.alibaba.jstorm", file: /^jstorm-core-/, libraries: ["jstorm"] },
 ];
+
+/** Storm 0.x and 1.x bring this for their UI. It comes last, since it would hide the one of a program's web server. */
+const oldServletApi = /\/servlet-api-2[^/]*$/;
 
 /** Other jars are not read, since Kafka and Scala alone have 10,000 classes. */
 const connectorFile = /storm|trident|spout|bolt/i;
@@ -75,15 +88,17 @@ export async function findLibraries(context: JavaContext<BuildEvent>, files: Pro
   const absent = implied.filter(({ file }) => !jars.some((path) => file.test(basename(path))));
   const connectors = await readConnectorClasses(context.runtime.fs, jars);
   const lacking = absent.filter(
-    ({ packageName }) =>
-      usesPackage(sources, packageName) || connectors.some((bytes) => bytes.includes(toFolder(packageName))),
+    ({ packageName, neededBy }) =>
+      jars.some((path) => neededBy?.test(basename(path))) ||
+      usesPackage(sources, packageName) ||
+      connectors.some((bytes) => bytes.includes(toFolder(packageName))),
   );
   const supplied = await installLibraries(
     context,
     lacking.flatMap(({ libraries }) => libraries),
   );
   return {
-    jars: [...jars, ...supplied],
+    jars: [...jars, ...supplied].sort((a, b) => Number(oldServletApi.test(a)) - Number(oldServletApi.test(b))),
     failure: resolved.find(({ failure }) => failure !== null)?.failure ?? null,
     remember: async () => {
       for (const each of resolved) await each.remember();

@@ -25,13 +25,24 @@ const foreignPackage = /^(javax?|backtype\.storm|storm\.trident|org\.apache)(\.|
 
 /** Spring finds its beans by their annotations, so no code names them. */
 const springContext = /\b(SpringApplication(Builder)?|\w+(Xml|Config)ApplicationContext)\b/;
-const springBean = /@(Component|Service|Repository|Configuration|(Rest)?Controller|Mapper|Entity)\b/;
+const springBean =
+  /@(\w+\.)*(Component|Service|Repository|(SpringBoot)?Configuration|(Rest)?Controller(Advice)?|Mapper|Entity|Named|Web(Listener|Filter|Servlet))\b/;
+/** MyBatis loads all classes of the packages that follow these words. */
+const scannedPackages =
+  /(?:type-?(?:aliases|handlers)-?package|"basePackage"|<package\s|@MapperScan)\W+(?:(?:value|name|basePackages)\W+)?([\w.*]+(?:"?\s*[,;]\s*"?[\w.*]+)*)/gi;
 
-/** `names`: further classes that the program may load, by their full names, such as those in its resources. */
+/** What leads a framework to classes that no code names. */
+export interface FrameworkInput {
+  /** The texts of the program's settings. */
+  readonly settings: readonly string[];
+  /** The folders of the projects on its class path. */
+  readonly folders: readonly string[];
+}
+
 export async function collectNeeded(
   tree: SourceTree,
   first: SourceFile,
-  names: readonly string[],
+  { settings, folders }: FrameworkInput,
   scope: SearchScope,
 ): Promise<SourceFile[]> {
   const finder = new TypeFinder(tree, scope);
@@ -48,7 +59,16 @@ export async function collectNeeded(
     const [, packageName = "", type = ""] = /^(?:(.*)\.)?([^.$]+)/.exec(name) ?? [];
     await add(from, packageName, new Set([type]));
   };
-  for (const name of names) await addByName(first, name);
+  const addAll = async (isWanted: (source: SourceFile) => boolean) => {
+    for (const folder of folders)
+      for (const each of (await tree.readBelow(folder)).filter(isWanted))
+        await add(each, each.packageName, new Set([each.name]));
+  };
+  const addScanned = async (text: string) => {
+    for (const pattern of listScannedPackages(text)) await addAll(({ packageName }) => pattern.test(packageName));
+  };
+  for (const name of new Set(settings.flatMap(listClassNames))) await addByName(first, name);
+  for (const text of settings) await addScanned(text);
   // The set grows while it is read.
   for (const source of needed) {
     const identifiers = listIdentifiers(source);
@@ -61,11 +81,17 @@ export async function collectNeeded(
     if (identifiers.has("forName") || identifiers.has("loadClass"))
       await add(source, source.packageName, new Set(source.literals.map((literal) => literal.slice(1, -1))));
     for (const name of source.literals.flatMap(listClassNames)) await addByName(source, name);
-    if (scope.project !== null && springContext.test(source.code))
-      for (const bean of await tree.readBelow(scope.project))
-        if (springBean.test(bean.code)) await add(source, bean.packageName, new Set([bean.name]));
+    if (springContext.test(source.code)) await addAll(({ code }) => springBean.test(code));
+    await addScanned(source.text);
   }
   return [...needed];
+}
+
+/** Each pattern matches the name of a package, and those below it. */
+function listScannedPackages(text: string): RegExp[] {
+  return [...text.matchAll(scannedPackages)]
+    .flatMap(([, names = ""]) => names.match(/[\w.*]+/g) ?? [])
+    .map((name) => new RegExp(`^${name.replaceAll(".", "\\.").replaceAll(/(\\\.)?\*+/g, ".*")}(\\.|$)`));
 }
 
 class TypeFinder {

@@ -4,6 +4,7 @@
  */
 import {
   createPomReader,
+  createXml,
   findXml,
   hasName,
   type PomReader,
@@ -42,6 +43,29 @@ export function parsePom(poms: Poms): BuildFile {
   };
 }
 
+/** Returns undefined if the poms do not define it. */
+export function readPomProperty(poms: Poms, name: string): string | undefined {
+  const reference = `\${${name}}`;
+  const value = createPomReader(poms)(createXml("value", reference));
+  return value === reference ? undefined : value;
+}
+
+/** Returns null unless the poms inherit from Spring Boot's parent, which has settings for the build. */
+export function readBootVersion(poms: Poms): string | null {
+  const read = createPomReader(poms);
+  const child = poms.find((pom) => read(pom, "parent", "artifactId") === "spring-boot-starter-parent");
+  return (child && read(child, "parent", "version")) ?? null;
+}
+
+/** True if javac gets `-parameters`. That decides by which names a statement of MyBatis finds its arguments. */
+export function keepsParameterNames(poms: Poms): boolean {
+  const read = createPomReader(poms);
+  const asksForThem = (element: XmlElement): boolean =>
+    read(element) === (/^(maven\.compiler\.)?parameters$/.test(element.name) ? "true" : "-parameters") ||
+    element.children.some(asksForThem);
+  return Number.parseInt(readBootVersion(poms) ?? "", 10) >= 2 || poms.some(asksForThem);
+}
+
 function readDependency(element: XmlElement, managed: readonly XmlElement[], read: PomReader) {
   const own = readArtifact(element, read);
   const entry = managed.find((each) => hasName(readArtifact(each, read), own)) ?? element;
@@ -57,6 +81,7 @@ function readRelease(poms: readonly XmlElement[], plugins: readonly XmlElement[]
   const releases = [
     ...poms.flatMap((pom) => names.map((name) => read(pom, "properties", `maven.compiler.${name}`))),
     ...plugins.flatMap((plugin) => names.map((name) => read(plugin, "configuration", name))),
+    ...(readBootVersion(poms) === null ? [] : poms.map((pom) => read(pom, "properties", "java.version"))),
   ];
   return releases.map((release) => Number(release?.replace(/^1\./, ""))).find((release) => release > 0) ?? null;
 }
@@ -71,11 +96,13 @@ function readResources(element: XmlElement, read: PomReader): ResourceFolder {
     ...(target === undefined || /\$\{|\.\.|^\//.test(target) ? {} : { target }),
     ...(includes.length === 0 ? {} : { includes }),
     ...(excludes.length === 0 ? {} : { excludes }),
+    ...(read(element, "filtering") === "true" ? { isFiltered: true } : {}),
   };
 }
 
 /** Each plugin has the element at another depth. */
 function findMainClasses(element: XmlElement, read: PomReader): string[] {
-  if (element.name === "mainClass") return [read(element) ?? ""].filter((name) => name !== "");
+  if (element.name === "mainClass" || element.name === "start-class")
+    return [read(element) ?? ""].filter((name) => name !== "");
   return element.children.flatMap((child) => findMainClasses(child, read));
 }

@@ -1,4 +1,5 @@
 /** Finds the programs in a Java source file or folder, and the files that one of them needs. */
+
 import { basename, dirname, join, resolve } from "../../platform/base/paths.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import type { JarCommand } from "../jar-errors.ts";
@@ -6,8 +7,9 @@ import { noSourceError, otherLanguageError } from "./build-errors.ts";
 import { findFluxProgram } from "./flux-project.ts";
 import { chooseMainClass, listChoices, type MainClass, type ProgramChoice, type Programs } from "./main-class.ts";
 import { collectNeeded } from "./needed-sources.ts";
+import { readPomProperty } from "./pom.ts";
 import { findProject, listOwnJars, listResources, type Project } from "./project.ts";
-import { listClassNames, type SourceFile } from "./source-file.ts";
+import type { SourceFile } from "./source-file.ts";
 import { isSourcePath, SourceTree } from "./source-tree.ts";
 
 /** What the user has typed. */
@@ -37,7 +39,7 @@ export interface ProgramFiles {
 /** The languages that storm-lab does not compile, by the file of their build tool. */
 const otherLanguages = { "build.sbt": "Scala", "project.clj": "Clojure" } as const;
 /** Frameworks read the names of classes from such resources. */
-const settingsFile = /\.(properties|ya?ml|xml)$|^META-INF\/services\//;
+const settingsFile = /\.(properties|ya?ml|xml|factories)$|^META-INF\/services\//;
 
 /**
  * Returns true for a file `.java`, and for a folder with Java sources, or with the build file of a program
@@ -115,16 +117,40 @@ export async function readProgramFiles(
   given: string | null,
 ): Promise<ProgramFiles> {
   const project = await findProject(tree, main.path, given);
-  const ownResources = await listResources(tree, project);
   const repository = given !== null && given.length < project.root.length ? given : project.root;
   const scope = project.isLoose ? { project: null, repository: null } : { project: project.folder, repository };
-  const sources = await collectNeeded(tree, main, await listNamedClasses(tree.fs, ownResources), scope);
-  const found = project.isLoose ? [] : await findProjects(tree, sources, repository);
-  const others = found.filter(({ folder, buildFiles }) => folder !== project.folder && buildFiles.length > 0);
-  const otherResources = await Promise.all(others.map((each) => listResources(tree, each)));
-  const jars = await Promise.all([project, ...others].map((each) => listOwnJars(tree, each)));
-  const resources = new Map([...otherResources, ownResources].flatMap((each) => [...each]));
-  return { projects: [project, ...others], sources, resources, jars: jars.flat() };
+  const others: Project[] = [];
+  // The settings and beans of a further project may need further sources.
+  while (true) {
+    const lists = await Promise.all([...others, project].map((each) => listResources(tree, each)));
+    const resources = new Map(lists.flatMap((each) => [...each]));
+    const projects = [project, ...others] as const;
+    const folders = project.isLoose ? [] : projects.map(({ folder }) => folder);
+    const settings = await readSettings(tree.fs, resources);
+    const sources = await collectNeeded(tree, main, { settings, folders }, scope);
+    const found = project.isLoose ? [] : await findProjects(tree, sources, repository);
+    const added = [...found, ...(await findModules(tree, projects))].find(
+      ({ folder, buildFiles }) => !folders.includes(folder) && buildFiles.length > 0,
+    );
+    if (added === undefined) {
+      const jars = await Promise.all(projects.map((each) => listOwnJars(tree, each)));
+      return { projects, sources, resources, jars: jars.flat() };
+    }
+    others.push(added);
+  }
+}
+
+/** Returns the modules of the same parent on which these projects depend. One may have only beans or settings. */
+async function findModules(tree: SourceTree, projects: ProgramFiles["projects"]): Promise<Project[]> {
+  const [{ folder, root, build }] = projects;
+  // A chapter may have the name of the library that it teaches, such as storm-kafka.
+  const ownGroup = readPomProperty(build.poms, "project.groupId");
+  const declared = projects.flatMap((each) => each.build.dependencies).filter(({ group }) => group === ownGroup);
+  if (root === folder || declared.length === 0) return [];
+  const poms = (await tree.listBelow(root)).filter((path) =>
+    declared.some(({ artifact }) => path.endsWith(`/${artifact}/pom.xml`)),
+  );
+  return Promise.all(poms.map((path) => findProject(tree, path, root)));
 }
 
 async function readNamed(tree: SourceTree, path: string): Promise<Pick<Programs, "sources" | "given">> {
@@ -162,11 +188,11 @@ async function findProjects(
   return [...projects.values()];
 }
 
-async function listNamedClasses(fs: FileSystem, resources: ReadonlyMap<string, string>): Promise<string[]> {
-  const names: string[][] = [];
+async function readSettings(fs: FileSystem, resources: ReadonlyMap<string, string>): Promise<string[]> {
+  const texts: string[] = [];
   for (const [name, path] of resources)
-    if (settingsFile.test(name)) names.push(listClassNames(Buffer.from(await fs.readFile(path)).toString()));
-  return [...new Set(names.flat())];
+    if (settingsFile.test(name)) texts.push(Buffer.from(await fs.readFile(path)).toString());
+  return texts;
 }
 
 async function findOtherLanguage(tree: SourceTree, folder: string): Promise<"Scala" | "Clojure" | undefined> {

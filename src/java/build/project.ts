@@ -57,19 +57,24 @@ export async function findProject(tree: SourceTree, source: string, given: strin
 /** Returns the absolute path of each further file, by its path in the jar. */
 export async function listResources(tree: SourceTree, project: Project): Promise<Map<string, string>> {
   const resources = new Map<string, string>();
-  for (const { folder, target = "", includes = [], excludes = [] } of listResourceFolders(project)) {
+  for (const each of listResourceFolders(project)) {
+    const { folder, target = "", includes = [] } = each;
     const from = resolve(project.folder, folder);
     // A stranger's pom must not send other files of this machine to a cluster.
     if (relative(project.root, from).startsWith("..")) continue;
     const isFlat = includes.length > 0 && includes.every((pattern) => !pattern.includes("/"));
     for (const path of isFlat ? (await tree.list(from)).files : await listBelow(tree, project, from)) {
       const name = relative(from, path);
-      const isIncluded = includes.length === 0 || includes.some((pattern) => matches(name, pattern));
-      const isExcluded = name.endsWith(".java") || excludes.some((pattern) => matches(name, pattern));
-      if (isIncluded && !isExcluded) resources.set(join(target, name), path);
+      if (includesResource(each, name)) resources.set(join(target, name), path);
     }
   }
   return resources;
+}
+
+/** `name`: a file's path below the folder. */
+export function includesResource({ includes = [], excludes = [] }: ResourceFolder, name: string): boolean {
+  const isIncluded = includes.length === 0 || includes.some((pattern) => matches(name, pattern));
+  return isIncluded && !name.endsWith(".java") && !excludes.some((pattern) => matches(name, pattern));
 }
 
 /** Returns the libraries that lie in the project, as in those of Eclipse. Storm itself and its logging are left out. */

@@ -5,6 +5,7 @@ import { basename } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { ClassFile } from "../bridge/class-file.ts";
 import { type JarCommand, jarFailedError } from "../jar-errors.ts";
+import { adviseTakenPort } from "../needs/web-port.ts";
 import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
 import { adviseLibraryConflict, adviseLibraryFault, adviseOtherClient } from "./library-advice.ts";
 import { findMistakeError } from "./mistakes.ts";
@@ -77,7 +78,7 @@ export function programFailedError(
   firstException: string | null = null,
 ): StormLabError {
   const chain = readFatalException(errors);
-  const mistake = findMistakeError(chain, findOwnFrame(chain, run.mainClass), run.ownClasses ?? []);
+  const mistake = findMistakeError(chain, findOwnFrame(chain, run), run.ownClasses ?? []);
   if (mistake !== undefined) return mistake;
   const program = { en: `${run.mainClass} of ${basename(run.jar)}`, zh: `${basename(run.jar)} 的 ${run.mainClass}` };
   const known = chain.map((exception) => ({ exception, advice: advise(exception, run) })).find(({ advice }) => advice);
@@ -111,8 +112,8 @@ function chooseAdvice(
   need: UnmetNeed | null,
 ): Advice {
   const { mainClass, foreseen = null, findLibrary = () => null } = run;
-  const isOwn = (frame: string) => isOwnFrame(frame, mainClass) && isInGroupOf(frame, mainClass);
-  const frame = findOwnFrame(chain, mainClass);
+  const isOwn = (frame: string) => isOwnFrame(frame, mainClass) && isProgramFrame(frame, run);
+  const frame = findOwnFrame(chain, run);
   const ofNeed = need === null ? undefined : adviseEarlierNeed(need, run, frame);
   const ofClient = adviseOtherClient(chain, isOwn);
   // Without its server, it does not help to mend such a client. HBase's client first misses its ZooKeeper.
@@ -120,24 +121,34 @@ function chooseAdvice(
     return need !== null && "server" in need && need.server !== "ZooKeeper" ? (ofNeed ?? ofClient) : ofClient;
   const ofLibrary = frame !== undefined && isOwn(frame) ? undefined : adviseLibraryFault(chain, findLibrary);
   if (known === undefined && ofNeed !== undefined) return ofNeed;
-  const { why, hint } = known ?? ofLibrary ?? adviseUnknown(chain, frame, foreseen !== null);
+  const { why, hint } = known ?? ofLibrary ?? adviseUnknown(chain, frame, run);
   return { why: appendSentence(why, foreseen), hint };
 }
 
-function adviseUnknown(chain: readonly JavaException[], frame: string | undefined, lacksSomething: boolean): Advice {
+/** The program is blamed only if its own code has thrown the exception, by itself or in a call of Java or Storm. */
+function adviseUnknown(chain: readonly JavaException[], frame: string | undefined, run: ProgramRun): Advice {
   if (frame === undefined && isThrownInStorm(chain)) return insideStorm;
+  const ofForeseen = run.foreseen == null ? undefined : provideFirst;
+  if (frame === undefined)
+    return { why: { en: "Java's own message is above", zh: "原因见上面 Java 的输出" }, hint: ofForeseen ?? readOutput };
+  const thrower = chain.at(-1)?.frames.find((each) => isOwnFrame(each, run.mainClass)) ?? frame;
+  if (isProgramFrame(thrower, run))
+    return {
+      why: { en: `it was thrown at ${thrower}`, zh: `抛出的位置：${thrower}` },
+      hint: ofForeseen ?? correctProgram,
+    };
+  const inside = { en: `it was thrown inside a library, at ${thrower}`, zh: `它是在库的内部抛出的，位置是 ${thrower}` };
+  const call = { en: `The program called it at ${frame}`, zh: `程序调用它的位置：${frame}` };
   return {
-    why:
-      frame === undefined
-        ? { en: "Java's own message is above", zh: "原因见上面 Java 的输出" }
-        : { en: `it was thrown at ${frame}`, zh: `抛出的位置：${frame}` },
-    hint: lacksSomething
-      ? {
-          en: "first give the program what is missing, or take that part out",
-          zh: "先补上程序缺少的东西，或者去掉那一部分",
-        }
-      : { en: "correct the program or its arguments", zh: "改正程序或它的参数" },
+    why: appendSentence(inside, isProgramFrame(frame, run) ? call : null),
+    hint: ofForeseen ?? checkLibraryCall,
   };
+}
+
+function isProgramFrame(frame: string, { mainClass, ownClasses = [] }: ProgramRun): boolean {
+  return (
+    isInGroupOf(frame, mainClass) || ownClasses.some(({ name }) => frame.startsWith(`${name.replaceAll("/", ".")}.`))
+  );
 }
 
 /** True if this line of standard error announces an exception that ends the program. */
@@ -152,10 +163,10 @@ export function hasFailedToClose(errors: string): boolean {
 }
 
 /** Returns the innermost frame of the program. That of a library counts only if there is none. */
-function findOwnFrame(chain: readonly JavaException[], mainClass: string): string | undefined {
+function findOwnFrame(chain: readonly JavaException[], run: ProgramRun): string | undefined {
   const frames = chain.toReversed().flatMap((exception) => exception.frames);
-  const candidates = frames.filter((frame) => isOwnFrame(frame, mainClass));
-  return candidates.find((frame) => isInGroupOf(frame, mainClass)) ?? candidates[0];
+  const candidates = frames.filter((frame) => isOwnFrame(frame, run.mainClass));
+  return candidates.find((frame) => isProgramFrame(frame, run)) ?? candidates[0];
 }
 
 /** A group is the first two words of a package, such as `org.example`. */
@@ -200,7 +211,7 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   if (type === "InvalidTopologyException") return invalidTopology;
   // Only the tuples of ackers belong there.
   if (frames.find((frame) => !/^(java|jdk)\./.test(frame))?.includes(".SpoutExecutor.tupleActionFn(")) return wrongTask;
-  const changed = adviseStorm2Change({ type, message, frames });
+  const changed = adviseStorm2Change({ type, message, frames }) ?? adviseTakenPort({ type, message, frames });
   if (changed !== undefined) return changed;
   const isMissingClass = type === "NoClassDefFoundError" || type === "ClassNotFoundException";
   const isLinkError = isMissingClass || /^(NoSuchMethod|NoSuchField|AbstractMethod)Error$/.test(type);
@@ -212,7 +223,7 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   if (isLinkError && !isMissingClass && stormMember.test(message)) return adviseVersion(run.stormVersion);
   const conflict = adviseLibraryConflict(
     { type, message, frames },
-    (frame) => isInGroupOf(frame, run.mainClass),
+    (frame) => isProgramFrame(frame, run),
     run.findLibrary,
   );
   if (conflict !== undefined) return conflict;
@@ -281,6 +292,17 @@ function adviseArguments({ args }: ProgramRun, frame: string): Advice {
     hint: { en: "write the program's arguments after the name of its class", zh: "把程序的参数写在类名之后" },
   };
 }
+
+const correctProgram = { en: "correct the program or its arguments", zh: "改正程序或它的参数" };
+const readOutput = { en: "look for the first error in the program's output", zh: "在程序的输出里找到第一个错误" };
+const provideFirst = {
+  en: "first give the program what is missing, or take that part out",
+  zh: "先补上程序缺少的东西，或者去掉那一部分",
+};
+const checkLibraryCall = {
+  en: "if the message names a setting, a statement or a value of yours, check that. Otherwise try a newer version of that library in pom.xml",
+  zh: "如果消息提到了你的配置、语句或数据，请检查它。否则请在 pom.xml 里试试这个库的较新版本",
+};
 
 const insideStorm: Advice = {
   why: {

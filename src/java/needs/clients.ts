@@ -9,7 +9,9 @@ export const serverClients: Readonly<Record<Server, RegExp>> = {
 
 /** The same calls serve every database. */
 export const jdbcClient =
-  /^(javax?\.sql\.(?!Date|Time)|(com|org)\.(\w+\.)*(mchange|zaxxer|druid|jdbc|ibatis|hibernate|dbcp2?|dbutils)\.)/;
+  /^(javax?\.sql\.(?!Date|Time)|(com|org)\.(\w+\.)*(mchange|zaxxer|druid|jdbc|ibatis|hibernate|dbcp2?|dbutils|mybatis|baomidou|activerecord)\.|cn\.hutool\.db\.)/;
+
+export const springClass = /^org\.springframework\.(boot|context)\./;
 
 /** `client` matches the start of a call, of a frame, or of a URL. */
 const otherServices: Readonly<Record<string, { readonly client: RegExp; readonly ports?: readonly number[] }>> = {

@@ -4,6 +4,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 import { isLoopback } from "../../runtime/index.ts";
 import { type Server, serverTitles, servicePorts } from "../../services/index.ts";
 import { findOtherService } from "./clients.ts";
+import { describeMovedPort } from "./web-port.ts";
 
 export interface Connection {
   readonly host: string;
@@ -40,6 +41,12 @@ export function describeTarget({
   return server === null
     ? { en: address, zh: address }
     : { en: `${server} at ${address}`, zh: `${address} 上的 ${server}` };
+}
+
+/** Returns what the user reads for a line of the agent. Returns null for any other line. */
+export function describeAgentLine(line: string): Text | null {
+  const connection = parseConnection(line);
+  return connection === null ? describeMovedPort(line) : describeConnection(connection);
 }
 
 export function describeConnection(connection: Connection): Text {

@@ -4,7 +4,7 @@
  */
 
 import type { Server } from "../../services/index.ts";
-import { findOtherService, jdbcClient, serverClients } from "./clients.ts";
+import { findOtherService, jdbcClient, serverClients, springClass } from "./clients.ts";
 import type { Constants } from "./constants.ts";
 
 /** A file with an absolute path. */
@@ -28,15 +28,14 @@ export interface ProgramFacts {
   /** The calls of the program's own code, such as `java/net/Socket.<init>:()V`. */
   readonly calls: readonly string[];
   readonly constants: readonly Constants[];
-  /** Returns the texts of its settings. Is called only if the program uses JDBC. */
+  /** Returns what `resolveSettings` does. Is called only if the program uses JDBC or Spring. */
   readonly readSettings: () => readonly string[];
   readonly hasMysqlDriver: boolean;
 }
 
-const commentedText = /<!--[\s\S]*?-->|^\s*[#!;].*/gm;
 const jdbcUrl = /jdbc:\w+:[^\s"'<]*/g;
 /** The group is the database. */
-const mysqlUrl = /^jdbc:(?:mysql|mariadb):(?:\/\/[^/]*\/([\w-]+))?/;
+const mysqlUrl = /^jdbc:(?:p6spy:|log4jdbc:)?(?:mysql|mariadb):(?:\/\/[^/]*\/([\w-]+))?/;
 const absolutePath = /^(?:[A-Za-z]:[\\/]|\/(?:home|Users|root|opt|usr|var|tmp|mnt|data|export)\/)[^\p{Cc}*?]*$/u;
 /** Other paths may be those of znodes, or of HDFS. */
 const likelyFile = /\.\w{1,10}$|^[A-Za-z]:|^\/(home|Users)\//;
@@ -49,9 +48,8 @@ export function findNeeds({ calls, constants, readSettings, hasMysqlDriver }: Pr
   const names = calls.map((call) => call.replaceAll("/", "."));
   const uses = (client: RegExp) => names.some((name) => client.test(name));
   const strings = constants.flatMap(({ values }) => values);
-  const texts = uses(jdbcClient)
-    ? [...strings, ...readSettings().map((text) => text.replaceAll(commentedText, ""))]
-    : [];
+  // Spring makes its connections from the settings alone.
+  const texts = uses(jdbcClient) || uses(springClass) ? [...strings, ...readSettings()] : [];
   const urls = texts.flatMap((text) => text.replaceAll("\\:", ":").match(jdbcUrl) ?? []);
   const mysqlUrls = urls.map((url) => mysqlUrl.exec(url)).filter((url) => url !== null);
   const usesMysql = mysqlUrls.length > 0 || (urls.length === 0 && hasMysqlDriver && uses(jdbcClient));

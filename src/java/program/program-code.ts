@@ -2,9 +2,11 @@
  * The code that a program's `main` can reach: which calls it makes, and a copy of its jar in which some
  * of them go elsewhere.
  */
+
 import { basename, dirname, resolve } from "../../platform/base/paths.ts";
 import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
 import { signature } from "../bridge/adapt-jars.ts";
+import { compiledMark } from "../bridge/built-for.ts";
 import { ClassFile } from "../bridge/class-file.ts";
 import { ClassPath } from "../bridge/class-path.ts";
 import { JarFile } from "../bridge/jar-file.ts";
@@ -13,8 +15,10 @@ import { findReachable } from "../bridge/reachability.ts";
 import { isClientClass } from "../needs/clients.ts";
 import { listClassConstants, settingsFile } from "../needs/constants.ts";
 import { findNeeds, type Needs } from "../needs/find-needs.ts";
+import { resolveSettings } from "../needs/settings.ts";
 import { type CallRedirects, findRewriter, formatCall, hasCall, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 import type { Toolchain } from "../support/support-classes.ts";
+import { startsSpring } from "./spring.ts";
 
 /** A call in the program's own code. */
 export interface LocatedCall {
@@ -26,7 +30,7 @@ export interface LocatedCall {
   readonly site: string | undefined;
 }
 
-const mysqlDrivers = ["com/mysql/jdbc/Driver.class", "org/mariadb/jdbc/Driver.class"];
+const mysqlDrivers = ["com/mysql/jdbc/Driver.class", "com/mysql/cj/jdbc/Driver.class", "org/mariadb/jdbc/Driver.class"];
 
 export class ProgramCode {
   /** The calls of the program's own classes, and those of its libraries, in the form of the keys of `CallRedirects`. */
@@ -51,13 +55,17 @@ export class ProgramCode {
   constructor(storm: readonly JarFile[], jars: readonly JarFile[], mainClass: string, skipped?: RegExp) {
     this.#jars = jars;
     this.#jar = jars[0];
-    this.#mayBePacked = (name) => jars.length === 1 && dirname(name) !== dirname(mainClass);
+    const isCompiled = this.#jar?.has(compiledMark) === true;
+    this.#mayBePacked = (name) => !isCompiled && jars.length === 1 && dirname(name) !== dirname(mainClass);
     const classPath = new ClassPath(storm, jars);
-    const { loaded, methods } = findReachable(classPath, mainClass, skipped);
+    const roots = listRoots(classPath, isCompiled ? (this.#jar?.names ?? []) : []);
+    const { loaded, methods } = findReachable(classPath, mainClass, skipped, roots);
     for (const name of loaded) {
       const file = classPath.isInStorm(name) || skipped?.test(name) === true ? null : classPath.load(name);
       if (file === null) continue;
-      const isOwn = !isLibrary(name, mainClass) && this.#jar?.has(`${name}.class`) === true;
+      const isOwn =
+        (isCompiled ? !name.startsWith("stormlab/") : !isLibrary(name, mainClass)) &&
+        this.#jar?.has(`${name}.class`) === true;
       if (isOwn) this.#ownClasses.push(file);
       // Storm creates some classes by their names, so each method of the program's own classes counts.
       for (const member of [...file.members.values()].filter((each) => isOwn || methods.has(each)))
@@ -101,7 +109,7 @@ export class ProgramCode {
       .map((arg) => resolve(folder, arg));
     // Best effort: an argument may be any text.
     const given = await Promise.all(
-      paths.map(async (path) => (await readTextIfExists(fs, path).catch(() => null)) ?? ""),
+      paths.map(async (name) => ({ name, text: (await readTextIfExists(fs, name).catch(() => null)) ?? "" })),
     );
     // A jar may contain the clients, and not all of their packages look like a library's.
     const classes = this.#ownClasses.filter(
@@ -115,7 +123,8 @@ export class ProgramCode {
     return findNeeds({
       calls: classes.flatMap(listCalls).map(formatCall),
       constants: [...classes.flatMap(listClassConstants), { target: "main", values: args, site: "main" }],
-      readSettings: () => [...given, ...names.map((name) => jar?.read(name)?.toString() ?? "")],
+      readSettings: () =>
+        resolveSettings([...given, ...names.map((name) => ({ name, text: jar?.read(name)?.toString() ?? "" }))], args),
       hasMysqlDriver: mysqlDrivers.some((name) => this.#jars.some((each) => each.has(name))),
     });
   }
@@ -179,4 +188,16 @@ export class ProgramCode {
           .match(/^[\w.]+/gm) ?? [],
     );
   }
+}
+
+/**
+ * Returns the compiled classes that may run although `main` does not reach them, such as beans.
+ * Where several programs share their sources, those classes belong to the others. `paths`: the files of the jar.
+ */
+function listRoots(classPath: ClassPath, paths: Iterable<string>): ClassFile[] {
+  const classes = [...paths]
+    .filter((path) => path.endsWith(".class") && !path.startsWith("stormlab/"))
+    .flatMap((path) => classPath.load(path.slice(0, -".class".length)) ?? []);
+  const programs = classes.filter(({ members }) => members.has("main:([Ljava/lang/String;)V"));
+  return programs.length <= 1 || classes.some(startsSpring) ? classes : [];
 }

@@ -1,9 +1,11 @@
 /** The one way to redirect a program's connections: ServicesAgent.java. Decision 128 says how it works. */
+
 import { listAgentOptions } from "../needs/agent-options.ts";
 import { serverClients } from "../needs/clients.ts";
 import { listMappingOptions, type Mapping } from "../needs/mapping.ts";
 import { findRewriter } from "../rewriter/rewrite-classes.ts";
 import type { Program } from "./open-program.ts";
+import { startsSpring } from "./spring.ts";
 
 const networkCall =
   /^(javax?\/net\/(Socket(Factory)?\.|HttpURLConnection\.getResponseCode|http\/)|java\/nio\/channels\/SocketChannel\.)/;
@@ -28,6 +30,7 @@ function mayConnect(program: Program): boolean {
   return (
     program.needs.servers.length + program.needs.others.length > 0 ||
     callsKafka(program) ||
+    program.code.ownClasses.some(startsSpring) ||
     [...own, ...libraries].some((call) => networkCall.test(call)) ||
     [...own].some((call) => urlCall.test(call))
   );

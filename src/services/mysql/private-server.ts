@@ -9,7 +9,7 @@ import { startPrivateServer } from "../start/private-servers.ts";
 import type { ReadLimits, StoredTables } from "../tables/table.ts";
 import { createMysqlQuery } from "./query.ts";
 import { loadSql } from "./sql-files.ts";
-import { formatCreateDatabase, type SqlFile } from "./sql-text.ts";
+import { chooseDatabase, formatCreateDatabase, type SqlFile } from "./sql-text.ts";
 import { type MysqlQuery, quoteMysqlName, readMysqlTables } from "./tables.ts";
 
 export interface PrivateMysqlOptions {
@@ -54,7 +54,7 @@ export class PrivateMysql {
     const mysql = new PrivateMysql(runtime, endpoint);
     await mysql.#query([copies, ...databases].map(formatCreateDatabase).join(""));
     for (const file of files) {
-      const [error] = await loadSql(runtime, endpoint, file, databases[0] ?? null);
+      const [error] = await loadSql(runtime, endpoint, file, chooseDatabase(file, databases));
       mysql.loaded.push({ path: file.path, error });
     }
     return mysql;

@@ -12,20 +12,35 @@ export interface SqlFile {
 const otherEncoding =
   /^([ \t]*(?:\/\*!\d+ +)?SET +(?:NAMES +|CHARACTER +SET +|character_set_client *= *))(?!'?utf8)'?\w+'?(?: +COLLATE +'?\w+'?)?/gim;
 
+/** Navicat and mysqldump name the database in a comment. */
+const dumpHeader = /^(?: *Source (?:Database|Schema) *|-- Host: .* Database): ([\w-]+)/m;
+
 /** Returns the text for the client. Each line keeps its number. */
-export function prepareSql({ path, text }: SqlFile, database: string | null): string {
-  const adapted = text
+export function prepareSql(file: SqlFile, database: string | null): string {
+  const adapted = file.text
     // The databases of the program exist already.
     .replaceAll(/^(\s*CREATE\s+(?:DATABASE|SCHEMA)\s+)(?!\s|IF\b|\/\*)/gim, "$1IF NOT EXISTS ")
     // The text goes to the server in UTF-8, whichever encoding the file had.
     .replaceAll(otherEncoding, "$1utf8mb4");
-  const name = chooseDatabase(path, database);
+  const name = database ?? chooseDatabase(file, []);
   return `${formatCreateDatabase(name)} USE ${quoteMysqlName(name)}; ${replaceCollations(adapted)}`;
 }
 
-/** Returns where the statements before a file's first USE go. `database` is null if the program names none. */
-export function chooseDatabase(path: string, database: string | null): string {
-  return database ?? basename(path).replace(/\.sql$/i, "");
+/**
+ * Returns where the statements before a file's first USE go. `databases`: those that the program names, the likeliest
+ * first. One of them wins if the file has its name, or is a dump of it.
+ */
+export function chooseDatabase({ path, text }: SqlFile, databases: readonly string[]): string {
+  const ofPath = basename(path).replace(/\.sql$/i, "");
+  const ofDump = dumpHeader.exec(text)?.[1];
+  return databases.find((name) => name === ofDump || name === ofPath) ?? databases[0] ?? ofDump ?? ofPath;
+}
+
+/** Returns the databases that get the file's statements. `first`: that of `chooseDatabase`. */
+export function listLoadedDatabases({ text }: SqlFile, first: string): string[] {
+  const uses = [...text.matchAll(/(?:^|;)[ \t]*USE\s+`?([^\s`;]+)`?[ \t]*(?=;|$)/gim)];
+  const isFirstUsed = uses.length === 0 || /\b(CREATE\s+TABLE|INSERT\s+INTO)\b/i.test(text.slice(0, uses[0]?.index));
+  return [...new Set([...(isFirstUsed ? [first] : []), ...uses.map(([, name = ""]) => name)])];
 }
 
 export function formatCreateDatabase(name: string): string {

@@ -1,5 +1,5 @@
 /** Reads values of a pom, and makes a pom for a list of artifacts. This code is pure. Source: Maven, POM Reference. */
-import { createXml, readXmlText, type XmlElement } from "./xml.ts";
+import { createXml, findXml, readXmlText, type XmlElement } from "./xml.ts";
 
 export interface Artifact {
   readonly group: string;
@@ -37,11 +37,17 @@ const propertyDepthMax = 8;
 export function createPomReader(poms: Poms): PomReader {
   const findFirst = (...path: string[]) =>
     poms.map((pom) => readXmlText(pom, ...path)).find((text) => text !== undefined);
+  const defaultProfiles = poms
+    .flatMap((pom) => findXml(pom, "profiles", "profile"))
+    .filter((profile) => readXmlText(profile, "activation", "activeByDefault") === "true");
   const lookUp = (name: string) => {
     if (/^(project\.|pom\.)?basedir$/.test(name)) return ".";
     const path = name.replace(/^(project|pom)\./, "").split(".");
     const ofProfile = () => findFirst("profiles", "profile", "properties", name);
-    return findFirst("properties", name) ?? ofProfile() ?? findFirst(...path) ?? findFirst("parent", ...path);
+    const [ofDefault] = defaultProfiles.flatMap((profile) => readXmlText(profile, "properties", name) ?? []);
+    return (
+      ofDefault ?? findFirst("properties", name) ?? ofProfile() ?? findFirst(...path) ?? findFirst("parent", ...path)
+    );
   };
   const expand = (text: string, depth: number): string =>
     depth === 0

@@ -1,7 +1,9 @@
 /** Tests what storm-lab reads from the calls and constants of a Java program. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { findNeeds, type Needs } from "../../../src/java/needs/find-needs.ts";
+import { resolveSettings } from "../../../src/java/needs/settings.ts";
 
 type Use = readonly [target: string, ...values: string[]];
 
@@ -15,7 +17,11 @@ function scan(uses: readonly Use[], settings: readonly string[] = [], hasMysqlDr
   return findNeeds({
     calls: uses.map(([target]) => target),
     constants: uses.map(([target, ...values]) => ({ target, values, site: "Main.java:1" })),
-    readSettings: () => settings,
+    readSettings: () =>
+      resolveSettings(
+        settings.map((text) => ({ name: "db.conf", text })),
+        [],
+      ),
     hasMysqlDriver,
   });
 }

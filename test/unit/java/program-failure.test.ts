@@ -44,7 +44,22 @@ describe("the error of a program that has failed", () => {
     [
       "a statement that a reachable server refuses",
       "org.postgresql.util.PSQLException: syntax error\n\tat org.postgresql.jdbc.PgStatement.execute(PgStatement.java:1)",
-      /thrown at a\.Main\.main.*\ncorrect the program/,
+      /inside a library, at org\.postgresql.* called it at a\.Main\.main.*\nif the message names/,
+    ],
+    [
+      "a driver that fails by itself",
+      "java.lang.NullPointerException\n\tat java.base/java.util.TreeMap.put(TreeMap.java:1)\n\tat com.mysql.jdbc.A.b(A.java:1)",
+      /inside a library, at com\.mysql.*\n(?!correct).*newer version/,
+    ],
+    [
+      "Spring Boot at the port of the page",
+      "org.springframework.boot.web.server.PortInUseException: Port 8080 is already in use",
+      /page of a storm-lab cluster.*\nstorm-lab stop ui /,
+    ],
+    [
+      "Spring Boot at another port that is taken",
+      "org.springframework.boot.ConnectorStartFailedException: Connector configured to listen on port 81 failed to start",
+      /port 81 is taken\nset server\.port/,
     ],
     [
       "a name with a dot",

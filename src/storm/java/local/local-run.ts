@@ -6,12 +6,11 @@
 import {
   addNamesake,
   appendSentence,
-  describeConnection,
+  describeAgentLine,
   formatNeedWarning,
   hasFailedToClose,
   launchJvm,
   type Program,
-  parseConnection,
   prepareRunFolder,
   TraceFolder,
   type UnmetNeed,
@@ -364,11 +363,11 @@ export class JavaProgram {
   #handleOutput(stream: "stdout" | "stderr", line: string): void {
     const { onOutput, onOpenPort, onWarning } = this.#options;
     if (line.startsWith(`${mark}Starting inprocess zookeeper at port `)) onOpenPort(Number(/\d+/.exec(line)?.[0]));
-    const connection = parseConnection(line);
+    const connection = describeAgentLine(line);
     if (stream === "stdout" || connection !== null) {
       this.#log.output.needs.add(line);
       if (connection === null) onOutput(stream, line);
-      else this.#options.onConnection?.(describeConnection(connection));
+      else this.#options.onConnection?.(connection);
       return;
     }
     for (const logged of this.#log.add(line)) {

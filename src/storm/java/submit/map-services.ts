@@ -1,17 +1,30 @@
 /** Leads a submitted program to the services of its cluster: its `main`, and its workers. */
 
 import {
+  type JavaContext,
   listMappingOptions,
   listRedirectOptions,
   type Mapping,
   type Needs,
   type Program,
+  sharesSpringWithMain,
+  startsSpring,
 } from "../../../java/index.ts";
 import { getServiceAddress } from "../../../services/index.ts";
 import { agentOptionsKey } from "../worker/launch-command.ts";
+import type { JavaEvent } from "./events.ts";
 
 /** In a topology's conf: the databases that its code uses. Its results are read from them. */
 const addressesKey = "storm-lab.results.addresses";
+
+const noMainInWorker = {
+  en: "the components use the Spring context of main, which a worker of Apache Storm lacks. For Apache Storm, start Spring in open and prepare",
+  zh: "组件用到了 main 启动的 Spring 容器，而 Apache Storm 的 worker 里没有它。要在 Apache Storm 上运行，请在 open 和 prepare 里启动 Spring",
+};
+const mainInWorker = {
+  en: `${noMainInWorker.en}. Here the topology gets one worker by default, in which main runs again`,
+  zh: `${noMainInWorker.zh}。在这里，topology 默认只用一个 worker，main 会在其中再运行一次`,
+};
 
 /** Is called before Java starts. */
 export type Provide = (needs: Needs) => Promise<Mapping>;
@@ -19,22 +32,30 @@ export type Provide = (needs: Needs) => Promise<Mapping>;
 /**
  * Returns options for the `java` that submits, and keys for its topologies.
  * `isLocal`: the cluster and its services are on this machine. Otherwise only the workers get the agent.
+ * `hasWorkerAgent` is false for Apache's supervisors.
  */
 export async function mapServices(
+  { onEvent }: JavaContext<JavaEvent>,
   program: Program,
   provide: Provide | undefined,
-  isLocal: boolean,
+  { isLocal, hasWorkerAgent }: { readonly isLocal: boolean; readonly hasWorkerAgent: boolean },
 ): Promise<{ readonly jvmOptions: readonly string[]; readonly overrides: readonly string[] }> {
   if (provide === undefined) return { jvmOptions: [], overrides: [] };
-  const { needs } = program;
+  const { needs, code, run } = program;
+  const argv = [run.mainClass, ...run.args];
   const mapping = await provide(needs);
   const jvmOptions = isLocal ? await listRedirectOptions(program, mapping) : [];
-  if (mapping.services.length === 0 && !mapping.external?.length) return { jvmOptions, overrides: [] };
+  if (mapping.services.length === 0 && !mapping.external?.length && !code.ownClasses.some(startsSpring))
+    return { jvmOptions, overrides: [] };
+  const needsMain = sharesSpringWithMain(code.ownClasses);
+  if (needsMain) onEvent({ type: "jarWarning", text: hasWorkerAgent ? mainInWorker : noMainInWorker });
+  const ofMain = needsMain && hasWorkerAgent ? [`-Dstorm-lab.worker.main=${argv.map(encodeURIComponent).join()}`] : [];
   const options = listMappingOptions(mapping);
   return {
     jvmOptions,
     overrides: [
-      `${agentOptionsKey}=${JSON.stringify(options)}`,
+      `${agentOptionsKey}=${JSON.stringify([...options, ...ofMain])}`,
+      ...(ofMain.length > 0 ? ["topology.workers=1"] : []),
       `${addressesKey}=${JSON.stringify(listAddresses(needs))}`,
     ],
   };

@@ -1,7 +1,7 @@
 /** Runs a program that talks to a cluster, like `storm jar`. Its LocalCluster is a stand-in: see Submitter.java. */
 
 import {
-  describeConnection,
+  describeAgentLine,
   type JarOptions,
   type JavaContext,
   launchJvm,
@@ -9,7 +9,6 @@ import {
   type ProgramEnd,
   type ProgramEvent,
   ProgramOutput,
-  parseConnection,
 } from "../../../java/index.ts";
 import { writeStandInJar } from "../../../java/toolchain.ts";
 import { Scope } from "../../../runtime/index.ts";
@@ -71,12 +70,8 @@ export async function runProgram(
       onIdle: () => onEvent({ type: "idleProgramEnded" }),
     },
     onOutput: (stream, line) => {
-      const connection = parseConnection(line);
-      onEvent(
-        connection === null
-          ? { type: "output", stream, line }
-          : { type: "connection", text: describeConnection(connection) },
-      );
+      const connection = describeAgentLine(line);
+      onEvent(connection === null ? { type: "output", stream, line } : { type: "connection", text: connection });
       output.add(line);
     },
   });

@@ -72,13 +72,16 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   // Nodes on this machine have the same folder.
   if (engine === "storm-lab" && !isLocal) await uploadStorm(context, client, program.home, stormVersion);
   const before = new Set((await client.calls.getTopologySummaries()).map(({ id }) => id));
-  const mapped = await mapServices(program, options.provide, isLocal);
+  const mapped = await mapServices(context, program, options.provide, {
+    isLocal,
+    hasWorkerAgent: engine === "storm-lab",
+  });
   const run = `run-${runtime.random.uint32()}`;
   await runtime.fs.makeDirectory(labHome);
   await using proxy = await openNimbusProxy(context, options);
   const end = await runProgram(context, program, {
     config: proxy.config,
-    overrides: [...proxy.overrides, ...mapped.overrides, `${runKey}=${run}`],
+    overrides: [...mapped.overrides, ...proxy.overrides, `${runKey}=${run}`],
     inheritStdout: options.inheritStdout === true,
     jvmOptions: [...mapped.jvmOptions, ...(options.jvmOptions ?? [])],
   });

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConnectionHooks {
     private static final boolean HAS_SERVICES = Server.isAnyProvided();
-    private static final boolean IS_WORKER = System.getProperty("worker.id") != null;
+    static final boolean IS_WORKER = System.getProperty("worker.id") != null;
     private static final Hosts HOSTS = new Hosts(
             System.getProperty("storm-lab.allowed.hosts", ""),
             System.getProperty("storm-lab.cluster.hosts", "") + Server.listExternalHosts());
@@ -89,6 +89,14 @@ public final class ConnectionHooks {
             report(name, server, caller, Probe.connect(address));
         }
         return address;
+    }
+
+    /** Returns the address at which a server is to listen. */
+    public static SocketAddress bind(SocketAddress address) throws IOException {
+        Caller caller = new Caller(new Throwable().getStackTrace());
+        return address instanceof InetSocketAddress
+                ? WebServerHooks.chooseAddress((InetSocketAddress) address, caller)
+                : address;
     }
 
     /** Lets Connector/J and MariaDB's driver create a missing database, since storm-lab's server begins empty. */

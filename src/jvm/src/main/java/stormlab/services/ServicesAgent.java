@@ -59,6 +59,8 @@ public final class ServicesAgent implements ClassFileTransformer {
         agent.watchTopics();
         agent.closeAfterPoll();
         agent.watchConnections();
+        agent.moveWebServers();
+        MainInWorker.install(agent);
         if (Boolean.getBoolean("storm-lab.mysql.create")) {
             agent.createDatabases();
         }
@@ -88,6 +90,13 @@ public final class ServicesAgent implements ClassFileTransformer {
             prepend(owner, "(connect|blockingConnect)\\(" + ADDRESS, code -> replaceAddress(code, 1));
             prepend(owner, "(send|blockingSend)\\(Ljava/nio/ByteBuffer;" + ADDRESS, code -> replaceAddress(code, 2));
         }
+    }
+
+    private void moveWebServers() {
+        prepend("sun/nio/ch/ServerSocketChannelImpl", "bind\\(" + ADDRESS + "I", code -> {
+            callHook(code, "bind", "(" + ADDRESS + ")" + ADDRESS, 1);
+            code.visitVarInsn(ASTORE, 1);
+        });
     }
 
     private void createDatabases() {
@@ -159,11 +168,11 @@ public final class ServicesAgent implements ClassFileTransformer {
         adapt("redis/clients/jedis/BinaryJedis", "auth\\(" + STRING + "\\)", ServicesAgent::returnOk);
     }
 
-    private void prepend(String owner, String method, Consumer<MethodVisitor> instructions) {
+    void prepend(String owner, String method, Consumer<MethodVisitor> instructions) {
         adapt(owner, method, code -> Methods.prepend(code, instructions));
     }
 
-    private void adapt(String owner, String method, UnaryOperator<MethodVisitor> adapter) {
+    void adapt(String owner, String method, UnaryOperator<MethodVisitor> adapter) {
         adapters.computeIfAbsent(owner, name -> new HashMap<>()).put(Pattern.compile(method), adapter);
     }
 

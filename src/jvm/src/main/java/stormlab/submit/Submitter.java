@@ -7,7 +7,9 @@ import org.apache.storm.StormSubmitter;
 import org.apache.storm.generated.KillOptions;
 import org.apache.storm.generated.StormTopology;
 import org.apache.storm.generated.SubmitOptions;
+import org.apache.storm.generated.TopologySummary;
 import org.apache.storm.thrift.TException;
+import org.apache.storm.utils.NimbusClient;
 import org.apache.storm.utils.Utils;
 import stormlab.channel.Channel;
 import stormlab.launcher.Launcher;
@@ -26,13 +28,21 @@ public final class Submitter extends NimbusStandIn {
 
     private static final long POLL_MS = 100;
 
+    /** submit-jar.ts marks the topologies of one run with this key. */
+    private static final String RUN_KEY = "storm-lab.submit.run";
+
     private volatile boolean isSubmitting;
     private final AtomicInteger submissions = new AtomicInteger();
 
     public static void main(String[] args) {
         Channel.openForSending();
-        new Submitter().installForLocalCluster();
+        Submitter submitter = new Submitter();
+        submitter.installForLocalCluster();
         Launcher.main(args);
+        Object run = Utils.readCommandLineOpts().get(RUN_KEY);
+        if (run != null && ClassLoader.getSystemResource("org/springframework/boot/SpringApplication.class") != null) {
+            Launcher.startDaemon("storm-lab-spring", () -> submitter.exitAfterSubmission(run));
+        }
     }
 
     @Override
@@ -61,6 +71,32 @@ public final class Submitter extends NimbusStandIn {
     /** The program kills its topology only because its own cluster would end with it. */
     @Override
     public void kill(String name, KillOptions options) {}
+
+    /** Spring Boot's web server outlives {@code main}. It may submit later, at a request. */
+    private void exitAfterSubmission(Object run) {
+        do {
+            Utils.sleepNoSimulation(IDLE_MS);
+        } while (!hasTopology(run));
+        // With a LocalCluster, another thread already waits.
+        if (submissions.getAndIncrement() == 0) {
+            exitWhenIdle();
+        }
+    }
+
+    @SuppressWarnings("deprecation")
+    private static boolean hasTopology(Object run) {
+        try (NimbusClient nimbus = NimbusClient.getConfiguredClient(Utils.readStormConfig())) {
+            for (TopologySummary each : nimbus.getClient().getClusterInfo().get_topologies()) {
+                String conf = nimbus.getClient().getTopologyConf(each.get_id());
+                if (run.equals(Utils.parseJson(conf).get(RUN_KEY))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (TException askAgain) {
+            return false;
+        }
+    }
 
     private void exitWhenIdle() {
         long seen = 0;

@@ -1,0 +1,46 @@
+/** Explains that the port of a program's web server is taken. This code is pure. */
+import { suggest } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { JavaException } from "../diagnose/java-exception.ts";
+import type { Advice } from "../diagnose/need-advice.ts";
+
+/** The default of Spring Boot, and of a cluster's page. */
+const sharedPort = "8080";
+/** WebServerHooks.java writes this. */
+const movedLine = /storm-lab: port (\d+) is taken; the web server listens at (\d+)/;
+
+/** Returns null for any other line than the agent's about a web server. */
+export function describeMovedPort(line: string): Text | null {
+  const [, wanted, port] = movedLine.exec(line) ?? [];
+  if (wanted === undefined) return null;
+  const reason = describeTakenPort(wanted);
+  return {
+    en: `The program's web server listens at port ${port}, since ${reason.en}.`,
+    zh: `程序的 Web 服务器改用端口 ${port}，因为${reason.zh}。`,
+  };
+}
+
+/** Returns undefined unless Spring Boot says that its web server could not listen. */
+export function adviseTakenPort({ type, message }: JavaException): Advice | undefined {
+  const [, port] = (/^(PortInUse|ConnectorStartFailed)Exception$/.test(type) && /port (\d+)/i.exec(message)) || [];
+  if (port === undefined) return undefined;
+  const reason = describeTakenPort(port);
+  const change = {
+    en: "set server.port to a free port in application.properties or application.yml",
+    zh: "在 application.properties 或 application.yml 里把 server.port 设为空闲的端口",
+  };
+  const stopPage = { en: `{0}   stops that page; or ${change.en}`, zh: `{0}   会停止这个页面；也可以${change.zh}` };
+  return {
+    why: { en: `Spring Boot cannot start, since ${reason.en}`, zh: `Spring Boot 无法启动，因为${reason.zh}` },
+    hint: port === sharedPort ? suggest(stopPage, "storm-lab stop ui") : change,
+  };
+}
+
+function describeTakenPort(port: string): Text {
+  const taken = { en: `port ${port} is taken`, zh: `端口 ${port} 已被占用` };
+  if (port !== sharedPort) return taken;
+  return {
+    en: `${taken.en}. The page of a storm-lab cluster has that port by default`,
+    zh: `${taken.zh}。storm-lab 集群的页面默认使用这个端口`,
+  };
+}

@@ -1,0 +1,105 @@
+package stormlab.services;
+
+import static org.objectweb.asm.Opcodes.ACONST_NULL;
+import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ARETURN;
+import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
+import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+import static org.objectweb.asm.Opcodes.RETURN;
+
+import java.io.UnsupportedEncodingException;
+import java.lang.reflect.Method;
+import java.net.URLDecoder;
+import java.util.Arrays;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.objectweb.asm.MethodVisitor;
+
+/**
+ * Runs the program's {@code main} again in its worker, before the components start. They then find the beans that they
+ * would find in a LocalCluster. This {@code main} submits nothing, and stops where it would end its topology.
+ */
+public final class MainInWorker {
+    /** The class and its arguments, each encoded as in a URL, with commas between them. Null means none. */
+    private static final String ARGV = System.getProperty("storm-lab.worker.main");
+
+    private static final String SELF = "stormlab/services/MainInWorker";
+    private static final long SUBMISSION_SECS = 120;
+    /** A bean may submit while Spring still makes the others. A LocalCluster, too, takes seconds to start a worker. */
+    private static final long AFTER_SUBMISSION_MS = 5000;
+
+    private static final CountDownLatch SUBMITTED = new CountDownLatch(1);
+
+    private MainInWorker() {}
+
+    static void install(ServicesAgent agent) {
+        if (ARGV == null) {
+            return;
+        }
+        String cluster = "org/apache/storm/LocalCluster";
+        agent.prepend("org/apache/storm/daemon/worker/WorkerState", "runWorkerStartHooks", code -> call(code, "run"));
+        agent.prepend(cluster, "killTopology|shutdown|close", code -> call(code, "hold"));
+        agent.adapt(cluster, "<init>", code -> {
+            code.visitVarInsn(ALOAD, 0);
+            code.visitMethodInsn(INVOKESPECIAL, "java/lang/Object", "<init>", "()V", false);
+            return endBody(code, RETURN);
+        });
+        agent.adapt(cluster, "submitTopology.*;$", code -> {
+            call(code, "noteSubmission");
+            code.visitInsn(ACONST_NULL);
+            return endBody(code, ARETURN);
+        });
+        agent.adapt("org/apache/storm/StormSubmitter", "submitTopologyAs", code -> {
+            call(code, "noteSubmission");
+            return endBody(code, RETURN);
+        });
+    }
+
+    /** Returns when the components may start. Throws what {@code main} has thrown until then. */
+    public static void run() throws InterruptedException, ExecutionException {
+        FutureTask<Object> main = new FutureTask<>(MainInWorker::invokeMain);
+        Thread thread = new Thread(main, "program-main");
+        thread.start();
+        SUBMITTED.await(SUBMISSION_SECS, TimeUnit.SECONDS);
+        thread.join(AFTER_SUBMISSION_MS);
+        if (main.isDone()) {
+            main.get();
+        }
+    }
+
+    public static void noteSubmission() {
+        SUBMITTED.countDown();
+    }
+
+    /** The code after the end of a topology often closes Spring, or ends Java. */
+    public static void hold() throws InterruptedException {
+        Thread.currentThread().join();
+    }
+
+    private static Object invokeMain() throws ReflectiveOperationException, UnsupportedEncodingException {
+        try {
+            String[] argv = ARGV.split(",", -1);
+            for (int i = 0; i < argv.length; i++) {
+                argv[i] = URLDecoder.decode(argv[i], "UTF-8");
+            }
+            Method main = Class.forName(argv[0]).getMethod("main", String[].class);
+            main.setAccessible(true);
+            return main.invoke(null, (Object) Arrays.copyOfRange(argv, 1, argv.length));
+        } finally {
+            SUBMITTED.countDown();
+        }
+    }
+
+    private static void call(MethodVisitor code, String method) {
+        code.visitMethodInsn(INVOKESTATIC, SELF, method, "()V", false);
+    }
+
+    /** Without a visitor, ASM drops the old body. */
+    private static MethodVisitor endBody(MethodVisitor code, int returnOpcode) {
+        code.visitInsn(returnOpcode);
+        code.visitMaxs(0, 0);
+        return null;
+    }
+}

@@ -1,0 +1,5 @@
+package com.shop;
+
+import org.springframework.data.repository.CrudRepository;
+
+public interface Words extends CrudRepository<Word, Integer> {}

@@ -1,0 +1,5 @@
+package com.shop;
+
+public interface Words {
+    void add(String text);
+}

@@ -1,0 +1,1 @@
+<configuration><include resource="org/springframework/boot/logging/logback/base.xml"/></configuration>

@@ -1,0 +1,5 @@
+package org.store;
+
+public interface Words {
+    void add(String text);
+}

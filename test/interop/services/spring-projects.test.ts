@@ -1,0 +1,54 @@
+/** Projects with Spring run unchanged, beside a page at port 8080, and their rows arrive in their own databases. */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { buildJavaSources } from "../../../src/java/build/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { eventually, timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { shareStorm } from "../shared-storm.ts";
+import { createServicesHome, type ServicesHome } from "./services-home.ts";
+
+const projects = ["boot-in-main", "boot-in-bolt", "spring-modules"];
+const getPath = (name: string) => join(import.meta.dirname, "projects", name);
+const tables = ["--sql", getPath("words.sql")];
+
+describe("a project with Spring", { skip: interopSkipped }, () => {
+  let lab: ServicesHome;
+  before(async () => {
+    lab = await createServicesHome();
+    await shareStorm(lab.home);
+    const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+    // Nothing can be downloaded in the namespace.
+    for (const path of projects.map(getPath))
+      await buildJavaSources({ runtime, labHome: lab.home, onEvent: () => {} }, { command: "local", path, argv: [] });
+    await lab.run(["up", "--zookeeper", "1", "--supervisors", "1", "--with", "redis,mysql"]);
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  const query = (sql: string) => lab.runProgram(["mariadb", "-h127.0.0.1", "-Ne", sql]);
+
+  for (const name of projects) {
+    const database = name.replaceAll("-", "_");
+    const hasRows = async () => Number(await query(`SELECT COUNT(*) FROM ${database}.word`)) > 0 || undefined;
+
+    it(`${name} stores rows with local`, async () => {
+      await using run = lab.start(["local", getPath(name), "--with", "redis,mysql", "--until", "ctrl-c", ...tables]);
+      await run.waitForLine(/stored \w+$/, timeouts.largeCluster);
+      await eventually(hasRows, timeouts.command, "rows");
+      assert.match(run.stderr, new RegExp(`words.sql into the database ${database}\\.`));
+      if (name.startsWith("boot")) assert.match(run.stdout, /listens at port \d+, since port 8080 is taken\. The page/);
+      run.signal("SIGINT");
+      await run.exit(timeouts.command);
+    });
+
+    it(`${name} stores rows with submit`, async () => {
+      await query(`DROP DATABASE IF EXISTS ${database}`);
+      await using submit = lab.start(["submit", getPath(name), ...tables]);
+      await submit.assertExit(0, timeouts.largeCluster);
+      assert.equal(submit.stderr.includes("main runs again"), name === "boot-in-main");
+      await eventually(hasRows, timeouts.largeCluster, "rows");
+      await lab.run(["kill", name, "-w", "0"]);
+    });
+  }
+});
