@@ -49,7 +49,7 @@ export function describeAgentLine(line: string): Text | null {
   return connection === null ? describeMovedPort(line) : describeConnection(connection);
 }
 
-export function describeConnection(connection: Connection): Text {
+function describeConnection(connection: Connection): Text {
   const target = describeTarget(connection);
   const { outcome, host, port } = connection;
   const start = { en: `The program connects to ${target.en}`, zh: `程序连接 ${target.zh}` };
