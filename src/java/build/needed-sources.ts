@@ -25,11 +25,18 @@ const foreignPackage = /^(javax?|backtype\.storm|storm\.trident|org\.apache)(\.|
 
 /** Spring finds its beans by their annotations, so no code names them. */
 const springContext = /\b(SpringApplication(Builder)?|\w+(Xml|Config)ApplicationContext)\b/;
-const springBean =
-  /@(\w+\.)*(Component|Service|Repository|(SpringBoot)?Configuration|(Rest)?Controller(Advice)?|Mapper|Entity|Named|Web(Listener|Filter|Servlet))\b/;
+const beanAnnotations = [
+  ...["Component", "Service", "Repository", "(SpringBoot)?Configuration", "(Rest)?Controller(Advice)?"],
+  ...["Mapper", "Entity", "Named", "Web(Listener|Filter|Servlet)"],
+];
+const springBean = new RegExp(String.raw`@(\w+\.)*(${beanAnnotations.join("|")})\b`);
 /** MyBatis loads all classes of the packages that follow these words. */
-const scannedPackages =
-  /(?:type-?(?:aliases|handlers)-?package|"basePackage"|<package\s|@MapperScan)\W+(?:(?:value|name|basePackages)\W+)?([\w.*]+(?:"?\s*[,;]\s*"?[\w.*]+)*)/gi;
+const scanWords = String.raw`type-?(?:aliases|handlers)-?package|"basePackage"|<package\b|@MapperScan`;
+const packageList = String.raw`[\w.*]+(?:"?\s*[,;]\s*"?[\w.*]+)*`;
+const scannedPackages = new RegExp(
+  String.raw`(?:${scanWords})\W+(?:(?:value|name|basePackages)\W+)?(${packageList})`,
+  "gi",
+);
 
 /** What leads a framework to classes that no code names. */
 export interface FrameworkInput {

@@ -300,7 +300,7 @@ const provideFirst = {
   zh: "先补上程序缺少的东西，或者去掉那一部分",
 };
 const checkLibraryCall = {
-  en: "if the message names a setting, a statement or a value of yours, check that. Otherwise try a newer version of that library in pom.xml",
+  en: "if the message names a setting, statement or value of yours, check that. Otherwise try a newer version of the library in pom.xml",
   zh: "如果消息提到了你的配置、语句或数据，请检查它。否则请在 pom.xml 里试试这个库的较新版本",
 };
 

@@ -7,9 +7,11 @@ export const serverClients: Readonly<Record<Server, RegExp>> = {
   ...tabulateServices(({ clientClasses }) => clientClasses),
 };
 
+const jdbcLibraries = "mchange|zaxxer|druid|jdbc|ibatis|mybatis|baomidou|hibernate|dbcp2?|dbutils|activerecord";
 /** The same calls serve every database. */
-export const jdbcClient =
-  /^(javax?\.sql\.(?!Date|Time)|(com|org)\.(\w+\.)*(mchange|zaxxer|druid|jdbc|ibatis|hibernate|dbcp2?|dbutils|mybatis|baomidou|activerecord)\.|cn\.hutool\.db\.)/;
+export const jdbcClient = new RegExp(
+  String.raw`^(javax?\.sql\.(?!Date|Time)|(com|org)\.(\w+\.)*(${jdbcLibraries})\.|cn\.hutool\.db\.)`,
+);
 
 export const springClass = /^org\.springframework\.(boot|context)\./;
 

@@ -8,7 +8,7 @@ import { SourceTree } from "../../../src/java/build/source-tree.ts";
 import { findNeeds } from "../../../src/java/needs/find-needs.ts";
 import { resolveSettings, type SettingsFile } from "../../../src/java/needs/settings.ts";
 import { realFileSystem as fs } from "../../../src/runtime/index.ts";
-import { chooseDatabase, listLoadedDatabases } from "../../../src/services/mysql/sql-text.ts";
+import { chooseDatabase, listLoadedDatabases } from "../../../src/services/servers.ts";
 import { repositoryRoot } from "../../kit/index.ts";
 
 function findDatabases(files: readonly SettingsFile[], ...args: string[]): readonly string[] {

@@ -18,7 +18,7 @@ import type { JavaEvent } from "./events.ts";
 const addressesKey = "storm-lab.results.addresses";
 
 const noMainInWorker = {
-  en: "the components use the Spring context of main, which a worker of Apache Storm lacks. For Apache Storm, start Spring in open and prepare",
+  en: "the components use the Spring context of main, which Apache Storm's workers lack. For them, start Spring in open and prepare",
   zh: "组件用到了 main 启动的 Spring 容器，而 Apache Storm 的 worker 里没有它。要在 Apache Storm 上运行，请在 open 和 prepare 里启动 Spring",
 };
 const mainInWorker = {
