@@ -77,6 +77,11 @@ export function createServiceDaemon(
   };
 }
 
+/** Returns the folder with the `lib` of a service in Java, and undefined for another service. */
+export function findServiceHome({ args }: Daemon): string | undefined {
+  return args.find((_, index) => args[index - 1] === "--home");
+}
+
 /** The content of a node's proxy.json. Each service has its usual port on both sides. */
 export interface ProxyConfig {
   readonly listenHost: string;

@@ -6,7 +6,13 @@
 import { clusterIdKey } from "../../src/network/rpc/index.ts";
 import { writeJson } from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
-import { classroomTimeouts, findSchedulerFile, javaStartSecs, shortBlacklist } from "../../src/storm/conf/index.ts";
+import {
+  classroomTimeouts,
+  findSchedulerFile,
+  javaStartSecs,
+  javaTuningKey,
+  shortBlacklist,
+} from "../../src/storm/conf/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { type ClusterLayout, getWorkerMetricsOffset, type Node, toInternalLayout } from "./layout.ts";
 import { buildAuthConf, computeClusterId } from "./secret.ts";
@@ -194,8 +200,10 @@ const javaTimings: Readonly<Record<string, unknown>> = {
 };
 
 function formatPaceSection({ pace: chosen, engine }: ClusterSpec): string {
+  const stormPace = "pace: storm. All timeouts are Storm's defaults.";
+  if (chosen === "storm" && engine === "apache-storm") return `# ${stormPace}`;
   return chosen === "storm"
-    ? "# pace: storm. All timeouts are Storm's defaults."
+    ? formatSection(`${stormPace} Java workers poll, as in Storm.`, { [javaTuningKey]: false })
     : formatSection(
         "pace: classroom. The timeouts are shorter than Storm's: dead processes are replaced within seconds.",
         engine === "apache-storm" ? javaTimings : { ...classroomTimings, "storm-lab.executor.hang.secs": 60 },

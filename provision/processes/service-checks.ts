@@ -3,7 +3,7 @@
 import { type Runtime, waitFor } from "../../src/runtime/index.ts";
 import type { Service } from "../../src/services/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
-import { listServiceDaemons } from "../cluster/service-daemons.ts";
+import { findServiceHome, listServiceDaemons } from "../cluster/service-daemons.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
 import { type Action, listStartedDaemons, type Plan } from "../plan/actions.ts";
 import { listPackageSets, planDownloads } from "../plan/downloads.ts";
@@ -49,12 +49,21 @@ export async function findSilentServices(runtime: Runtime, daemons: readonly Dae
 }
 
 /** Waits until the services among `daemons` serve, since the user's next command needs them. Throws SL-DAEMON-ENDED. */
-export function waitForServices(
+export async function waitForServices(
   runtime: Runtime,
   daemons: readonly Daemon[],
   launched: readonly LaunchedDaemon[],
 ): Promise<void> {
-  return waitUnlessEnded(runtime, launched, async () => (await findSilentServices(runtime, daemons)).length === 0);
+  await waitUnlessEnded(runtime, launched, async () => (await findSilentServices(runtime, daemons)).length === 0);
+  await finishServiceStarts(runtime, daemons);
+}
+
+/** Call it when the services among `daemons` serve. Kafka then gets its class archive, if it has none yet. */
+export async function finishServiceStarts(runtime: Runtime, daemons: readonly Daemon[]): Promise<void> {
+  for (const daemon of listServiceDaemons(daemons)) {
+    const home = findServiceHome(daemon);
+    if (home !== undefined) await (await loadServices()).finishStart(runtime, daemon.role, home);
+  }
 }
 
 /** The same for the proxy among `daemons`. Only its own node can tell whether it listens. */

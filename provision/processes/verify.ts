@@ -11,7 +11,7 @@ import { fetchServerRole, type ServerRole } from "../zookeeper-ensemble/servers.
 import { fetchClusterSummary } from "./call-nimbus.ts";
 import { createLocalFiles } from "./local-files.ts";
 import { type Disks, findLostCode, lostCodeError, selectLostCode } from "./lost-code.ts";
-import { findSilentServices } from "./service-checks.ts";
+import { findSilentServices, finishServiceStarts } from "./service-checks.ts";
 import { findSilentDaemons } from "./silent-daemons.ts";
 import { daemonExitedError } from "./start-errors.ts";
 
@@ -65,6 +65,7 @@ export async function verifyCluster(
     return false;
   });
   if (missing !== null) throw startTimeoutError(missing, layout, stretchTimeout(runtime.timers, waitMs), isUnchanged);
+  if (!isUnchanged) await finishServiceStarts(runtime, layout.daemons);
 }
 
 /** Throws SL-DOCTOR-CODE-LOST. */

@@ -3,6 +3,7 @@
  * The file holds the texts for help, and imports the code that does the work only when the command runs.
  */
 
+import type { ResidentCompile } from "../java/build/index.ts";
 import type { Language, Text } from "../platform/i18n/index.ts";
 import type { RealRuntimeOptions, Runtime } from "../runtime/index.ts";
 import type { ErrorClaim, ExitClaim } from "./crash-handler.ts";
@@ -147,6 +148,8 @@ export interface CommandContext {
    * A second Ctrl-C ends the process at once.
    */
   readonly interrupted: AbortSignal;
+  /** Only a run of `dev` has it: the Java compiler that outlasts the runs. */
+  readonly residentCompile?: ResidentCompile;
   /**
    * For commands that run other people's code: `claim` is asked about each uncaught error before it ends the process.
    */

@@ -3,12 +3,15 @@
 import type { Text } from "../platform/i18n/index.ts";
 import type { Runtime } from "../runtime/index.ts";
 import type { Artifact, ArtifactRepository, MissingArtifact, StormInstallEvent } from "../tools/index.ts";
+import type { ResidentCompile } from "./run-javac.ts";
 
 export interface JavaContext<Event = ProgramEvent> {
   readonly runtime: Runtime;
   /** STORM_LAB_HOME, an absolute path. Apache Storm and the launcher are kept there. */
   readonly labHome: string;
   readonly onEvent: (event: Event) => void;
+  /** The compiler that `dev` keeps running. Default: each build starts its own. */
+  readonly residentCompile?: ResidentCompile | undefined;
 }
 
 /** A program in a jar, and how Java runs it. */

@@ -11,7 +11,7 @@
  *
  * `toolchain.ts` is the entry point for what needs no program, so that a supervisor loads little.
  */
-export { ClassFile, parseClass, type Reference } from "./bridge/class-file.ts";
+export { ClassFile, type Reference } from "./bridge/class-file.ts";
 export { JarFile } from "./bridge/jar-file.ts";
 export { linkJars } from "./bridge/link-jars.ts";
 export { requireBytecode } from "./bytecode.ts";

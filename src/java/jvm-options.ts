@@ -8,16 +8,18 @@ export type JvmRole = "local" | "client" | "check" | "worker";
 
 /** A short run ends before Java's optimizing compiler pays off. */
 const quickCompiler = "-XX:TieredStopAtLevel=1";
+const serialCollector = "-XX:+UseSerialGC";
 const noLogJmx = "-Dlog4j2.disableJmx=true";
 /** For a JVM that lives for seconds, such as javac. A killed JVM would leave its file of counters behind. */
-export const shortLivedOptions = [quickCompiler, "-XX:+UseSerialGC", "-XX:-UsePerfData"];
+const shortLivedOptions = [quickCompiler, serialCollector, "-XX:-UsePerfData"];
 
 /** Only speed and memory may differ between the roles. */
 const tuning: Readonly<Record<JvmRole, readonly string[]>> = {
   local: [quickCompiler, noLogJmx],
-  client: [quickCompiler],
+  client: [quickCompiler, noLogJmx],
   check: [...shortLivedOptions, noLogJmx],
-  worker: [],
+  // `listWorkerTuning` has those that depend on the conf.
+  worker: [noLogJmx],
 };
 
 /** With this option, the exception of a connection names the address. */
@@ -51,4 +53,52 @@ export async function listJvmOptions(
     addressesInExceptions,
     noSpringLogging,
   ];
+}
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/** Java's compilers take half of a worker's start. With these thresholds, they only get code that stays hot. */
+const laterCompilers = [
+  ...["-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=10000"],
+  ...["-XX:Tier4InvocationThreshold=100000", "-XX:Tier4MinInvocationThreshold=12000"],
+  ...["-XX:Tier4CompileThreshold=300000", "-XX:Tier4BackEdgeThreshold=800000"],
+];
+/** Each collection copies the tuples in flight, so a smaller young generation costs throughput (decision 174). */
+const smallHeap = [serialCollector, "-Xms96m", "-XX:NewSize=64m"];
+/** In a larger heap, a pause of the serial collector could reach a classroom's timeout of 5 s. */
+const smallHeapRangeMb = { min: 256, max: 1024 };
+/** An option about the collector or the generations, or a file that may have one. */
+const collectorOption =
+  /^(-Xm[sn]|-Xgc|@|-XX:(Flags|VMOptionsFile)=|-XX:[+-]?(Use\w+GC$|G1|MaxGC|AggressiveHeap|InitialRAM|\w*(Heap|New|Old)(Size|Ratio)))/;
+
+/**
+ * Returns the further options of a tuned worker. It leaves out those that would override or contradict the user's.
+ * `childOptions`: those from the conf. `env`: the worker's variables.
+ */
+export function listWorkerTuning(childOptions: readonly string[], env: Environment): string[] {
+  const given = listGivenOptions(env, childOptions);
+  const heapMb = parseHeapMb(given.findLast((option) => option.startsWith("-Xmx")) ?? "");
+  const isSmall = heapMb >= smallHeapRangeMb.min && heapMb <= smallHeapRangeMb.max;
+  return [
+    ...(isSmall && !given.some((option) => collectorOption.test(option)) ? smallHeap : []),
+    ...(given.some((option) => /^-XX:(Tier\d|CompileThreshold)/.test(option)) ? [] : laterCompilers),
+  ];
+}
+
+/** The options of javac and the rewriter. Java refuses two collectors, so one in the user's variables wins. */
+export function listShortLivedOptions(env: Environment): string[] {
+  const hasCollector = listGivenOptions(env, []).some((option) => collectorOption.test(option));
+  return shortLivedOptions.filter((option) => option !== serialCollector || !hasCollector);
+}
+
+/** Returns the user's options in the order in which Java reads them. */
+function listGivenOptions(env: Environment, ofCommand: readonly string[]): string[] {
+  const read = (name: string) => env[name]?.match(/[^\s"']+/g) ?? [];
+  return [...read("JAVA_TOOL_OPTIONS"), ...read("JDK_JAVA_OPTIONS"), ...ofCommand, ...read("_JAVA_OPTIONS")];
+}
+
+/** Returns NaN for anything but an option such as `-Xmx1g`. */
+function parseHeapMb(option: string): number {
+  const [, size, unit = ""] = /^-xmx(\d+)([kmgt]?)$/.exec(option.toLowerCase()) ?? [];
+  return Number(size) * 1024 ** (["", "k", "m", "g", "t"].indexOf(unit) - 2);
 }

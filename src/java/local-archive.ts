@@ -1,15 +1,25 @@
-/** The class archive of the JVMs that `local` and `check` start. It holds no class of the program. */
+/** The class archive of the JVMs that `local`, `check` and `submit` start. It holds no class of the program. */
 import { dirname } from "../platform/base/paths.ts";
 import type { Runtime } from "../runtime/index.ts";
-import { type ClassArchive, openClassArchive } from "./class-archive.ts";
+import { type ClassArchive, openClassArchive } from "../tools/index.ts";
 
-/** `java`: the path of that program. `classPath`: the start of the program's class path, up to Storm's last jar. */
+/**
+ * `java`: the path of that program. `classPath`: the start of the program's class path, up to Storm's last jar.
+ * `requiredClass`: see `openClassArchive`.
+ */
 export function openLocalArchive(
   runtime: Runtime,
   labHome: string,
   java: string,
   classPath: readonly string[],
+  requiredClass?: string,
 ): Promise<ClassArchive> {
   const prefix = `${labHome}/java/local/classes`;
-  return openClassArchive(runtime, { javaHome: dirname(dirname(java)), prefix, classPath, isDetached: true });
+  return openClassArchive(runtime, {
+    javaHome: dirname(dirname(java)),
+    prefix,
+    classPath,
+    requiredClass,
+    isDetached: true,
+  });
 }

@@ -3,7 +3,7 @@ import { delimiter, dirname } from "../platform/base/paths.ts";
 import { createTemporaryFolder, type FileSystem, listFiles, type Runtime } from "../runtime/index.ts";
 import { type Java, runTool } from "../tools/index.ts";
 import { noCompilerError } from "./jvm.ts";
-import { shortLivedOptions } from "./jvm-options.ts";
+import { listShortLivedOptions } from "./jvm-options.ts";
 
 export interface JavacJob {
   /** The paths of files in UTF-8. No other source is compiled. */
@@ -14,7 +14,25 @@ export interface JavacJob {
   readonly options: readonly string[];
   /** Options of the Java that runs the compiler. Default: none. */
   readonly jvmOptions?: readonly string[];
+  /** A running compiler, which is asked first. Default: none. */
+  readonly resident?: ResidentCompile | undefined;
 }
+
+export interface JavacCall {
+  /** The path of the program `java`. */
+  readonly java: string;
+  readonly jvmOptions: readonly string[];
+  /** The compiler's own arguments. */
+  readonly args: readonly string[];
+}
+
+export interface JavacResult {
+  readonly code: number;
+  readonly output: string;
+}
+
+/** Null means that the caller has to start a compiler of its own. */
+export type ResidentCompile = (call: JavacCall) => Promise<JavacResult | null>;
 
 export interface JavacRun {
   /** The files by their paths in a jar, sorted. Null means that the compiler has failed. */
@@ -34,17 +52,21 @@ const plainOutput = [
 export async function runJavac(
   runtime: Runtime,
   java: Java,
-  { sources, classPath, release, options, jvmOptions = [] }: JavacJob,
+  { sources, classPath, release, options, jvmOptions = [], resident }: JavacJob,
 ): Promise<JavacRun> {
   const { fs } = runtime;
   await using output = await createTemporaryFolder(runtime, "storm-lab-javac-");
+  const program = `${java.home}/bin/java`;
+  const { start, target } = await chooseCompiler(fs, java.home, release);
+  const flags = [...listShortLivedOptions(runtime.processes.environment), ...plainOutput, ...jvmOptions];
   const args = [
-    ...[...shortLivedOptions, ...plainOutput, ...jvmOptions, ...(await chooseCompiler(fs, java.home, release))],
+    ...target,
     ...["-encoding", "UTF-8", "-nowarn", ...options, "-sourcepath", output.path],
     ...["-cp", classPath.join(delimiter), "-d", output.path, ...sources],
   ];
-  const lines: string[] = [];
-  const run = await runTool(runtime, `${java.home}/bin/java`, args, (line) => lines.push(line));
+  const result = await resident?.({ java: program, jvmOptions: flags, args });
+  const lines: string[] = result?.output.match(/[^\r\n]+/g) ?? [];
+  const run = result ?? (await runTool(runtime, program, [...flags, ...start, ...args], (line) => lines.push(line)));
   if (
     run === null ||
     run.output.includes("jdk.compiler not found") ||
@@ -58,14 +80,15 @@ export async function runJavac(
   return { classes, lines };
 }
 
-async function chooseCompiler(fs: FileSystem, home: string, release: number | null): Promise<string[]> {
+/** Returns the arguments of `java` that start the compiler, and those of the compiler for this release. */
+async function chooseCompiler(fs: FileSystem, home: string, release: number | null) {
   const target = release === null ? [] : ["-source", `${release}`, "-target", `${release}`];
   // JDK 8 keeps its compiler in a jar, and its `java` may be that of its folder `jre`.
   for (const tools of [`${home}/lib/tools.jar`, `${dirname(home)}/lib/tools.jar`])
-    if ((await fs.stat(tools)) !== null) return ["-cp", tools, compilerClass, ...target];
+    if ((await fs.stat(tools)) !== null) return { start: ["-cp", tools, compilerClass], target };
   // `--release` needs this file, which describes the libraries of earlier Javas.
   const usesRelease = release !== null && (await fs.stat(`${home}/lib/ct.sym`)) !== null;
   const isModular = (await fs.stat(`${home}/lib/modules`)) !== null;
   const start = isModular ? ["-m", `jdk.compiler/${compilerClass}`] : ["-cp", `${home}/lib`, compilerClass];
-  return [...start, ...(usesRelease ? ["--release", `${release}`] : target)];
+  return { start, target: usesRelease ? ["--release", `${release}`] : target };
 }

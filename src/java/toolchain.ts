@@ -1,17 +1,17 @@
 /** What each JVM needs, with or without a user's program: Apache Storm, storm-lab's own classes, class archives. */
-export { type ClassArchive, openClassArchive } from "./class-archive.ts";
 export { parseJavaOptions } from "./jvm.ts";
-export { listJvmOptions } from "./jvm-options.ts";
+export { type Environment, listJvmOptions, listWorkerTuning } from "./jvm-options.ts";
 export { openLocalArchive } from "./local-archive.ts";
 export { listAgentOptions } from "./needs/agent-options.ts";
 export {
   type CallRedirects,
   findRewriter,
   formatCall,
-  type RewriteJob,
   type Rewriter,
   rewriteClasses,
 } from "./rewriter/rewrite-classes.ts";
+export { planRewrites, writeRewrittenStorm } from "./rewriter/rewritten-storm.ts";
+export { localAddress, stormRewrites } from "./rewriter/storm-rewrites.ts";
 export { findStormJars, installStorm, resolveStorm } from "./storm-home.ts";
 export { writeAgentJar } from "./support/agent-jar.ts";
 export { compileSupportJar } from "./support/compile-support.ts";

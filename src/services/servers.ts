@@ -13,7 +13,7 @@ export { listUserProgramFolders } from "./programs/programs.ts";
 export { PrivateRedis } from "./redis/private-server.ts";
 export { createServiceClient, type ServiceCalls, type ServiceClient } from "./service-client.ts";
 export { isDaemonServing, prepareServiceDaemon, requireStartable } from "./start/cluster-services.ts";
-export { prepareServer } from "./start/drivers.ts";
+export { finishStart, prepareServer } from "./start/drivers.ts";
 export { startPrivateServer } from "./start/private-servers.ts";
 export { runServer } from "./start/run-server.ts";
 export { type ServiceEvent, startServices } from "./start/run-services.ts";

@@ -57,6 +57,8 @@ export interface ServerDriver {
   requireProgram(runtime: Runtime): Promise<string>;
   /** Makes the folder ready for a start. A run, a cluster and a check all start the returned command. */
   prepare(runtime: Runtime, options: ServerOptions): Promise<ServerCommand>;
+  /** Is called when a new server in Java serves, to make later starts cheaper. `home`: as in `ServerOptions`. */
+  finishStart?(runtime: Runtime, home: string): Promise<void>;
   /** True means that such a server answers. With its working `folder`, it must also have loaded the data there. */
   isServing(runtime: Runtime, endpoint: Endpoint, folder?: string): Promise<boolean>;
   /** True means that the server answers, and accepts the login. Only services with `hasLogin` have it. */

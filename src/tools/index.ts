@@ -4,6 +4,7 @@
  */
 export { addStormLabToPath } from "./add-to-path.ts";
 export { type ArtifactRequest, getAvailableArtifacts, type MissingArtifact } from "./apache/available-artifacts.ts";
+export { type ClassArchive, finishClassArchive, openClassArchive } from "./apache/class-archive.ts";
 export { getArtifacts, missingArtifactsError } from "./apache/get-artifacts.ts";
 export {
   describeSoftwareStep,

@@ -208,7 +208,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/storm/dev",
     job: "runs a topology again at each save: watches its sources, and starts a process for each run",
-    mayImport: ["base", "runtime", "conf", "client", "submit"],
+    mayImport: ["base", "runtime", "conf", "client", "submit", "java"],
     entryPoints: ["index.ts"],
   },
   {

@@ -55,7 +55,7 @@ export async function prepareJavaProgram(
   const { command, path, argv, jars = [], stormHome, artifacts = [], repositories = [] } = options;
   const common = { stormHome, artifacts, repositories, jvmOptions: readJvmOptions() };
   const onEvent = (event: BuildEvent) => printBuildEvent(context, event);
-  const buildContext = { runtime, labHome: getLabHome(), onEvent };
+  const buildContext = { runtime, labHome: getLabHome(), onEvent, residentCompile: context.residentCompile };
   if (!path.endsWith(".jar")) {
     const built = await buildJavaSources(buildContext, options);
     const { jar, mainClass, args, workingFolder } = built;

@@ -1,6 +1,9 @@
 /** Turns a Java source file or a folder into a jar and its main class. Decision 076 has the rules. */
+
+export type { ResidentCompile } from "../run-javac.ts";
 export { type BuildOptions, buildJavaSources } from "./build.ts";
 export { installCompilerLibraries } from "./compile-for-storm.ts";
 export { findImpliedLibraries } from "./libraries.ts";
 export { findWorkingFolder, isJavaSource, listJavaSources, listProgramChoices, type ProgramName } from "./program.ts";
+export { openResidentCompiler } from "./resident-compiler.ts";
 export { findStaleJar } from "./stale-jar.ts";

@@ -2,8 +2,7 @@
 
 import { dirname, join, toSlashes } from "../../platform/base/paths.ts";
 import { createTemporaryFolder } from "../../runtime/index.ts";
-import type { Java } from "../../tools/index.ts";
-import { openClassArchive } from "../class-archive.ts";
+import { type Java, openClassArchive } from "../../tools/index.ts";
 import type { JavaContext } from "../context.ts";
 import { runJavac } from "../run-javac.ts";
 import type { SourceFile } from "./source-file.ts";
@@ -40,7 +39,7 @@ const generatorClass = "com/sun/tools/javac/jvm/Code$State";
 
 /** Compiles copies in UTF-8, under the names that javac demands. Throws SL-APACHE-JAVA if this Java has no compiler. */
 export async function compile(
-  { runtime, labHome }: Pick<JavaContext, "runtime" | "labHome">,
+  { runtime, labHome, residentCompile }: Omit<JavaContext, "onEvent">,
   { java, sources, classPath, release, lombok, keepsParameterNames = false }: CompileOptions,
 ): Promise<Compilation> {
   const { fs } = runtime;
@@ -71,6 +70,8 @@ export async function compile(
       "1000",
     ],
     jvmOptions: archive?.flags ?? ["--add-modules=ALL-SYSTEM"],
+    // Lombok changes the compiler's own classes, and the archive is made from the list of a plain javac.
+    resident: archive?.isListing === false ? residentCompile : undefined,
   }).finally(() => archive?.finish());
   if (classes !== null) return { classes, errors: [] };
   return { classes: new Map(), errors: parseErrors(lines, (copy) => sources[copies.indexOf(toSlashes(copy))]) };

@@ -9,7 +9,7 @@ import { createTemporaryFolder } from "../../runtime/index.ts";
 import { runTool } from "../../tools/index.ts";
 import { ClassFile, type Reference } from "../bridge/class-file.ts";
 import { jarError } from "../jar-errors.ts";
-import { shortLivedOptions } from "../jvm-options.ts";
+import { listShortLivedOptions } from "../jvm-options.ts";
 import { findStormJars } from "../storm-home.ts";
 import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
 
@@ -67,7 +67,7 @@ export async function rewriteClasses(rewriter: Rewriter, jobs: readonly RewriteJ
   const output = `${work.path}/output`;
   await fs.writeFile(input, encodeList(jobs, encodeJob));
   const args = [
-    ...shortLivedOptions,
+    ...listShortLivedOptions(runtime.processes.environment),
     "-cp",
     [work.path, asm].join(delimiter),
     "stormlab.rewriter.Rewriter",

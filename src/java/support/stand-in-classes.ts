@@ -4,7 +4,7 @@ import { dirname } from "../../platform/base/paths.ts";
 import { replaceFile } from "../../runtime/index.ts";
 import { accessFlags, ClassFile } from "../bridge/class-file.ts";
 import { loadSupportClasses, type Toolchain } from "./support-classes.ts";
-import { findSupportSources } from "./support-sources.ts";
+import { findSupportSources, type SupportJar } from "./support-sources.ts";
 
 /** Works like `loadSupportClasses`. The classes below `org/` replace Storm's, if they come first on the class path. */
 export async function loadWithStandIns(
@@ -20,12 +20,21 @@ export async function loadWithStandIns(
 }
 
 /** Returns a jar of these classes, which must come before Storm's on the class path. */
-export async function writeStandInJar(toolchain: Toolchain, jar: "local-mode" | "submitter"): Promise<string> {
+export function writeStandInJar(toolchain: Toolchain, jar: "local-mode" | "submitter"): Promise<string> {
+  return writeSupportJar(toolchain, jar, () => loadWithStandIns(toolchain, jar));
+}
+
+/** Returns the path of a jar that stays. `load` is called only if it is missing. */
+export async function writeSupportJar(
+  toolchain: Toolchain,
+  jar: SupportJar,
+  load = () => loadSupportClasses(toolchain, jar),
+): Promise<string> {
   const { fs, random } = toolchain.runtime;
   const file = `${toolchain.labHome}/java/local/${(await findSupportSources(fs, jar)).id}.jar`;
   if ((await fs.stat(file)) !== null) return file;
   const { zip } = await import("../../platform/base/zip.ts");
   await fs.makeDirectory(dirname(file));
-  await replaceFile(fs, file, zip(await loadWithStandIns(toolchain, jar)), `.${random.uint32()}`);
+  await replaceFile(fs, file, zip(await load()), `.${random.uint32()}`);
   return file;
 }

@@ -5,13 +5,15 @@ import { type FileSystem, getPackageFolder } from "../../runtime/index.ts";
 const supportSourceFolder = "src/jvm/src/main/java";
 
 const launcher = ["stormlab/reflect", "stormlab/channel", "stormlab/launcher"];
-const local = ["stormlab/local", "stormlab/watermarks"];
+const local = ["stormlab/local", "stormlab/watermarks", "stormlab/waits"];
 const localCluster = "org/apache/storm/LocalCluster.java";
 const transactionalState = "org/apache/storm/trident/topology/state/TransactionalState.java";
 
 /** The packages and single files of each jar, below `supportSourceFolder`. */
 export const supportJars = {
   launcher: [...local, ...launcher],
+  waits: ["stormlab/waits"],
+  compiler: ["stormlab/compiler", "stormlab/channel", "stormlab/reflect"],
   bridge: ["stormlab/bridge"],
   rewriter: ["stormlab/rewriter", "stormlab/bytecode"],
   extension: ["stormlab/listening"],

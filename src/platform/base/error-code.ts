@@ -279,6 +279,7 @@ export type ErrorCode =
   | "SL-JAR-NO-TUPLES"
   | "SL-JAVA-COMPILE"
   | "SL-JAVA-MISTAKE"
+  | "SL-JAVA-REWRITE"
   | "SL-JAVA-SUPPORT"
   | "SL-JOIN"
   | "SL-JOIN-FIELD"

@@ -1,7 +1,14 @@
 /** Starts a broker of Kafka, and asks whether one serves. */
 import { must } from "../../platform/base/index.ts";
+import { dirname } from "../../platform/base/paths.ts";
 import { listFolderIfExists, type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.ts";
-import { listUtf8Options, readLocalJavaFacts, requireJava } from "../../tools/index.ts";
+import {
+  finishClassArchive,
+  listUtf8Options,
+  openClassArchive,
+  readLocalJavaFacts,
+  requireJava,
+} from "../../tools/index.ts";
 import { openZooKeeper } from "../../zookeeper/index.ts";
 import { formatEndpoint } from "../endpoint.ts";
 import { isListening, responseTimeoutMs } from "../probe.ts";
@@ -15,6 +22,8 @@ import { removeAbandonedZnodes, removeDeadBroker } from "./znodes.ts";
 const kafkaJavaMin = 8;
 /** All daemons start at once, so ZooKeeper may still elect its leader. */
 const zooKeeperTimeoutMs = 120_000;
+/** A machine runs one broker at a time, since its port is fixed. */
+const classListName = "classes.list";
 
 export const kafkaServer: ServerDriver = {
   requireProgram: async (runtime) =>
@@ -22,7 +31,13 @@ export const kafkaServer: ServerDriver = {
   prepare: async (runtime, options) => {
     const program = await kafkaServer.requireProgram(runtime);
     if (options.isDurable) await removeStaleZnodes(runtime, options);
-    return { program, args: listKafkaArgs(must(options.home, "Kafka's folder")) };
+    const home = must(options.home, "Kafka's folder");
+    const archive = await openClassArchive(runtime, describeArchive(program, home));
+    return { program, args: [...archive.flags, ...listKafkaArgs(home)] };
+  },
+  finishStart: async (runtime, home) => {
+    if ((await runtime.fs.stat(`${home}/${classListName}`)) === null) return;
+    await finishClassArchive(runtime, describeArchive(await kafkaServer.requireProgram(runtime), home));
   },
   isServing,
   listContents: async (runtime, endpoint) => {
@@ -30,6 +45,17 @@ export const kafkaServer: ServerDriver = {
     return { count: names.length, names };
   },
 };
+
+function describeArchive(java: string, home: string) {
+  return {
+    javaHome: dirname(dirname(java)),
+    prefix: `${home}/classes`,
+    classPath: [`${home}/lib/*`],
+    requiredClass: "kafka/server/KafkaApis",
+    listFile: `${home}/${classListName}`,
+    isDetached: true,
+  };
+}
 
 async function removeStaleZnodes(runtime: Runtime, { zooKeeper, signal }: ServerOptions): Promise<void> {
   const connectionTimeoutMs = stretchTimeout(runtime.timers, zooKeeperTimeoutMs);

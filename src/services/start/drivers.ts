@@ -25,6 +25,11 @@ export async function prepareServer(
   return command;
 }
 
+/** See `ServerDriver.finishStart`. */
+export async function finishStart(runtime: Runtime, service: Service, home: string): Promise<void> {
+  await (await getService(service).loadServer()).finishStart?.(runtime, home);
+}
+
 /** See `ServerDriver.isServing`. */
 export async function isServing(
   runtime: Runtime,

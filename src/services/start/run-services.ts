@@ -12,7 +12,7 @@ import { claimKafkaZnodes, removeKafkaZnodes } from "../kafka/znodes.ts";
 import { isListening } from "../probe.ts";
 import { installMissingServers } from "../programs/missing-servers.ts";
 import type { ServerCommand } from "../service-definition.ts";
-import { isServing, prepareServer, requireServers } from "./drivers.ts";
+import { finishStart, isServing, prepareServer, requireServers } from "./drivers.ts";
 import { runServer } from "./run-server.ts";
 
 export type ServiceEvent =
@@ -79,16 +79,18 @@ async function startService(run: ServicesRun, service: Service): Promise<void> {
   if (service === "kafka") await provideZooKeeper(run);
   const { port, configFile } = getService(service);
   const zooKeeper = getServiceAddress("zookeeper");
+  const { home } = resolveKafka(run.labHome);
   const command = await prepareServer(run.runtime, service, {
     folder: `${run.folder}/${service}`,
     port,
     isDurable: false,
-    home: resolveKafka(run.labHome).home,
+    home,
     zooKeeper,
     signal: run.signal,
   });
   const files = configFile === undefined ? {} : { [configFile.name]: configFile.format(zooKeeper) };
-  return startServer(run, service, command, files);
+  await startServer(run, service, command, files);
+  await finishStart(run.runtime, service, home);
 }
 
 /** Old clients look for Kafka in the ZooKeeper at port 2181. If a cluster has that port, Kafka is a guest there. */

@@ -22,6 +22,7 @@ export {
   getDebuggerPort,
   hasDebugger,
 } from "./debugger.ts";
+export { blockingWaitStrategies, javaTuningKey } from "./java-tuning.ts";
 export type { KeySpec, KeySupport, Keys } from "./key.ts";
 export { knownKeys } from "./known-keys.ts";
 export { listNimbusSeeds, resolveNimbus } from "./nimbus-addresses.ts";

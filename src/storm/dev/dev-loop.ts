@@ -28,9 +28,9 @@ export interface DevLoopOptions extends RunProcessOptions {
  * Two runs never overlap, since both may need the same port.
  */
 export async function runDevLoop(runtime: Runtime, options: DevLoopOptions): Promise<void> {
-  const { signal, onEvent, args, env } = options;
+  const { signal, onEvent } = options;
   const watcher = new FileWatcher(runtime, options.listSources);
-  const spawn = () => RunProcess.spawn(runtime, { args, env }, (path) => watcher.add(path));
+  const spawn = () => RunProcess.spawn(runtime, options, (path) => watcher.add(path));
   const standby = new Standby(spawn);
   try {
     for (let changed: string[] = []; !signal.aborted; ) {

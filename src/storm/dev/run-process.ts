@@ -2,6 +2,8 @@
  * Both ends of the channel between `storm-lab dev` and the process of one run. Each run has a process of its own,
  * so that it gets fresh modules, and so that code that hangs or crashes cannot end `dev`.
  */
+
+import type { ResidentCompile } from "../../java/build/index.ts";
 import {
   Channel,
   type Child,
@@ -22,6 +24,7 @@ interface Run {
 
 interface Dev {
   onSource(path: string): void;
+  compile: ResidentCompile;
 }
 
 /** A process that does not answer in this time is blocked by the user's code. */
@@ -33,6 +36,8 @@ export interface RunProcessOptions {
   /** The arguments of `storm-lab` that start the process. */
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
+  /** Compiles the Java sources of all runs. Default: each run starts a compiler. */
+  readonly compile?: ResidentCompile | undefined;
 }
 
 /** The process of one run, as `dev` sees it. It loads storm-lab, and then waits for `start`. */
@@ -46,8 +51,13 @@ export class RunProcess {
 
   /** `onSource` gets each source file that the run reads. */
   static async spawn(runtime: Runtime, options: RunProcessOptions, onSource: (path: string) => void) {
+    const { args, env, compile = async () => null } = options;
     const scope = new Scope(runtime);
-    return new RunProcess(runtime, scope, await spawnChild(runtime, scope, { ...options, handlers: { onSource } }));
+    return new RunProcess(
+      runtime,
+      scope,
+      await spawnChild(runtime, scope, { args, env, handlers: { onSource, compile } }),
+    );
   }
 
   private constructor(runtime: Runtime, scope: Scope, { child, channel }: ChildChannel<Run, Dev>) {
@@ -82,6 +92,7 @@ interface RunControl {
   readonly started: Promise<void>;
   /** Aborted when the run must end. That may come before its start. */
   readonly stopped: AbortSignal;
+  readonly compile: ResidentCompile;
   /** Asks `dev` to watch this file. */
   readonly reportSource: (path: string) => void;
 }
@@ -91,5 +102,10 @@ export function connectToDev(parent: ParentChannel): RunControl {
   const stopped = new AbortController();
   const dev = new Channel<Dev, Run>(parent);
   dev.listen({ start: () => started.resolve(), stop: () => stopped.abort() });
-  return { started: started.promise, stopped: stopped.signal, reportSource: (path) => dev.notify.onSource(path) };
+  return {
+    started: started.promise,
+    stopped: stopped.signal,
+    compile: (call) => dev.call.compile(call),
+    reportSource: (path) => dev.notify.onSource(path),
+  };
 }

@@ -4,7 +4,7 @@
  */
 import { writeJson } from "../../platform/base/index.ts";
 import { getComponentConf, type StormTopology } from "../../platform/wire/thrift/index.ts";
-import { debuggerConf, hasDebugger, type StormConf } from "../conf/index.ts";
+import { blockingWaitStrategies, debuggerConf, hasDebugger, knownKeys, type StormConf } from "../conf/index.ts";
 import { countTasks, omitDefaultEmitInterval } from "../topology/index.ts";
 import { type ConfObject, getConfNumber } from "./conf-values.ts";
 import { getAllComponents, getParallelismHint, withCommon } from "./system-topology.ts";
@@ -46,7 +46,7 @@ export function normalizeConf(cluster: StormConf, { id, name, owner, conf, topol
   const users = Array.isArray(conf["topology.users"]) ? conf["topology.users"] : [];
   // Storm's workers ask for some keys only whether they are there, so a key without a value is left out.
   const ofEveryTopology = Object.entries(omitDefaultEmitInterval(cluster.values)).filter(
-    ([key, value]) => key.startsWith("topology.") && value !== null,
+    ([key, value]) => key.startsWith("topology.") && value !== null && !isLeftToNode(key, value),
   );
   const confs = [...[...getAllComponents(topology).values()].map(getComponentConf), merged];
   const normalized: Record<string, unknown> = {
@@ -69,6 +69,11 @@ export function normalizeConf(cluster: StormConf, { id, name, owner, conf, topol
   if (timeoutSecs > timeoutMaxSecs) normalized["topology.worker.timeout.secs"] = timeoutMaxSecs;
   for (const key of notTheTopologys) delete normalized[key];
   return hasDebugger(normalized) ? { ...normalized, ...debuggerConf } : normalized;
+}
+
+/** The stored conf wins over a worker's storm.yaml, so it has only a wait strategy that the user has chosen. */
+function isLeftToNode(key: string, value: unknown): boolean {
+  return key in blockingWaitStrategies && value === knownKeys[key]?.default;
 }
 
 /** Returns the serializers by class. Null means Kryo's own. In a list, a class stands alone or with its serializer. */

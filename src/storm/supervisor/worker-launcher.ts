@@ -21,6 +21,7 @@ import {
   debuggerPortError,
   devSessionKey,
   getDebuggerPort,
+  javaTuningKey,
   listMappedBlobs,
   readMemoryLimitMb,
   type StormConf,
@@ -145,7 +146,9 @@ export class WorkerLauncher {
     const child: Child =
       standby?.child ??
       (await this.#runtime.processes.spawn({
-        ...(java === undefined ? buildNodeCommand(worker) : buildJavaCommand({ ...worker, ...java })),
+        ...(java === undefined
+          ? buildNodeCommand(worker)
+          : buildJavaCommand({ ...worker, ...java }, { ...this.#runtime.processes.environment, ...env })),
         ...toHeapOption(limitMb),
         ...(inspectorPort === null ? {} : { inspectorPort }),
         env,
@@ -191,7 +194,8 @@ export class WorkerLauncher {
     if (login !== null)
       await state.admit({ topologyId, login, transactionalRoot, components: new Set(components.keys()) });
     if (java === undefined) return undefined;
-    const programs = await java.fetchPrograms((key, path) => code.download(key, path));
+    const isTuned = (topologyConf[javaTuningKey] ?? conf.get(javaTuningKey)) !== false;
+    const programs = await java.fetchPrograms((key, path) => code.download(key, path), isTuned);
     const agents = [
       ...(agentOptionsKey in topologyConf ? await java.prepareServicesAgent(programs, listClusterHosts(conf)) : []),
       ...([topologyConf, ...components.values()].some(isWindowed) ? await java.prepareProgressAgent(programs) : []),

@@ -2,6 +2,7 @@
 import { ackDifferences } from "./acks.ts";
 import { bridgeDifferences } from "./bridge.ts";
 import type { Difference, DifferenceGroup } from "./difference.ts";
+import { javaWorkerDifferences } from "./java-workers.ts";
 import { joinDifferences } from "./joins.ts";
 import { taskDifferences } from "./tasks.ts";
 import { tickAndValueDifferences } from "./ticks-and-values.ts";
@@ -16,6 +17,7 @@ export const differenceGroups: readonly DifferenceGroup[] = [
   taskDifferences,
   tickAndValueDifferences,
   bridgeDifferences,
+  javaWorkerDifferences,
 ];
 
 export const differences: readonly Difference[] = differenceGroups.flatMap(({ rows }) => rows);

@@ -113,8 +113,8 @@ describe("Java sources", { skip: interopSkipped }, () => {
     assert.match(run.stdout + run.stderr, /^opened 21333$/m);
     assert.deepEqual((await readdir(directory.join("blog"))).sort(), Object.keys(files).sort());
     assert.match(
-      `${await readdir(directory.join("home/java/local"))}`,
-      /short-sleeps/,
+      `${await readdir(directory.join("home/java"))}`,
+      /rewritten-local/,
       "Storm's classes are the known ones",
     );
   });

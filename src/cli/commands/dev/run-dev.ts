@@ -2,7 +2,7 @@
 
 import { escapeControls, getErrorMessage } from "../../../platform/base/index.ts";
 import { relative, resolve } from "../../../platform/base/paths.ts";
-import type { Runtime } from "../../../runtime/index.ts";
+import { getLabHome, type Runtime } from "../../../runtime/index.ts";
 import { NimbusClient } from "../../../storm/client/index.ts";
 import { type DevEvent, killSessionTopologies, listScripts, runDevLoop } from "../../../storm/dev/index.ts";
 import { checkModuleFile } from "../../../storm/user-code/index.ts";
@@ -45,6 +45,12 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   const cluster = findOwnCluster(opened);
   const argv = process.argv.slice(2);
   printNote(context, getDevTranslator(context)("watches", { file: escapeControls(file) }));
+  await using compiler = isJava
+    ? (await import("../../../java/build/index.ts")).openResidentCompiler(
+        { runtime, labHome: getLabHome() },
+        settings.libraries.stormHome,
+      )
+    : null;
   try {
     await runDevLoop(runtime, {
       args: argv.with(argv.indexOf("dev"), "dev-run"),
@@ -54,6 +60,7 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
         [fileVariable]: file,
         ...(cluster === null ? {} : { STORM_LAB_CLUSTER: cluster }),
       },
+      compile: compiler?.compile,
       listSources: () => listSources(runtime, resolve(file), isJava),
       standbyAfterMs: standbyAfterMs[isJava ? "java" : "node"],
       signal: context.interrupted,

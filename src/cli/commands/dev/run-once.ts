@@ -10,13 +10,20 @@ import type { LocalArgs } from "../local/run-local.ts";
 import { readProgramSettings } from "../program-options.ts";
 import { type DevInput, fileVariable, parseCluster, sessionVariable } from "./dev-input.ts";
 
+/** A run that is started within this time is in a hurry, and a rehearsal would only delay it. */
+const rehearsalAfterMs = 500;
+
 export async function runOnce(given: CommandContext, input: DevInput): Promise<void> {
   const runtime = given.openRuntime({ name: "dev-run", level: "error" });
   const parent = runtime.processes.parentChannel();
   const sessionId = process.env[sessionVariable];
   if (parent === null || sessionId === undefined) throw startedManuallyError();
   const control = connectToDev(parent);
-  const context = { ...given, interrupted: AbortSignal.any([given.interrupted, control.stopped]) };
+  const context = {
+    ...given,
+    interrupted: AbortSignal.any([given.interrupted, control.stopped]),
+    residentCompile: control.compile,
+  };
   const file = process.env[fileVariable] ?? input.args.file;
   const isJava = await isJavaProgram(file);
   const run = await loadRun(input, file, isJava, sessionId);
@@ -28,7 +35,9 @@ export async function runOnce(given: CommandContext, input: DevInput): Promise<v
     : null;
   // Without a timer, Node would end the process while it waits.
   const alive = runtime.timers.every(60_000, () => {});
+  const rehearsal = runtime.timers.after(rehearsalAfterMs, () => standby?.rehearse());
   await Promise.race([control.started, waitForAbort(context.interrupted)]);
+  rehearsal.cancel();
   alive.cancel();
   if (context.interrupted.aborted) return;
   observeSources(control.reportSource);

@@ -1,4 +1,6 @@
 /** The keys `supervisor.*`, `worker.*` and related ones. Source: Storm's defaults.yaml and DaemonConfig, 2.8. */
+
+import { javaTuningKey } from "../java-tuning.ts";
 import {
   boolean,
   count,
@@ -136,6 +138,10 @@ export const supervisorKeys: Keys = {
       zh: "仅 storm-lab：用哪个 Apache Storm 的 worker 运行 Java topology；null：`storm-lab docs engines` 里写的那个",
     },
   ),
+  [javaTuningKey]: supported(true, boolean, {
+    en: "storm-lab only: a Java worker blocks instead of polling, and starts with a small heap; false: as in Apache Storm",
+    zh: "仅 storm-lab：Java worker 阻塞等待而不是轮询，并以较小的堆启动；false：与 Apache Storm 相同",
+  }),
   "worker.heap.memory.mb": supported(768, positive, {
     en: "memory of a worker in MB; the default is only for workers of Java topologies",
     zh: "一个 worker 的内存，单位 MB；默认值只用于 Java topology 的 worker",

@@ -28,6 +28,10 @@ const noJvm = {
   en: "only workers of Java topologies are Java processes",
   zh: "只有 Java topology 的 worker 才是 Java 进程",
 };
+const onlyJavaWaits = {
+  en: "only Java workers use it; by default they block instead of polling",
+  zh: "只有 Java worker 使用它；默认情况下它们阻塞等待，而不是轮询",
+};
 const noThreads = {
   en: "executors take turns in their thread, and rings join the threads",
   zh: "executor 在各自的线程里轮流运行，线程之间用环形缓冲区连接",
@@ -133,13 +137,13 @@ export const topologyKeys: Keys = {
     "org.apache.storm.policy.WaitStrategyProgressive",
     text,
     { en: "how a spout waits when it has nothing to emit", zh: "spout 没有东西可发时如何等待" },
-    noThreads,
+    onlyJavaWaits,
   ),
   "topology.bolt.wait.strategy": ignored(
     "org.apache.storm.policy.WaitStrategyProgressive",
     text,
     { en: "how a bolt waits when its queue is empty", zh: "bolt 的队列为空时如何等待" },
-    noThreads,
+    onlyJavaWaits,
   ),
   "topology.backpressure.wait.strategy": ignored(
     "org.apache.storm.policy.WaitStrategyProgressive",

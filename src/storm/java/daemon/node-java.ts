@@ -1,6 +1,13 @@
 /** Finds Java on a node of storm-lab's own engine, and gets Apache Storm for its Java topologies. */
 
-import { listAgentOptions, listJvmOptions, type Toolchain, writeAgentJar } from "../../../java/toolchain.ts";
+import {
+  listAgentOptions,
+  listJvmOptions,
+  listWorkerTuning,
+  type Toolchain,
+  writeAgentJar,
+  writeRewrittenStorm,
+} from "../../../java/toolchain.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
@@ -31,6 +38,7 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
   /** Several slots may need these at the same time. */
   let coming: Promise<void> | null = null;
   let writing: ReturnType<typeof writeSupport> | null = null;
+  let rewriting: Promise<string | null> | null = null;
   const archiveOptions = createWorkerArchive(runtime, storm.home);
   const find = async (): Promise<Java | null> => {
     const java = await findLocalJava(runtime);
@@ -52,7 +60,13 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
       await getSoftware(runtime, storm);
     }
   };
-  const resolvePrograms = async (download: Download) => {
+  const rewriteStorm = (toolchain: Toolchain) => {
+    rewriting ??= writeRewrittenStorm(toolchain, "worker").finally(() => {
+      rewriting = null;
+    });
+    return rewriting;
+  };
+  const resolvePrograms = async (download: Download, isTuned: boolean) => {
     const java = await find();
     coming ??= get(download).finally(() => {
       coming = null;
@@ -60,14 +74,24 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
     await coming;
     const logging = formatLoggingFile(await writeWorkerLogging(runtime, storm.home));
     const program = java === null ? "java" : `${java.home}/bin/java`;
+    const toolchain = { runtime, labHome: base, java: program, stormHome: storm.home };
+    const rewritten = isTuned ? await rewriteStorm(toolchain) : null;
     const options = [
       ...(await listJvmOptions(runtime.fs, program, "worker")),
-      ...(java === null ? [] : await archiveOptions(java.home)),
+      ...(java === null ? [] : await archiveOptions(java.home, rewritten === null ? [] : [rewritten])),
     ];
-    writing ??= writeSupport({ runtime, labHome: base, java: program, stormHome: storm.home }).finally(() => {
+    writing ??= writeSupport(toolchain).finally(() => {
       writing = null;
     });
-    return { java: program, storm: storm.home, library: workerLibrary, logging, options, ...(await writing) };
+    return {
+      java: program,
+      storm: storm.home,
+      library: workerLibrary,
+      logging,
+      options,
+      tuning: rewritten === null ? null : { jar: rewritten, listOptions: listWorkerTuning },
+      ...(await writing),
+    };
   };
   const untar = async (file: string, directory: string): Promise<void> => {
     const run = await runTool(runtime, "tar", ["-xof", file, "-C", directory]);

@@ -1,12 +1,18 @@
 /** Makes the command of Apache Storm's local mode, with all that lets it start sooner. */
 
-import { findRewriter, openLocalArchive, type Toolchain, writeStandInJar } from "../../../java/toolchain.ts";
+import {
+  findRewriter,
+  localAddress,
+  openLocalArchive,
+  type Toolchain,
+  writeRewrittenStorm,
+  writeStandInJar,
+} from "../../../java/toolchain.ts";
 import { buildJarProcess, listStormJars } from "../../../tools/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { writeLauncher } from "../jar-launcher/shared-files.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
-import { localAddress, writeLoopbackJar } from "./loopback-jar.ts";
-import { writeShortSleeps } from "./short-sleeps.ts";
+import { writeLoopbackJar } from "./loopback-jar.ts";
 
 /** What Java runs in the local mode. */
 export interface LocalProgram {
@@ -56,22 +62,22 @@ export async function prepareLocalCommand(
   const toolchain = { ...context, java, stormHome: home };
   const launcher = await writeLauncher(toolchain);
   const rewriter = await findRewriter(toolchain);
-  const shortSleeps = rewriter && (await writeShortSleeps(runtime, labHome, home, rewriter));
+  const rewritten = await writeRewrittenStorm(toolchain, "local");
   const isAsked =
     runtime.processes.environment.STORM_LAB_LOCAL_DAEMONS === "1" ||
     Object.keys(conf).some((key) => daemonKey.test(key));
-  // The stand-ins are for the same version of Storm as the short sleeps.
-  const hasDaemons = needsDaemons || isAsked || shortSleeps === null;
+  // The stand-ins are for the same version of Storm as the rewritten classes.
+  const hasDaemons = needsDaemons || isAsked || rewritten === null;
   const cluster = hasDaemons
     ? rewriter && (await writeLoopbackJar(runtime, labHome, home, rewriter))
     : await writeStandInJar(toolchain, "local-mode");
-  const replacements = [shortSleeps, cluster].filter((jar) => jar !== null);
+  const replacements = [rewritten, cluster].filter((jar) => jar !== null);
   const forced = { ...conf, ...exactCounts };
   const given = Object.entries(forced).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
   const overrides = [
     ...(hasDaemons ? [promptCounts] : []),
     ownName,
-    ...(shortSleeps === null ? [] : [noMetricStore]),
+    ...(rewritten === null ? [] : [noMetricStore]),
     ...given,
   ];
   const archive = await openLocalArchive(runtime, labHome, java, [...replacements, ...listStormJars(home, "lib")]);

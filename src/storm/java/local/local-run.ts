@@ -190,6 +190,11 @@ export class JavaProgram {
     this.#java?.channel.notify.start(zooKeeperPort, program);
   }
 
+  /** See `LocalJvm.rehearse`. */
+  rehearse(): void {
+    this.#java?.channel.notify.rehearse();
+  }
+
   /** Starts Java, which then waits for `startProgram`. */
   start(): Promise<void> {
     const { runtime, java, argsWith, hasDaemons, workingFolder } = this.#options;

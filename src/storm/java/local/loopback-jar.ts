@@ -1,41 +1,31 @@
 /**
  * A LocalCluster that a program makes by itself opens a ZooKeeper server on every address,
  * and on request a nimbus and Netty, too. No key changes that.
- * This makes a jar with copies of Storm's classes in which one name is another, so that they listen on loopback.
+ * This makes a jar with the copies of Storm's classes that storm-rewrites.ts lists, so that they listen on loopback.
  * The copy of LocalCluster also calls DaemonCalls.java in place of its nimbus and its supervisors.
  */
 import { createHash } from "node:crypto";
-import { ClassFile, parseClass, type Reference } from "../../../java/index.ts";
+import { ClassFile, type Reference } from "../../../java/index.ts";
 import {
   findStormJars,
   findSupportSources,
   formatCall,
   loadSupportClasses,
-  type RewriteJob,
+  planRewrites,
   type Rewriter,
   rewriteClasses,
+  stormRewrites,
 } from "../../../java/toolchain.ts";
 import { must } from "../../../platform/base/index.ts";
 import { basename, dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, replaceFile } from "../../../runtime/index.ts";
 import { loadExtensionFiles } from "../listening/extension-files.ts";
 
-/** The address on which LoopbackAddress.java listens. */
-export const localAddress = "127.0.0.1";
-
-const socketAddress = { from: "java/net/InetSocketAddress", to: "stormlab/localcluster/LoopbackAddress" } as const;
+const socketAddress = "java/net/InetSocketAddress";
 /** Source: JVM specification, 6.5. */
 const newOpcode = 0xbb;
 const daemons = ["org/apache/storm/daemon/nimbus/Nimbus", "org/apache/storm/daemon/supervisor/Supervisor"];
-const zooKeeperClass = "zookeeper/Zookeeper";
-/** The text to replace in each class, by its path below `org/apache/storm`. */
-const changes: Readonly<Record<string, { readonly from: string; readonly to: string }>> = {
-  [zooKeeperClass]: socketAddress,
-  "thrift/transport/TServerTransport$AbstractServerTransportArgs": socketAddress,
-  // Where this name also means ::1, ZooKeeper's clients would try that address, and wait up to a
-  // second before the next.
-  LocalCluster: { from: "localhost", to: localAddress },
-};
+const zooKeeperClass = "org/apache/storm/zookeeper/Zookeeper.class";
 
 /**
  * Returns the jar, which must come before Storm's on the class path.
@@ -51,10 +41,10 @@ export async function writeLoopbackJar(
   const jars = (await findStormJars(fs, home)).filter((path) => /^storm-(server|shaded-deps)-/.test(basename(path)));
   const stats = await Promise.all(jars.map((path) => fs.stat(path)));
   const sources = await Promise.all([findSupportSources(fs, "extension"), findSupportSources(fs, "local-mode")]);
-  const inputs = JSON.stringify([changes, sources.map(({ id }) => id), jars, stats]);
+  const inputs = JSON.stringify([stormRewrites.loopback, sources.map(({ id }) => id), jars, stats]);
   const file = `${labHome}/java/local/loopback-${createHash("sha256").update(inputs).digest("hex").slice(0, 8)}.jar`;
   if ((await fs.stat(file)) !== null) return file;
-  const { readZipEntry, zipFiles } = await import("../../user-code/index.ts");
+  const { zipFiles } = await import("../../user-code/index.ts");
   const [extension, own] = await Promise.all([
     loadExtensionFiles(rewriter),
     loadSupportClasses(rewriter, "local-mode"),
@@ -64,16 +54,11 @@ export async function writeLoopbackJar(
     must(own.get("stormlab/localcluster/DaemonCalls.class"), "the class for the local mode"),
   );
   const redirects = new Map(daemons.flatMap((owner) => listRedirects(localMode, owner)));
-  const jobs: RewriteJob[] = [];
-  for (const jar of await Promise.all(jars.map((path) => fs.readFile(path))))
-    for (const [name, { from, to }] of Object.entries(changes)) {
-      const bytes = await readZipEntry(jar, toPath(name)).catch(() => null);
-      const original = parseClass(bytes && Buffer.from(bytes));
-      if (original?.bytes.includes(from) === true && fitsLoopback(original))
-        jobs.push({ classes: [original], replacements: [{ pattern: new RegExp(`^${from}$`), to }], redirects });
-    }
+  const jobs = (await planRewrites(fs, jars, stormRewrites.loopback))
+    .filter(({ classes }) => classes.every(fitsLoopback))
+    .map((job) => ({ ...job, redirects }));
   for (const { name, bytes } of (await rewriteClasses(rewriter, jobs)).flat()) files.set(`${name}.class`, bytes);
-  if (!files.has(toPath(zooKeeperClass))) return null;
+  if (!files.has(zooKeeperClass)) return null;
   await fs.makeDirectory(dirname(file));
   await replaceFile(fs, file, await zipFiles(files), `.${random.uint32()}`);
   return file;
@@ -89,10 +74,6 @@ function listRedirects(localMode: ClassFile, owner: string): Array<[string, Refe
   ]);
 }
 
-function toPath(name: string): string {
-  return `org/apache/storm/${name}.class`;
-}
-
 /**
  * The user may name any Storm. LoopbackAddress can stand in only where a class uses nothing but the
  * constructor with a port.
@@ -102,6 +83,6 @@ function fitsLoopback(file: ClassFile): boolean {
     .flatMap((member) => file.listInstructions(member))
     .flatMap(({ opcode, index }) => file.listReferences(index).map((reference) => ({ opcode, ...reference })));
   return uses.every(
-    (use) => use.owner !== socketAddress.from || use.opcode === newOpcode || use.name + use.descriptor === "<init>(I)V",
+    (use) => use.owner !== socketAddress || use.opcode === newOpcode || use.name + use.descriptor === "<init>(I)V",
   );
 }

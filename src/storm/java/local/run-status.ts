@@ -12,6 +12,8 @@ import type { LocalProgram } from "./local-command.ts";
 
 /** The methods of LocalLauncher.java. */
 export interface LocalJvm {
+  /** Starts and ends a worker without the program; see Rehearsal.java. Only this may come before `start`. */
+  rehearse(): void;
   /** Comes first. The port is null if no component needs ZooKeeper, and `program` if Java's command line has it. */
   start(zooKeeperPort: number | null, program: LocalProgram | null): void;
   /** Each spout's next so many calls of `nextTuple` come without a pause. */

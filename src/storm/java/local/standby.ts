@@ -10,6 +10,8 @@ import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
 
 /** Disposing ends Java. */
 export interface LocalStandby extends AsyncDisposable {
+  /** Uses the wait to warm Java up. Call it at most once, and before `take`. */
+  rehearse(): void;
   /**
    * Gives Java its program. Returns null if this Java has ended or does not fit, so the caller starts another.
    * Call it at most once.
@@ -56,6 +58,10 @@ export async function startLocalStandby(
   const stop = async () => void (await waiting.stop());
   await waiting.start();
   return {
+    rehearse: () => {
+      // The user's settings may name classes of the program, or log what the rehearsal does.
+      if (Object.keys(conf ?? {}).length === 0 && jvmOptions.length === 0) waiting.rehearse();
+    },
     take: async (program, options) => {
       const isSame =
         options.java === java && options.workingFolder === workingFolder && options.hasDaemons === command.hasDaemons;

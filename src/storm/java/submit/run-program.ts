@@ -10,9 +10,15 @@ import {
   type ProgramEvent,
   ProgramOutput,
 } from "../../../java/index.ts";
-import { writeStandInJar } from "../../../java/toolchain.ts";
+import { openLocalArchive, writeStandInJar } from "../../../java/toolchain.ts";
 import { Scope } from "../../../runtime/index.ts";
-import { buildJarProcess, formatLoggingFile, type JarProcessOptions, workerLibrary } from "../../../tools/index.ts";
+import {
+  buildJarProcess,
+  formatLoggingFile,
+  type JarProcessOptions,
+  listStormJars,
+  workerLibrary,
+} from "../../../tools/index.ts";
 import { writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
 
 export interface ProgramContext extends JavaContext<ProgramEvent> {
@@ -35,6 +41,9 @@ interface SubmitterListener {
   onIdle(): void;
 }
 
+/** A program that has uploaded its jar has loaded nearly all classes that a submission needs. */
+const uploadedClass = "org/apache/storm/generated/Nimbus$finishFileUpload_result";
+
 export async function runProgram(
   context: ProgramContext,
   program: Program,
@@ -45,20 +54,24 @@ export async function runProgram(
   const { java, home: stormHome, toolchain, linked, artifacts, run } = program;
   const [jar = run.jar, ...jars] = linked.paths;
   const logging = `-Dlog4j.configurationFile=${formatLoggingFile(await writeSubmitterLogging(runtime, labHome))}`;
+  const replacements = [await writeStandInJar(toolchain, "submitter")];
+  const classPath = [...replacements, ...listStormJars(stormHome, workerLibrary)];
+  await using scope = new Scope(runtime);
+  const archive = await openLocalArchive(runtime, labHome, java, classPath, uploadedClass);
+  scope.defer(archive.finish);
   const { args } = buildJarProcess({
     ...options,
     ...{ jar, jars, artifacts, front: linked.front },
     home: stormHome,
     library: workerLibrary,
     launcher: await writeLauncher(toolchain),
-    replacements: [await writeStandInJar(toolchain, "submitter")],
+    replacements,
     mainClass: "stormlab.submit.Submitter",
     args: [run.mainClass, ...run.args],
-    flags: [logging, ...jvmOptions],
+    flags: [...archive.flags, logging, ...jvmOptions],
   });
 
   const output = new ProgramOutput();
-  await using scope = new Scope(runtime);
   const { child } = await launchJvm<object, SubmitterListener>(runtime, scope, {
     role: "client",
     program: java,

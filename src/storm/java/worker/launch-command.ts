@@ -3,6 +3,7 @@
  * Source: BasicContainer.mkLaunchCommand of Storm 2.8.
  */
 
+import type { Environment, listWorkerTuning } from "../../../java/toolchain.ts";
 import { delimiter, relative } from "../../../platform/base/paths.ts";
 import {
   getComponentConf,
@@ -14,6 +15,7 @@ import {
 import { listenHost, type Runtime, type SpawnOptions } from "../../../runtime/index.ts";
 import { computeDigestId, deriveTopologyLogin } from "../../cluster-state/index.ts";
 import {
+  blockingWaitStrategies,
   debuggerKey,
   findJdwpOption,
   formatJdwpOption,
@@ -37,7 +39,7 @@ export interface NodeJava {
   /** Returns its major version. Returns null if there is none. */
   readVersion(): Promise<number | null>;
   /** Gets Apache Storm if it is missing. `download` writes a blob of the cluster into a file. */
-  fetchPrograms(download: (key: string, path: string) => Promise<void>): Promise<JavaPrograms>;
+  fetchPrograms(download: (key: string, path: string) => Promise<void>, isTuned: boolean): Promise<JavaPrograms>;
   /** Returns the options that start the agent for a cluster's services. `hosts`: those that Storm itself needs. */
   prepareServicesAgent(programs: JavaPrograms, hosts: readonly string[]): Promise<string[]>;
   /** Returns the options that start the agent for watermarks. If it cannot be made, it logs why, and returns none. */
@@ -62,6 +64,8 @@ export interface JavaPrograms {
   readonly extension: string;
   /** Options of Java that this node needs, or that let it start sooner. */
   readonly options: readonly string[];
+  /** `jar`: that of `writeRewrittenStorm`. Null means that the worker is not tuned: on request, or in another Storm. */
+  readonly tuning: { readonly jar: string; readonly listOptions: typeof listWorkerTuning } | null;
   /** It gives a worker an orderly end where there are no signals. */
   readonly launcher?: { readonly folder: string; readonly className: string };
 }
@@ -112,7 +116,7 @@ export function findLogin(conf: StormConf, topologyId: string): string | null {
  * Other users of the hosts reach their ports, so they take tuples only from those who know their topology's login.
  * The cluster's own login is left out.
  */
-export function buildJavaWorkerConf({ conf, localDir, assignment }: JavaWorker): Conf {
+export function buildJavaWorkerConf({ conf, localDir, assignment, tuning }: JavaWorker): Conf {
   const own = Object.entries(conf.values).filter(
     ([key, value]) => value !== knownKeys[key]?.default && !key.startsWith("storm.zookeeper.auth."),
   );
@@ -126,6 +130,7 @@ export function buildJavaWorkerConf({ conf, localDir, assignment }: JavaWorker):
     "storm.messaging.netty.authentication": true,
   };
   return {
+    ...(tuning === null ? {} : blockingWaitStrategies),
     ...Object.fromEntries(own),
     "storm.zookeeper.servers": [servers],
     "storm.zookeeper.port": Number(port),
@@ -134,7 +139,11 @@ export function buildJavaWorkerConf({ conf, localDir, assignment }: JavaWorker):
   };
 }
 
-export function buildJavaCommand(worker: JavaWorker): Pick<SpawnOptions, "program" | "args" | "cwd"> {
+/** `env`: the variables that the worker will have. */
+export function buildJavaCommand(
+  worker: JavaWorker,
+  env: Environment = {},
+): Pick<SpawnOptions, "program" | "args" | "cwd"> {
   const { assignment, port, workerId, codeDirectory, home, logDir, storm, conf } = worker;
   const merged: Conf = { ...conf.values, ...worker.topologyConf };
   const opensDebugger = worker.topologyConf[debuggerKey] === true;
@@ -162,6 +171,7 @@ export function buildJavaCommand(worker: JavaWorker): Pick<SpawnOptions, "progra
     Log4jContextSelector: "org.apache.logging.log4j.core.selector.BasicContextSelector",
   };
   const classPath = [
+    ...(worker.tuning === null ? [] : [worker.tuning.jar]),
     `${storm}/${worker.library}/*`,
     `${codeDirectory}/stormjar.jar`,
     // A wildcard would lose the order of the program's class path. Windows limits the length of a command.
@@ -173,16 +183,20 @@ export function buildJavaCommand(worker: JavaWorker): Pick<SpawnOptions, "progra
     worker.extension,
     ...(worker.launcher === undefined ? [] : [worker.launcher.folder]),
   ];
+  const childOptions = [
+    ...expandOptions(conf.get("worker.childopts")),
+    ...expandOptions(merged["topology.worker.childopts"]),
+    ...expandOptions(merged["topology.worker.gc.childopts"] ?? conf.get("worker.gc.childopts")),
+  ];
   const args = [
     "-server",
+    ...(worker.tuning?.listOptions(childOptions, env) ?? []),
     ...worker.options,
     ...(opensDebugger ? [formatJdwpOption(getDebuggerPort(port))] : []),
     ...listListenOptions(listenHost(String(conf.get("storm.local.hostname")))),
     ...Object.entries(properties).map(([key, value]) => `-D${key}=${value}`),
     ...splitArgs(merged[agentOptionsKey]),
-    ...expandOptions(conf.get("worker.childopts")),
-    ...expandOptions(merged["topology.worker.childopts"]),
-    ...expandOptions(merged["topology.worker.gc.childopts"] ?? conf.get("worker.gc.childopts")),
+    ...childOptions,
     ...["-cp", classPath.join(delimiter)],
     ...(worker.launcher === undefined ? [] : [worker.launcher.className]),
     "org.apache.storm.daemon.worker.Worker",

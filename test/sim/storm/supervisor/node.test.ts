@@ -33,6 +33,7 @@ const java: NonNullable<SupervisorOptions["java"]> = {
     logging: "/log.xml",
     extension: "/ext",
     options: [],
+    tuning: null,
   }),
   preparePath: async (folder) => folder,
   untar: async () => {},
@@ -289,8 +290,8 @@ describe("a Java worker", () => {
   });
 
   it("that cannot be launched is tried again after growing delays, and leaves no folder", async () => {
-    const fetchPrograms: typeof java.fetchPrograms = async (download) => ({
-      ...(await java.fetchPrograms(download)),
+    const fetchPrograms: typeof java.fetchPrograms = async (...args) => ({
+      ...(await java.fetchPrograms(...args)),
       java: "removed",
     });
     const node = await startNode({ ...javaNode, options: { java: { ...java, fetchPrograms } } });

@@ -1,10 +1,10 @@
 /** Tests the steps from a first JVM to a class archive, with a simulated `java`. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { openClassArchive } from "../../../../src/java/toolchain.ts";
 import type { Runtime } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { createWorkerArchive } from "../../../../src/storm/java/daemon/worker-archive.ts";
+import { openClassArchive } from "../../../../src/tools/index.ts";
 
 const executor = "org/apache/storm/executor/Executor\n";
 const readOption = (args: readonly string[], name: string) =>
@@ -72,9 +72,9 @@ describe("a class archive", () => {
   it("is made from one worker while that runs", async () => {
     const { world, runtime, finish, load } = await setUp({ env: { JAVA_TOOL_OPTIONS: "-Xss1m" } });
     const listFlags = createWorkerArchive(runtime, "/storm");
-    await load(await finish(listFlags("/jdk")), executor);
-    assert.deepEqual(await finish(listFlags("/jdk")), []);
+    await load(await finish(listFlags("/jdk", [])), executor);
+    assert.deepEqual(await finish(listFlags("/jdk", [])), []);
     await world.run({ forMs: 10_000 });
-    assert.match(readOption(await finish(listFlags("/jdk")), "SharedArchiveFile"), /^\/storm\/classes-\w+\.jsa$/);
+    assert.match(readOption(await finish(listFlags("/jdk", [])), "SharedArchiveFile"), /^\/storm\/classes-\w+\.jsa$/);
   });
 });

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { listWorkerTuning } from "../../../../src/java/toolchain.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import { buildJavaCommand, buildJavaWorkerConf, type JavaWorker } from "../../../../src/storm/java/worker/index.ts";
 
@@ -17,6 +18,7 @@ const worker: JavaWorker = {
     extension: "/storm/extension",
     library: "lib-worker",
     options: [],
+    tuning: null,
     conf,
     topologyConf: {},
   },
@@ -81,5 +83,33 @@ describe("a Java worker", () => {
       "storm.local.dir": "/local",
       "worker.childopts": "-Xmx%HEAP-MEM%m -Xloggc:artifacts/gc.log",
     });
+  });
+});
+
+describe("a tuned Java worker", () => {
+  const tuned = { ...worker, tuning: { jar: "/rewritten.jar", listOptions: listWorkerTuning } };
+  const formatCommand = (childopts: string, env = {}) =>
+    buildJavaCommand({ ...tuned, topologyConf: { "topology.worker.childopts": childopts } }, env).args.join(" ");
+
+  it("has the changed classes before Storm's, a small heap and later compilers", () => {
+    assert.match(formatCommand("-Xmx1G"), /UseSerialGC -Xms.*Tier4.* -cp \/rewritten\.jar/);
+    assert.doesNotMatch(buildJavaCommand(worker).args.join(" "), /UseSerialGC|-Xms|Tier4|rewritten/);
+  });
+
+  it("keeps the collector, the sizes and the thresholds of the user", () => {
+    for (const option of ["-XX:+UseG1GC", "-Xms512m", "-Xmn8m", "-XX:NewRatio=3", "-Xmx64m", "-Xmx2g", "@options"])
+      assert.doesNotMatch(formatCommand(option), /UseSerialGC|NewSize/, option);
+    for (const name of ["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"])
+      assert.doesNotMatch(
+        formatCommand("", { [name]: "-XX:+UseZGC -XX:Tier4CompileThreshold=9" }),
+        /Serial|Tier/,
+        name,
+      );
+  });
+
+  it("blocks, unless its node names another wait strategy", () => {
+    const own = buildJavaWorkerConf({ ...tuned, conf: new StormConf({ "topology.spout.wait.strategy": "a.Own" }) });
+    assert.equal(own["topology.bolt.wait.strategy"], "stormlab.waits.BoltWait");
+    assert.equal(own["topology.spout.wait.strategy"], "a.Own");
   });
 });

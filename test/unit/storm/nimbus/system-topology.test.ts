@@ -179,6 +179,13 @@ describe("the running topology", () => {
     assert.equal("topology.environment" in conf, false);
   });
 
+  it("stores only a wait strategy that the user has chosen, even if it is Storm's default", () => {
+    const conf = { "topology.bolt.wait.strategy": "org.apache.storm.policy.WaitStrategyProgressive" };
+    const stored = normalizeConf(cluster, { ...submission, conf, topology: buildWordCountThrift() });
+    assert.equal(stored["topology.bolt.wait.strategy"], conf["topology.bolt.wait.strategy"]);
+    assert.equal("topology.spout.wait.strategy" in stored, false);
+  });
+
   it("lets a worker tell Trident's default interval from one that the user has set", () => {
     const isSet = (conf: Readonly<Record<string, unknown>>) => {
       const stored = normalizeConf(cluster, { ...submission, conf, topology: buildWordCountThrift() });

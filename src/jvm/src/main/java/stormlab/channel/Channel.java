@@ -53,7 +53,12 @@ public final class Channel {
 
     /** Tells storm-lab that its call is done. */
     public static void reply(Message call) {
-        writeLine(call.formatResult());
+        reply(call, null);
+    }
+
+    /** Answers a call of storm-lab with this value. */
+    public static void reply(Message call, Object value) {
+        writeLine(call.formatResult(value));
     }
 
     /** The stream is locked during one write, so no output of another thread gets into the line. */

@@ -28,8 +28,8 @@ public final class Message {
         return this.<Number>getArgument(index).intValue();
     }
 
-    String formatResult() {
-        return Json.format(Json.object("stormLab", "result", "id", fields.get("id")));
+    String formatResult(Object value) {
+        return Json.format(Json.object("stormLab", "result", "id", fields.get("id"), "value", value));
     }
 
     static String formatEvent(String method, Object... args) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.apache.storm.utils.ObjectReader;
 import stormlab.channel.Channel;
 import stormlab.channel.Message;
@@ -20,10 +21,19 @@ public final class LocalLauncher {
 
     /** Takes the program's class and its arguments. A JVM that starts ahead of its program gets them by the channel. */
     public static void main(String[] args) {
+        run(args, () -> null);
+    }
+
+    /** Like {@code main}. On request, the rehearsal runs before the program is known. */
+    public static void run(String[] args, Callable<?> rehearsal) {
         try {
             ignoreInterrupt();
             Channel.open(ProgramStreams.createSilentInput(), ProgramStreams.shieldFromClose(System.out));
             Message start = Channel.receive();
+            if (start.getMethod().equals("rehearse")) {
+                rehearsal.call();
+                start = Channel.receive();
+            }
             zooKeeperPort = ObjectReader.getInt(start.getArgument(0), null);
             Map<String, List<String>> program = start.getArgument(1);
             String[] argv = program == null ? args : loadProgram(program);

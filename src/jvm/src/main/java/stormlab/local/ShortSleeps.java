@@ -6,7 +6,7 @@ import org.apache.storm.utils.Time;
 
 /**
  * Some of Storm's classes call these methods in place of {@code sleep}, so that a local run starts sooner. See
- * short-sleeps.ts.
+ * storm-rewrites.ts.
  */
 public final class ShortSleeps {
     /** A loop that waits for work looks for it so often. */

@@ -1,13 +1,13 @@
 package stormlab.local;
 
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.storm.policy.WaitStrategyProgressive;
+import stormlab.waits.SpoutWait;
 
 /**
  * Storm pauses for a millisecond after a call of {@code nextTuple} without an emit. On request, this leaves out such
  * pauses.
  */
-public final class SpoutWaitStrategy extends WaitStrategyProgressive {
+public final class SpoutWaitStrategy extends SpoutWait {
     private static final AtomicInteger REQUESTS = new AtomicInteger();
     private static volatile int requestedSkips;
 

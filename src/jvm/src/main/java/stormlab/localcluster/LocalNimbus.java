@@ -27,6 +27,7 @@ import org.apache.storm.generated.SubmitOptions;
 import org.apache.storm.generated.TopologyInitialStatus;
 import org.apache.storm.generated.TopologyStatus;
 import org.apache.storm.messaging.IContext;
+import org.apache.storm.policy.IWaitStrategy;
 import org.apache.storm.policy.WaitStrategyProgressive;
 import org.apache.storm.shade.net.minidev.json.JSONValue;
 import org.apache.storm.thrift.TException;
@@ -49,6 +50,7 @@ import stormlab.reflect.Reflection;
 import stormlab.standins.NimbusStandIn;
 import stormlab.standins.SupervisorStandIn;
 import stormlab.standins.ZooKeeperStandIn;
+import stormlab.waits.BoltWait;
 
 /**
  * Runs a program's topologies in Storm's own workers, without daemons. It takes the launcher's arguments. Decision 126
@@ -90,7 +92,7 @@ public final class LocalNimbus extends NimbusStandIn {
             ConfigUtils.readStormConfig();
             new Kryo();
         }
-        LocalLauncher.main(args);
+        LocalLauncher.run(args, Rehearsal::run);
         // The topologies run on until storm-lab ends this JVM.
         Thread.sleep(Long.MAX_VALUE);
     }
@@ -179,18 +181,16 @@ public final class LocalNimbus extends NimbusStandIn {
         ProcessSimulator.killAllProcesses();
     }
 
-    private static Map<String, Object> completeConf(String id, Map<String, Object> own, StormTopology topology)
+    static Map<String, Object> completeConf(String id, Map<String, Object> own, StormTopology topology)
             throws TException {
         Map<String, Object> conf = ConfigUtils.readStormConfig();
         // Storm's LocalCluster has these defaults.
         conf.put(Config.TOPOLOGY_SKIP_MISSING_KRYO_REGISTRATIONS, true);
         conf.put(Config.TOPOLOGY_TRIDENT_BATCH_EMIT_INTERVAL_MILLIS, BATCH_INTERVAL_MS);
+        replaceDefault(conf, Config.TOPOLOGY_SPOUT_WAIT_STRATEGY, SpoutWaitStrategy.class);
+        replaceDefault(conf, Config.TOPOLOGY_BOLT_WAIT_STRATEGY, BoltWait.class);
         conf.putAll(callNimbus("normalizeConf", conf, own, topology));
         conf.put(Config.TOPOLOGY_SUBMITTER_USER, System.getProperty("user.name"));
-        conf.replace(
-                Config.TOPOLOGY_SPOUT_WAIT_STRATEGY,
-                WaitStrategyProgressive.class.getName(),
-                SpoutWaitStrategy.class.getName());
         SupervisorStandIn.configure(conf, id, new File(RUN_FOLDER, "supervisor").getPath());
         int zooKeeperPort = LocalLauncher.getZooKeeperPort().orElse(SupervisorStandIn.CLOSED_PORT);
         if (own.containsKey(Config.STORM_ZOOKEEPER_SERVERS)) {
@@ -203,9 +203,13 @@ public final class LocalNimbus extends NimbusStandIn {
         return conf;
     }
 
+    private static void replaceDefault(Map<String, Object> conf, String key, Class<? extends IWaitStrategy> strategy) {
+        conf.replace(key, WaitStrategyProgressive.class.getName(), strategy.getName());
+    }
+
     /** Calls a static method of Storm's nimbus, so that the workers get the same conf and tasks as from the daemon. */
     @SuppressWarnings("unchecked")
-    private static <T> T callNimbus(String name, Object... args) throws TException {
+    static <T> T callNimbus(String name, Object... args) throws TException {
         Class<?>[] types = new Class<?>[args.length];
         for (int i = 0; i < args.length; i++) {
             types[i] = args[i] instanceof Map ? Map.class : StormTopology.class;
@@ -223,8 +227,7 @@ public final class LocalNimbus extends NimbusStandIn {
     }
 
     /** Returns the tasks of each executor, in their order. Throws if the topology is invalid. */
-    private static List<List<Integer>> listExecutors(Map<String, Object> conf, StormTopology topology)
-            throws TException {
+    static List<List<Integer>> listExecutors(Map<String, Object> conf, StormTopology topology) throws TException {
         Map<String, Object> components = StormCommon.allComponents(StormCommon.systemTopology(conf, topology));
         Map<String, List<Integer>> tasks = Utils.reverseMap(new TreeMap<>(StormCommon.stormTaskInfo(topology, conf)));
         List<List<Integer>> executors = new ArrayList<>();

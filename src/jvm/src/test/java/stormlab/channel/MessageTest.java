@@ -12,7 +12,7 @@ class MessageTest {
         assertEquals("deliver", call.getMethod());
         assertEquals(7, call.getInt(0));
         assertEquals("AA==", call.getArgument(1));
-        assertEquals("{\"stormLab\":\"result\",\"id\":4}", call.formatResult());
+        assertEquals("{\"stormLab\":\"result\",\"id\":4,\"value\":7}", call.formatResult(7));
     }
 
     @Test

@@ -9,10 +9,10 @@
  * | 3 | the next `openClassArchive` verifies and publishes the dump | `NAME.jsa` |
  */
 import { createHash } from "node:crypto";
-import { getErrorMessage } from "../platform/base/index.ts";
-import { delimiter } from "../platform/base/paths.ts";
-import { type FileSystem, type Runtime, readTextIfExists, replaceFile, systemFeatures } from "../runtime/index.ts";
-import { runTool } from "../tools/index.ts";
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { delimiter } from "../../platform/base/paths.ts";
+import { type FileSystem, type Runtime, readTextIfExists, replaceFile, systemFeatures } from "../../runtime/index.ts";
+import { runTool } from "../tool.ts";
 
 export interface ClassArchiveOptions {
   readonly javaHome: string;
@@ -21,9 +21,11 @@ export interface ClassArchiveOptions {
   /** The start of the JVM's class path. The archive has classes only from there, and from Java itself. */
   readonly classPath: readonly string[];
   /** A JVM that has not loaded this class has done too little. Default: Storm's class for a running executor. */
-  readonly requiredClass?: string;
+  readonly requiredClass?: string | undefined;
   /** True means that the dump may outlive this process. False means that `finish` waits for it, and publishes it. */
   readonly isDetached: boolean;
+  /** Where the JVM lists its classes, if another process calls `finishClassArchive`. Default: a new file. */
+  readonly listFile?: string;
 }
 
 /** What one JVM has to do with the archive. */
@@ -53,9 +55,8 @@ export async function openClassArchive(runtime: Runtime, options: ClassArchiveOp
   // Whoever tunes Java may have an archive, or options that this one does not fit.
   if (processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:") === true) return none;
   try {
-    const digest = await computeDigest(fs, options);
-    if (digest === null) return none;
-    const archive = `${options.prefix}-${digest}.jsa`;
+    const archive = await findArchivePath(fs, options);
+    if (archive === null) return none;
     // Java would warn on its standard output if the jars have changed.
     if ((await fs.stat(archive)) !== null || (await publishDump(runtime, options, archive)))
       return { ...none, flags: [`-XX:SharedArchiveFile=${archive}`, "-Xlog:cds*=off"] };
@@ -67,14 +68,18 @@ export async function openClassArchive(runtime: Runtime, options: ClassArchiveOp
 }
 
 /** Returns null if this Java has no archive of its own classes. It may then have other options, as OpenJ9 has. */
-async function computeDigest(fs: FileSystem, { javaHome, classPath }: ClassArchiveOptions): Promise<string | null> {
+async function findArchivePath(
+  fs: FileSystem,
+  { javaHome, prefix, classPath }: ClassArchiveOptions,
+): Promise<string | null> {
   // On Windows, the JVM lies below `bin`.
   const own = await Promise.all(["lib", "bin"].map((folder) => fs.stat(`${javaHome}/${folder}/server/classes.jsa`)));
   if (own.every((stat) => stat === null)) return null;
   // An update of Java may keep its folder.
   const modules = await fs.stat(`${javaHome}/lib/modules`);
   const parts = [javaHome, modules?.size, modules?.modifiedMs, ...classPath];
-  return createHash("sha1").update(parts.map(String).join(" ")).digest("hex").slice(0, 8);
+  const digest = createHash("sha1").update(parts.map(String).join(" ")).digest("hex").slice(0, 8);
+  return `${prefix}-${digest}.jsa`;
 }
 
 async function isDumpDue({ fs, clock }: Runtime, archive: string): Promise<boolean> {
@@ -85,25 +90,36 @@ async function isDumpDue({ fs, clock }: Runtime, archive: string): Promise<boole
 async function beginList(runtime: Runtime, options: ClassArchiveOptions, archive: string): Promise<ClassArchive> {
   const { fs, random } = runtime;
   const { requiredClass = executorClass } = options;
-  const file = `${archive}.work/loaded-${random.uint32()}`;
+  const file = options.listFile ?? `${archive}.work/loaded-${random.uint32()}`;
   await fs.makeDirectory(`${archive}.work`);
   // This fails in a folder that a sandbox has made read-only.
   await fs.writeFile(file, Buffer.alloc(0));
-  const read = async () => (await readTextIfExists(fs, file)) ?? "";
-  const finish = async () => {
-    const loaded = await read();
-    // A JVM that still runs, or was killed, leaves half a line.
-    const wholeLines = loaded.slice(0, loaded.lastIndexOf("\n") + 1);
-    if (loaded.includes(requiredClass) && (await isDumpDue(runtime, archive)))
-      await dump(runtime, options, archive, wholeLines);
-    await fs.remove(file);
-  };
   return {
     flags: [`-XX:DumpLoadedClassList=${file}`],
     isListing: true,
-    hasLoadedRequiredClass: async () => (await read()).includes(requiredClass),
-    finish: () => finish().catch((error: unknown) => logFailure(runtime, error)),
+    hasLoadedRequiredClass: async () => (await readTextIfExists(fs, file))?.includes(requiredClass) === true,
+    finish: () => finishClassArchive(runtime, { ...options, listFile: file }),
   };
+}
+
+/** Dumps the classes that a JVM has listed, and removes its list. It never rejects. */
+export async function finishClassArchive(
+  runtime: Runtime,
+  options: ClassArchiveOptions & { readonly listFile: string },
+): Promise<void> {
+  const { fs } = runtime;
+  const { listFile, requiredClass = executorClass } = options;
+  try {
+    const loaded = (await readTextIfExists(fs, listFile)) ?? "";
+    const archive = await findArchivePath(fs, options);
+    // A JVM that still runs, or was killed, leaves half a line.
+    const wholeLines = loaded.slice(0, loaded.lastIndexOf("\n") + 1);
+    if (archive !== null && loaded.includes(requiredClass) && (await isDumpDue(runtime, archive)))
+      await dump(runtime, options, archive, wholeLines);
+    await fs.remove(listFile);
+  } catch (error) {
+    logFailure(runtime, error);
+  }
 }
 
 async function dump(runtime: Runtime, options: ClassArchiveOptions, archive: string, classes: string): Promise<void> {

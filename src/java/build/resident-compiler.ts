@@ -1,0 +1,56 @@
+/** Keeps one javac for all runs of `dev`. A new JVM needs several times as long for the same sources. */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { delimiter } from "../../platform/base/paths.ts";
+import { type Channel, Scope } from "../../runtime/index.ts";
+import { apacheStormVersion, listStormJars } from "../../tools/index.ts";
+import type { JavaContext } from "../context.ts";
+import { spawnJava } from "../java-channel.ts";
+import type { JavacCall, JavacResult, ResidentCompile } from "../run-javac.ts";
+import { resolveStorm } from "../storm-home.ts";
+import { writeSupportJar } from "../support/stand-in-classes.ts";
+
+/** The methods of ResidentCompiler.java. */
+interface CompilerJvm {
+  compile(args: readonly string[]): JavacResult;
+}
+
+/** Java would otherwise fill a 64th of the machine's memory before it collects. */
+const firstHeap = "-Xms48m";
+
+/**
+ * The JVM starts at the first call, and ends on disposal or with this process. After a failure, each call returns null.
+ * `storm`: the folder, archive or version of the Apache Storm that the build uses; the channel needs its JSON parser.
+ */
+export function openResidentCompiler(
+  { runtime, labHome }: Pick<JavaContext, "runtime" | "labHome">,
+  storm: string | undefined,
+): AsyncDisposable & { readonly compile: ResidentCompile } {
+  const scope = new Scope(runtime);
+  const start = async ({ java, jvmOptions }: JavacCall) => {
+    const stormHome = resolveStorm(labHome, storm || apacheStormVersion).home;
+    const jar = await writeSupportJar({ runtime, labHome, java, stormHome }, "compiler");
+    const classPath = [jar, ...listStormJars(stormHome, "lib")].join(delimiter);
+    const { channel } = await spawnJava<CompilerJvm, object>(runtime, scope, {
+      program: java,
+      args: [...jvmOptions, firstHeap, "-cp", classPath, "stormlab.compiler.ResidentCompiler"],
+      output: "talk",
+      handlers: {},
+      onOutput: (_, line) => runtime.log.debug(line),
+    });
+    return channel;
+  };
+  let started: { readonly java: string; readonly channel: Promise<Channel<CompilerJvm, object>> } | null = null;
+  return {
+    compile: async (call) => {
+      started ??= { java: call.java, channel: start(call) };
+      try {
+        return started.java === call.java ? await (await started.channel).call.compile(call.args) : null;
+      } catch (error) {
+        // Best effort: the run then starts a javac of its own, which explains a lasting fault.
+        runtime.log.debug(`The resident compiler has failed: ${getErrorMessage(error)}`);
+        return null;
+      }
+    },
+    [Symbol.asyncDispose]: () => scope.close(),
+  };
+}

@@ -1,0 +1,80 @@
+/** Applies the rows of storm-rewrites.ts to the jars of Apache Storm. */
+import { createHash } from "node:crypto";
+import { basename, dirname } from "../../platform/base/paths.ts";
+import { type FileSystem, replaceFile } from "../../runtime/index.ts";
+import { parseClass } from "../bridge/class-file.ts";
+import { JarFile } from "../bridge/jar-file.ts";
+import { findStormJars } from "../storm-home.ts";
+import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
+import { findSupportSources } from "../support/support-sources.ts";
+import { findRewriter, type RewriteJob, rewriteClasses } from "./rewrite-classes.ts";
+import {
+  missingTargetError,
+  planRewrite,
+  rewrittenStormVersion,
+  type StormRewrite,
+  stormRewrites,
+} from "./storm-rewrites.ts";
+
+const rowsByRole = {
+  worker: stormRewrites.waits,
+  local: [...stormRewrites.waits, ...stormRewrites["short-sleeps"]],
+};
+
+/**
+ * Returns a jar with the changed classes and the wait strategies. It must come before Storm's on the class path.
+ * Null means that this is another version of Storm, which runs unchanged. Throws SL-JAVA-REWRITE.
+ */
+export async function writeRewrittenStorm(toolchain: Toolchain, role: keyof typeof rowsByRole): Promise<string | null> {
+  const { fs, random } = toolchain.runtime;
+  const rows = rowsByRole[role];
+  const jars = await findStormJars(fs, toolchain.stormHome);
+  const sources = rows.map((row) => findJar(jars, row) ?? "");
+  const rewriter = await findRewriter(toolchain);
+  if (rewriter === null || !sources.every(isKnownVersion)) return null;
+  const stats = await Promise.all(sources.map((path) => fs.stat(path)));
+  const inputs = JSON.stringify([rows, (await findSupportSources(fs, "waits")).id, sources, stats]);
+  const digest = createHash("sha256").update(inputs).digest("hex").slice(0, 8);
+  const file = `${toolchain.labHome}/java/rewritten-${role}-${digest}.jar`;
+  if ((await fs.stat(file)) !== null) return file;
+  const copies = await rewriteClasses(rewriter, await planRewrites(fs, jars, rows));
+  const classes = await loadSupportClasses(toolchain, "waits");
+  for (const { name, bytes } of copies.flat()) classes.set(`${name}.class`, bytes);
+  const { zip } = await import("../../platform/base/zip.ts");
+  await fs.makeDirectory(dirname(file));
+  // Another supervisor may have been faster. Its worker has the jar open, and a class archive depends on its time.
+  if ((await fs.stat(file)) === null) await replaceFile(fs, file, zip(classes), `.${random.uint32()}`);
+  return file;
+}
+
+/**
+ * `jars`: those of Storm. Throws SL-JAVA-REWRITE if the version that the table describes lacks a target.
+ * For another version, such a row is left out.
+ */
+export async function planRewrites(
+  fs: FileSystem,
+  jars: readonly string[],
+  rows: readonly StormRewrite[],
+): Promise<RewriteJob[]> {
+  const jobs: RewriteJob[] = [];
+  for (const [path, ownRows] of Map.groupBy(rows, (row) => findJar(jars, row))) {
+    if (path === undefined) continue;
+    const jar = await JarFile.open(fs, path);
+    for (const row of ownRows) {
+      try {
+        jobs.push(planRewrite(row, path, parseClass(jar.read(`org/apache/storm/${row.path}.class`))));
+      } catch (error) {
+        if (isKnownVersion(path) || !missingTargetError.is(error)) throw error;
+      }
+    }
+  }
+  return jobs;
+}
+
+function findJar(jars: readonly string[], { jar }: StormRewrite): string | undefined {
+  return jars.find((path) => basename(path).startsWith(`${jar}-`));
+}
+
+function isKnownVersion(jar: string): boolean {
+  return jar.endsWith(`-${rewrittenStormVersion}.jar`);
+}

@@ -1,0 +1,127 @@
+/**
+ * The one table of Apache Storm's classes that storm-lab replaces by changed copies. A row is here only because no
+ * setting of Storm does the same. Decisions 076, 087 and 174 say why. This code is pure.
+ */
+import { defineError, exitCodes } from "../../platform/base/index.ts";
+import type { ClassFile, Reference } from "../bridge/class-file.ts";
+import { formatCall, hasCall, type RewriteJob } from "./rewrite-classes.ts";
+
+export interface StormRewrite {
+  /** The jar of Storm that has the class, without its version. */
+  readonly jar: string;
+  /** The class, below `org/apache/storm`. */
+  readonly path: string;
+  /** A new text for each class name or string. Fields of such a class change their type, but methods keep theirs. */
+  readonly names?: Readonly<Record<string, string>>;
+  /** Each call, and the static method that is called instead. */
+  readonly calls?: ReadonlyArray<readonly [Reference, Reference]>;
+}
+
+/** The version whose classes the table describes. */
+export const rewrittenStormVersion = "2.8.3";
+/** The address on which LoopbackAddress.java listens. */
+export const localAddress = "127.0.0.1";
+
+const storm = "org/apache/storm";
+const queue = `${storm}/utils/JCQueue`;
+const loopback = { "java/net/InetSocketAddress": "stormlab/localcluster/LoopbackAddress" };
+
+export const stormRewrites: Readonly<Record<"waits" | "short-sleeps" | "loopback", readonly StormRewrite[]>> = {
+  /** A worker's threads block until they have work. */
+  waits: [
+    {
+      jar: "storm-client",
+      path: "utils/JCQueue",
+      names: {
+        [`${storm}/shade/org/jctools/queues/MpscArrayQueue`]: "stormlab/waits/WakingQueue",
+        [`${storm}/shade/org/jctools/queues/MpscUnboundedArrayQueue`]: "stormlab/waits/WakingQueue$Overflow",
+      },
+    },
+    {
+      jar: "storm-client",
+      path: "daemon/worker/WorkerTransfer",
+      calls: [
+        [
+          { owner: queue, name: "consume", descriptor: `(L${queue}$Consumer;)I` },
+          { owner: "stormlab/waits/TransferWait", name: "consume", descriptor: `(L${queue};L${queue}$Consumer;)I` },
+        ],
+      ],
+    },
+    // The bolt `__system` ignores the configured wait strategy, and polls 200 times a second.
+    {
+      jar: "storm-client",
+      path: "executor/bolt/BoltExecutor",
+      names: { [`${storm}/policy/WaitStrategyPark`]: "stormlab/waits/BoltWait" },
+    },
+  ],
+  /** The local mode starts sooner. Storm's loops poll once a second, and each closed ZooKeeper client sleeps 100 ms. */
+  "short-sleeps": [
+    { jar: "storm-client", path: "StormTimer$StormTimerTask", calls: [redirectSleep("sleepInTimer")] },
+    { jar: "storm-server", path: "daemon/supervisor/Slot", calls: [redirectSleep("sleepInSlot")] },
+    { jar: "storm-server", path: "nimbus/AssignmentDistributionService", calls: [redirectSleep("sleepInNimbus")] },
+    {
+      jar: "storm-shaded-deps",
+      path: "shade/org/apache/zookeeper/ClientCnxnSocketNIO",
+      calls: [redirectSleep("sleepAfterClose", "java/lang/Thread")],
+    },
+  ],
+  /** Storm's own LocalCluster listens only on loopback. loopback-jar.ts tries these rows on other versions, too. */
+  loopback: [
+    { jar: "storm-server", path: "zookeeper/Zookeeper", names: loopback },
+    {
+      jar: "storm-shaded-deps",
+      path: "thrift/transport/TServerTransport$AbstractServerTransportArgs",
+      names: loopback,
+    },
+    // Where this name also means ::1, ZooKeeper's clients would try that address, and wait up to a second.
+    { jar: "storm-server", path: "LocalCluster", names: { localhost: localAddress } },
+  ],
+};
+
+/** `original`: null if the jar lacks the class. Throws SL-JAVA-REWRITE if the class, a name or a call is missing. */
+export function planRewrite(
+  { names = {}, calls = [], path }: StormRewrite,
+  jar: string,
+  original: ClassFile | null,
+): RewriteJob {
+  if (original === null) throw missingTargetError(jar, `${storm}/${path}`);
+  const texts = original.listTexts();
+  const redirects = calls.map(([call, target]) => [formatCall(call), target] as const);
+  const missing =
+    Object.keys(names).find((name) => !texts.includes(name)) ??
+    redirects.find((redirect) => !hasCall(original, new Map([redirect])))?.[0];
+  if (missing !== undefined) throw missingTargetError(jar, `${missing} (${path})`);
+  const replacements = Object.entries(names).map(([from, to]) => ({
+    pattern: new RegExp(`(?<=^L?)${from}(?=$|[;<])`),
+    to: to.replaceAll("$", "\\$"),
+  }));
+  return { classes: [original], replacements, redirects: new Map(redirects) };
+}
+
+export const missingTargetError = defineError({
+  code: "SL-JAVA-REWRITE",
+  meaning: {
+    en: "storm-lab runs changed copies of a few classes of Apache Storm. A jar of Storm lacks the code that is to be changed.",
+    zh: "storm-lab 会运行 Apache Storm 少数几个类的修改版。Storm 的某个 jar 里缺少要修改的代码。",
+  },
+  hint: {
+    en: "replace the jar with Apache's original; or, if storm-lab has downloaded this Storm, remove its folder",
+    zh: "把这个 jar 换成 Apache 的原版；如果这个 Storm 是 storm-lab 下载的，也可以删除它的文件夹",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (jar: string, target: string) => ({
+    what: { en: `${jar} lacks ${target}`, zh: `${jar} 里缺少 ${target}` },
+    why: {
+      en: "the jar is damaged, or is not the one that Apache has released",
+      zh: "这个 jar 已损坏，或者不是 Apache 发布的原版",
+    },
+  }),
+});
+
+function redirectSleep(method: string, owner = `${storm}/utils/Time`): [Reference, Reference] {
+  const descriptor = "(J)V";
+  return [
+    { owner, name: "sleep", descriptor },
+    { owner: "stormlab/local/ShortSleeps", name: method, descriptor },
+  ];
+}

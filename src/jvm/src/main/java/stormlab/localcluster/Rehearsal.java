@@ -1,0 +1,69 @@
+package stormlab.localcluster;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.storm.Config;
+import org.apache.storm.StormSubmitter;
+import org.apache.storm.daemon.worker.Worker;
+import org.apache.storm.generated.StormTopology;
+import org.apache.storm.serialization.SerializationFactory;
+import org.apache.storm.testing.TestWordSpout;
+import org.apache.storm.topology.BasicOutputCollector;
+import org.apache.storm.topology.OutputFieldsDeclarer;
+import org.apache.storm.topology.TopologyBuilder;
+import org.apache.storm.topology.base.BaseBasicBolt;
+import org.apache.storm.tuple.Tuple;
+import org.apache.storm.utils.Utils;
+import org.apache.storm.validation.ConfigValidation;
+import stormlab.standins.SupervisorStandIn;
+
+/**
+ * Starts and ends one worker while the user of {@code dev} edits. The program's workers then find Storm's classes
+ * initialized. The monitor does not see this worker.
+ */
+final class Rehearsal {
+    private static final String NAME = "storm-lab-rehearsal";
+    private static final int PORT = 1023;
+    private static final long TIMEOUT_SECS = 10;
+    private static final CountDownLatch FIRST_TUPLE = new CountDownLatch(1);
+
+    private Rehearsal() {}
+
+    static Void run() throws Exception {
+        TopologyBuilder builder = new TopologyBuilder();
+        builder.setSpout("words", new TestWordSpout());
+        builder.setBolt("sink", new Sink()).shuffleGrouping("words");
+        StormTopology topology = Utils.addVersions(builder.createTopology());
+        Map<String, Object> own = new HashMap<>();
+        own.put(Config.TOPOLOGY_NAME, NAME);
+        StormSubmitter.prepareZookeeperAuthentication(own);
+        ConfigValidation.validateTopoConf(own);
+        Map<String, Object> conf = LocalNimbus.completeConf(NAME, own, topology);
+        StormTopology normalized = LocalNimbus.callNimbus("normalizeTopology", conf, topology);
+        SupervisorStandIn supervisor = new SupervisorStandIn(conf, normalized);
+        for (List<Integer> tasks : LocalNimbus.listExecutors(conf, normalized)) {
+            supervisor.assign(tasks.get(0), tasks.get(0), PORT);
+        }
+        Worker worker = supervisor.startWorker(new LocalTransport(), PORT, NAME);
+        FIRST_TUPLE.await(TIMEOUT_SECS, TimeUnit.SECONDS);
+        worker.shutdown();
+        // This static field remembers the class path's serializers. The program's jars may have further ones.
+        SerializationFactory.loader.reload();
+        return null;
+    }
+
+    private static final class Sink extends BaseBasicBolt {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public void execute(Tuple tuple, BasicOutputCollector collector) {
+            FIRST_TUPLE.countDown();
+        }
+
+        @Override
+        public void declareOutputFields(OutputFieldsDeclarer declarer) {}
+    }
+}

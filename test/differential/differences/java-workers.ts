@@ -1,0 +1,80 @@
+/** How Storm's own worker differs when storm-lab starts it. No result of a topology shows these rows. */
+import type { DifferenceGroup } from "./difference.ts";
+
+const polling = { en: "Polling keeps a laptop's processor busy.", zh: "轮询会让笔记本的处理器一直忙碌。" };
+
+export const javaWorkerDifferences: DifferenceGroup = {
+  title: { en: "Java workers", zh: "Java worker" },
+  rows: [
+    {
+      id: "java-bolt-wait",
+      when: { en: "The queue of a bolt or an acker is empty.", zh: "bolt 或 acker 的队列为空。" },
+      storm: { en: "It polls 1,000 times, and then once a millisecond.", zh: "先轮询 1,000 次，之后每毫秒一次。" },
+      stormLab: {
+        en:
+          "It blocks until a tuple arrives; a changed `JCQueue` wakes it. A tuple that another thread of the bolt emits " +
+          "into a full queue may wait 100 ms longer. A topology's `topology.bolt.wait.strategy` wins, and so does a " +
+          "changed `topology.bolt.wait.progressive.*`.",
+        zh:
+          "阻塞到有 tuple 到来，由修改过的 `JCQueue` 唤醒。bolt 的其他线程向已满的队列发出的 tuple 可能多等 100 ms。" +
+          "如果 topology 设置了 `topology.bolt.wait.strategy`，或改了 `topology.bolt.wait.progressive.*`，以你的设置为准。",
+      },
+      reason: polling,
+    },
+    {
+      id: "java-spout-wait",
+      when: { en: "`nextTuple` emits nothing for a while.", zh: "`nextTuple` 有一段时间没有发出任何东西。" },
+      storm: { en: "It pauses for 1 ms after each call.", zh: "每次调用后暂停 1 ms。" },
+      stormLab: {
+        en:
+          "It joins the pauses: up to 25 calls, and then 25 ms. An ack or a fail ends such a pause. " +
+          "Your `topology.spout.wait.*` wins, as for bolts.",
+        zh: "把暂停合并：最多连续调用 25 次，再暂停 25 ms。ack 或 fail 会结束这种暂停。和 bolt 一样，以你的 `topology.spout.wait.*` 为准。",
+      },
+      reason: polling,
+    },
+    {
+      id: "java-system-wait",
+      when: {
+        en: "The transfer thread or the bolt `__system` has no work.",
+        zh: "传输线程或 `__system` bolt 无事可做。",
+      },
+      storm: { en: "They poll every 1 ms and every 5 ms.", zh: "分别每 1 ms 和每 5 ms 轮询一次。" },
+      stormLab: {
+        en: "They block, in changed copies of `WorkerTransfer` and `BoltExecutor`.",
+        zh: "阻塞等待，用的是 `WorkerTransfer` 和 `BoltExecutor` 的修改版。",
+      },
+      reason: { en: "No setting of Storm reaches them.", zh: "Storm 没有能改变它们的设置。" },
+    },
+    {
+      id: "java-heap",
+      when: { en: "A worker's heap limit is from 256 MB to 1 GB.", zh: "worker 的堆上限在 256 MB 到 1 GB 之间。" },
+      storm: { en: "Java chooses the collector and the initial heap.", zh: "由 Java 选择垃圾收集器和初始堆大小。" },
+      stormLab: {
+        en: "It has the serial collector and a small initial heap, unless your options name a collector or such a size.",
+        zh: "使用串行收集器和较小的初始堆，除非你的选项指定了收集器或这类大小。",
+      },
+      reason: { en: "A student's virtual machine has little memory.", zh: "学生的虚拟机内存很少。" },
+    },
+    {
+      id: "java-compilers",
+      when: { en: "A worker starts.", zh: "worker 启动。" },
+      storm: { en: "Java has its default compiler thresholds.", zh: "Java 使用默认的编译阈值。" },
+      stormLab: {
+        en: "The thresholds are higher, unless your options name one. Log4j registers nothing with JMX.",
+        zh: "阈值更高，除非你的选项指定了阈值。Log4j 不向 JMX 注册。",
+      },
+      reason: { en: "The compilers take half of a start.", zh: "启动时一半的处理器时间花在编译器上。" },
+    },
+    {
+      id: "java-local-sleeps",
+      when: { en: "A topology runs in local mode.", zh: "topology 在本地模式下运行。" },
+      storm: {
+        en: "Timers and daemons look for work once a second. A closed ZooKeeper client sleeps for 100 ms.",
+        zh: "定时器和守护进程每秒检查一次有没有工作。ZooKeeper 客户端关闭后休眠 100 ms。",
+      },
+      stormLab: { en: "These times are 50 ms and 1 ms.", zh: "这两个时间分别是 50 ms 和 1 ms。" },
+      reason: { en: "The run starts seconds sooner.", zh: "运行可以早几秒开始。" },
+    },
+  ],
+};
