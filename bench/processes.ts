@@ -31,9 +31,9 @@ export async function listCompilerThreads(pid: number): Promise<string[]> {
   return threads.filter((_, index) => names[index]?.includes("CompilerThre"));
 }
 
-/** Returns the processor time of this process's children that have ended. */
-export function readChildrenCpuSeconds(): Promise<number> {
-  return readTimes(process.pid, 13);
+/** Returns the processor time of a process's children that have ended. */
+export function readChildrenCpuSeconds(pid = process.pid): Promise<number> {
+  return readTimes(pid, 13);
 }
 
 /**

@@ -29,6 +29,10 @@ const flinkQueries = [...flink, "for Flink, pipeline.generic-types false"];
 
 /** By the arguments that select the benchmark. A benchmark that is not here changes no setting. */
 const settings: Readonly<Record<string, readonly string[]>> = {
+  "java-cost": [
+    "-XX:MaxRAM=2g for each JVM",
+    "for the word count, topology.max.spout.pending 2000, and topology.workers as the row says",
+  ],
   "--peer apache-storm": [
     ...[workers, acked, unacked, trident, ...comparedCluster],
     "for Storm tuned for throughput, topology.producer.batch.size 100 and topology.transfer.batch.size 100",

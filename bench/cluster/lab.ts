@@ -11,6 +11,7 @@ import { checkout } from "../kit.ts";
 import { readCpuSeconds, readMemoryMb } from "../processes.ts";
 
 const lookMs = 5;
+const clusters = new Set<BenchCluster>();
 
 export interface Row {
   readonly id: string;
@@ -30,24 +31,33 @@ export class BenchCluster implements AsyncDisposable {
   readonly #program: string;
   /** An older storm-lab may lack the option that accepts the loss of states. */
   readonly #consent: readonly string[];
+  readonly #keepsHome: boolean;
   #removed: Promise<void> | null = null;
 
-  private constructor(home: string, root: string) {
+  private constructor(home: string, root: string, keepsHome: boolean) {
+    this.#keepsHome = keepsHome;
     this.home = home;
     this.#program = join(root, "bin", "storm-lab.mjs");
     this.#consent = root === checkout ? ["--yes", "--accept-state-loss"] : ["--yes"];
   }
 
   /**
-   * `root` is the folder of the storm-lab that runs it.
+   * `root` is the folder of the storm-lab that runs it. Of a given `home`, only the clusters are removed at the end.
    * An interrupted benchmark ends its cluster, unless it listens to signals itself.
    */
-  static async make(root = checkout): Promise<BenchCluster> {
-    const cluster = new BenchCluster(await mkdtemp(join(tmpdir(), "storm-lab-bench-")), root);
+  static async make(root = checkout, home?: string): Promise<BenchCluster> {
+    const cluster = new BenchCluster(
+      home ?? (await mkdtemp(join(tmpdir(), "storm-lab-bench-"))),
+      root,
+      home !== undefined,
+    );
     for (const signal of ["SIGINT", "SIGTERM"] as const) {
       if (process.listenerCount(signal) > 0) continue;
-      process.once(signal, () => void cluster[Symbol.asyncDispose]().finally(() => process.exit(1)));
+      process.once(signal, () => {
+        void Promise.allSettled([...clusters].map((each) => each[Symbol.asyncDispose]())).then(() => process.exit(1));
+      });
     }
+    clusters.add(cluster);
     return cluster;
   }
 
@@ -92,7 +102,7 @@ export class BenchCluster implements AsyncDisposable {
   /** Idempotent. */
   [Symbol.asyncDispose](): Promise<void> {
     this.#removed ??= this.run("down", "--all", ...this.#consent).then(() =>
-      rm(this.home, { recursive: true, force: true }),
+      rm(this.#keepsHome ? join(this.home, "clusters") : this.home, { recursive: true, force: true }),
     );
     return this.#removed;
   }
@@ -138,7 +148,7 @@ export async function getFileSize(file: string): Promise<number> {
 
 /** Measures all processes together: proportional and resident memory in MB, and the share of one core over a while. */
 export async function measureIdleCost(
-  rows: readonly Row[],
+  rows: readonly Pick<Row, "pid">[],
   forMs: number,
 ): Promise<{ pssMb: number; rssMb: number; cpu: number }> {
   const memory = await Promise.all(rows.map(({ pid }) => readMemoryMb(pid)));
@@ -153,6 +163,6 @@ export async function measureIdleCost(
   };
 }
 
-export async function sumCpuSeconds(rows: readonly Row[]): Promise<number> {
+export async function sumCpuSeconds(rows: readonly Pick<Row, "pid">[]): Promise<number> {
   return (await Promise.all(rows.map(({ pid }) => readCpuSeconds(pid)))).reduce((sum, seconds) => sum + seconds, 0);
 }

@@ -5,9 +5,10 @@
  */
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { checkout, describeMachine, median, print } from "../kit.ts";
+import { printComparison, repeat, runInTurns } from "../comparison.ts";
+import { checkout, describeMachine, print } from "../kit.ts";
 import { buildCommit } from "../regression/baseline.ts";
-import { type Figures, measureCommands, measureIdle, measureStart } from "./cluster.ts";
+import { measureCommands, measureIdle, measureStart } from "./cluster.ts";
 import { measureInstall } from "./install.ts";
 
 const { values } = parseArgs({
@@ -21,31 +22,10 @@ const { values } = parseArgs({
 
 print(describeMachine());
 const baseline = fileURLToPath(buildCommit(values.baseline));
-const parts: Readonly<Record<string, () => Promise<Figures[]>>> = {
-  commands: () => runInTurns(measureCommands, baseline, checkout),
-  start: () => runInTurns(measureStart, baseline, checkout),
-  idle: () => Promise.all([measureIdle(baseline), measureIdle(checkout)]),
-  install: () => runInTurns(measureInstall, values.baseline, "HEAD"),
-};
-
-print(formatRow(["", values.baseline, "now", "ratio"]));
-for (const name of values.only.split(",")) {
-  const measure = parts[name];
-  if (measure === undefined) throw new Error(`--only ${name}: there are ${Object.keys(parts).join(", ")}`);
-  const rounds: Figures[][] = [];
-  for (let round = 0; round < Number(values.rounds); round++) rounds.push(await measure());
-  for (const figure of Object.keys(rounds[0]?.[0] ?? {})) {
-    const [before = 0, now = 0] = [0, 1].map((side) =>
-      median(rounds.map((round) => round[side]?.[figure] ?? Number.NaN)),
-    );
-    print(formatRow([figure, ...[before, now, now / before].map((value) => value.toFixed(value < 100 ? 2 : 0))]));
-  }
-}
-
-async function runInTurns(measure: (side: string) => Promise<Figures>, first: string, second: string) {
-  return [await measure(first), await measure(second)];
-}
-
-function formatRow([figure = "", ...cells]: readonly string[]): string {
-  return `${figure.padEnd(52)}${cells.map((cell) => cell.padStart(10)).join("")}`;
-}
+const rounds = Number(values.rounds);
+await printComparison(values.baseline, values.only, {
+  commands: () => repeat(rounds, () => runInTurns(measureCommands, baseline, checkout)),
+  start: () => repeat(rounds, () => runInTurns(measureStart, baseline, checkout)),
+  idle: () => repeat(rounds, () => Promise.all([measureIdle(baseline), measureIdle(checkout)])),
+  install: () => repeat(rounds, () => runInTurns(measureInstall, values.baseline, "HEAD")),
+});

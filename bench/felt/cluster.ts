@@ -3,9 +3,8 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BenchCluster, measureIdleCost, waitForGrowth } from "../cluster/lab.ts";
+import type { Figures } from "../comparison.ts";
 import { readChildrenCpuSeconds } from "../processes.ts";
-
-export type Figures = Record<string, number>;
 
 /** Linux counts processor time in steps of 10 ms. */
 const commandRuns = 10;

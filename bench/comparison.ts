@@ -1,0 +1,43 @@
+/** Prints the figures of an earlier commit beside those of the present sources. */
+import { median, print } from "./kit.ts";
+
+/** The readings of one build in one round, by the titles of their rows. */
+export type Figures = Record<string, number>;
+
+/** Returns its rounds. Each has the figures of the earlier commit, and then the present ones. */
+type Part = () => Promise<Figures[][]>;
+
+/** Runs the parts that `only` names, with commas between them, and prints the medians. */
+export async function printComparison(
+  baseline: string,
+  only: string,
+  parts: Readonly<Record<string, Part>>,
+): Promise<void> {
+  print(formatRow(["", baseline, "now", "ratio"]));
+  for (const name of only.split(",")) {
+    const measure = parts[name];
+    if (measure === undefined) throw new Error(`--only ${name}: there are ${Object.keys(parts).join(", ")}`);
+    const rounds = await measure();
+    for (const figure of Object.keys(rounds[0]?.[0] ?? {})) {
+      const [before = 0, now = 0] = [0, 1].map((side) =>
+        median(rounds.map((round) => round[side]?.[figure] ?? Number.NaN)),
+      );
+      const cells = before === 0 ? [before, now] : [before, now, now / before];
+      print(formatRow([figure, ...cells.map((value) => value.toFixed(value < 100 ? 2 : 0))]));
+    }
+  }
+}
+
+export async function repeat<Result>(count: number, measure: () => Promise<Result>): Promise<Result[]> {
+  const results: Result[] = [];
+  while (results.length < count) results.push(await measure());
+  return results;
+}
+
+export async function runInTurns<Side, Result>(measure: (side: Side) => Promise<Result>, first: Side, second: Side) {
+  return [await measure(first), await measure(second)];
+}
+
+function formatRow([figure = "", ...cells]: readonly string[]): string {
+  return `${figure.padEnd(52)}${cells.map((cell) => cell.padStart(10)).join("")}`;
+}

@@ -1,0 +1,60 @@
+/**
+ * `npm run bench -- java-cost [--baseline COMMIT] [--rounds N] [--only classroom,speed,dev,late]` measures what Java
+ * topologies cost, beside an earlier commit. The builds take turns, except in `late`. It needs a JDK, Maven, Redis,
+ * MariaDB, and the services' ports.
+ *
+ * Each build keeps its jars and class archives in the system's temporary folder. They are made first if they are
+ * missing, or if the commit has other sources in `src/jvm`. `--only warm` does nothing else.
+ */
+import { execFileSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import { type Figures, printComparison, repeat, runInTurns } from "../comparison.ts";
+import { checkout, describeMachine, print } from "../kit.ts";
+import { buildCommit } from "../regression/baseline.ts";
+import { measureClassroom, measureDev, measureFullSpeed, measureLate, warmUp } from "./parts.ts";
+import type { Side } from "./side.ts";
+
+const { values } = parseArgs({
+  allowPositionals: true,
+  options: {
+    baseline: { type: "string", default: "eb3eacc05" },
+    rounds: { type: "string", default: "3" },
+    only: { type: "string", default: "classroom,speed,dev,late" },
+  },
+});
+const rounds = Number(values.rounds);
+
+print(describeMachine());
+// Java sizes its heap as on a student's virtual machine.
+process.env.JDK_JAVA_OPTIONS = "-XX:MaxRAM=2g";
+const before = await prepareSide(fileURLToPath(buildCommit(values.baseline)), values.baseline);
+const now = await prepareSide(checkout, "HEAD");
+await printComparison(values.baseline, values.only, {
+  warm: async () => [],
+  classroom: () => repeat(rounds, () => runInTurns(measureClassroom, before, now)),
+  speed: () => repeat(rounds, () => runInTurns(measureFullSpeed, before, now)),
+  dev: async () => toRounds(await runInTurns((side) => measureDev(side, rounds), before, now)),
+  late: async () => {
+    const started = Promise.withResolvers<void>();
+    const second = started.promise.then(() => measureLate(before, rounds));
+    return toRounds(await Promise.all([second, measureLate(now, rounds, started.resolve)]));
+  },
+});
+
+async function prepareSide(root: string, commit: string): Promise<Side> {
+  const side = { root, home: join(tmpdir(), "storm-lab-java-cost", commit) };
+  const sources = execFileSync("git", ["rev-parse", `${commit}:src/jvm`], { cwd: checkout, encoding: "utf8" });
+  const mark = join(side.home, `warm-${sources.trim()}`);
+  if (!existsSync(mark)) await warmUp(side);
+  await writeFile(mark, "");
+  return side;
+}
+
+function toRounds(sides: readonly Figures[][]): Figures[][] {
+  return Array.from({ length: rounds }, (_, round) => sides.map((side) => side[round] ?? {}));
+}

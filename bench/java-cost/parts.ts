@@ -1,0 +1,123 @@
+/** The parts of the benchmark. Each measures one round of one build, and throws if a result is wrong. */
+import assert from "node:assert/strict";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BenchCluster } from "../cluster/lab.ts";
+import type { Figures } from "../comparison.ts";
+import { Terminal } from "../edit-loop/terminal.ts";
+import { submitWords } from "./paced-words.ts";
+import { measurePipelineLab } from "./pipeline-lab.ts";
+import {
+  countLoggedErrors,
+  findProcesses,
+  killTopology,
+  measureCpuSeconds,
+  measureWorkers,
+  type Side,
+  waitUntil,
+} from "./side.ts";
+
+type Words = Awaited<ReturnType<typeof submitWords>>;
+
+const withServices = ["up", "--with", "kafka,redis,mysql", "--ports", "free", "--yes"];
+/** Java's compilers go on for some seconds after a start. */
+const settleMs = 6000;
+const windowMs = 8000;
+/** At full speed they need this long on two cores. */
+const fullSpeedAfterMs = 40_000;
+const lateAfterMs = 300_000;
+
+/** One cluster with services runs the word count in two workers, and then lab 24. */
+export async function measureClassroom({ root, home }: Side): Promise<Figures> {
+  await using cluster = await BenchCluster.make(root, home);
+  const upCpuSeconds = await measureCpuSeconds(home, () => cluster.run(...withServices));
+  const words = await submitWords(cluster, 2);
+  await sleep(settleMs);
+  const idle = await measureWorkers(cluster, 2, windowMs);
+  const slowPercent = await measureSlow(cluster, words);
+  await words.checkCounts();
+  const errors = await countLoggedErrors(cluster, "words");
+  await killTopology(cluster, "words");
+  return {
+    "two workers at 10 lines/s, % of a core": slowPercent,
+    "two idle workers, % of a core": idle.corePercent,
+    "lab 24's worker at 2 orders/s, % of a core": await measurePipelineLab(cluster, windowMs),
+    "submit with two workers, processor s": words.submitCpuSeconds,
+    "up with three services, processor s": upCpuSeconds,
+    "error lines in these workers' logs": errors + (await countLoggedErrors(cluster, "exact")),
+  };
+}
+
+export async function measureFullSpeed({ root, home }: Side): Promise<Figures> {
+  await using cluster = await BenchCluster.make(root, home);
+  await cluster.run("up", "--ports", "free");
+  const words = await submitWords(cluster, 1);
+  await words.setPace("fast");
+  await sleep(fullSpeedAfterMs);
+  const { linesPerSecond, pssMb } = await words.measureAt("fast", () => measureWorkers(cluster, 1, windowMs));
+  await words.checkCounts();
+  return { "one worker at full speed, lines/s": linesPerSecond, "one worker at full speed, PSS in MB": pssMb };
+}
+
+/** The rounds are consecutive readings of the same workers. `ready` is called when the cluster has taken its ports. */
+export async function measureLate({ root, home }: Side, rounds: number, ready = () => {}): Promise<Figures[]> {
+  await using cluster = await BenchCluster.make(root, home);
+  await cluster.run("up", "--ports", "free");
+  const words = await submitWords(cluster, 2);
+  ready();
+  await words.setPace("slow");
+  await sleep(lateAfterMs);
+  const figures: Figures[] = [];
+  while (figures.length < rounds)
+    figures.push({ "10 lines/s after five minutes, % of a core": await measureSlow(cluster, words) });
+  await words.checkCounts();
+  return figures;
+}
+
+async function measureSlow(cluster: BenchCluster, words: Words): Promise<number> {
+  const { corePercent, linesPerSecond } = await words.measureAt("slow", () => measureWorkers(cluster, 2, windowMs));
+  assert(Math.abs(linesPerSecond - 10) < 1, `${linesPerSecond} lines a second`);
+  return corePercent;
+}
+
+/** The rounds are saves in one session. Each comes when `dev` is at rest, since a student thinks in between. */
+export async function measureDev({ root, home }: Side, rounds: number): Promise<Figures[]> {
+  const cwd = join(home, "brief");
+  const source = await readFile(join(import.meta.dirname, "brief.java"), "utf8");
+  const save = async () => {
+    const mark = `save-${Date.now()}`;
+    await writeFile(join(cwd, "Brief.java"), source.replace("MARK", mark));
+    return `${mark} the=200`;
+  };
+  await mkdir(cwd, { recursive: true });
+  const firstResult = await save();
+  const env = { ...process.env, STORM_LAB_HOME: home };
+  await using dev = new Terminal([process.execPath, join(root, "bin", "storm-lab.mjs"), "dev", "Brief.java"], {
+    cwd,
+    env,
+  });
+  await dev.waitFor(firstResult);
+  const figures: Figures[] = [];
+  while (figures.length < rounds) {
+    await waitUntil("dev to rest", async () => Math.abs(await measureCpuSeconds(home, () => sleep(1500))) < 0.05);
+    const startMs = performance.now();
+    await dev.waitFor(await save());
+    figures.push({ "dev, from a save to the result, s": (performance.now() - startMs) / 1000 });
+  }
+  return figures;
+}
+
+/** Downloads the jars, and lets each kind of JVM make its class archive. The second pass publishes the archives. */
+export async function warmUp(side: Side): Promise<void> {
+  const { root, home } = side;
+  for (const isFirst of [true, false]) {
+    await measureDev(side, 1);
+    await using cluster = await BenchCluster.make(root, home);
+    await cluster.run(...withServices);
+    await submitWords(cluster, 2);
+    await sleep(settleMs);
+    if (isFirst) await killTopology(cluster, "words").then(() => measurePipelineLab(cluster, 0));
+    await waitUntil("the class archives", async () => (await findProcesses(home, "-Xshare:")).length === 0);
+  }
+}
