@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { copyFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { backPressureSource, checkBackPressure } from "../interop/engines/back-pressure-case.ts";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
@@ -75,6 +76,11 @@ describe("a cluster on Windows", { skip: windowsSkipped }, () => {
       assert.deepEqual(readEvents(), ["ack", ...events]);
     });
   }
+
+  it("counts exactly in Java under back pressure, before and after a kill", async () => {
+    copyFileSync(backPressureSource, join(windows.home, "BackPressure.java"));
+    await checkBackPressure((...args) => windows.stormLab(...args), "BackPressure.java");
+  });
 
   it("leaves no process and no file after down", async () => {
     await windows.stormLab("down", "--yes");

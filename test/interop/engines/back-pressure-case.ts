@@ -1,0 +1,39 @@
+/** Java workers that block instead of polling keep Storm's order, back pressure and acks, also after a kill. */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { eventually, timeouts } from "../../kit/index.ts";
+
+export const backPressureSource = join(import.meta.dirname, "back-pressure.java");
+
+const name = "back-pressure";
+const exactRounds = ["exact", "exact", "exact"];
+
+/** `run` runs a command of storm-lab, and returns its output. `source`: the program's path for that command. */
+export async function checkBackPressure(
+  run: (...args: string[]) => Promise<string>,
+  source = backPressureSource,
+): Promise<void> {
+  const readLog = () => run("logs", name, "-n", "2000");
+  const readRounds = async (): Promise<string[]> => (await readLog()).match(/round \S+ is \w+/g) ?? [];
+  // Storm drops what a worker sends before its login, so the rounds count from the first that has not failed.
+  const assertExactAfter = async (earlier: readonly string[]) => {
+    const readOutcomes = async () => {
+      const all = (await readRounds()).filter((round) => !earlier.includes(round)).map((round) => round.split(" ")[3]);
+      const counted = all.slice(all.findIndex((outcome) => outcome !== "failed"));
+      return counted.length >= exactRounds.length ? counted.slice(0, exactRounds.length) : undefined;
+    };
+    assert.deepEqual(await eventually(readOutcomes, timeouts.job, "three rounds"), exactRounds);
+  };
+  const listWorkers = async () => {
+    const rows = JSON.parse(await run("ps", "-o", "json")) as Array<{ id: string; topology?: string | null }>;
+    const workers = rows.filter(({ topology }) => topology?.startsWith(name));
+    return workers.length === 2 ? workers : undefined;
+  };
+  await run("submit", source);
+  const [worker] = await eventually(listWorkers, timeouts.job, "two workers");
+  await assertExactAfter([]);
+  assert.match(await readLog(), /waits with stormlab\.waits\.BoltWait and .*rewritten-worker/);
+  await run("fault", "kill", `${worker?.id}`);
+  await assertExactAfter(await readRounds());
+  await run("kill", name, "-w", "0");
+}
