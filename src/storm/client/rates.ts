@@ -10,7 +10,9 @@ interface Step {
 }
 
 interface Sample extends Step {
-  /** Null means that the count has not grown yet. */
+  /** True for the first value, which was seen at some time between two steps. */
+  readonly isFirst?: boolean;
+  /** Null means that no whole step has been seen yet. */
   readonly rate: number | null;
   /** The earlier steps, oldest first. */
   readonly earlier: readonly Step[];
@@ -20,24 +22,29 @@ interface Sample extends Step {
 const stillMs = 10_000;
 /** Growth within this time belongs to one step. */
 const stepMs = 500;
+/** Storm's `task.heartbeat.frequency.secs`. A shorter first interval may be only a part of its step. */
+const heartbeatMs = 3000;
 /** A rate is the mean of the steps within this time. */
 const windowMs = 7500;
 
 export class Rates {
   readonly #seen = new Map<string, Sample>();
 
-  /** Takes the count's current value, and returns its rate. Returns null if the count has not grown yet. */
+  /** Takes the count's current value, and returns its rate. Returns null until a whole step has been seen. */
   add(key: string, value: number, nowMs: number): number | null {
     const before = this.#seen.get(key);
     if (before === undefined || value < before.value) {
-      this.#seen.set(key, { value, atMs: nowMs, rate: null, earlier: [] });
+      this.#seen.set(key, { value, atMs: nowMs, isFirst: true, rate: null, earlier: [] });
       return null;
     }
     const elapsedMs = nowMs - before.atMs;
     if (value === before.value) return elapsedMs > stillMs ? 0 : before.rate;
     if (elapsedMs < stepMs) return before.rate;
-    // The first value was seen at some time between two steps, so it is used only once.
-    const steps = before.rate === null ? [] : [...before.earlier, { value: before.value, atMs: before.atMs }];
+    if (before.isFirst && elapsedMs < heartbeatMs) {
+      this.#seen.set(key, { value, atMs: nowMs, rate: null, earlier: [] });
+      return null;
+    }
+    const steps = before.isFirst ? [] : [...before.earlier, { value: before.value, atMs: before.atMs }];
     const earlier = steps.filter(({ atMs }) => nowMs - atMs <= windowMs);
     const [since = before] = earlier;
     const rate = ((value - since.value) * 1000) / (nowMs - since.atMs);

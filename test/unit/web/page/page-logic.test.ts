@@ -70,9 +70,15 @@ describe("a rate", () => {
         [700, 15_100],
         [10, 16_000],
       ].map(([value = 0, nowMs = 0]) => rates.add("k", value, nowMs)),
-      [null, null, 250, 250, 100, 100, 0, null],
+      [null, null, null, null, 100, 100, 0, null],
       "a count that falls is another worker's",
     );
+  });
+
+  it("is not too high if the first count is seen shortly before a heartbeat", () => {
+    const rates = new Rates();
+    const found = [1400, 2000, 4000].map((nowMs, beat) => rates.add("k", beat * 40, nowMs));
+    assert.deepEqual(found, [null, null, 20]);
   });
 
   it("stays near a steady rate if heartbeats are seen a second early or late", () => {

@@ -117,7 +117,7 @@ it("counts the records on an arrow that carries partial results", async () => {
     records.map((each) => ({ ...each, count: 0 })),
     0,
   );
-  assert.deepEqual(measure(records, 2000), [50]);
+  assert.deepEqual(measure(records, 4000), [25]);
 });
 
 it("asks the workers for their progress, and reads no database for it", async () => {
