@@ -1,5 +1,5 @@
 /** Asks nimbus and ZooKeeper about one topology. A healthy one without a state costs two requests. */
-import { getComponentConf, type TopologySummary } from "../../platform/wire/thrift/index.ts";
+import { findBottlenecks, getComponentConf, type TopologySummary } from "../../platform/wire/thrift/index.ts";
 import type { NimbusCalls } from "../client/index.ts";
 import { listMappedBlobs } from "../conf/index.ts";
 import { type Conf, readLastingRecords, savepointKeys, stateKeys, topologyHostKey } from "../topology/states.ts";
@@ -37,8 +37,9 @@ export async function fetchTopologyFacts(
       ? await queryState((state) => readLastingRecords(state, name))
       : { errors: {}, acknowledged: null };
   const facts = { summary, info, conf, missingBlobs, lasting, names: new Map(), windowedBolts: [] };
-  const hasProblems = hasErrors || findLastingProblems(facts).length > 0 || findTupleProblems(facts).length > 0;
-  return hasProblems ? { ...facts, ...(await fetchComponents(calls, id)) } : facts;
+  const needsNames =
+    hasErrors || [findLastingProblems(facts), findTupleProblems(facts), findBottlenecks(info)].flat().length > 0;
+  return needsNames ? { ...facts, ...(await fetchComponents(calls, id)) } : facts;
 }
 
 async function fetchComponents(

@@ -179,7 +179,7 @@ function renderAdvice(model: ClusterModel, id: string, t: DashboardTranslator): 
       [
         span(
           t(command === null ? "needsTasks" : "heldBack", {
-            component: escapeControls(component),
+            component: escapeControls(findNames(model, id).getName(component)),
           }),
           "warn",
         ),
