@@ -26,6 +26,7 @@ import type { SqlFile } from "./mysql/sql-text.ts";
 import { withRedis } from "./redis/connection.ts";
 import { type RedisEntries, readRedisKey } from "./redis/read-key.ts";
 import { isServing } from "./start/drivers.ts";
+import { shortenCell } from "./tables/result-table.ts";
 
 const namesMax = 10;
 const nameLengthMax = 80;
@@ -84,8 +85,13 @@ export function createServiceClient(runtime: Runtime, entries: readonly ServiceE
 /** Names at most ten items, sorted. A long name is cut. Throws the service's error if it does not answer. */
 async function listContents(runtime: Runtime, service: Service, endpoint: Endpoint): Promise<ServiceContents> {
   const { count, names } = await (await getService(service).loadServer()).listContents(runtime, endpoint, namesMax);
-  const shorten = (name: string) => (name.length > nameLengthMax ? `${name.slice(0, nameLengthMax)}…` : name);
-  return { count, names: names.toSorted().slice(0, namesMax).map(shorten) };
+  return {
+    count,
+    names: names
+      .toSorted()
+      .slice(0, namesMax)
+      .map((name) => shortenCell(name, nameLengthMax)),
+  };
 }
 
 /** MySQL blocks a host whose connections keep ending before the login, so a server with logins gets nothing else. */

@@ -1,4 +1,6 @@
 /** Makes tables of Redis's keys. Redis ranks only sorted sets, so hashes and single values are scanned to their end. */
+
+import { compareText } from "../../platform/base/index.ts";
 import type { ResultsQuery } from "../service-definition.ts";
 import { EntryCollector } from "../tables/entry-collector.ts";
 import { type ResultTable, shortenCell } from "../tables/result-table.ts";
@@ -74,7 +76,7 @@ export function startKeyScan(selection: Selection): Scan<FoundKeys> {
     const finish = (areNamed: boolean) =>
       [...groups]
         .filter(([prefix]) => namedPrefixes.has(prefix) === areNamed)
-        .sort(([a], [b]) => (a < b ? -1 : 1))
+        .sort(([a], [b]) => compareText(a, b))
         .map(([prefix, group]) => group.finish(formatTitle(`${prefix}*`, selection)));
     return { namedGroups: finish(true), otherGroups: finish(false), collections, isTruncated };
   };

@@ -1,4 +1,6 @@
 /** Reads what a topology has stored in Redis. */
+
+import { compareText } from "../../platform/base/index.ts";
 import type { Database } from "../../runtime/index.ts";
 import type { ReadResults, ServiceResults } from "../service-definition.ts";
 import type { ResultTable } from "../tables/result-table.ts";
@@ -42,6 +44,6 @@ async function readDatabase(redis: Database, selection: Selection): Promise<Serv
   ]);
   if (found === null) return { tables: named, isTruncated: false };
   const others = [...found.otherGroups, ...(await readAll(found.collections))];
-  others.sort((a, b) => (a.name < b.name ? -1 : 1));
+  others.sort((a, b) => compareText(a.name, b.name));
   return { tables: [...named, ...found.namedGroups, ...others], isTruncated: found.isTruncated };
 }

@@ -1,4 +1,6 @@
 /** Ranks the entries of a store that cannot rank them itself, in bounded memory. This code is pure. */
+
+import { compareText } from "../../platform/base/index.ts";
 import { parseNumber, type ResultTable, type RowOrder, shortenCell } from "./result-table.ts";
 import type { ReadLimits } from "./table.ts";
 import { parseDate } from "./times.ts";
@@ -97,5 +99,5 @@ class TopEntries {
 }
 
 function compareEntries(a: Entry, b: Entry): number {
-  return b.score - a.score || (a.key < b.key ? -1 : 1);
+  return b.score - a.score || compareText(a.key, b.key);
 }

@@ -94,3 +94,8 @@ export function isHalted({ process }: Pick<DaemonFacts, "process">): boolean {
 export function hasLeader(summary: ClusterSummary | null): boolean {
   return summary?.nimbuses.some(({ isLeader }) => isLeader) === true;
 }
+
+/** Only storm-lab's nimbus sends its time. */
+export function isFromApacheNimbus(info: TopologyInfo): boolean {
+  return info.now_secs === undefined;
+}

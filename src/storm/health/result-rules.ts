@@ -10,7 +10,7 @@ import {
   savepointKeys,
   stateKeys,
 } from "../topology/states.ts";
-import type { TopologyFacts } from "./facts.ts";
+import { isFromApacheNimbus, type TopologyFacts } from "./facts.ts";
 import { createProblem, type Problem } from "./problem.ts";
 
 /** One reason to doubt the results. */
@@ -46,11 +46,11 @@ export function isLasting({ kind, error }: Pick<ErrorInfo, "kind" | "error">): b
 
 /**
  * A topology that continues the state of an earlier submit inherits its lasting errors. `--replace` carries a state in
- * memory over by a restore. Apache's nimbus, which tells no time, does not say either.
+ * memory over by a restore. Apache's nimbus does not say either.
  */
 function continuesState({ conf, info }: TopologyFacts): boolean {
   const hasRunBefore = [conf[stateKeys.earlierComponents] ?? []].flat().length > 0;
-  return hasRunBefore || conf[savepointKeys.restoreId] !== undefined || info.now_secs === undefined;
+  return hasRunBefore || conf[savepointKeys.restoreId] !== undefined || isFromApacheNimbus(info);
 }
 
 /** A worker may have ended after it has reported an error, and before it has stored it. */

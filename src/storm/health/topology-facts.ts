@@ -3,7 +3,7 @@ import { findBottlenecks, getComponentConf, type TopologySummary } from "../../p
 import type { NimbusCalls } from "../client/index.ts";
 import { listMappedBlobs } from "../conf/index.ts";
 import { type Conf, readLastingRecords, savepointKeys, stateKeys, topologyHostKey } from "../topology/states.ts";
-import type { TopologyFacts } from "./facts.ts";
+import { isFromApacheNimbus, type TopologyFacts } from "./facts.ts";
 import { findLastingProblems } from "./result-rules.ts";
 import type { StateQuery } from "./source.ts";
 import { findTupleProblems } from "./tuple-rules.ts";
@@ -30,8 +30,8 @@ export async function fetchTopologyFacts(
   for (const { key } of listMappedBlobs(wholeConf))
     if (!(await calls.isRemoteBlobExists({ blobKey: key }))) missingBlobs.push(key);
   const hasErrors = info.losses !== undefined || [...info.errors.values()].some(({ length }) => length > 0);
-  // Our nimbus gives each topology with a state a generation. Apache's, which tells no time, does not.
-  const mayKeepState = stateKeys.generation in wholeConf || info.now_secs === undefined;
+  // Our nimbus gives each topology with a state a generation. Apache's does not.
+  const mayKeepState = stateKeys.generation in wholeConf || isFromApacheNimbus(info);
   const lasting =
     hasErrors || mayKeepState
       ? await queryState((state) => readLastingRecords(state, name))

@@ -1,5 +1,5 @@
 /** Draws a ranking as bars, and a timeline as curves. All else stays a table. This code is pure. */
-import { findMax } from "../../../platform/base/index.ts";
+import { compareText, findMax } from "../../../platform/base/index.ts";
 import { parseNumber, parseTime, type ResultTable, type RowOrder } from "../../../services/tables/index.ts";
 import type { UiResultCurve, UiResultTable } from "../../client/index.ts";
 
@@ -47,7 +47,7 @@ function buildCurve(table: ResultTable, order: Timeline): UiResultCurve | null {
     .map(([name, own]) => ({ name, own, peak: findMax(own.map(({ value }) => value)) }))
     .sort((a, b) => b.peak - a.peak)
     .slice(0, seriesMax)
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
+    .sort((a, b) => compareText(a.name, b.name));
   const shown = series.flatMap(({ own }) => own).sort((a, b) => a.ms - b.ms);
   const first = shown[0];
   const last = shown.at(-1);

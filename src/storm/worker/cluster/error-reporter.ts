@@ -7,7 +7,7 @@ import { type Runtime, withTimeout } from "../../../runtime/index.ts";
 import type { ClusterState } from "../../cluster-state/index.ts";
 import { formatMemoryError } from "../../conf/index.ts";
 import type { ComponentFailure } from "../../executor/index.ts";
-import type { Conf } from "../../topology/index.ts";
+import { type Conf, isLastingError } from "../../topology/index.ts";
 import { listUserFrames } from "../../user-code/index.ts";
 import { ErrorThrottle } from "./error-throttle.ts";
 
@@ -50,7 +50,7 @@ export function createErrorReporter(
 
 /** An error that was thrown has stopped the task before it could change a result. */
 function classify(thrown: unknown, how: "reported" | "thrown"): Pick<ErrorInfo, "kind"> {
-  if (isStormLabError(thrown)) return how === "reported" && thrown.canHeal === false ? { kind: "lasting" } : {};
+  if (isStormLabError(thrown)) return how === "reported" && isLastingError(thrown) ? { kind: "lasting" } : {};
   return getFailedInput(thrown) === undefined ? {} : { kind: "batch" };
 }
 
