@@ -11,8 +11,10 @@ export interface StormRewrite {
   readonly jar: string;
   /** The class, below `org/apache/storm`. */
   readonly path: string;
-  /** A new text for each class name or string. Fields of such a class change their type, but methods keep theirs. */
+  /** A new text for each class name or string. The types of fields and methods stay. */
   readonly names?: Readonly<Record<string, string>>;
+  /** True means that `names` changes the types of fields, too. They must be private. Default: false. */
+  readonly changesFields?: boolean;
   /** Each call, and the static method that is called instead. */
   readonly calls?: ReadonlyArray<readonly [Reference, Reference]>;
 }
@@ -32,6 +34,7 @@ export const stormRewrites: Readonly<Record<"waits" | "short-sleeps" | "loopback
     {
       jar: "storm-client",
       path: "utils/JCQueue",
+      changesFields: true,
       names: {
         [`${storm}/shade/org/jctools/queues/MpscArrayQueue`]: "stormlab/waits/WakingQueue",
         [`${storm}/shade/org/jctools/queues/MpscUnboundedArrayQueue`]: "stormlab/waits/WakingQueue$Overflow",
@@ -80,7 +83,7 @@ export const stormRewrites: Readonly<Record<"waits" | "short-sleeps" | "loopback
 
 /** `original`: null if the jar lacks the class. Throws SL-JAVA-REWRITE if the class, a name or a call is missing. */
 export function planRewrite(
-  { names = {}, calls = [], path }: StormRewrite,
+  { names = {}, calls = [], changesFields = false, path }: StormRewrite,
   jar: string,
   original: ClassFile | null,
 ): RewriteJob {
@@ -92,7 +95,7 @@ export function planRewrite(
     redirects.find((redirect) => !hasCall(original, new Map([redirect])))?.[0];
   if (missing !== undefined) throw missingTargetError(jar, `${missing} (${path})`);
   const replacements = Object.entries(names).map(([from, to]) => ({
-    pattern: new RegExp(`(?<=^L?)${from}(?=$|[;<])`),
+    pattern: new RegExp(changesFields ? `(?<=^L?)${from}(?=$|[;<])` : `^${from}$`),
     to: to.replaceAll("$", "\\$"),
   }));
   return { classes: [original], replacements, redirects: new Map(redirects) };

@@ -17,11 +17,11 @@ it("a missing class, name or call of a rewrite is an error", () => {
       assert.throws(() => planRewrite(row, "storm.jar", original), { code: "SL-JAVA-REWRITE" }, row.path);
 });
 
-it("a new name applies to a class and to its fields, but not to methods or longer names", () => {
-  const { replacements: [rule] = [] } = planRewrite({ jar: "", path: "A", names: { A: "B" } }, "", emptyClass);
-  const texts = ["A", "LA;", "LA<TE;>;", "(LA;)V", "AA", "a/A"];
-  assert.deepEqual(
-    texts.filter((text) => rule?.pattern.test(text)),
-    ["A", "LA;", "LA<TE;>;"],
-  );
+it("a new name applies to fields only on request, and never to methods or longer names", () => {
+  const listChanged = (changesFields: boolean) => {
+    const { replacements } = planRewrite({ jar: "", path: "A", names: { A: "B" }, changesFields }, "", emptyClass);
+    return ["A", "LA;", "LA<TE;>;", "(LA;)V", "AA", "a/A"].filter((text) => replacements?.[0]?.pattern.test(text));
+  };
+  assert.deepEqual(listChanged(false), ["A"]);
+  assert.deepEqual(listChanged(true), ["A", "LA;", "LA<TE;>;"]);
 });
