@@ -4,9 +4,10 @@
  * MariaDB, and the services' ports.
  *
  * Each build keeps its jars and class archives in the system's temporary folder. They are made first if they are
- * missing, or if the commit has other sources in `src/jvm`. `--only warm` does nothing else.
+ * missing, or if the commit changes the Java classes. `--only warm` does nothing else.
  */
 import { execFileSync } from "node:child_process";
+import { hash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -48,8 +49,8 @@ await printComparison(values.baseline, values.only, {
 
 async function prepareSide(root: string, commit: string): Promise<Side> {
   const side = { root, home: join(tmpdir(), "storm-lab-java-cost", commit) };
-  const sources = execFileSync("git", ["rev-parse", `${commit}:src/jvm`], { cwd: checkout, encoding: "utf8" });
-  const mark = join(side.home, `warm-${sources.trim()}`);
+  const sources = execFileSync("git", ["ls-tree", commit, "src/jvm", "src/java/rewriter"], { cwd: checkout });
+  const mark = join(side.home, `warm-${hash("sha1", sources)}`);
   if (!existsSync(mark)) await warmUp(side);
   await writeFile(mark, "");
   return side;
