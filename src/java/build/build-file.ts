@@ -60,6 +60,8 @@ export const stormItself: readonly ArtifactName[] = [
 const ofRunningStorm = [
   /^(org\.slf4j:(?!slf4j-ext|jul-).*|org\.apache\.logging\.log4j:log4j-(api|core|slf4j.*|to-slf4j)|ch\.qos\.logback:.*)$/,
   /^(com\.esotericsoftware[\w.]*:(kryo|minlog|reflectasm)|org\.apache\.storm:(storm-)?shaded-deps)$/,
+  // storm-core 2.2 depends on this. Each worker would load its serializers, whose library Maven Central lacks.
+  /^org\.apache\.storm:storm-clojure$/,
 ];
 
 /** storm-lab has its own Lombok. Spring Boot's tools would end `main` with an exception, and start it again. */

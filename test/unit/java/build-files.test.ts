@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
+import { isProgramLibrary } from "../../../src/java/build/build-file.ts";
 import { parseGradleScript, parseLeiningenScript } from "../../../src/java/build/build-scripts.ts";
 import { listLibraryPackages } from "../../../src/java/build/libraries.ts";
 import { parsePom } from "../../../src/java/build/pom.ts";
@@ -160,4 +161,10 @@ describe("a build script", () => {
     assert.deepEqual(formatArtifacts(dependencies), ["joda-time:joda-time:2.3", "redis.clients:jedis:2.9.0"]);
     assert.deepEqual([stormVersion, resources], ["0.9.0.1", [{ folder: "scripts" }]]);
   });
+});
+
+it("leaves out the serializers for Clojure that storm-core 2.2 brings, and keeps Storm's connectors", () => {
+  const artifacts = ["storm-core", "storm-clojure", "storm-kafka-client"];
+  const kept = artifacts.filter((artifact) => isProgramLibrary({ group: "org.apache.storm", artifact }));
+  assert.deepEqual(kept, ["storm-kafka-client"]);
 });
