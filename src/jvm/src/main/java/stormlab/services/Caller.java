@@ -16,8 +16,8 @@ final class Caller {
     /** The innermost class that is not Java's own. */
     final String className;
 
-    /** True means that Java connects to itself. On Windows, it may do so for the pipe of each selector. */
-    final boolean isPipe;
+    /** Java connects to itself for the pipe of a selector on Windows, and Tomcat does so when it stops. */
+    final boolean isToItself;
 
     Caller(StackTraceElement[] stack) {
         String found = "java";
@@ -27,7 +27,8 @@ final class Caller {
             }
         }
         className = found;
-        isPipe = Arrays.stream(stack).anyMatch(frame -> frame.getClassName().startsWith("sun.nio.ch.PipeImpl"));
+        isToItself = found.equals("org.apache.tomcat.util.net.AbstractEndpoint")
+                || Arrays.stream(stack).anyMatch(frame -> frame.getClassName().startsWith("sun.nio.ch.PipeImpl"));
     }
 
     /** True for connections to workers and to storm-lab, and for those of a worker to its cluster's daemons. */

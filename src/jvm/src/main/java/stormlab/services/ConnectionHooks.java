@@ -58,7 +58,7 @@ public final class ConnectionHooks {
     /** Returns the address to connect to, or to send a datagram to. */
     public static SocketAddress connect(SocketAddress endpoint) throws IOException {
         Caller caller = new Caller(new Throwable().getStackTrace());
-        if (!(endpoint instanceof InetSocketAddress) || caller.isPipe || caller.isClusterTraffic(IS_WORKER)) {
+        if (!(endpoint instanceof InetSocketAddress) || caller.isToItself || caller.isClusterTraffic(IS_WORKER)) {
             return endpoint;
         }
         InetSocketAddress address = (InetSocketAddress) endpoint;
