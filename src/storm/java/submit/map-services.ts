@@ -22,8 +22,8 @@ const noMainInWorker = {
   zh: "组件用到了 main 启动的 Spring 容器，而 Apache Storm 的 worker 里没有它。要在 Apache Storm 上运行，请在 open 和 prepare 里启动 Spring",
 };
 const mainInWorker = {
-  en: `${noMainInWorker.en}. Here the topology gets one worker by default, in which main runs again`,
-  zh: `${noMainInWorker.zh}。在这里，topology 默认只用一个 worker，main 会在其中再运行一次`,
+  en: `${noMainInWorker.en}. Here the topology gets one worker by default, in which main runs again at each start, with all its writes`,
+  zh: `${noMainInWorker.zh}。在这里，topology 默认只用一个 worker，它每次启动都会再运行一次 main，main 里的写入也会重做`,
 };
 
 /** Is called before Java starts. */
