@@ -31,8 +31,8 @@ const interruptions = {
   },
   edited: { en: "a file was saved during the run", zh: "运行期间有文件被保存了" },
   ownRun: {
-    en: "your own storm-lab local is still running. The check runs when it has ended",
-    zh: "你自己的 storm-lab local 还在运行。等它结束后再检查",
+    en: "your own storm-lab local or check is still running. The lab's check runs when it has ended",
+    zh: "你自己的 storm-lab local 或 check 还在运行。等它结束后再检查",
   },
 } as const satisfies Record<string, Text>;
 

@@ -4,6 +4,7 @@ import { getLabHome } from "../../../runtime/index.ts";
 import type { CheckReport, FileCheckContext } from "../../../teaching/topology-check/index.ts";
 import { checkJar } from "../../../teaching/topology-check/java/index.ts";
 import type { CheckOptions } from "../../../teaching/topology-check/published.ts";
+import { recordLocalRun } from "../../../tools/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { askForProgram, prepareJavaProgram } from "../java-build.ts";
 import { withJavaOutput } from "../java-traces.ts";
@@ -19,8 +20,9 @@ export async function checkJava(
   const runtime = context.openRuntime({ name: "check", level: "error", keepsFilesPrivate: true });
   const words = listSettingWords(settings);
   const program = await askForProgram(context, { command: "check", path: file, argv: args, options: words });
+  await using _record = await recordLocalRun(runtime, getLabHome(), program.path);
   const built = await prepareJavaProgram(context, runtime, { ...program, ...settings.libraries });
-  return withJavaOutput(context, "", built.argv, (print) =>
+  return await withJavaOutput(context, "", built.argv, (print) =>
     checkJar({ ...built, ...settings.request }, options, {
       ...checkContext,
       runtime,
