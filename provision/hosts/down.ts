@@ -113,7 +113,8 @@ export async function removePrograms(
 const removeScript = `rm -rf "$2"
 rmdir "$1/clusters" 2>/dev/null
 [ -d "$1/clusters" ] || {
-  rm -rf "$1/bin/storm-lab" "$1/bin/storm-lab.d" "$1/apache" "$1/cache" "$1"/jdks/temurin-* "$1"/java/*-agent-*.jar
+  rm -rf "$1/bin/storm-lab" "$1/bin/storm-lab.d" "$1/apache" "$1/cache" "$1"/jdks/temurin-*
+  rm -f "$1"/java/*-agent-*.jar "$1"/java/rewritten-*.jar
   ${removePackagesScript}
   rmdir "$1/bin" "$1/java" "$1/packages" "$1/jdks" "$1"
 } 2>/dev/null
