@@ -1,14 +1,20 @@
 /** The one list of options for the JVMs that run a user's program. The user's own options come later, and win. */
 import { dirname } from "../platform/base/paths.ts";
 import type { FileSystem } from "../runtime/index.ts";
-import { listUtf8Options } from "../tools/index.ts";
+import {
+  type Environment,
+  hasCollectorOption,
+  listGivenOptions,
+  listUtf8Options,
+  preferGivenCollector,
+  serialCollector,
+} from "../tools/index.ts";
 
 /** `local` also serves `dev`. A `client` runs the `main` of `submit` or `run`. A `worker` belongs to a cluster. */
 export type JvmRole = "local" | "client" | "check" | "worker";
 
 /** A short run ends before Java's optimizing compiler pays off. */
 const quickCompiler = "-XX:TieredStopAtLevel=1";
-const serialCollector = "-XX:+UseSerialGC";
 const noLogJmx = "-Dlog4j2.disableJmx=true";
 /** For a JVM that lives for seconds, such as javac. A killed JVM would leave its file of counters behind. */
 const shortLivedOptions = [quickCompiler, serialCollector, "-XX:-UsePerfData"];
@@ -55,8 +61,6 @@ export async function listJvmOptions(
   ];
 }
 
-export type Environment = Readonly<Record<string, string | undefined>>;
-
 /** Java's compilers take half of a worker's start. With these thresholds, they only get code that stays hot. */
 const laterCompilers = [
   ...["-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=10000"],
@@ -67,9 +71,6 @@ const laterCompilers = [
 const smallHeap = [serialCollector, "-Xms96m", "-XX:NewSize=64m"];
 /** In a larger heap, a pause of the serial collector could reach a classroom's timeout of 5 s. */
 const smallHeapRangeMb = { min: 256, max: 1024 };
-/** An option about the collector or the generations, or a file that may have one. */
-const collectorOption =
-  /^(-Xm[sn]|-Xgc|@|-XX:(Flags|VMOptionsFile)=|-XX:[+-]?(Use\w+GC$|G1|MaxGC|AggressiveHeap|InitialRAM|\w*(Heap|New|Old)(Size|Ratio)))/;
 
 /**
  * Returns the further options of a tuned worker. It leaves out those that would override or contradict the user's.
@@ -80,21 +81,14 @@ export function listWorkerTuning(childOptions: readonly string[], env: Environme
   const heapMb = parseHeapMb(given.findLast((option) => option.startsWith("-Xmx")) ?? "");
   const isSmall = heapMb >= smallHeapRangeMb.min && heapMb <= smallHeapRangeMb.max;
   return [
-    ...(isSmall && !given.some((option) => collectorOption.test(option)) ? smallHeap : []),
+    ...(isSmall && !hasCollectorOption(env, childOptions) ? smallHeap : []),
     ...(given.some((option) => /^-XX:(Tier\d|CompileThreshold)/.test(option)) ? [] : laterCompilers),
   ];
 }
 
-/** The options of javac and the rewriter. Java refuses two collectors, so one in the user's variables wins. */
+/** The options of javac and the rewriter. */
 export function listShortLivedOptions(env: Environment): string[] {
-  const hasCollector = listGivenOptions(env, []).some((option) => collectorOption.test(option));
-  return shortLivedOptions.filter((option) => option !== serialCollector || !hasCollector);
-}
-
-/** Returns the user's options in the order in which Java reads them. */
-function listGivenOptions(env: Environment, ofCommand: readonly string[]): string[] {
-  const read = (name: string) => env[name]?.match(/[^\s"']+/g) ?? [];
-  return [...read("JAVA_TOOL_OPTIONS"), ...read("JDK_JAVA_OPTIONS"), ...ofCommand, ...read("_JAVA_OPTIONS")];
+  return preferGivenCollector(shortLivedOptions, env);
 }
 
 /** Returns NaN for anything but an option such as `-Xmx1g`. */

@@ -1,6 +1,6 @@
 /** Starts the JVMs of `local`, `dev`, `submit`, `run` and `check`. */
 import type { ChildChannel, Runtime, Scope } from "../runtime/index.ts";
-import { addStormLabToPath, formatLoggingFile } from "../tools/index.ts";
+import { addStormLabToPath, formatLoggingFile, preferGivenCollector } from "../tools/index.ts";
 import { type JavaOptions, spawnJava } from "./java-channel.ts";
 import { type JvmRole, listJvmOptions } from "./jvm-options.ts";
 
@@ -21,7 +21,8 @@ export async function launchJvm<Remote, Local extends object>(
   { role, ...options }: JavaOptions<Local> & { readonly role: JvmRole; readonly program: string },
 ): Promise<ChildChannel<Remote, Local>> {
   const common = await listJvmOptions(runtime.fs, options.program, role, options.output === "terminal");
-  return spawnJava(runtime, scope, { ...options, args: [...common, ...options.args] });
+  const ours = preferGivenCollector(common, runtime.processes.environment, options.args);
+  return spawnJava(runtime, scope, { ...options, args: [...ours, ...options.args] });
 }
 
 /** `logging`: the configuration of Log4j, as XML. The caller removes `folder`. */

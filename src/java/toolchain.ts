@@ -1,6 +1,6 @@
 /** What each JVM needs, with or without a user's program: Apache Storm, storm-lab's own classes, class archives. */
 export { parseJavaOptions } from "./jvm.ts";
-export { type Environment, listJvmOptions, listWorkerTuning } from "./jvm-options.ts";
+export { listJvmOptions, listWorkerTuning } from "./jvm-options.ts";
 export { openLocalArchive } from "./local-archive.ts";
 export { listAgentOptions } from "./needs/agent-options.ts";
 export {

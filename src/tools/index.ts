@@ -12,6 +12,13 @@ export {
   isSoftwareInstalled,
   softwareMissingError,
 } from "./apache/get-software.ts";
+export {
+  type Environment,
+  hasCollectorOption,
+  listGivenOptions,
+  preferGivenCollector,
+  serialCollector,
+} from "./apache/given-options.ts";
 export { installIfMissing, type StormInstallEvent } from "./apache/install-if-missing.ts";
 export { describeJdkInstall } from "./apache/install-java.ts";
 export {

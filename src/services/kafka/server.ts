@@ -6,8 +6,10 @@ import {
   finishClassArchive,
   listUtf8Options,
   openClassArchive,
+  preferGivenCollector,
   readLocalJavaFacts,
   requireJava,
+  serialCollector,
 } from "../../tools/index.ts";
 import { openZooKeeper } from "../../zookeeper/index.ts";
 import { formatEndpoint } from "../endpoint.ts";
@@ -33,7 +35,10 @@ export const kafkaServer: ServerDriver = {
     if (options.isDurable) await removeStaleZnodes(runtime, options);
     const home = must(options.home, "Kafka's folder");
     const archive = await openClassArchive(runtime, describeArchive(program, home));
-    return { program, args: [...archive.flags, ...listKafkaArgs(home)] };
+    return {
+      program,
+      args: [...archive.flags, ...preferGivenCollector(listKafkaArgs(home), runtime.processes.environment)],
+    };
   },
   finishStart: async (runtime, home) => {
     if ((await runtime.fs.stat(`${home}/${classListName}`)) === null) return;
@@ -92,7 +97,7 @@ function listKafkaArgs(home: string): string[] {
     "log.org.apache.kafka.clients.NetworkClient": "error",
   };
   return [
-    ...["-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", ...listUtf8Options()],
+    ...["-Xmx256m", "-XX:TieredStopAtLevel=1", serialCollector, ...listUtf8Options()],
     // The logs of all daemons have their times in UTC.
     "-Duser.timezone=UTC",
     ...Object.entries(logging).map(([key, value]) => `-Dorg.slf4j.simpleLogger.${key}=${value}`),

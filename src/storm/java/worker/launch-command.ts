@@ -3,7 +3,7 @@
  * Source: BasicContainer.mkLaunchCommand of Storm 2.8.
  */
 
-import type { Environment, listWorkerTuning } from "../../../java/toolchain.ts";
+import type { listWorkerTuning } from "../../../java/toolchain.ts";
 import { delimiter, relative } from "../../../platform/base/paths.ts";
 import {
   getComponentConf,
@@ -13,6 +13,7 @@ import {
   StormTopology,
 } from "../../../platform/wire/thrift/index.ts";
 import { listenHost, type Runtime, type SpawnOptions } from "../../../runtime/index.ts";
+import type { Environment } from "../../../tools/index.ts";
 import { computeDigestId, deriveTopologyLogin } from "../../cluster-state/index.ts";
 import {
   blockingWaitStrategies,

@@ -1,0 +1,28 @@
+/** Reads the options that the user gives to Java, so that ours never contradict them. This code is pure. */
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+export const serialCollector = "-XX:+UseSerialGC";
+
+/** An option about the collector or the generations, or a file that may have one. */
+const collectorOption =
+  /^(-Xm[sn]|-Xgc|@|-XX:(Flags|VMOptionsFile)=|-XX:[+-]?(Use\w+GC$|G1|MaxGC|AggressiveHeap|InitialRAM|\w*(Heap|New|Old)(Size|Ratio)))/;
+
+/** Returns the user's options in the order in which Java reads them. */
+export function listGivenOptions(env: Environment, ofCommand: readonly string[]): string[] {
+  const read = (name: string) => env[name]?.match(/[^\s"']+/g) ?? [];
+  return [...read("JAVA_TOOL_OPTIONS"), ...read("JDK_JAVA_OPTIONS"), ...ofCommand, ...read("_JAVA_OPTIONS")];
+}
+
+export function hasCollectorOption(env: Environment, ofCommand: readonly string[]): boolean {
+  return listGivenOptions(env, ofCommand).some((option) => collectorOption.test(option));
+}
+
+/** Returns `ours`, without the serial collector if the user configures one. Java refuses to start with two. */
+export function preferGivenCollector(
+  ours: readonly string[],
+  env: Environment,
+  ofCommand: readonly string[] = [],
+): string[] {
+  return ours.filter((option) => option !== serialCollector || !hasCollectorOption(env, ofCommand));
+}

@@ -1,0 +1,15 @@
+/** Java refuses to start with two collectors, so the user's wins. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { preferGivenCollector } from "../../../src/tools/index.ts";
+
+const ours = ["-Xmx256m", "-XX:+UseSerialGC"];
+
+it("leaves out our collector if a variable or the command names one", () => {
+  assert.deepEqual(preferGivenCollector(ours, { JAVA_TOOL_OPTIONS: "-Da=b -XX:+UseG1GC" }), ["-Xmx256m"]);
+  assert.deepEqual(preferGivenCollector(ours, {}, ["-XX:+UseParallelGC"]), ["-Xmx256m"]);
+});
+
+it("keeps our collector beside other options", () => {
+  assert.deepEqual(preferGivenCollector(ours, { JAVA_TOOL_OPTIONS: "-Xmx1g" }, ["-Da=b"]), ours);
+});
