@@ -5,8 +5,9 @@ import type { CommandSpec, Refusal } from "./command.ts";
 /** Throws SL-COMMAND-VALUE. The words after `--` are the program's. */
 export function rejectRefusedOptions({ name, refuses = {} }: CommandSpec, argv: readonly string[]): void {
   const ours = argv.includes("--") ? argv.slice(0, argv.indexOf("--")) : argv;
-  for (const [flag, refusal] of Object.entries(refuses))
-    if (ours.some((word) => word.split("=")[0] === flag)) throw refusedOptionError(name, flag, refusal);
+  for (const [flags, refusal] of Object.entries(refuses))
+    for (const flag of flags.split(", "))
+      if (ours.some((word) => word.split("=")[0] === flag)) throw refusedOptionError(name, flag, refusal);
 }
 
 /** `subject`: the command, option or file that `flag` does not work with. */

@@ -28,8 +28,8 @@ export function reachFunction(tasks: number): LinearDRPCTopologyBuilder {
 export default (args: readonly string[]): TopologyDefinition => {
   const { values } = parseArgs({
     args: [...args],
-    options: { tasks: { type: "string", default: "4" }, workers: { type: "string", default: "2" } },
+    options: { tasks: { type: "string", default: "4" } },
   });
-  const conf = { "topology.workers": Number(values.workers) };
+  const conf = { "topology.workers": 2 };
   return { name: "reach-drpc", conf, topology: reachFunction(Number(values.tasks)).createRemoteTopology() };
 };

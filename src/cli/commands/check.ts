@@ -152,7 +152,7 @@ export const checkCommand = defineCommand({
     ...programOptions,
   ],
   refuses: {
-    "--workers": {
+    "-w, --workers": {
       why: { en: "check chooses the workers of each run itself", zh: "每次运行的 worker 由 check 自己决定" },
     },
     "--until": {
