@@ -139,8 +139,8 @@ export const supervisorKeys: Keys = {
     },
   ),
   [javaTuningKey]: supported(true, boolean, {
-    en: "storm-lab only: a Java worker blocks instead of polling, and starts with a small heap; false: as in Apache Storm",
-    zh: "仅 storm-lab：Java worker 阻塞等待而不是轮询，并以较小的堆启动；false：与 Apache Storm 相同",
+    en: "storm-lab only: a cluster's Java worker blocks instead of polling, and starts with a small heap; false: as in Apache Storm",
+    zh: "仅 storm-lab：集群的 Java worker 阻塞等待而不是轮询，并以较小的堆启动；false：与 Apache Storm 相同",
   }),
   "worker.heap.memory.mb": supported(768, positive, {
     en: "memory of a worker in MB; the default is only for workers of Java topologies",

@@ -171,6 +171,7 @@ export function buildJavaCommand(
     "log4j.configurationFile": worker.logging,
     Log4jContextSelector: "org.apache.logging.log4j.core.selector.BasicContextSelector",
   };
+  const agentOptions = splitArgs(merged[agentOptionsKey]);
   const classPath = [
     ...(worker.tuning === null ? [] : [worker.tuning.jar]),
     `${storm}/${worker.library}/*`,
@@ -181,6 +182,8 @@ export function buildJavaCommand(
       (_, index) => `${relative(home, codeDirectory)}/${dependenciesFolder}/${index}.jar`,
     ),
     ...splitArgs(merged["topology.classpath"]),
+    // A `main` that runs again in the worker needs LocalCluster, which Apache's `lib-worker` lacks.
+    ...(agentOptions.some((option) => option.startsWith("-Dstorm-lab.worker.main=")) ? [`${storm}/lib/*`] : []),
     worker.extension,
     ...(worker.launcher === undefined ? [] : [worker.launcher.folder]),
   ];
@@ -196,7 +199,7 @@ export function buildJavaCommand(
     ...(opensDebugger ? [formatJdwpOption(getDebuggerPort(port))] : []),
     ...listListenOptions(listenHost(String(conf.get("storm.local.hostname")))),
     ...Object.entries(properties).map(([key, value]) => `-D${key}=${value}`),
-    ...splitArgs(merged[agentOptionsKey]),
+    ...agentOptions,
     ...childOptions,
     ...["-cp", classPath.join(delimiter)],
     ...(worker.launcher === undefined ? [] : [worker.launcher.className]),

@@ -26,6 +26,8 @@ public final class MainInWorker {
     private static final String ARGV = System.getProperty("storm-lab.worker.main");
 
     private static final String SELF = "stormlab/services/MainInWorker";
+    private static final String SPRING_CONTEXT = "org/springframework/context/support/AbstractApplicationContext";
+    private static final String THREAD_NAME = "program-main";
     private static final long SUBMISSION_SECS = 120;
     /** A bean may submit while Spring still makes the others. A LocalCluster, too, takes seconds to start a worker. */
     private static final long AFTER_SUBMISSION_MS = 5000;
@@ -41,6 +43,8 @@ public final class MainInWorker {
         String cluster = "org/apache/storm/LocalCluster";
         agent.prepend("org/apache/storm/daemon/worker/WorkerState", "runWorkerStartHooks", code -> call(code, "run"));
         agent.prepend(cluster, "killTopology|shutdown|close", code -> call(code, "hold"));
+        agent.prepend("java/lang/Runtime", "exit\\(", MainInWorker::callHoldMain);
+        agent.prepend(SPRING_CONTEXT, "close\\(", MainInWorker::callHoldMain);
         agent.adapt(cluster, "<init>", code -> {
             code.visitVarInsn(ALOAD, 0);
             code.visitMethodInsn(INVOKESPECIAL, "java/lang/Object", "<init>", "()V", false);
@@ -60,7 +64,7 @@ public final class MainInWorker {
     /** Returns when the components may start. Throws what {@code main} has thrown until then. */
     public static void run() throws InterruptedException, ExecutionException {
         FutureTask<Object> main = new FutureTask<>(MainInWorker::invokeMain);
-        Thread thread = new Thread(main, "program-main");
+        Thread thread = new Thread(main, THREAD_NAME);
         thread.start();
         SUBMITTED.await(SUBMISSION_SECS, TimeUnit.SECONDS);
         thread.join(AFTER_SUBMISSION_MS);
@@ -78,6 +82,13 @@ public final class MainInWorker {
         Thread.currentThread().join();
     }
 
+    /** Stops a {@code main} that has submitted, before it closes Spring or ends Java. Other threads go on. */
+    public static void holdMain(Object closed) throws InterruptedException {
+        if (SUBMITTED.getCount() == 0 && Thread.currentThread().getName().equals(THREAD_NAME)) {
+            hold();
+        }
+    }
+
     private static Object invokeMain() throws ReflectiveOperationException, UnsupportedEncodingException {
         try {
             String[] argv = ARGV.split(",", -1);
@@ -90,6 +101,10 @@ public final class MainInWorker {
         } finally {
             SUBMITTED.countDown();
         }
+    }
+
+    private static void callHoldMain(MethodVisitor code) {
+        ServicesAgent.callHook(code, SELF, "holdMain", "(Ljava/lang/Object;)V", 0);
     }
 
     private static void call(MethodVisitor code, String method) {

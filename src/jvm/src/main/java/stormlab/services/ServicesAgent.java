@@ -233,19 +233,23 @@ public final class ServicesAgent implements ClassFileTransformer {
         code.visitInsn(POP);
     }
 
+    private static void callHook(MethodVisitor code, String hook, String descriptor, int variable) {
+        callHook(code, CONNECTION_HOOKS, hook, descriptor, variable);
+    }
+
     /**
-     * Calls a method of {@code ConnectionHooks}. Java's own classes cannot name ours, so this writes
-     * {@code publicLookup().findStatic(getSystemClassLoader().loadClass(HOOKS), hook,
+     * Calls a method of the class {@code hooks}. Java's own classes cannot name ours, so this writes
+     * {@code publicLookup().findStatic(getSystemClassLoader().loadClass(hooks), hook,
      * descriptor).invokeExact(variable)}.
      */
-    private static void callHook(MethodVisitor code, String hook, String descriptor, int variable) {
+    static void callHook(MethodVisitor code, String hooks, String hook, String descriptor, int variable) {
         String lookup = "java/lang/invoke/MethodHandles$Lookup";
         String loader = "java/lang/ClassLoader";
         String handle = "java/lang/invoke/MethodHandle";
         String findStatic = "(Ljava/lang/Class;" + STRING + "Ljava/lang/invoke/MethodType;)L" + handle + ";";
         code.visitMethodInsn(INVOKESTATIC, handle + "s", "publicLookup", "()L" + lookup + ";", false);
         code.visitMethodInsn(INVOKESTATIC, loader, "getSystemClassLoader", "()L" + loader + ";", false);
-        code.visitLdcInsn(CONNECTION_HOOKS.replace('/', '.'));
+        code.visitLdcInsn(hooks.replace('/', '.'));
         code.visitMethodInsn(INVOKEVIRTUAL, loader, "loadClass", "(" + STRING + ")Ljava/lang/Class;", false);
         code.visitLdcInsn(hook);
         code.visitLdcInsn(Type.getMethodType(descriptor));
