@@ -18,13 +18,14 @@ const refused = [
   "check a.ts --sql a.sql",
   "check a.ts --artifacts a:b:1",
   "check a.jar --workers 2",
+  "check a.jar -w 2",
 ];
 
 for (const line of refused)
   it(`refuses ${line}`, async () => {
     await using run = startStormLab(line.split(" "));
     await run.assertExit(exitCodes.usage, timeouts.command);
-    assert.match(run.stderr, new RegExp(`SL-COMMAND-VALUE .*${line.match(/--[\w-]+/g)?.at(-1)}`));
+    assert.match(run.stderr, new RegExp(`SL-COMMAND-VALUE .*${line.match(/(?<= )-[\w-]+/g)?.at(-1)}`));
   });
 
 const bolt = `prepare(conf, context, out) {

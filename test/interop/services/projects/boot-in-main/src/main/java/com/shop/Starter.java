@@ -14,6 +14,8 @@ public class Starter {
         builder.setBolt("store", new StoreBolt()).shuffleGrouping("words");
         LocalCluster cluster = new LocalCluster();
         cluster.submitTopology("boot-in-main", new Config(), builder.createTopology());
+        // When main runs again, this must not end its worker.
+        if (System.getProperty("worker.id") != null) System.exit(0);
         Thread.sleep(5000);
         cluster.shutdown();
         System.exit(0);
