@@ -52,7 +52,7 @@ import { getTrace } from "./trace.ts";
 import { listFieldViews } from "./value-views.ts";
 import { type ComparedView, readsTuples, type View, type ViewDifference } from "./view.ts";
 import { hasTaskReports, listDifferences } from "./views.ts";
-import { explainLostWrites, findInterruptedWrites } from "./write-causes.ts";
+import { explainLostWrites, findInterruptedWrites, findLostTotals } from "./write-causes.ts";
 
 export interface FaultVerdict {
   readonly diagnoses: Diagnosis[];
@@ -168,6 +168,8 @@ class FaultJudge {
         : dropped;
     if (evidence !== null) return this.#addLoss(evidence, shown);
     if (this.#listDead(view).some((id) => this.#context.forgetful.has(id))) return;
+    const totals = findLostTotals(this.#baseline.reference, this.#run, await this.#runSecond(), view);
+    if (totals !== null) return this.#addLoss(totals, shown);
     if (provesLoss(unexplained, differences, view.trend) || (await this.#lacksReplayedMessages(view, unexplained)))
       return this.#addLoss(this.#explainLoss(shown), shown);
     // A kill may take what a bolt knows its duplicates by, and a replay may have a new id.

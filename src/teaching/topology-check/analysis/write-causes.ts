@@ -1,5 +1,7 @@
 /** Says how a bolt writes to its database, and which mistake that is if something is lost there. This code is pure. */
+
 import { findMax } from "../../../platform/base/index.ts";
+import { isWindowed } from "../graph.ts";
 import { nameState } from "../runner.ts";
 import type { Evidence } from "./diagnosis.ts";
 import { formatValue } from "./entries.ts";
@@ -89,6 +91,34 @@ export function findInterruptedWrites(reference: RunSummary, run: RunSummary, vi
       return { cause: "replay-ignored", component: view.component, database: view.name, listWitnesses: () => attempts };
   }
   return null;
+}
+
+/**
+ * Looks for totals in a field of a windowed bolt that writes them, which its death has made smaller.
+ * `second` has the replays of `run` without the death.
+ */
+export function findLostTotals(
+  reference: RunSummary,
+  run: RunSummary,
+  second: RunSummary,
+  view: View,
+): Evidence | null {
+  const { component } = view;
+  const hasDied = run.get(component).died.size > 0;
+  if (!hasDied || !isWindowed(run.nodes, component) || listExecutions(reference, view).length === 0) return null;
+  const hasShrunk = (totals: View) => {
+    const actual = totals.read(run);
+    const replayed = totals.read(second);
+    return [...totals.read(reference)].some(
+      ([key, { value }]) =>
+        Number(actual.get(key)?.value ?? 0) < Math.min(Number(value), Number(replayed.get(key)?.value)),
+    );
+  };
+  // Storm restores the state of a stateful bolt.
+  const fields = listFieldViews(reference, component).filter(({ name }) => name !== "state");
+  return hasShrunk(view) && fields.some(hasShrunk)
+    ? { cause: "state-in-memory", component, listWitnesses: () => [] }
+    : null;
 }
 
 /** Returns none unless the view is that of a database, and the user's own code acks. */
