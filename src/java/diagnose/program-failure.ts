@@ -129,7 +129,8 @@ function chooseAdvice(
 function adviseUnknown(chain: readonly JavaException[], frame: string | undefined, run: ProgramRun): Advice {
   if (frame === undefined && isThrownInStorm(chain)) return insideStorm;
   const ofForeseen = run.foreseen == null ? undefined : provideFirst;
-  if (frame === undefined)
+  // Java reports an invalid class where the program first uses it, and that class may be one of Storm's.
+  if (frame === undefined || chain.at(-1)?.type === "VerifyError")
     return { why: { en: "Java's own message is above", zh: "原因见上面 Java 的输出" }, hint: ofForeseen ?? readOutput };
   const thrower = chain.at(-1)?.frames.find((each) => isOwnFrame(each, run.mainClass)) ?? frame;
   if (isProgramFrame(thrower, run))

@@ -46,6 +46,7 @@ describe("the error of a program that has failed", () => {
       "org.postgresql.util.PSQLException: syntax error\n\tat org.postgresql.jdbc.PgStatement.execute(PgStatement.java:1)",
       /inside a library, at org\.postgresql.* called it at a\.Main\.main.*\nif the message names/,
     ],
+    ["an invalid class", "java.lang.VerifyError: Bad type on operand stack", /own message is above\n(?!correct)/],
     [
       "a driver that fails by itself",
       "java.lang.NullPointerException\n\tat java.base/java.util.TreeMap.put(TreeMap.java:1)\n\tat com.mysql.jdbc.A.b(A.java:1)",
