@@ -8,6 +8,7 @@ import { type ClassFile, parseClass } from "./class-file.ts";
 import { ClassPath } from "./class-path.ts";
 import type { JarFile } from "./jar-file.ts";
 import { findNewName, hasOldNames, listStorm0Replacements } from "./storm-0-names.ts";
+import { listUnshadingReplacements } from "./unshaded-libraries.ts";
 
 export interface AdaptedJar {
   readonly jar: JarFile;
@@ -88,7 +89,10 @@ export async function adaptJars(
     ...(isOld ? listOldStormRedirects(classPath, bridge) : []),
   ]);
   const ownNames = programs.flatMap(({ classes }) => classes.map(({ name }) => name));
-  const replacements = listStorm0Replacements(ownNames.filter((name) => findNewName(name) !== null));
+  const unshading = listUnshadingReplacements(programs.map(({ jar }) => jar));
+  const needsUnshading = (file: ClassFile) =>
+    unshading.some(({ pattern }) => file.listTexts().some((text) => pattern.test(text)));
+  const replacements = [...listStorm0Replacements(ownNames.filter((name) => findNewName(name) !== null)), ...unshading];
   const interfaces = listAdapters(
     new ClassPath(
       storm,
@@ -98,7 +102,9 @@ export async function adaptJars(
     programs.flatMap(({ classes }) => classes),
   );
   const jobs = programs.map(({ classes }) => ({
-    classes: classes.filter((file) => needsRewrite(file, redirects) || interfaces.has(file.name)),
+    classes: classes.filter(
+      (file) => needsRewrite(file, redirects) || needsUnshading(file) || interfaces.has(file.name),
+    ),
     replacements,
     redirects,
     interfaces,

@@ -12,6 +12,7 @@ import {
 } from "../../tools/index.ts";
 import { hasStorm } from "../bridge/adapt-jars.ts";
 import { JarFile } from "../bridge/jar-file.ts";
+import { listPackageNames } from "../bridge/unshaded-libraries.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { type BuildFile, stormItself } from "./build-file.ts";
 import type { ProgramFiles } from "./program.ts";
@@ -90,7 +91,7 @@ export async function findLibraries(context: JavaContext<BuildEvent>, files: Pro
   const lacking = absent.filter(
     ({ packageName, neededBy }) =>
       jars.some((path) => neededBy?.test(basename(path))) ||
-      usesPackage(sources, packageName) ||
+      listPackageNames(packageName).some((name) => usesPackage(sources, name)) ||
       connectors.some((bytes) => bytes.includes(toFolder(packageName))),
   );
   const supplied = await installLibraries(

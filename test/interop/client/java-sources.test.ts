@@ -68,6 +68,24 @@ describe("Java sources", { skip: interopSkipped }, () => {
     );
   });
 
+  it("get the libraries of which Storm 1 had copies in its own package", async () => {
+    const source = `${header}import org.apache.storm.shade.org.json.simple.JSONValue;
+    import org.apache.storm.shade.org.joda.time.LocalDate;
+    class Shaded { public static void main(String[] args) throws Exception {
+      TopologyBuilder builder = new TopologyBuilder();
+      builder.setSpout("words", new Words());
+      StormSubmitter.submitTopology("shaded", new Config(), builder.createTopology());
+      System.out.println(JSONValue.toJSONString(new LocalDate(2020, 2, 28).plusDays(1).toString()));
+      System.exit(0);
+    } }`;
+    await mkdir(directory.join("shaded"));
+    await writeFile(directory.join("shaded/Shaded.java"), source);
+    await writeFile(directory.join("shaded/Words.java"), files["Words.java"]);
+    await using run = startLocal("../shaded/Shaded.java");
+    await run.assertExit(0, timeouts.largeCluster);
+    assert.match(run.stdout + run.stderr, /^"2020-02-29"$/m);
+  });
+
   // Storm is installed by now, so Java starts before the jar is there.
   it("run with a library of their pom, from a jar in the cache", async () => {
     const pom = `<project><dependencies><dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId>
