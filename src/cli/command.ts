@@ -30,7 +30,7 @@ export interface CommandSpec {
    * command in their long form.
    */
   readonly takesRest?: boolean;
-  /** Options of related commands that must not go into the rest, by their flags, such as `-w, --workers`. Default: none. */
+  /** Options of related commands that must not go into the rest, by keys such as `-w, --workers`. Default: none. */
   readonly refuses?: Readonly<Record<string, Refusal>>;
   /** True means that the command offers to download a missing JDK, and then runs again from its beginning. */
   readonly offersJdk?: boolean;
