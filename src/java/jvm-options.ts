@@ -61,6 +61,17 @@ export async function listJvmOptions(
   ];
 }
 
+/** These calls take the format of a date from the locale, as Gson does. */
+const localDateCall = /^java\/(text\/DateFormat\.get\w*Instance|util\/Date\.toLocaleString)/;
+
+/**
+ * Returns the options for a program that was written for Java 8. `calls`: those of the program and its libraries.
+ * Java 9 has changed the locales' formats of dates (JEP 252). The old ones are available up to Java 22.
+ */
+export function listJava8Options(calls: readonly string[]): string[] {
+  return calls.some((call) => localDateCall.test(call)) ? ["-Djava.locale.providers=COMPAT,CLDR"] : [];
+}
+
 /** Java's compilers take half of a worker's start. With these thresholds, they only get code that stays hot. */
 const laterCompilers = [
   ...["-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=10000"],

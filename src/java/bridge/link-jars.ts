@@ -44,6 +44,8 @@ export interface LinkedJars extends AsyncDisposable {
   readonly paths: readonly string[];
   /** These jars must come before them on the class path. Workers do not need them. */
   readonly front: readonly string[];
+  /** True means that the program was written for Storm 0.x or 1.x, and so for Java 8 or older. */
+  readonly isOld: boolean;
 }
 
 /**
@@ -70,7 +72,7 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   const [first] = jars;
   // Java itself says what is wrong with such a Storm.
   if (first === undefined || !storm.some(hasStorm))
-    return { paths: options.jars, front: flux, [Symbol.asyncDispose]: async () => {} };
+    return { paths: options.jars, front: flux, isOld: false, [Symbol.asyncDispose]: async () => {} };
   const addShaded = async () => storm.push(...(await openStormJars(fs, options.stormHome, /^storm-shaded.*\.jar$/)));
   if (jars.some(hasStorm)) await addShaded();
   const programs = jars.map((jar) => readProgramJar(jar, storm));
@@ -99,7 +101,7 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   const count = options.jars.length;
   const own = await keepOwnLibraries(context, options, adapted.slice(0, count));
   const copies = await writeCopies(context, [...own, ...adapted.slice(count)]);
-  return { ...copies, paths: copies.paths.slice(0, count), front: copies.paths.slice(count) };
+  return { ...copies, paths: copies.paths.slice(0, count), front: copies.paths.slice(count), isOld };
 }
 
 /** Lets the program use its own version of a library, where Storm's does not fit. */
@@ -157,7 +159,7 @@ export function isLibrary(className: string, mainClass: string): boolean {
 async function writeCopies(
   { runtime: { fs, random } }: LinkContext,
   adapted: readonly AdaptedJar[],
-): Promise<Omit<LinkedJars, "front">> {
+): Promise<Omit<LinkedJars, "front" | "isOld">> {
   const folder = `${fs.temporaryDirectory}/storm-lab-jars-${random.uint32().toString(16)}`;
   const paths: string[] = [];
   try {

@@ -14,6 +14,7 @@ import type { ProgramEnd } from "../diagnose/program-output.ts";
 import type { UnmetNeed } from "../diagnose/unmet-need.ts";
 import { listJarClasses } from "../jar-classes.ts";
 import { type JarCommand, requireClass, wrongClassError } from "../jar-errors.ts";
+import { listJava8Options } from "../jvm-options.ts";
 import { listNeedWarnings } from "../needs/check-needs.ts";
 import type { Needs } from "../needs/find-needs.ts";
 import { installStorm, resolveStorm } from "../storm-home.ts";
@@ -53,6 +54,8 @@ export interface Program extends AsyncDisposable {
   readonly artifacts: Readonly<Record<string, string>>;
   readonly code: ProgramCode;
   readonly needs: Needs;
+  /** What each JVM that runs this program needs, besides the options of its role. */
+  readonly jvmOptions: readonly string[];
   /** What an error says about the program. */
   readonly run: ProgramRun;
   /** Returns SL-JAR-FAILED, SL-JAVA-MISTAKE or SL-JAR-CLASS, with advice. */
@@ -99,6 +102,7 @@ export async function openProgram(context: JavaContext<BuildEvent>, request: Pro
     };
     return {
       ...{ java, home, linked, code, needs, run },
+      jvmOptions: linked.isOld ? listJava8Options([...code.calls.own, ...code.calls.libraries]) : [],
       toolchain: { ...context, java, stormHome: home },
       workingFolder: workingFolder ?? ".",
       artifacts: cluster === undefined ? {} : artifacts,

@@ -20,6 +20,8 @@ type Outcome = { readonly prints: RegExp } | { readonly error: RegExp };
 interface Row {
   /** The main class, and options. */
   readonly words: string;
+  /** A folder of `projects`. Default: `four-commands`. */
+  readonly project?: string;
   /** True adds `--with redis`, except for `submit`, whose cluster has Redis. */
   readonly hasRedis?: boolean;
   /** An error must also have the same words in all commands. */
@@ -31,6 +33,7 @@ interface Row {
 const resourceInJar = { error: /inside the jar.*getResourceAsStream/s };
 
 const rows: readonly Row[] = [
+  { words: "ParsesDate", project: "java-8-dates", outcome: { prints: /hour=9/ } },
   { words: "ReadsConf --conf prefix=saw", outcome: { prints: /saw cow/ } },
   { words: "OwnCluster --conf prefix=given", outcome: { prints: /given cow/ } },
   { words: "UsesLibrary --jars json.jar", outcome: { prints: /5-long cow/ } },
@@ -80,7 +83,7 @@ const rows: readonly Row[] = [
   },
 ];
 
-const path = join(import.meta.dirname, "projects", "four-commands");
+const getPath = (project = "four-commands") => join(import.meta.dirname, "projects", project);
 /** Seed 0 leaves out the runs with faults, which other tests cover. */
 const checkWords = ["--yes", "--seed", "0"];
 
@@ -91,7 +94,8 @@ describe("one program in four commands", { skip: interopSkipped }, () => {
     await shareStorm(lab.home);
     const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
     const context = { runtime, labHome: lab.home, onEvent: () => {} };
-    await buildJavaSources(context, { command: "local", path, argv: ["UsesLettuce"] });
+    await buildJavaSources(context, { command: "local", path: getPath(), argv: ["UsesLettuce"] });
+    await buildJavaSources(context, { command: "local", path: getPath("java-8-dates"), argv: [] });
     const json = { group: "org.json", artifact: "json", version: "20240303", without: [] };
     for (const jar of Object.values(await getArtifacts(runtime, [json], [])))
       await copyFile(jar, lab.directory.join("json.jar"));
@@ -100,13 +104,13 @@ describe("one program in four commands", { skip: interopSkipped }, () => {
   after(() => lab?.[Symbol.asyncDispose]());
 
   /** Returns the error that the command has printed, or an empty text. */
-  async function assertOutcome(command: Command, { words, hasRedis }: Row, outcome: Outcome): Promise<string> {
+  async function assertOutcome(command: Command, { words, project, hasRedis }: Row, outcome: Outcome): Promise<string> {
     const services = hasRedis && command !== "submit" ? ["--with", "redis"] : [];
     // Only the JSON of a check has what the bolts have printed.
     const format = "prints" in outcome ? ["--output", "json"] : [];
     await using run = lab.start([
       command,
-      path,
+      getPath(project),
       ...words.split(" "),
       ...services,
       ...(command === "check" ? [...checkWords, ...format] : []),

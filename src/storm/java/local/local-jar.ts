@@ -72,7 +72,7 @@ async function prepareRun(scope: Scope, opened: Program, options: LocalJarOption
   // `getResource("/")` returns the first place that Java searches, and a Java that has started
   // cannot get an earlier one.
   const resourceFlags = resources === null ? [] : [`-Xbootclasspath/a:${resources.path}`];
-  const ownFlags = [...resourceFlags, ...flags];
+  const ownFlags = [...opened.jvmOptions, ...resourceFlags, ...flags];
   const standby = ownFlags.length === 0 ? options.standby : null;
   if (ownFlags.length > 0) await options.standby?.[Symbol.asyncDispose]();
   const program = { jars: linked.paths, front: linked.front, argv };

@@ -45,7 +45,8 @@ export async function mapServices(
   const argv = [run.mainClass, ...run.args];
   const mapping = await provide(needs);
   const jvmOptions = isLocal ? await listRedirectOptions(program, mapping) : [];
-  if (mapping.services.length === 0 && !mapping.external?.length && !code.ownClasses.some(startsSpring))
+  const hasServers = mapping.services.length > 0 || (mapping.external ?? []).length > 0;
+  if (!hasServers && program.jvmOptions.length === 0 && !code.ownClasses.some(startsSpring))
     return { jvmOptions, overrides: [] };
   const needsMain = sharesSpringWithMain(code.ownClasses);
   if (needsMain) onEvent({ type: "jarWarning", text: hasWorkerAgent ? mainInWorker : noMainInWorker });
@@ -54,7 +55,7 @@ export async function mapServices(
   return {
     jvmOptions,
     overrides: [
-      `${agentOptionsKey}=${JSON.stringify([...options, ...ofMain])}`,
+      `${agentOptionsKey}=${JSON.stringify([...program.jvmOptions, ...options, ...ofMain])}`,
       ...(ofMain.length > 0 ? ["topology.workers=1"] : []),
       `${addressesKey}=${JSON.stringify(listAddresses(needs))}`,
     ],

@@ -68,7 +68,7 @@ export async function runProgram(
     replacements,
     mainClass: "stormlab.submit.Submitter",
     args: [run.mainClass, ...run.args],
-    flags: [...archive.flags, logging, ...jvmOptions],
+    flags: [...archive.flags, logging, ...program.jvmOptions, ...jvmOptions],
   });
 
   const output = new ProgramOutput();

@@ -112,6 +112,7 @@ export async function openJavaRunner(context: JavaContext<BuildEvent>, options: 
       jars: [...servers.jars, ...program.linked.paths],
       jvmOptions: [
         formatStormOptions(overrides),
+        ...program.jvmOptions,
         ...(options.jvmOptions ?? []),
         ...(await listRedirectOptions(program, servers.mapping)),
       ],
