@@ -73,12 +73,12 @@ function describeOtherLoss(loss: Exclude<Loss, FileLoss>): Text {
   if (loss.kind === "service") return describeServiceLoss(loss);
   const { topology } = loss;
   if (loss.kind === "topology") return { en: `the topology ${topology} ends`, zh: `topology ${topology} 会终止` };
-  const ids = loss.components.join(", ");
+  const names = loss.components.join(", ");
   return loss.kind === "memory"
-    ? { en: `${topology} loses its state in memory (${ids})`, zh: `${topology} 会丢失内存里的状态（${ids}）` }
+    ? { en: `${topology} loses its state in memory (${names})`, zh: `${topology} 会丢失内存里的状态（${names}）` }
     : {
-        en: `${topology} loses its position (${ids}), so a later submit cannot go on from there`,
-        zh: `${topology} 会丢失读取位置（${ids}），以后再提交无法从那里继续`,
+        en: `${topology} loses its position (${names}), so a later submit cannot go on from there`,
+        zh: `${topology} 会丢失读取位置（${names}），以后再提交无法从那里继续`,
       };
 }
 

@@ -5,6 +5,7 @@
 
 import { getComponentConf, type StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import type { Service } from "../../src/services/index.ts";
+import { nameComponentSpecs } from "../../src/storm/topology/component-names.ts";
 import {
   type Conf,
   formatSqliteFile,
@@ -35,7 +36,7 @@ export interface TopologyStates extends KeptComponents {
   readonly slots: readonly { readonly host: string; readonly port: number }[];
 }
 
-/** The ids of a topology's components, by what they keep. */
+/** The readable names of a topology's components, by what they keep. */
 interface KeptComponents {
   readonly inMemory: readonly string[];
   readonly withPosition: readonly string[];
@@ -56,11 +57,13 @@ export function listKeptComponents({ spouts, bolts }: StormTopology, conf: Conf)
     id,
     conf: { ...conf, ...getComponentConf({ common }) },
   }));
-  const listIds = (test: (conf: Conf) => boolean) => components.filter((each) => test(each.conf)).map(({ id }) => id);
+  const names = nameComponentSpecs(components);
+  const listNames = (test: (conf: Conf) => boolean) =>
+    components.filter((each) => test(each.conf)).map(({ id }) => names.getName(id));
   return {
     services: listUsedServices(components.map((each) => each.conf)),
-    inMemory: listIds(isInMemory),
-    withPosition: listIds((each) => getStateKind(each) === "position" || getStateKind(each) === "database"),
+    inMemory: listNames(isInMemory),
+    withPosition: listNames((each) => getStateKind(each) === "position" || getStateKind(each) === "database"),
   };
 }
 

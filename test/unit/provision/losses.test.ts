@@ -176,6 +176,7 @@ describe("the components that keep something", () => {
       const { topology, conf = null } = savedCounts(["/words.txt", kind, database]);
       const kept = listKeptComponents(topologyToThrift(topology.description, "topology.ts"), toConf(conf));
       assert.deepEqual([kept.inMemory.length, kept.withPosition.length], [inMemory, 1]);
+      assert.doesNotMatch([...kept.inMemory, ...kept.withPosition].join(), /b-\d|\$mastercoord/);
     });
 });
 
