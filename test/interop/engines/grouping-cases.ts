@@ -65,10 +65,10 @@ export async function checkLabGroupings(engine: Engine): Promise<void> {
 /** An engine that lacks a grouping refuses it, and on the other one it works. */
 export async function checkFurtherGroupings(engine: Engine): Promise<void> {
   const lacking = further.filter((feature) => engine.lacks(feature));
-  for (const feature of lacking) await engine.assertLacks([topology, "--with", feature]);
+  for (const feature of lacking) await engine.assertLacks([topology, "--add", feature]);
   const rest = further.filter((feature) => !lacking.includes(feature));
   await using logs = engine.tailLogs(fruitLine);
-  const args = rest.flatMap((feature) => ["--with", feature]);
+  const args = rest.flatMap((feature) => ["--add", feature]);
   await engine.run(["submit", "--no-wait", "-c", `channel.id=${longNumber}`, topology, ...args]);
   const bolts = ["pair", "anybody", "called", ...rest.map((feature) => boltByFeature[feature])];
   const found = await waitForTuples(

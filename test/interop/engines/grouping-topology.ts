@@ -1,6 +1,6 @@
 /**
  * Sends fruits, as in lab 3, through the groupings that the lab does not use.
- * `--with FEATURE` adds one that not every engine has.
+ * `--add FEATURE` adds one that not every engine has.
  */
 import { parseArgs } from "node:util";
 import {
@@ -121,7 +121,7 @@ const further: Readonly<Record<string, (builder: TopologyBuilder) => void>> = {
 };
 
 export default function groupings(args: readonly string[]): TopologyDefinition {
-  const { values } = parseArgs({ args: [...args], options: { with: { type: "string", multiple: true, default: [] } } });
+  const { values } = parseArgs({ args: [...args], options: { add: { type: "string", multiple: true, default: [] } } });
   const builder = new TopologyBuilder();
   builder.setSpout("fruits", new FruitSpout(), 1);
   builder.setBolt("pair", new BasketBolt(), 4).partialKeyGrouping("fruits", ["kind"]);
@@ -132,6 +132,6 @@ export default function groupings(args: readonly string[]): TopologyDefinition {
     .addConfiguration("topology.tick.tuple.freq.secs", 1);
   builder.setBolt("porter", new Porter()).shuffleGrouping("fruits");
   builder.setBolt("called", new BasketBolt(), 4).directGrouping("porter");
-  for (const feature of values.with) further[feature]?.(builder);
+  for (const feature of values.add) further[feature]?.(builder);
   return { name: "further-groupings", conf: new Config().setNumWorkers(2), topology: builder.createTopology() };
 }
