@@ -29,7 +29,7 @@ export { launchJvm, prepareRunFolder, type RunFolder } from "./launch.ts";
 export { checkNeeds, listSqlFiles } from "./needs/check-needs.ts";
 export { describeAgentLine } from "./needs/connections.ts";
 export type { Needs } from "./needs/find-needs.ts";
-export { listMappingOptions, type Mapping } from "./needs/mapping.ts";
+export { hasServers, listMappingOptions, type Mapping } from "./needs/mapping.ts";
 export { openProgram, type Program } from "./program/open-program.ts";
 export { type LocatedCall, ProgramCode } from "./program/program-code.ts";
 export { callsKafka, listRedirectOptions } from "./program/redirect.ts";

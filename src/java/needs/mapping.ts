@@ -29,3 +29,8 @@ export function listMappingOptions(mapping: Mapping): string[] {
     `mysql.create=${ownsMysql && allowedHosts.length === 0}`,
   ].map((property) => `-Dstorm-lab.${property}`);
 }
+
+/** True if connections are redirected to any server, whether storm-lab or the user runs it. */
+export function hasServers({ services, external = [] }: Mapping): boolean {
+  return services.length > 0 || external.length > 0;
+}

@@ -2,7 +2,7 @@
 
 import { listAgentOptions } from "../needs/agent-options.ts";
 import { serverClients } from "../needs/clients.ts";
-import { listMappingOptions, type Mapping } from "../needs/mapping.ts";
+import { hasServers, listMappingOptions, type Mapping } from "../needs/mapping.ts";
 import { findRewriter } from "../rewriter/rewrite-classes.ts";
 import type { Program } from "./open-program.ts";
 import { startsSpring } from "./spring.ts";
@@ -14,9 +14,8 @@ const urlCall = /^java\/net\/URL\.open/;
 
 /** Returns the options of Java. There are none for a program that has no services and opens no connection. */
 export async function listRedirectOptions(program: Program, mapping: Mapping): Promise<string[]> {
-  const hasServers = mapping.services.length > 0 || (mapping.external ?? []).length > 0;
   // Without servers the agent only reports. It needs ASM, which an old Storm lacks.
-  const hasAgent = hasServers || (mayConnect(program) && (await findRewriter(program.toolchain)) !== null);
+  const hasAgent = hasServers(mapping) || (mayConnect(program) && (await findRewriter(program.toolchain)) !== null);
   return hasAgent ? [...(await listAgentOptions(program.toolchain)), ...listMappingOptions(mapping)] : [];
 }
 

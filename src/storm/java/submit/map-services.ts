@@ -1,6 +1,7 @@
 /** Leads a submitted program to the services of its cluster: its `main`, and its workers. */
 
 import {
+  hasServers,
   type JavaContext,
   listMappingOptions,
   listRedirectOptions,
@@ -11,7 +12,7 @@ import {
   startsSpring,
 } from "../../../java/index.ts";
 import { getServiceAddress } from "../../../services/index.ts";
-import { agentOptionsKey } from "../worker/launch-command.ts";
+import { agentOptionsKey, workerMainOption } from "../worker/launch-command.ts";
 import type { JavaEvent } from "./events.ts";
 
 /** In a topology's conf: the databases that its code uses. Its results are read from them. */
@@ -45,12 +46,11 @@ export async function mapServices(
   const argv = [run.mainClass, ...run.args];
   const mapping = await provide(needs);
   const jvmOptions = isLocal ? await listRedirectOptions(program, mapping) : [];
-  const hasServers = mapping.services.length > 0 || (mapping.external ?? []).length > 0;
-  if (!hasServers && program.jvmOptions.length === 0 && !code.ownClasses.some(startsSpring))
+  if (!hasServers(mapping) && program.jvmOptions.length === 0 && !code.ownClasses.some(startsSpring))
     return { jvmOptions, overrides: [] };
   const needsMain = sharesSpringWithMain(code.ownClasses);
   if (needsMain) onEvent({ type: "jarWarning", text: hasWorkerAgent ? mainInWorker : noMainInWorker });
-  const ofMain = needsMain && hasWorkerAgent ? [`-Dstorm-lab.worker.main=${argv.map(encodeURIComponent).join()}`] : [];
+  const ofMain = needsMain && hasWorkerAgent ? [`${workerMainOption}${argv.map(encodeURIComponent).join()}`] : [];
   const options = listMappingOptions(mapping);
   return {
     jvmOptions,

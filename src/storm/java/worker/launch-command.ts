@@ -34,6 +34,8 @@ export const dependenciesFolder = "dependencies";
 
 /** In a topology's conf: the options with which the agent leads its connections to the cluster's services. */
 export const agentOptionsKey = "storm-lab.worker.agent.options";
+/** One of these options. Its value is the `main` that MainInWorker.java runs again. */
+export const workerMainOption = "-Dstorm-lab.worker.main=";
 
 /** Java on this node. */
 export interface NodeJava {
@@ -183,7 +185,7 @@ export function buildJavaCommand(
     ),
     ...splitArgs(merged["topology.classpath"]),
     // A `main` that runs again in the worker needs LocalCluster, which Apache's `lib-worker` lacks.
-    ...(agentOptions.some((option) => option.startsWith("-Dstorm-lab.worker.main=")) ? [`${storm}/lib/*`] : []),
+    ...(agentOptions.some((option) => option.startsWith(workerMainOption)) ? [`${storm}/lib/*`] : []),
     worker.extension,
     ...(worker.launcher === undefined ? [] : [worker.launcher.folder]),
   ];
