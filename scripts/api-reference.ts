@@ -1,4 +1,7 @@
-/** Writes the API reference with TypeDoc: one Markdown page for each entry point. Decision 071 gives the reasons. */
+/**
+ * Writes the API reference with TypeDoc: one Markdown page for each entry point. docs/design/teaching.md gives the
+ * reasons.
+ */
 
 import { Application, Converter, type TypeDocOptions } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";

@@ -14,7 +14,6 @@ import { writeApiReference } from "./api-reference.ts";
 import { renderBookPages } from "./book-pages.ts";
 import { renderCommandsPage } from "./commands-page.ts";
 import { renderDashboardKeys, renderDashboardPage } from "./dashboard-page.ts";
-import { renderDecisionsPage } from "./decisions-page.ts";
 import { renderDifferencesPage } from "./differences-page.ts";
 import { renderEnginesPage, renderFeatureTable } from "./engines-page.ts";
 import { readExplanations } from "./error-definitions.ts";
@@ -48,7 +47,6 @@ for (const language of languages) {
   writeFileSync(join(docs, `differences.${ending}`), renderDifferencesPage(differenceGroups, language));
   writeFileSync(join(docs, `commands.${ending}`), renderCommandsPage(commandTable, globalOptionSpecs, language));
 }
-writeFileSync(join(docs, "decisions", "README.md"), renderDecisionsPage(join(docs, "decisions")));
 for (const [path, text] of [...renderBookPages(), ...(await renderBookFigures())])
   writeFileSync(join(docs, "..", path), text);
 await writeApiReference(join(docs, "api"));

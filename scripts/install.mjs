@@ -1,5 +1,5 @@
 /**
- * Installs the packages of a checkout in parts (docs/decisions/084). npm works in a staging folder,
+ * Installs the packages of a checkout in parts (docs/design/packaging.md). npm works in a staging folder,
  * and complete packages are then moved into node_modules. So a cluster that runs from the checkout keeps its files,
  * and an interrupted install leaves no half package. Plain JavaScript for any Node.
  */

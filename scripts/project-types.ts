@@ -1,6 +1,6 @@
 /**
  * Collects the types of the npm package, and those that `new typescript` and `lab start` write into
- * a folder (docs/decisions/073).
+ * a folder (docs/design/packaging.md).
  */
 
 import { spawnSync } from "node:child_process";

@@ -1,11 +1,12 @@
 /**
  * Knows which pages need a Chinese translation, and whether a translation is older than its original. A hand-written
- * translation begins with a comment that has the digest of the original which it translates. See docs/decisions/109.
+ * translation begins with a comment that has the digest of the original which it translates. See
+ * docs/design/teaching.md.
  */
 import { createHash } from "node:crypto";
 
 /** These pages are for maintainers, and stay English. The glossary has both languages in one page. */
-const untranslated = /^docs\/(api\/|decisions\/|(architecture|glossary|growth|hacking|scope|soak)\.md$)/;
+const untranslated = /^docs\/(api\/|design\/|(architecture|glossary|growth|hacking|scope|soak)\.md$)/;
 /** `npm run docs` writes these pages whole, in both languages. */
 const generatedPages = /^docs\/(commands|differences|errors)\.md$/;
 /** `npm run docs` writes what is between these comments, in both languages. */

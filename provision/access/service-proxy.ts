@@ -1,4 +1,4 @@
-/** The daemon that joins a node's loopback to the services on node1. See docs/decisions/139-services-on-node1.md. */
+/** The daemon that joins a node's loopback to the services on node1. See docs/design/services.md. */
 import { getErrorMessage } from "../../src/platform/base/index.ts";
 import { type Runtime, Scope, waitForAbort } from "../../src/runtime/index.ts";
 import { servicePorts, serviceTitles } from "../../src/services/index.ts";

@@ -1,4 +1,4 @@
-/** Handles the user's own servers in a cluster's files (docs/decisions/169). This code is pure. */
+/** Handles the user's own servers in a cluster's files (docs/design/services.md). This code is pure. */
 import { hiddenText } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { isLoopback } from "../../src/runtime/index.ts";

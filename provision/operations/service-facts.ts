@@ -1,4 +1,4 @@
-/** Asks the services what they hold, before a plan deletes or leaves their data (docs/decisions/144). */
+/** Asks the services what they hold, before a plan deletes or leaves their data (docs/design/connectors.md). */
 import { must } from "../../src/platform/base/index.ts";
 import { getServiceFolder } from "../cluster/service-daemons.ts";
 import type { ServiceLoss } from "../plan/loss.ts";

@@ -1,6 +1,6 @@
 /**
  * Finds out what a cluster keeps. Nimbus knows the topologies. Without it ZooKeeper knows them, and without both the
- * plan knows their workers. Their components are then read from a supervisor's disk (docs/decisions/097).
+ * plan knows their workers. Their components are then read from a supervisor's disk (docs/design/state.md).
  */
 import { gunzipSync } from "node:zlib";
 import type { Calls } from "../../src/network/rpc/index.ts";

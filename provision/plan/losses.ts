@@ -1,5 +1,5 @@
 /**
- * Finds the topologies, positions and states that a plan would lose or leave behind (docs/decisions/097).
+ * Finds the topologies, positions and states that a plan would lose or leave behind (docs/design/state.md).
  * This code is pure.
  */
 

@@ -1,6 +1,6 @@
 /**
  * Becomes dist/loader.js, which loads the chunks of the program. Node's own loaders spend more time on finding and
- * compiling its many files than most commands spend on their work; see docs/decisions/085-a-code-cache.md.
+ * compiling its many files than most commands spend on their work; see docs/design/packaging.md.
  */
 import "./require-modern-node.ts";
 import { CodeCache } from "./code-cache.ts";

@@ -1,6 +1,6 @@
 /**
  * Starts a JVM with the Runtime's typed channel. Each message is a line of JSON on a standard stream, among the
- * program's own output. The other end is Channel.java. Decision 141 says why.
+ * program's own output. The other end is Channel.java. docs/design/java.md says why.
  */
 import {
   Channel,

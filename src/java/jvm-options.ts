@@ -78,7 +78,9 @@ const laterCompilers = [
   ...["-XX:Tier4InvocationThreshold=100000", "-XX:Tier4MinInvocationThreshold=12000"],
   ...["-XX:Tier4CompileThreshold=300000", "-XX:Tier4BackEdgeThreshold=800000"],
 ];
-/** Each collection copies the tuples in flight, so a smaller young generation costs throughput (decision 174). */
+/**
+ * Each collection copies the tuples in flight, so a smaller young generation costs throughput (docs/design/java.md).
+ */
 const smallHeap = [serialCollector, "-Xms96m", "-XX:NewSize=64m"];
 /** In a larger heap, a pause of the serial collector could reach a classroom's timeout of 5 s. */
 const smallHeapRangeMb = { min: 256, max: 1024 };

@@ -1,4 +1,4 @@
-/** What defines a service. See docs/decisions/168-a-service-is-defined-once.md. */
+/** What defines a service. See docs/design/services.md. */
 import type { Text } from "../platform/i18n/index.ts";
 import type { Endpoint, Runtime } from "../runtime/index.ts";
 import type { PackageSetName } from "../tools/conda/index.ts";

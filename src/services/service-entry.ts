@@ -1,4 +1,4 @@
-/** The entries of `services` in cluster.yaml. See docs/decisions/169-the-users-own-servers.md. This code is pure. */
+/** The entries of `services` in cluster.yaml. See docs/design/services.md. This code is pure. */
 import type { definitions } from "./definitions.ts";
 import type { Endpoint } from "./service-definition.ts";
 

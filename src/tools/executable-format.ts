@@ -1,6 +1,7 @@
 /**
  * The format of the single executable: a shell script of a fixed length, followed by one gzip stream for each file.
- * The script's second line is a comment with the table of contents. scripts/binary/wrap.ts writes it (decision 161).
+ * The script's second line is a comment with the table of contents. scripts/binary/wrap.ts writes it
+ * (docs/design/packaging.md).
  */
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";

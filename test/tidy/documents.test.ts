@@ -181,18 +181,19 @@ describe("documents", () => {
     );
     assert.deepEqual(unknown, []);
   });
+});
 
-  it("in docs/decisions have a unique number, a well-formed name and at most 40 lines", () => {
-    const names = readdirSync(join(repositoryRoot, "docs", "decisions")).filter((name) => name !== "README.md");
-    assert.deepEqual(
-      names.filter((name) => !/^\d{3}-[a-z0-9-]+\.md$/.test(name)),
-      [],
-    );
-    assert.equal(new Set(names.map((name) => name.slice(0, 3))).size, names.length);
-    assert.deepEqual(
-      names.filter((name) => read(`docs/decisions/${name}`).trimEnd().split("\n").length > 40),
-      [],
-    );
+describe("docs/design", () => {
+  it("lists each page in its README", () => {
+    const pages = readdirSync(join(repositoryRoot, "docs", "design")).filter((name) => name !== "README.md");
+    assertEvery(pages, (name) => read("docs/design/README.md").includes(`](${name})`));
+  });
+
+  it("gives a reason for exactly the packages of package.json", () => {
+    const manifest = JSON.parse(read("package.json")) as Record<string, object>;
+    const declared = { ...manifest.dependencies, ...manifest.optionalDependencies, ...manifest.devDependencies };
+    const rows = read("docs/design/dependencies.md").matchAll(/^\| `([^|]+)` \| [^|\s]/gm);
+    assert.deepEqual([...rows].flatMap(([, names = ""]) => names.split("`, `")).sort(), Object.keys(declared).sort());
   });
 });
 

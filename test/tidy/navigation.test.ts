@@ -4,7 +4,6 @@ import { readdirSync } from "node:fs";
 import { describe, it } from "node:test";
 import ts from "typescript";
 import { labReadings } from "../../labs/lab-table.ts";
-import { renderDecisionsPage } from "../../scripts/decisions-page.ts";
 import { dirname, join } from "../../src/platform/base/paths.ts";
 import type { Language } from "../../src/platform/i18n/index.ts";
 import { realFileSystem } from "../../src/runtime/index.ts";
@@ -25,10 +24,6 @@ describe("the navigation of storm-lab docs", () => {
 
   it("is the same in Chinese; add a new page to docs/README.zh.md, too", () => {
     assert.deepEqual(listPaths("zh"), listPaths("en"));
-  });
-
-  it("has the titles of the decisions in their index (npm run docs)", () => {
-    assert.equal(read("docs/decisions/README.md"), renderDecisionsPage(join(repositoryRoot, "docs", "decisions")));
   });
 });
 

@@ -45,6 +45,6 @@ describe("the check of translations", () => {
   });
 
   it("asks for no translation of a page for maintainers", () => {
-    assert.equal(check({ "docs/hacking.md": "", "docs/decisions/001-a.md": "", "docs/api/a/b.md": "" }), "");
+    assert.equal(check({ "docs/hacking.md": "", "docs/design/a.md": "", "docs/api/a/b.md": "" }), "");
   });
 });

@@ -146,7 +146,7 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
         broken.push(`${source}: ${link}`);
     }
     assert.deepEqual(broken, []);
-    assertEvery(["zh/docs/decisions/084-the-first-install-is-small.md", "en/docs/architecture.svg"], (path) =>
+    assertEvery(["zh/docs/design/packaging.md", "en/docs/architecture.svg"], (path) =>
       idsByUrl.has(`${origin}/${path}`),
     );
   });

@@ -13,7 +13,7 @@ it("a second local run on Windows loads Storm from its class archive", { skip: w
   copyFileSync(join(repositoryRoot, "test/interop/storm/java/endings.java"), join(windows.home, "Endings.java"));
   await shareSupportJars(join(windows.home, ".storm-lab"));
   // The archive lies in the user's folder.
-  // Storm must not, since Java 17 archives no jar with such a path (decision 142).
+  // Storm must not, since Java 17 archives no jar with such a path (docs/design/java.md).
   cpSync(await fetchStormJars(), join(windows.drive, "storm", "lib"), { recursive: true });
   const readExecutorSource = async (log: string) => {
     const env = { STORM_HOME: "D:\\storm", STORM_JAR_JVM_OPTS: `-Xlog:class+load:file=${log}` };

@@ -1,4 +1,7 @@
-/** The options that `local`, `dev`, `submit` and `check` share. Each command uses one, or refuses it (decision 173). */
+/**
+ * The options that `local`, `dev`, `submit` and `check` share. Each command uses one, or refuses it
+ * (docs/design/java.md).
+ */
 import { quoteTypedArg, type StormLabError } from "../../platform/base/index.ts";
 import { basename, resolve } from "../../platform/base/paths.ts";
 import type { OptionSpec } from "../command.ts";

@@ -1,4 +1,4 @@
-/** Tracks how far a source is done, although its ranges are acked in any order (docs/decisions/144). */
+/** Tracks how far a source is done, although its ranges are acked in any order (docs/design/connectors.md). */
 import type { SavedContent } from "../../storm/topology/index.ts";
 
 /** Bytes of a file, or offsets of a partition. `to` is not included. */

@@ -1,7 +1,7 @@
 /**
  * Makes a program's jars fit the Storm that will run them, or says why they cannot.
  * A jar that needs a change gets a temporary copy, which the program runs and uploads.
- * So workers need nothing further, on either engine. See docs/decisions/075-old-jars-are-bridged.md.
+ * So workers need nothing further, on either engine. See docs/design/java.md.
  */
 
 import { must } from "../../platform/base/index.ts";

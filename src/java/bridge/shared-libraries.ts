@@ -1,6 +1,6 @@
 /**
  * Storm's libraries come first on each class path. If a program needs its own version of one, the copies of its jars
- * have that version in another package, as maven-shade-plugin would make it. Decision 175 says why.
+ * have that version in another package, as maven-shade-plugin would make it. docs/design/java.md says why.
  */
 import { basename, dirname } from "../../platform/base/paths.ts";
 import type { Replacement, RewriteJob } from "../rewriter/rewrite-classes.ts";

@@ -1,4 +1,4 @@
-/** Turns a Java source file or a folder into a jar and its main class. Decision 076 has the rules. */
+/** Turns a Java source file or a folder into a jar and its main class. docs/design/java.md has the rules. */
 
 export type { ResidentCompile } from "../run-javac.ts";
 export { type BuildOptions, buildJavaSources } from "./build.ts";

@@ -1,4 +1,4 @@
-/** Prepares a program in the same way for each command, and explains its failure. Decision 173 says why. */
+/** Prepares a program in the same way for each command, and explains its failure. docs/design/java.md says why. */
 import type { StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { Scope } from "../../runtime/index.ts";

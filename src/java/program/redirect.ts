@@ -1,4 +1,4 @@
-/** The one way to redirect a program's connections: ServicesAgent.java. Decision 128 says how it works. */
+/** The one way to redirect a program's connections: ServicesAgent.java. docs/design/services.md says how it works. */
 
 import { listAgentOptions } from "../needs/agent-options.ts";
 import { serverClients } from "../needs/clients.ts";

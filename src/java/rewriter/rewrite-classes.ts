@@ -1,6 +1,6 @@
 /**
  * The one way in which storm-lab changes bytecode.
- * Rewriter.java does the work with ASM, which is among Apache Storm's own libraries. Decision 075 says why.
+ * Rewriter.java does the work with ASM, which is among Apache Storm's own libraries. docs/design/java.md says why.
  */
 
 import { exitCodes, type StormLabError, verbatim } from "../../platform/base/index.ts";

@@ -1,6 +1,6 @@
 /**
  * The one table of Apache Storm's classes that storm-lab replaces by changed copies. A row is here only because no
- * setting of Storm does the same. Decisions 076, 087 and 174 say why. This code is pure.
+ * setting of Storm does the same. docs/design/java.md and docs/design/security.md say why. This code is pure.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { ClassFile, Reference } from "../bridge/class-file.ts";

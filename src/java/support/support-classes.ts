@@ -1,6 +1,6 @@
 /**
  * Gets the classes of storm-lab's own Java sources: from the release, from the cache, or from the compiler.
- * Decision 119 says why.
+ * docs/design/java.md says why.
  */
 import { createHash } from "node:crypto";
 import { getErrorMessage, isStormLabError, must } from "../../platform/base/index.ts";

@@ -1,7 +1,7 @@
 /**
  * Paths of storm-lab have slashes on every system, such as `D:/labs/words`.
  * Windows understands them, zoo.cfg keeps them, and code may cut and compare a path at `/`.
- * These functions stand in for those of `node:path`. Decision 079 says why.
+ * These functions stand in for those of `node:path`. docs/design/code.md says why.
  */
 import path from "node:path";
 import { isWindows } from "./shell.ts";

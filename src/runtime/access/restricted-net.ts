@@ -1,6 +1,6 @@
 /**
  * The one place where a cluster's ports are closed to strangers.
- * Each connection is checked when it is accepted, before its server sees it. See docs/decisions/086-an-allow-list.md.
+ * Each connection is checked when it is accepted, before its server sees it. See docs/design/security.md.
  */
 import { isLoopback, normalizeAddress } from "../addresses.ts";
 import type { ListenOptions, Net, Runtime, Socket } from "../runtime.ts";

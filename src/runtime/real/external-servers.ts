@@ -1,4 +1,4 @@
-/** Tells the daemons and workers of a cluster which servers the user runs (docs/decisions/169). */
+/** Tells the daemons and workers of a cluster which servers the user runs (docs/design/services.md). */
 import { existsSync, readFileSync } from "node:fs";
 import type { Endpoint } from "../databases/external-server.ts";
 

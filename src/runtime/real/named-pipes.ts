@@ -1,6 +1,6 @@
 /**
  * Named pipes carry a child's standard input and output. Node itself gives a child sockets; over those,
- * a component that waits for an answer after each word is a third slower (docs/decisions/046).
+ * a component that waits for an answer after each word is a third slower (docs/design/multilang.md).
  */
 import { execFile } from "node:child_process";
 import { closeSync, constants, openSync } from "node:fs";

@@ -131,7 +131,7 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
 /**
  * Lowers the child's priority. Each write of this process wakes the child, which would often take the processor
  * while other children still wait for their answers. The kernel compares only processes of one session.
- * A greater difference costs the child more than it helps (docs/decisions/046).
+ * A greater difference costs the child more than it helps (docs/design/multilang.md).
  */
 function lowerPriority(pid: number): void {
   try {

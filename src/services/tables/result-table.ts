@@ -1,4 +1,4 @@
-/** The form in which a store hands a table to `results`. See docs/decisions/171-a-chart-is-true-or-a-table.md. */
+/** The form in which a store hands a table to `results`. See docs/design/views.md. */
 import type { StoredTable } from "./table.ts";
 
 export interface ResultTable {

@@ -1,4 +1,4 @@
-/** The conf of a topology whose workers may stand at a breakpoint. Decision 148 says why. This code is pure. */
+/** The conf of a topology whose workers may stand at a breakpoint. docs/design/java.md says why. This code is pure. */
 import { defineError } from "../../platform/base/index.ts";
 import type { Conf } from "../topology/index.ts";
 

@@ -1,4 +1,4 @@
-/** The keys that decide whether a Java worker waits and uses memory as Storm's does. Decision 174 says why. */
+/** The keys that decide whether a Java worker waits and uses memory as Storm's does. docs/design/java.md says why. */
 
 /** False gives Storm's own classes, and Java's own choice of collector, heap and compiler thresholds. */
 export const javaTuningKey = "storm-lab.java.worker.tuning";

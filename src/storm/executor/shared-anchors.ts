@@ -2,7 +2,7 @@
  * Lets the results of a window share their anchors. In Storm each result has an edge in the tree of
  * each tuple of its window, so a window costs results × tuples. Here one hidden tuple has these edges,
  * and the results are the tuples of a new tree, which an acker tracks for this task as for a spout.
- * The hidden tuple is acked when that tree is complete, and failed when it fails. Decision 136 says more.
+ * The hidden tuple is acked when that tree is complete, and failed when it fails. docs/design/trident.md says more.
  */
 import { RotatingMap } from "../../platform/base/index.ts";
 import { readMessageTimeoutMs } from "../topology/index.ts";

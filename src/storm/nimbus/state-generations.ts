@@ -1,6 +1,6 @@
 /**
  * Remembers which components have kept a state under a topology's name, and begins that state anew
- * on request (docs/decisions/077).
+ * on request (docs/design/state.md).
  */
 import { getComponentConf, type StormTopology } from "../../platform/wire/thrift/index.ts";
 import { TransactionalZnodes } from "../cluster-state/index.ts";

@@ -1,4 +1,4 @@
-/** Chooses the generation of a topology's states in a store, and removes the older ones (docs/decisions/077). */
+/** Chooses the generation of a topology's states in a store, and removes the older ones (docs/design/state.md). */
 import { getStateGeneration, isLocalRun, type SystemContext } from "../topology/index.ts";
 import { requireNoClusterState } from "./identity/claim.ts";
 import type { StateStore } from "./state-store.ts";

@@ -1,4 +1,4 @@
-/** Finds the SQLite files of a topology's last run with which a submit cannot go on (docs/decisions/097). */
+/** Finds the SQLite files of a topology's last run with which a submit cannot go on (docs/design/state.md). */
 import { isLoopback } from "../../runtime/index.ts";
 import type { TopologyDescription } from "../topology/index.ts";
 import {

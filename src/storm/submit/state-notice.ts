@@ -1,4 +1,6 @@
-/** Finds out which components of a submitted topology go on where an earlier topology stopped (docs/decisions/077). */
+/**
+ * Finds out which components of a submitted topology go on where an earlier topology stopped (docs/design/state.md).
+ */
 import type { NimbusCalls } from "../client/index.ts";
 import { getStreamName } from "../stateful/identity/index.ts";
 import { type Conf, getStateKind, nameComponentSpecs, stateKeys, type TopologyDescription } from "../topology/index.ts";

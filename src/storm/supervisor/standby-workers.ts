@@ -1,7 +1,7 @@
 /**
  * Starts the next worker of a slot before its topology is known, for `storm-lab dev --cluster`,
  * which replaces its topology at each save. The process loads storm-lab, and waits for a topology's id.
- * It ends when the supervisor ends before that. Decision 078 says why.
+ * It ends when the supervisor ends before that. docs/design/workers.md says why.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { type Child, type Runtime, Scope, type SpawnOptions, type Timer } from "../../runtime/index.ts";

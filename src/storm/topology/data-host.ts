@@ -1,4 +1,6 @@
-/** Keeps a task on the host whose disk has its data: a SQLite file, or the files that it reads (docs/decisions/069). */
+/**
+ * Keeps a task on the host whose disk has its data: a SQLite file, or the files that it reads (docs/design/state.md).
+ */
 import {
   defineError,
   type ErrorData,

@@ -1,6 +1,6 @@
 /**
  * The one rule that says when two keys are equal: by value, as `equals` says for what the values are in Java.
- * Equal keys have the same hash in java-hash.ts, so they reach the same task. Decision 088 has the rule.
+ * Equal keys have the same hash in java-hash.ts, so they reach the same task. docs/design/workers.md has the rule.
  */
 import { defineError, exitCodes, readTaggedJson } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";

@@ -1,6 +1,6 @@
 /**
  * Keeps the errors that may have changed a topology's results. They belong to the topology's name, as its state does,
- * and stay until the user acknowledges them or resets the state (docs/decisions/164).
+ * and stay until the user acknowledges them or resets the state (docs/design/views.md).
  */
 import { getErrorMessage, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";

@@ -1,6 +1,6 @@
 /**
  * Counts the data that a topology has lost. A count outlives its worker, and ends with its topology.
- * docs/decisions/145 says why it is no error.
+ * docs/design/connectors.md says why it is no error.
  */
 import type { SystemContext } from "./system-context.ts";
 

@@ -1,4 +1,4 @@
-/** How storm-lab's own components take part in a savepoint (docs/decisions/096). */
+/** How storm-lab's own components take part in a savepoint (docs/design/state.md). */
 import type { Text } from "../../platform/i18n/index.ts";
 
 export const savepointKeys = {

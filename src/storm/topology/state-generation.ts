@@ -1,7 +1,7 @@
 /**
  * A topology that is submitted again continues with the state of its name.
  * `submit --fresh` begins a new generation of that state, under other keys.
- * So a worker of the old topology that is still ending cannot write into it (docs/decisions/077).
+ * So a worker of the old topology that is still ending cannot write into it (docs/design/state.md).
  */
 import type { Conf } from "./config.ts";
 import type { TopologyContext } from "./context.ts";

@@ -1,6 +1,7 @@
 /**
  * On Apache Storm each component is a subprocess, and Java's worker would group its tuples. Where the result depends
- * on the grouping, the subprocess chooses the tasks itself, and Storm sees a direct grouping (docs/decisions/094).
+ * on the grouping, the subprocess chooses the tasks itself, and Storm sees a direct grouping
+ * (docs/design/multilang.md).
  * This code is pure.
  */
 import type { Conf } from "./config.ts";

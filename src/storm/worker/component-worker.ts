@@ -1,6 +1,6 @@
 /**
  * Finds out what a component that runs as a subprocess must know about its worker,
- * beyond the handshake (docs/decisions/094).
+ * beyond the handshake (docs/design/multilang.md).
  */
 import type { Handshake } from "../../platform/wire/multilang/index.ts";
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";

@@ -1,4 +1,4 @@
-/** The files that let an editor understand a folder of TypeScript without a network (docs/decisions/073). */
+/** The files that let an editor understand a folder of TypeScript without a network (docs/design/packaging.md). */
 
 import { gunzipSync } from "node:zlib";
 import { dirname, join } from "../../platform/base/paths.ts";

@@ -1,6 +1,6 @@
 /**
  * Lets a JVM start from an archive of classes that Java has parsed and verified already (class data sharing). It needs
- * no shell, and no command waits for it. Decision 142 says why.
+ * no shell, and no command waits for it. docs/design/java.md says why.
  *
  * | step | who | file |
  * |---|---|---|

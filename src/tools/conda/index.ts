@@ -1,4 +1,6 @@
-/** Programs from pinned conda-forge packages, for this machine, nodes, images and bundles (docs/decisions/160). */
+/**
+ * Programs from pinned conda-forge packages, for this machine, nodes, images and bundles (docs/design/packaging.md).
+ */
 export { downloadPackages, getDownloadsFolder, getPackagePath, listMissingPackages } from "./download-packages.ts";
 export { packageInstallError } from "./errors.ts";
 export { installPackageSet, packPackageSet } from "./install-package-set.ts";

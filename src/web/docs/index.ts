@@ -1,4 +1,4 @@
-/** Shows the Markdown documents as a web site with navigation and search (docs/decisions/106). */
+/** Shows the Markdown documents as a web site with navigation and search (docs/design/teaching.md). */
 export { collectDocumentFiles } from "./collect-files.ts";
 export { Documents } from "./documents.ts";
 export { listNavigationPaths } from "./navigation.ts";

@@ -23,7 +23,7 @@ const hitsPerPageMax = 3;
 /** Pages that explain come before those that list or record. Other pages have the weight 1. */
 const pageWeights: readonly (readonly [RegExp, number])[] = [
   [/^docs\/(book|topologies)/, 1.6],
-  [/^docs\/(api|decisions|errors|soak)|^(bench|CHANGELOG)/, 0.4],
+  [/^docs\/(api|design|errors|soak)|^(bench|CHANGELOG)/, 0.4],
 ];
 /** The further weight of the chapter that explains a concept of the query. */
 const chapterWeight = 5;

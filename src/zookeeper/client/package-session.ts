@@ -1,7 +1,8 @@
 /**
  * A session adapter that uses the package node-zookeeper-client: the client protocol of 3.4, only on real sockets.
  * The package itself reconnects and sends watches again, but it does not notice a silent server. So this adapter sends
- * a question at regular intervals, and closes the connection when no answer comes. docs/decisions say when to use it.
+ * a question at regular intervals, and closes the connection when no answer comes. docs/design/zookeeper.md says when
+ * to use it.
  */
 
 import { type ClientRequest, errorCode, eventType } from "../../platform/wire/zookeeper/index.ts";

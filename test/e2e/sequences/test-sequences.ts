@@ -1,4 +1,6 @@
-/** Runs sequences side by side, each as a test. One that fails is shrunk, and the others go on (docs/decisions/116). */
+/**
+ * Runs sequences side by side, each as a test. One that fails is shrunk, and the others go on (docs/design/code.md).
+ */
 import { cp, mkdir, writeFile } from "node:fs/promises";
 import type { TestContext } from "node:test";
 import { timeouts } from "../../kit/index.ts";

@@ -12,7 +12,7 @@ import { interopSkipped } from "../interop.ts";
 const program = join(repositoryRoot, "test", "interop", "conf", "storm-defaults.java");
 /** Folders that each machine chooses itself. */
 const here = new Set(["dev.zookeeper.path"]);
-/** The UI listens only on this machine (decision 021). */
+/** The UI listens only on this machine (docs/design/security.md). */
 const others = new Map([["ui.host", "127.0.0.1"]]);
 
 test("our conf defaults match Apache Storm's", { skip: interopSkipped }, async () => {

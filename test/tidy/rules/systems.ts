@@ -1,4 +1,4 @@
-/** Rules that keep the differences between Linux, macOS and Windows in a few files. Decision 079 says why. */
+/** Rules that keep the differences between Linux, macOS and Windows in a few files. docs/design/code.md says why. */
 import { listImports, type Rule } from "../rule.ts";
 import { findMatchingLines } from "./language.ts";
 

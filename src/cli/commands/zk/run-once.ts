@@ -62,7 +62,7 @@ async function runInSession(
   await waitForAbort(ended.signal);
 }
 
-/** The package speaks the protocol of ZooKeeper 3.4, and its `setData` needs data. See decision 005. */
+/** The package speaks the protocol of ZooKeeper 3.4, and its `setData` needs data. See docs/design/zookeeper.md. */
 function isOldProtocol(name: ActionName, { args, options }: ZkInputs[ActionName]): boolean {
   if ("container" in options) return !options.container && options.ttl === undefined;
   if (name === "set") return "data" in args && args.data !== undefined;

@@ -1,6 +1,6 @@
 /**
  * Saves in a savepoint how far files were read, and finds these files again by their content,
- * also as copies (docs/decisions/096).
+ * also as copies (docs/design/state.md).
  */
 import { basename } from "../../../platform/base/paths.ts";
 import { type FileHandle, type FileSystem, isLoopback } from "../../../runtime/index.ts";

@@ -1,6 +1,6 @@
 /**
  * Stores the positions of a KafkaSpout, and finds where it goes on. Its consumer group has the first unacked offset.
- * ZooKeeper has the rest: the topic's id, and what is acked after that offset (docs/decisions/144).
+ * ZooKeeper has the rest: the topic's id, and what is acked after that offset (docs/design/connectors.md).
  */
 
 import {

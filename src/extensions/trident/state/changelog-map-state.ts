@@ -1,4 +1,4 @@
-/** Keeps a state in the worker's memory, and its changes in a database. Decision 091 has the reasons. */
+/** Keeps a state in the worker's memory, and its changes in a database. docs/design/state.md has the reasons. */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { openStateDatabase } from "../../../storm/stateful/index.ts";
 import { type Conf, isLocalRun, type TopologyContext, toSystemContext } from "../../../storm/topology/index.ts";

@@ -1,4 +1,4 @@
-/** Connects storm-lab's own Trident states with their identities (docs/decisions/110). */
+/** Connects storm-lab's own Trident states with their identities (docs/design/state.md). */
 import { claimState, listOwnStates, type StateStore } from "../../../storm/stateful/index.ts";
 import { hidePassword, listTridentStates, type SystemContext } from "../../../storm/topology/index.ts";
 import { getStateUse } from "./state-use.ts";

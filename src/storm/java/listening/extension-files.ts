@@ -1,6 +1,6 @@
 /**
  * The files that Java needs on its class path for the Netty extension in `extension/`.
- * Decision 087 says why there is one.
+ * docs/design/security.md says why there is one.
  */
 import { loadSupportClasses, type Toolchain } from "../../../java/toolchain.ts";
 

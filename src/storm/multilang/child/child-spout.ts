@@ -1,7 +1,7 @@
 /**
  * Runs a spout on the worker's commands. Each command is answered with `sync`, after everything that the spout
  * said because of it. Only a `nextTuple` that waits is answered earlier, since Storm's executor reads no acks
- * until then (docs/decisions/112).
+ * until then (docs/design/multilang.md).
  */
 import type { AsyncResource } from "node:async_hooks";
 import { BoundedQueue, type StormLabError } from "../../../platform/base/index.ts";

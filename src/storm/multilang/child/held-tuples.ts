@@ -1,7 +1,7 @@
 /**
  * Storm's worker holds each tuple of a bolt's process until it gets one ack or fail, and accepts no second one.
  * A bolt may give none, or several. This class turns what the bolt does into exactly one message for
- * each tuple (docs/decisions/112).
+ * each tuple (docs/design/multilang.md).
  */
 import type { ChildMessage } from "../../../platform/wire/multilang/index.ts";
 import type { ChildTuple } from "./child-outputs.ts";

@@ -1,4 +1,4 @@
-/** Reads what topologies have stored, for all who look (docs/decisions/151). A caller never names an address. */
+/** Reads what topologies have stored, for all who look (docs/design/views.md). A caller never names an address. */
 import type { Runtime } from "../../../runtime/index.ts";
 import { isAddressOf } from "../../../runtime/index.ts";
 import {

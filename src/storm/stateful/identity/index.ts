@@ -1,6 +1,6 @@
 /**
  * A second entry point: which states a topology has, and whether each fits the position of
- * its sources (docs/decisions/110).
+ * its sources (docs/design/state.md).
  */
 export { compareIdentities, parseIdentity, type StateIdentity, type StateVerdict } from "./compare.ts";
 export { inheritStateConf } from "./inherit.ts";

@@ -1,6 +1,6 @@
 /**
  * These bolts have windows and a state that survives their worker.
- * Source: BaseStatefulWindowedBolt of Storm 2.8; decision 043 tells the differences.
+ * Source: BaseStatefulWindowedBolt of Storm 2.8; docs/design/state.md tells the differences.
  */
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import type { IRichBolt } from "../../topology/index.ts";

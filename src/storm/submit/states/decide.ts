@@ -1,5 +1,5 @@
 /**
- * Decides what a submit without `--from` does with the states of its topology (docs/decisions/110). It builds on the
+ * Decides what a submit without `--from` does with the states of its topology (docs/design/state.md). It builds on the
  * verdicts of `stateful/identity/compare.ts`, so read that file first. This code is pure.
  *
  * A word count has read 100 lines, and is submitted again:

@@ -1,6 +1,6 @@
 /**
  * Asks nimbus to run a topology on the host that has its data.
- * It is the rebalance that a user could type (docs/decisions/069).
+ * It is the rebalance that a user could type (docs/design/state.md).
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";

@@ -1,5 +1,5 @@
 /**
- * Gives executors of a worker to further threads, before they are prepared (docs/decisions/058).
+ * Gives executors of a worker to further threads, before they are prepared (docs/design/workers.md).
  * `storm-lab.worker.threads` spreads all of them. Without it, only bolts that compute are spread,
  * and a worker whose components are light keeps its one thread.
  */
@@ -58,7 +58,7 @@ export class WorkerThreads {
   #declared: BoltExecutor[] = [];
   /**
    * The executors of Trident's Kafka sources that have several in this worker. They are withheld, and get threads
-   * without a trial, since their first calls tell nothing of a backlog (docs/decisions/146).
+   * without a trial, since their first calls tell nothing of a backlog (docs/design/workers.md).
    */
   #kafkaSources: BoltExecutor[] = [];
   #state: ThreadState = { started: false, active: false, debug: new Map() };

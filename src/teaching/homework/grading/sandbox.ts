@@ -1,7 +1,7 @@
 /**
  * Starts storm-lab for other people's code. On Linux it gets namespaces of its own, which need no root:
  * it sees the system's programs and storm-lab, a copy of one submission, one input, and no network.
- * Decision 082 gives the reasons. Source: user_namespaces(7), pivot_root(2), and util-linux 2.38.
+ * docs/design/homework.md gives the reasons. Source: user_namespaces(7), pivot_root(2), and util-linux 2.38.
  */
 
 import { defineError, exitCodes, getErrorMessage, quoteShellArg } from "../../../platform/base/index.ts";

@@ -1,6 +1,6 @@
 /**
  * Gives a run its own overlay of this machine's files, and reads what its tasks have written there.
- * Decision 123 says why.
+ * docs/design/check.md says why.
  */
 import { join, relative, resolve } from "../../../platform/base/paths.ts";
 import { type FileSystem, readTextIfExists } from "../../../runtime/index.ts";

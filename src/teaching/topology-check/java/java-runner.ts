@@ -1,4 +1,4 @@
-/** Runs a topology in Java for a check: in Apache Storm's own workers. Decisions 081 and 121 say how. */
+/** Runs a topology in Java for a check: in Apache Storm's own workers. docs/design/check.md says how. */
 
 import {
   type BuildEvent,

@@ -1,5 +1,5 @@
 /**
- * Decides which runs of a check get warm Java processes, and which waits it can skip. Decision 121 says why.
+ * Decides which runs of a check get warm Java processes, and which waits it can skip. docs/design/check.md says why.
  * This code is pure.
  */
 import type { ProgramCode } from "../../../java/index.ts";

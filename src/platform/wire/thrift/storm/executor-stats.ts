@@ -46,7 +46,7 @@ export const ExecutorStats = struct("ExecutorStats", {
   transferred: required(2, byStream(i64)),
   specific: required(3, ExecutorSpecificStats),
   rate: required(4, double),
-  /** Storm has no such field, and skips it (docs/decisions/058). */
+  /** Storm has no such field, and skips it (docs/design/workers.md). */
   thread: optional(1000, ExecutorThread),
   /** storm-lab only: for so many seconds, tuples of this spout have failed and none was acked. */
   failing_secs: optional(1001, i32),

@@ -48,7 +48,7 @@ import stormlab.bytecode.Methods;
 
 /**
  * Lets Java's own classes for files ask RedirectedFiles first. So the calls of libraries reach the overlay, too. See
- * decision 123.
+ * docs/design/check.md.
  */
 public final class FileAgent implements ClassFileTransformer {
     /** The classes that are still to be changed. The first rule that matches a method counts. */

@@ -12,7 +12,9 @@ import org.apache.storm.topology.OutputFieldsDeclarer;
 import org.apache.storm.topology.base.BaseRichSpout;
 import stormlab.check.KafkaSource.Partition;
 
-/** Takes the place of a KafkaSpout. It emits the recorded records, and commits after each ack. See decision 130. */
+/**
+ * Takes the place of a KafkaSpout. It emits the recorded records, and commits after each ack. See docs/design/check.md.
+ */
 final class RecordedSpout extends BaseRichSpout {
     private static final long serialVersionUID = 1L;
 

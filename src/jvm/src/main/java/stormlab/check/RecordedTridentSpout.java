@@ -13,8 +13,8 @@ import stormlab.check.KafkaSource.Partition;
 import stormlab.reflect.Reflection;
 
 /**
- * Takes the place of Trident's spouts for Kafka. It relies on the check, which runs one batch at a time. See decision
- * 130.
+ * Takes the place of Trident's spouts for Kafka. It relies on the check, which runs one batch at a time. See
+ * docs/design/check.md.
  */
 @SuppressWarnings("unchecked") // Storm's ICommitterTridentSpout.Emitter extends a raw type.
 final class RecordedTridentSpout implements ICommitterTridentSpout<Object> {

@@ -39,8 +39,8 @@ import stormlab.channel.Json;
 import stormlab.reflect.Reflection;
 
 /**
- * Adapts the components of Trident to a check. The private fields that it uses are those of Storm 2.8. See decision
- * 122.
+ * Adapts the components of Trident to a check. The private fields that it uses are those of Storm 2.8. See
+ * docs/design/check.md.
  */
 final class Trident {
     /**

@@ -13,7 +13,7 @@ import org.apache.storm.utils.Utils;
 
 /**
  * Lets one Java run worker after worker. The process ends whenever the end of a worker might differ from {@code kill
- * -9}. See decision 121.
+ * -9}. See docs/design/check.md.
  */
 final class WarmProcess {
     /** The threads of a killed worker have so long to stop. */

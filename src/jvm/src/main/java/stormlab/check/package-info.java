@@ -1,5 +1,5 @@
 /**
- * The Java side of {@code storm-lab check}. See decisions 081 and 121.
+ * The Java side of {@code storm-lab check}. See docs/design/check.md.
  *
  * <p>{@link stormlab.check.Capture} runs the user's {@code main} up to its submission.
  * {@link stormlab.check.CheckWorker} then runs the topology in Storm's own worker, once for each scenario. Each spout

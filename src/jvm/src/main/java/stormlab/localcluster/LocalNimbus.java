@@ -53,8 +53,8 @@ import stormlab.standins.ZooKeeperStandIn;
 import stormlab.waits.BoltWait;
 
 /**
- * Runs a program's topologies in Storm's own workers, without daemons. It takes the launcher's arguments. Decision 126
- * says why.
+ * Runs a program's topologies in Storm's own workers, without daemons. It takes the launcher's arguments.
+ * docs/design/java.md says why.
  */
 public final class LocalNimbus extends NimbusStandIn {
     /** The slots of Storm's LocalCluster. */

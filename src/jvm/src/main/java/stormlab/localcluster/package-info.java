@@ -1,2 +1,2 @@
-/** Adapts Storm's LocalCluster to a local run, or replaces its daemons. See decision 126. */
+/** Adapts Storm's LocalCluster to a local run, or replaces its daemons. See docs/design/java.md. */
 package stormlab.localcluster;

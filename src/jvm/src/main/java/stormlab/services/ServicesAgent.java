@@ -30,7 +30,8 @@ import org.objectweb.asm.Type;
 import stormlab.bytecode.Methods;
 
 /**
- * Puts a few instructions at the start of some methods of Java and of the services' clients. Decision 128 says why.
+ * Puts a few instructions at the start of some methods of Java and of the services' clients. docs/design/services.md
+ * says why.
  *
  * <p>needs/mapping.ts and agent-options.ts set its system properties:
  *

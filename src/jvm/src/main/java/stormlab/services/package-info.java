@@ -1,2 +1,2 @@
-/** A Java agent that leads a program's clients to the services that storm-lab runs. See decision 128. */
+/** A Java agent that leads a program's clients to the services that storm-lab runs. See docs/design/services.md. */
 package stormlab.services;

@@ -17,7 +17,7 @@ import stormlab.standins.NimbusStandIn;
 
 /**
  * Gives the topologies of a program's LocalCluster to the real cluster, where they stay. It takes the launcher's
- * arguments. Decision 129 says why.
+ * arguments. docs/design/java.md says why.
  */
 public final class Submitter extends NimbusStandIn {
     /** Such a program mostly sleeps after its submission. It has this long to submit a further topology. */

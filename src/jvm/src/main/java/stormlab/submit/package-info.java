@@ -1,2 +1,2 @@
-/** The Java side of {@code storm-lab submit} and {@code storm-lab run}. See decision 129. */
+/** The Java side of {@code storm-lab submit} and {@code storm-lab run}. See docs/design/java.md. */
 package stormlab.submit;
