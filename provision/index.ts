@@ -1,6 +1,6 @@
 /**
- * Creates, changes and observes clusters on machines: their folders, their processes, and the plan from the present
- * state to the wanted one.
+ * Creates, changes and observes clusters on machines: their folders, their processes, and the plan from the current
+ * state to the desired state.
  */
 import type { ContainersOptions, RemoveContainersOptions } from "./hosts/containers/containers.ts";
 import type { KeySetup } from "./hosts/ssh/key-setup.ts";
@@ -143,7 +143,7 @@ export async function loadClusterJsonSchema(): Promise<unknown> {
   return (await import("./cluster/cluster-schema.ts")).buildClusterJsonSchema();
 }
 
-/** Gives each node a container, or finds it. The code for it is loaded only when it is used. */
+/** Finds or creates each node's container. The implementation is loaded lazily. */
 export async function openContainers(options: ContainersOptions): Promise<Host[]> {
   const { makeContainers, reachContainer } = await import("./hosts/containers/containers.ts");
   await makeContainers(options);
@@ -155,7 +155,7 @@ export async function removeContainers(cluster: string, options: RemoveContainer
   return (await import("./hosts/containers/containers.ts")).removeContainers(cluster, options);
 }
 
-/** Logs in to a machine. The code for it is loaded only when it is used. */
+/** Logs in to a machine over SSH. The implementation is loaded lazily. */
 export async function openSshHost(options: SshHostOptions): Promise<Host> {
   return (await import("./hosts/ssh/ssh-host.ts")).openSshHost(options);
 }

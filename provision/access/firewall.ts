@@ -20,7 +20,7 @@ interface ScriptRun {
   readonly output: string;
 }
 
-/** Changes nothing. */
+/** Returns the state of the firewall rules without changing them. */
 export async function checkFirewall(context: ProvisionContext, layout: ClusterLayout): Promise<FirewallState> {
   const codes = (await runEverywhere(context, layout, "check")).map(({ code }) => code);
   if (codes.length === 0 || codes.some((code) => code !== 0 && code !== firewallAppliedCode)) return "none";
@@ -36,8 +36,8 @@ export async function applyFirewall(context: ProvisionContext, layout: ClusterLa
 }
 
 /**
- * Makes the rules on this machine follow the cluster, if somebody has applied them. `layout`: this machine's part.
- * `isRemoved`: the cluster leaves the machine. Rejects with SL-FIREWALL.
+ * Updates this machine's firewall rules to match `layout`, if the rules were applied before. `isRemoved` means that the
+ * cluster is being removed from the machine. Rejects with SL-FIREWALL.
  */
 export async function updateFirewall(runtime: Runtime, layout: ClusterLayout, isRemoved: boolean): Promise<void> {
   if ((await runtime.fs.stat(getFirewallMarkerPath(layout.folder))) === null) return;

@@ -1,6 +1,5 @@
 /**
- * Passes the connections to a port of this machine on to another port. With a `Net` over SSH, a browser so reaches a
- * cluster.
+ * Forwards a local port to another port. With a `Net` that tunnels through SSH, this lets a browser reach a cluster.
  */
 import { type ListenOptions, loopbackAddress, type Net, type Socket } from "../../src/runtime/index.ts";
 
@@ -12,8 +11,8 @@ export interface PortForward extends AsyncDisposable {
 const connectTimeoutMs = 10_000;
 
 /**
- * `onError` gets the reason for each connection that could not be passed on. `from`: where to listen. Default: on
- * loopback, at the same port number if it is free.
+ * Starts forwarding. `onError` is called for each connection that cannot be forwarded. `from` is the listen address.
+ * Default: loopback, with the target's port number if that port is free.
  */
 export async function forwardPort(
   net: Net,

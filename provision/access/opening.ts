@@ -1,4 +1,4 @@
-/** Finds out what a plan opens to other machines. This code is pure. */
+/** Determines whether a plan gives other machines new access to the cluster. This code is pure. */
 import { readJson } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { getAllowListPath, parseAllowList } from "../../src/runtime/index.ts";
@@ -8,8 +8,8 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import { listSteps, type Plan } from "../plan/actions.ts";
 
 /**
- * Returns what the person must agree to, such as `let in 192.168.1.50`. The file may be older than the cluster's list,
- * and name somebody who was removed since. Null means that the plan lets nobody in whom the cluster refuses now.
+ * Describes the new access that the user must confirm, such as `let in 192.168.1.50`, or returns null if there is none.
+ * An outdated cluster file may still list a source that has been removed from the allow list.
  */
 export function describeOpening(plan: Plan, { folder }: ClusterLayout): Text | null {
   const added = listWrites(plan, getAllowListPath(folder)).flatMap(({ before, text }) => {
@@ -21,10 +21,7 @@ export function describeOpening(plan: Plan, { folder }: ClusterLayout): Text | n
   return { en: `let in ${entries.join(", ")}`, zh: `允许 ${entries.join("、")} 连接` };
 }
 
-/**
- * True means that the plan gives a host its first daemons, or further ports.
- * Only then somebody may have to open a firewall.
- */
+/** Returns true if the plan adds listening ports to a host, which the user may have to open in a firewall. */
 export function opensPorts(plan: Plan, { folder }: ClusterLayout): boolean {
   return listWrites(plan, getNodePartPath(folder)).some(({ before, text }) => {
     const old = listPorts(before ?? "");
@@ -36,7 +33,7 @@ function listWrites(plan: Plan, path: string): { readonly before: string | null;
   return listSteps(plan).flatMap(({ action }) => (action.kind === "file" && action.path === path ? [action] : []));
 }
 
-/** `text`: that of a node.json. A damaged one has no ports. */
+/** Returns the ports in the text of a node.json, or none if the text is invalid. */
 function listPorts(text: string): number[] {
   try {
     return (readJson(text) as ClusterLayout).daemons.flatMap(({ ports }) => ports.map(({ port }) => port));

@@ -1,11 +1,14 @@
-/** The daemon that joins a node's loopback to the services on node1. See docs/design/services.md. */
+/**
+ * The daemon that forwards a node's loopback ports to the services on node1. See
+ * docs/design/services.md.
+ */
 import { getErrorMessage } from "../../src/platform/base/index.ts";
 import { type Runtime, Scope, waitForAbort } from "../../src/runtime/index.ts";
 import { servicePorts, serviceTitles } from "../../src/services/index.ts";
 import type { ProxyConfig } from "../cluster/service-daemons.ts";
 import { forwardPort } from "./forward-port.ts";
 
-/** Clients try again many times a second while a service is down. */
+/** Warnings are rate-limited because clients retry many times a second while a service is down. */
 const warningIntervalMs = 10_000;
 
 /** Runs until the signal is aborted. `runtime` must have the cluster's allow list. Rejects if a port is taken. */

@@ -1,7 +1,4 @@
-/**
- * Carries what Maven needs to build the projects of `new java` and of the labs.
- * `mvn package` then works without a network.
- */
+/** Bundles the Maven dependencies of the labs and of `new java` projects, so that `mvn package` works offline. */
 import { dirname, join } from "../../src/platform/base/paths.ts";
 import { copyFolder, createTemporaryFolder, listFiles } from "../../src/runtime/index.ts";
 import {
@@ -18,12 +15,12 @@ import type { Installation } from "./installation.ts";
 
 export const mavenInBundle = "maven";
 
-/** Maven 3.8 adds this library to the plugin that runs tests. A newer Maven would not fetch it for the class. */
+/** Maven 3.8 needs this library to run tests. It is listed explicitly because a newer Maven would not download it. */
 const forOlderMaven = `<dependencies><dependency>
 <groupId>org.codehaus.plexus</groupId><artifactId>plexus-utils</artifactId><version>1.1</version>
 </dependency></dependencies>`;
 
-/** An editor looks for the libraries of the labs' poms in Maven's repository. */
+/** The labs' dependencies, which IDEs look up in the local Maven repository. */
 const ofLabs = Object.values(librarySets)
   .flatMap(({ declared }) => [...declared])
   .map(
@@ -38,8 +35,8 @@ export async function canRunMaven({ runtime }: ProvisionContext): Promise<boolea
 }
 
 /**
- * Returns the source file for each path in the bundle. The labs' libraries need no Maven.
- * `hasMaven`: the files for `mvn package` come along too. Throws SL-APACHE-MAVEN.
+ * Maps each path in the bundle to its source file. The labs' libraries are always included, and the files for `mvn
+ * package` only if `hasMaven` is true. Throws SL-APACHE-MAVEN.
  */
 export async function listMavenFiles(
   context: ProvisionContext,
@@ -47,13 +44,13 @@ export async function listMavenFiles(
   hasMaven: boolean,
 ): Promise<[string, string][]> {
   const files = hasMaven ? await buildProject(context, packageFolder) : new Map<string, string>();
-  // storm-lab takes its pinned jars from that repository, too. Beside Storm, Maven has chosen other versions of some.
+  // storm-lab also reads its pinned jars from this repository, and Maven may have resolved different versions.
   for (const set of Object.values(librarySets))
     for (const [path, file] of await getLibrarySet(context.runtime, context.home, set, () => {})) files.set(path, file);
   return [...files].map(([path, file]) => [`${mavenInBundle}/${path}`, file]);
 }
 
-/** Builds the project with a repository of its own, which stays for the next export. Returns its files by path. */
+/** Builds the project with a separate Maven repository, which is cached, and returns the repository's files by path. */
 async function buildProject({ runtime, home }: ProvisionContext, packageFolder: string): Promise<Map<string, string>> {
   const { fs } = runtime;
   const repository = `${home}/apache/maven-repository`;
@@ -69,19 +66,19 @@ async function buildProject({ runtime, home }: ProvisionContext, packageFolder: 
         .replace("maven-surefire-plugin</artifactId>", `$&${forOlderMaven}`),
     ),
   );
-  // Maven fetches what runs tests even when no test has this tag.
+  // Maven downloads the test runner even when no test has this tag.
   const options = ["-B", "-q", "-U", "-f", project, `-Dmaven.repo.local=${repository}`, "-Dgroups=nothing"];
   // The profile's plugin tells a student with JDK 8 what to change.
   const run = await runTool(runtime, "mvn", [...options, "-Pold-jdk", "clean", "package"]);
   if (run?.code !== 0) throw notBuiltError(describeMavenFailure(run));
-  // The other files say where each one came from. A Maven with another mirror would then download it again.
+  // Skip the metadata that records each artifact's origin, or a Maven with another mirror would download it again.
   const paths = (await listFiles(fs, repository)).filter((path) => /\.(jar|pom)$/.test(path));
   return new Map(paths.sort().map((path) => [path, join(repository, path)]));
 }
 
 /**
- * Adds the files that this user's Maven lacks to its repository, and returns that folder.
- * Null means that the bundle has no such files. `staged`: a folder with the bundle's files.
+ * Copies missing artifacts from the unpacked bundle in `staged` to the user's Maven repository. Returns the
+ * repository's folder, or null if the bundle has no Maven files.
  */
 export async function installMavenFiles(
   { runtime }: ProvisionContext,
@@ -91,7 +88,7 @@ export async function installMavenFiles(
   const carried = await listFiles(fs, join(staged, mavenInBundle));
   if (carried.length === 0) return null;
   let repository = (await readMavenSettings(runtime)).localRepository;
-  // Maven's options may name another folder. Maven tells it, and then finds no project in ours.
+  // Maven's options may move the repository. Maven prints the location before it fails for lack of a project.
   await runTool(runtime, "mvn", ["-B", "-o", "-X", "-f", packageFolder], (line) => {
     repository = /Using local repository at (.+)$/.exec(line)?.[1] ?? repository;
   });

@@ -1,6 +1,6 @@
 /**
- * Carries the pinned packages for the machine that imports the bundle, and for its nodes.
- * A system without a pinned JDK gets Eclipse Temurin's archive.
+ * Bundles the pinned packages for the machine that imports the bundle, and for its nodes. A system without a pinned JDK
+ * gets Eclipse Temurin's archive.
  */
 import { basename, relative } from "../../src/platform/base/paths.ts";
 import { allServices, getService } from "../../src/services/index.ts";
@@ -26,21 +26,23 @@ import {
 } from "../../src/tools/index.ts";
 import { type ClusterSpec, getTraits, type ProvisionContext } from "../index.ts";
 
-/** A package has the same path in a bundle as below STORM_LAB_HOME. These are its possible first folders. */
+/** The bundle's top-level folders that contain packages. Paths are the same as under STORM_LAB_HOME. */
 export const packagesInBundle = [getDownloadsFolder, getJdksFolder].map((getFolder) => basename(getFolder("")));
 
 export interface PackageRequest {
-  /** Node's name for the importing machine. Its nodes are taken to have Linux on the same processor. */
+  /**
+   * The importing machine's platform, such as `win32-x64`. Its nodes are assumed to run Linux on the same processor.
+   */
   readonly system: string;
-  /** True means all that the labs need, on any target. */
+  /** Whether to include every package that the labs need, on any target. */
   readonly java: boolean;
-  /** True means a JDK, also for a system without a pinned one. */
+  /** Whether to include a JDK, even for a system that has no pinned JDK. */
   readonly jdk: boolean;
-  /** A cluster that must work there. */
+  /** A cluster whose packages must be included. */
   readonly spec: ClusterSpec | null;
 }
 
-/** Returns the source file for each path in the bundle. The files stay for the next export. Throws SL-DOWNLOAD. */
+/** Maps each path in the bundle to its source file. Downloads are cached for the next export. Throws SL-DOWNLOAD. */
 export async function fetchPackageFiles(
   { runtime, home }: ProvisionContext,
   request: PackageRequest,
@@ -68,8 +70,8 @@ function listSetNames({ java, jdk, spec }: PackageRequest): PackageSetName[] {
 }
 
 /**
- * Installs the imported JDK for `system`, unless this machine has a Java that fits. It downloads nothing.
- * Returns the folder of the new JDK, or null. Throws SL-PACKAGE-INSTALL.
+ * Installs the imported JDK for `system`, unless this machine has a suitable Java. It downloads nothing. Returns the
+ * folder of the new JDK, or null. Throws SL-PACKAGE-INSTALL.
  */
 export async function installBundledJdk(
   { runtime, home }: ProvisionContext,

@@ -39,16 +39,15 @@ export async function packFor(
   packs: Map<string, string>,
 ): Promise<void> {
   for (const software of createSite(provisionContext, await resolveClusterLayout(provisionContext, spec)).software) {
-    // If a program is given as a folder, its owner puts it onto the other machine too.
+    // A program that is configured as a folder is not bundled; the user must copy it.
     if (getSoftwareKind(software.source) !== "folder") await pack(provisionContext, software, packs);
   }
 }
 
 /**
- * Packs the Apache Storm that runs Java topologies, like `packFor`: the usual one, which `local` and the labs use,
- * and the one that a cluster has chosen. That is the cluster of `clusterFile`; without a file,
- * each cluster of this machine. The jar of Storm 1 comes along, since the compiler needs it for old sources.
- * So does Kafka, which needs Java too.
+ * Like `packFor`, but packs the software for Java topologies: the default Apache Storm, and the version configured in
+ * `clusterFile` (or, without a file, in each local cluster). Also packs Kafka, and the Storm 1 jar that is needed to
+ * compile old sources.
  */
 export async function packStorm(
   provisionContext: ProvisionContext,

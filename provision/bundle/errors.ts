@@ -98,7 +98,7 @@ export const bundleNotNeededError = defineError({
   }),
 });
 
-/** `output`: the first line of the program that has failed. Null means that it is not installed. */
+/** `output` is the first line that the failed program printed, or null if the program is not installed. */
 export function nodeUnavailableError(system: string, output: string | null): StormLabError {
   return bundleLacksError({
     what: { en: `the Node for ${system} could not be fetched`, zh: `无法下载 ${system} 的 Node` },

@@ -23,7 +23,7 @@ export interface ImportResult {
   readonly folder: string | null;
   /** The number of files in the folder. */
   readonly files: number;
-  /** The folders of Apache's programs that the bundle has carried. */
+  /** The folders of the Apache programs that were in the bundle. */
   readonly software: readonly string[];
   /** The number of packages for nodes, such as those of the JDK and Redis. */
   readonly packages: number;
@@ -46,7 +46,7 @@ export async function importBundle(
   const { fs } = installation;
   if (folder !== null && !(await isFree(fs, folder))) throw pathOccupiedError(folder);
   await using cleanup = new AsyncDisposableStack();
-  /** Each part waits on the disk where it belongs, so that a rename installs it. */
+  /** Stages each part on the same disk as its destination, so that it can be installed with a rename. */
   const stage = async (path: string): Promise<string> => {
     for (const abandoned of await listAbandonedPaths(runtime, path)) await fs.remove(abandoned);
     return cleanup.adopt(getPartialPath(runtime, path), (partial) => fs.remove(partial));
@@ -65,7 +65,7 @@ export async function importBundle(
     // A rename replaces an empty folder, and fails if somebody has put a file there meanwhile.
     if (program !== null) await fs.rename(program.partial, program.folder);
     const files = folder === null ? 0 : (await listFiles(fs, folder)).length;
-    // The rest is of use even if this fails.
+    // The JDK is installed last, because the other parts are usable even if this step fails.
     const jdk = packages === 0 ? null : await installBundledJdk(context, installation.system, signal);
     return { folder, files, software, packages, maven, jdk };
   } catch (error) {
@@ -77,7 +77,7 @@ function isProgramFile(path: string): boolean {
   return ![softwareInBundle, mavenInBundle, ...packagesInBundle].some((folder) => path.startsWith(`${folder}/`));
 }
 
-/** The list of checksums in the program's folder names only the files there. */
+/** Filters the checksum list down to the files in the program's folder. */
 function keepProgramChecksums(file: BundledFile): BundledFile {
   if (file.path !== checksumsFile) return file;
   const kept = [...parseSha256Sums(Buffer.concat(file.chunks).toString("utf8"))].filter(([path]) =>
@@ -91,7 +91,7 @@ async function writeFile(runtime: Runtime, folder: string, { path, mode, chunks 
   await writeChunks(runtime, `${folder}/${path}`, chunks, { mode });
 }
 
-/** Returns their number. */
+/** Moves the staged packages into STORM_LAB_HOME, and returns how many there are. */
 async function movePackages({ runtime: { fs }, home }: ProvisionContext, staged: string): Promise<number> {
   const paths = (await listFiles(fs, staged)).filter((path) => packagesInBundle.includes(path.split("/")[0] ?? ""));
   for (const path of paths) {

@@ -1,4 +1,4 @@
-/** Carries storm-lab to machines without a network, in one archive. */
+/** Exports and imports bundles: archives that install storm-lab on offline machines. */
 export { exportBundle } from "./export.ts";
 export { importBundle } from "./import.ts";
 export type { Installation } from "./installation.ts";

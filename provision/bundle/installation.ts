@@ -8,9 +8,6 @@ export interface Installation {
   readonly system: string;
   /** The executable, if storm-lab runs as a single file. Null means that it is an npm package. */
   readonly singleFile: string | null;
-  /**
-   * Writes the archive, the unpacked program and Maven's files.
-   * Other users may need them, unlike the files of a cluster.
-   */
+  /** The file system for the archive, the unpacked program and Maven's files, which other users may need to read. */
   readonly fs: FileSystem;
 }

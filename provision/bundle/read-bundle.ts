@@ -1,4 +1,4 @@
-/** Reads and checks a bundle. It holds one file at a time, since a bundle is larger than a small machine's memory. */
+/** Reads and verifies a bundle one file at a time, because a whole bundle may not fit in memory. */
 import { createHash } from "node:crypto";
 import { pipeline } from "node:stream";
 import { buffer } from "node:stream/consumers";
@@ -20,7 +20,7 @@ export interface BundledFile {
 
 export const checksumsFile = "SHA256SUMS";
 
-/** The largest bundle has less than 2 GB. */
+/** The size limit. The largest real bundle is under 2 GB. */
 const bytesMax = 4 * 1024 ** 3;
 
 /** Yields the files. They are verified only when the iteration has ended. Throws SL-BUNDLE-DAMAGED. */

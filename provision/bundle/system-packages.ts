@@ -1,6 +1,6 @@
 /**
- * Fetches the packages that only one system installs, for its bundle: Node, and on Windows koffi.
- * All other packages are the same everywhere: zeromq has the native parts of all systems.
+ * Downloads the platform-specific packages for a bundle: Node, and koffi on Windows. All other packages are portable;
+ * zeromq ships native binaries for every platform.
  */
 import { gunzipSync } from "node:zlib";
 import packageFile from "../../package.json" with { type: "json" };
@@ -18,8 +18,8 @@ export interface FetchedPackages extends AsyncDisposable {
 const versions: Readonly<Record<string, string>> = packageFile.optionalDependencies;
 
 /**
- * Returns the versions by name, and none for a system whose Node is not carried.
- * `system` is Node's name, such as `darwin-arm64`.
+ * Returns the versions of the platform-specific packages by name, or none if Node is not bundled for `system`, such as
+ * `darwin-arm64`.
  */
 export function listSystemPackages(system: string): Map<string, string> {
   const { koffi } = packageFile.optionalDependencies;
@@ -30,7 +30,7 @@ export function listSystemPackages(system: string): Map<string, string> {
   return new Map([node, ["koffi", koffi], [`@koromix/koffi-${system}`, koffi]]);
 }
 
-/** True for a package that some system's bundle does without. */
+/** Returns true if the package is bundled only for some platforms. */
 export function isSystemPackage(name: string): boolean {
   return name in versions;
 }

@@ -11,10 +11,7 @@ import {
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { getTraits } from "./target-traits.ts";
 
-/**
- * Returns who may connect to a cluster, with ranges in place of `all`.
- * `addresses`: those of its nodes, as they know each other.
- */
+/** Builds a cluster's allow list, expanding `all` to address ranges. `addresses` are the nodes' internal addresses. */
 export function buildAllowList(spec: ClusterSpec, addresses: readonly string[]): AllowList {
   const { sharesMachine, createsMachines } = getTraits(spec);
   const hosts = sharesMachine ? [] : [...addresses, ...(createsMachines ? [gatewayName] : [])];
@@ -24,7 +21,7 @@ export function buildAllowList(spec: ClusterSpec, addresses: readonly string[]):
   return { cluster: spec.name, hosts, allow };
 }
 
-/** What `isAllowSource` accepts. */
+/** Describes a valid source, for error messages. */
 export const allowSourceRule: Text = {
   en: "a host name, an address, a range such as 192.168.1.0/24, or all",
   zh: "主机名、地址、192.168.1.0/24 这样的网段，或 all",
@@ -40,13 +37,13 @@ export interface AllowChange {
   readonly sources: readonly string[];
   /** Empty means every port. */
   readonly services: readonly ServiceName[];
-  /** True means that the sources lose these services. False means that they get them, and keep what they have. */
+  /** True revokes the sources' access to these services. False adds to their existing access. */
   readonly isRemoval: boolean;
 }
 
 /**
- * Returns the list after the change. Entries keep their order. An entry for every port that loses a service keeps the
- * other services, and loses the ports between the cluster's own processes.
+ * Returns the changed list, preserving order. Revoking one service from an entry that allows all ports leaves the other
+ * services allowed, but not the cluster's internal ports.
  */
 export function changeAllowEntries(entries: readonly AllowEntry[], change: AllowChange): AllowEntry[] {
   const { sources, services, isRemoval } = change;
@@ -85,7 +82,7 @@ export function intersectAllowEntries(entries: readonly AllowEntry[], others: re
   });
 }
 
-/** Returns the entries as cluster.yaml has them: one for every port is only its source. */
+/** Converts entries to their cluster.yaml form, in which an entry that allows all ports is a plain string. */
 export function toAllowValue(entries: readonly AllowEntry[]): (string | AllowEntry)[] {
   return entries.map((entry) => (entry.services === undefined ? entry.from : entry));
 }

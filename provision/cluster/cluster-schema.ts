@@ -1,7 +1,4 @@
-/**
- * Defines what cluster.yaml may contain. Only this file knows zod.
- * Commands that read or write cluster files load it; daemons never do.
- */
+/** Defines the schema of cluster.yaml. Only this file imports zod, and daemons never load it. */
 
 import * as z from "zod";
 import { pluralize } from "../../src/platform/base/index.ts";
@@ -23,7 +20,7 @@ import {
 import { findServerMistake } from "./external-servers.ts";
 import { countNodes } from "./layout.ts";
 
-/** One mistake: its place, and a sentence. */
+/** A validation error with its location. */
 export interface SchemaIssue {
   readonly path: readonly (string | number)[];
   readonly message: Text;
@@ -33,7 +30,7 @@ const mapping = encodeMessage({ en: "must be a mapping of keys to values", zh: "
 
 const highestPort = 65_535 - portsInBlock;
 
-/** The name becomes a folder, and a part of titles. */
+/** The cluster name is used as a folder name and in titles. */
 const name = z
   .string(encodeMessage({ en: "must be a string", zh: "必须是文本" }))
   .regex(
@@ -45,7 +42,7 @@ const name = z
   )
   .describe("The name of the cluster and of its folder.");
 
-/** A program that gets it as an argument must not take it for an option, or for two words. */
+/** A string that is safe as a command argument: it cannot be mistaken for an option or for two words. */
 const safeArgument = (message: string) => z.string(message).regex(/^[\w.:~/@%+][\w.:~/@%+-]*$/, message);
 const hostName = safeArgument(encodeMessage({ en: "must be the name or address of a host", zh: "必须是主机名或地址" }));
 
@@ -88,7 +85,7 @@ const serviceList = encodeMessage({
   zh: `必须是列表，可以写：${serviceNames.join("、")}`,
 });
 
-/** A source alone stands for an entry without services. A union would hide which part of an entry is wrong. */
+/** A plain source is shorthand for an entry without services. A zod union would hide which field is invalid. */
 const allowEntry = z.preprocess(
   (entry) => (typeof entry === "object" ? entry : { from: entry }),
   section({
@@ -274,7 +271,7 @@ export function checkClusterFile(value: unknown): ClusterSpec | readonly SchemaI
   }));
 }
 
-/** The union of a name and a server would hide which key of the server is wrong. */
+/** Extracts the specific issues from a failed union, which would otherwise hide which key of a server is invalid. */
 function explainServiceIssue(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
   if (issue.code !== "invalid_union" || issue.path[0] !== "services") return [issue];
   const ofKeys = (issue.errors[1] ?? []).filter(({ path }) => path.length > 0);
@@ -360,7 +357,10 @@ function formatObjectIssue(issue: { readonly code?: string; readonly keys?: read
   return encodeMessage({ en: `has the unknown key ${keys}`, zh: `里有未知的键 ${keys}` });
 }
 
-/** In braces, YAML reads `password:abc`, and the end of `password: a,bc`, as a key without a value. Hides it. */
+/**
+ * Formats an issue without leaking a password. Inside braces, YAML parses `password:abc`, and the end of `password:
+ * a,bc`, as a key without a value.
+ */
 function formatServerIssue(issue: Parameters<typeof formatObjectIssue>[0] & { readonly input?: unknown }): string {
   if (!issue.keys?.some((key) => (issue.input as Record<string, unknown>)[key] === null))
     return formatObjectIssue(issue);

@@ -1,4 +1,4 @@
-/** Describes a cluster as its owner has written it: the contents of cluster.yaml, with all defaults. */
+/** Defines the parsed contents of cluster.yaml, with defaults applied. */
 
 import type { AllowEntry } from "../../src/runtime/index.ts";
 import type { ServiceEntry } from "../../src/services/index.ts";
@@ -18,14 +18,14 @@ export interface SshHostSpec {
   readonly port?: number | undefined;
   /** The file of a private key. */
   readonly identityFile?: string | undefined;
-  /** The host through which this one is reached. */
+  /** The SSH jump host. */
   readonly proxyJump?: string | undefined;
 }
 
 /** `classroom`: short timeouts, which replace a dead worker within seconds. `storm`: Storm's own defaults. */
 export type Pace = "classroom" | "storm";
 
-/** Whose nimbus, supervisors and workers the cluster runs. */
+/** The implementation of nimbus, the supervisors and the workers. */
 export type Engine = "storm-lab" | "apache-storm";
 
 export interface ClusterSpec {
@@ -42,7 +42,7 @@ export interface ClusterSpec {
     readonly memory?: string | undefined;
     /** The number of processors; 0.5 is half of one. */
     readonly cpus?: number | undefined;
-    /** An image that the engine has. Absent means that storm-lab makes one from this machine's files. */
+    /** An existing container image. Absent means that storm-lab builds its own image. */
     readonly image?: string | undefined;
     /** Folders of this machine that every node sees, each as `SOURCE:TARGET` or `SOURCE:TARGET:ro`. */
     readonly mounts?: readonly string[] | undefined;
@@ -56,7 +56,7 @@ export interface ClusterSpec {
     readonly servers: number;
     /** `apache`: the servers run Apache ZooKeeper. */
     readonly engine: "storm-lab" | "apache";
-    /** `host:port` of servers that somebody else runs. The cluster then has none of its own. */
+    /** The `host:port` of external ZooKeeper servers, which are used instead of starting any. */
     readonly existing: readonly string[];
   };
   readonly nimbus: { readonly count: number };
@@ -65,9 +65,9 @@ export interface ClusterSpec {
     /** How many worker processes each supervisor may run. */
     readonly slots: number;
   };
-  /** They run on the first nodes, one on each. */
+  /** The UI servers, one per node starting at node1. */
   readonly drpc: { readonly count: number };
-  /** They run on the first nodes, one on each. */
+  /** The DRPC servers, one per node starting at node1. */
   readonly ui: { readonly count: number };
   /**
    * `file`: `up` writes files for Prometheus and Grafana.
@@ -80,7 +80,7 @@ export interface ClusterSpec {
    * Where Apache's programs come from, if the cluster needs any: a version, the path or URL of an archive, or a folder.
    */
   readonly apache: { readonly storm: string; readonly zookeeper: string };
-  /** Keys of storm.yaml for every daemon. They override those of the pace. */
+  /** storm.yaml settings for every daemon. They override the settings implied by `pace`. */
   readonly storm: Readonly<Record<string, unknown>>;
 }
 
@@ -103,7 +103,7 @@ export const defaultSpec: ClusterSpec = {
   storm: {},
 };
 
-/** Returns the number of supervisors when the file names none: with hosts, one on each after the first. */
+/** Returns the default number of supervisors. With hosts, every host but the first gets one. */
 export function getDefaultSupervisorCount({
   target,
   hosts,
@@ -128,7 +128,7 @@ export function needsMoreMachines({ target, engine, nimbus }: ClusterSpec): bool
   return getTraits({ target }).sharesMachine && engine === "apache-storm" && nimbus.count > 1;
 }
 
-/** `zookeeper: apache` is short for three servers of that engine. `value`: the parsed file. */
+/** Returns true if the parsed file uses `zookeeper: apache`, the shorthand for three Apache ZooKeeper servers. */
 export function isShortZooKeeper(value: unknown): value is { readonly zookeeper: "apache" } {
   return typeof value === "object" && value !== null && "zookeeper" in value && value.zookeeper === "apache";
 }

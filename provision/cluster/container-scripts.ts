@@ -1,17 +1,17 @@
 /**
- * Makes start-all.sh and stop-all.sh for the machine that runs a cluster in containers. They call storm-lab, since it
- * finds the engine without the command `docker`. This code is pure.
+ * Generates start-all.sh and stop-all.sh for a cluster in containers. The scripts call storm-lab, because it can reach
+ * the container engine without the `docker` command. This code is pure.
  */
 import { buildProgramLines } from "./scripts.ts";
 
-/** `program`: the command that starts storm-lab. The script also makes or starts the containers. */
+/** Returns start-all.sh, which also creates or starts the containers. `program` is the storm-lab command. */
 export function startContainersScript(cluster: string, program: readonly string[]): string {
   return `${buildHead("Starts the containers and daemons", cluster, program)}
 run up --file "$here/cluster.yaml"
 `;
 }
 
-/** The containers go on running, like hosts, and keep their data. */
+/** Returns stop-all.sh, which stops the daemons but leaves the containers running with their data. */
 export function stopContainersScript(cluster: string, program: readonly string[]): string {
   return `${buildHead("Stops the daemons and workers", cluster, program)}
 # Nimbus ends first, so that every worker keeps its slot.

@@ -2,7 +2,7 @@
 import { editYaml, parseYaml } from "../../src/storm/conf/index.ts";
 import { isShortZooKeeper } from "./cluster-spec.ts";
 
-/** The text must parse. The short form `zookeeper: apache` is written out when another key is added to it. */
+/** Sets one value in valid YAML text. The shorthand `zookeeper: apache` is expanded when a key is added under it. */
 export function editClusterFile(text: string, path: readonly string[], value: unknown): string {
   const [part, key] = path;
   if (part !== "zookeeper" || key === undefined || !isShortZooKeeper(parseYaml(text).value))

@@ -14,12 +14,12 @@ import type { DesiredFile } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { getTraits } from "./target-traits.ts";
 
-/** Daemons and workers get this path as STORM_LAB_SERVERS. `folder`: that of the cluster. */
+/** Returns the file in the cluster's `folder` whose path daemons and workers receive as STORM_LAB_SERVERS. */
 export function getServersFilePath(folder: string): string {
   return `${folder}/conf/servers.json`;
 }
 
-/** No daemon has it among its `configFiles`, so a change restarts nothing. */
+/** Builds the list of external servers. It is in no daemon's `configFiles`, so changing it causes no restart. */
 export function buildServersFile({ services }: ClusterSpec, folder: string): DesiredFile {
   const endpoints = Object.fromEntries(listExternalServers(services).map((each) => [each.name, toEndpoint(each)]));
   return { path: getServersFilePath(folder), text: `${JSON.stringify(endpoints, null, 2)}\n`, isPrivate: true };
@@ -42,12 +42,12 @@ export function findServerMistake(spec: ClusterSpec, server: ExternalServer): Te
   };
 }
 
-/** `text`: that of a cluster.yaml. */
+/** Returns true if the text of a cluster.yaml contains a password for a service. */
 export function hasServicePassword(text: string): boolean {
   return listPasswordPaths(text).length > 0;
 }
 
-/** Returns the text of a cluster.yaml as it may be shown. */
+/** Returns the text of a cluster.yaml with the service passwords masked. */
 export function hideServicePasswords(text: string): string {
   return listPasswordPaths(text).reduce((before, path) => editYaml(before, path, hiddenText), text);
 }

@@ -1,12 +1,12 @@
 /**
- * Each cluster's folder contains its cluster.yaml. When the owner keeps the file elsewhere, this one is a copy,
- * and says so in its first line. This code is pure.
+ * Handles the cluster.yaml in a cluster's folder. If the user keeps the original elsewhere, the first line marks this
+ * file as a copy. This code is pure.
  */
 
-/** The text of a cluster file and its place. */
+/** The text of a cluster file and its path. */
 export interface ClusterFile {
   readonly text: string;
-  /** The file that the owner keeps and changes. Null means that there is only the one in the cluster's folder. */
+  /** The path of the user's original file. Null means that the file exists only in the cluster's folder. */
   readonly source: string | null;
   /** True means that the text must also be written to `source`. */
   readonly isEdited?: boolean;

@@ -62,7 +62,7 @@ function getPrivacy(clusterFile: string): Pick<DesiredFile, "isPrivate"> {
   return hasServicePassword(clusterFile) ? { isPrivate: true } : {};
 }
 
-/** No daemon has them among its `configFiles`, so a change restarts nothing. */
+/** Builds the access control files. They are in no daemon's `configFiles`, so changing them causes no restart. */
 function buildAccessFiles(layout: ClusterLayout): DesiredFile[] {
   const list = buildAllowList(
     layout.spec,
@@ -77,7 +77,7 @@ function buildAccessFiles(layout: ClusterLayout): DesiredFile[] {
   ];
 }
 
-/** On Windows, each script has a `.cmd` file beside it, which lets storm-lab do the same. */
+/** Builds the Windows `.cmd` equivalent of each script, which calls storm-lab. */
 function buildBatchFiles({ spec }: ClusterLayout, folder: string, program: readonly string[]): DesiredFile[] {
   if (shellKind === "posix") return [];
   const build = (name: string, comment: string, args: readonly string[]) => ({
@@ -110,7 +110,7 @@ function buildStormFiles(layout: ClusterLayout, node: Node): DesiredFile[] {
   ];
 }
 
-/** Returns the files of such a cluster on the machine that controls it. */
+/** Returns the files that the controlling machine keeps for a cluster on hosts or in containers. */
 export function buildClientFiles(
   layout: ClusterLayout,
   folder: string,
@@ -133,7 +133,7 @@ export function buildClientFiles(
   ];
 }
 
-/** Describes the node on this machine, for commands that run there. It is missing when all nodes share one machine. */
+/** Returns the path of the file that describes this machine's node. It does not exist if all nodes share a machine. */
 export function getNodePartPath(folder: string): string {
   return `${folder}/node.json`;
 }

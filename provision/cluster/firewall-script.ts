@@ -7,17 +7,16 @@ import { quoteShellArg } from "../../src/platform/base/index.ts";
 import { type AllowList, listAllowedSources, type ServiceName, serviceNames } from "../../src/runtime/index.ts";
 import type { Daemon } from "./layout.ts";
 
-/** `folder`: that of the cluster. */
 export function getFirewallScriptPath(folder: string): string {
   return `${folder}/firewall.sh`;
 }
 
-/** The script makes this file when it has applied its rules. Without it, storm-lab leaves the firewall alone. */
+/** Returns the marker that firewall.sh creates after applying its rules. Without it, storm-lab changes no rules. */
 export function getFirewallMarkerPath(folder: string): string {
   return `${folder}/run/firewall`;
 }
 
-/** `daemons`: those whose ports need the firewall. */
+/** Returns a firewall.sh that protects the ports of `daemons`. */
 export function buildFirewallScript(list: AllowList, daemons: readonly Daemon[]): string {
   const services = new Map<number, ServiceName | undefined>();
   for (const { role, ports } of daemons)
@@ -26,7 +25,7 @@ export function buildFirewallScript(list: AllowList, daemons: readonly Daemon[])
   const lines = [...services].map(([port, service]) =>
     ["close", port, ...listAllowedSources(list, service).map(quoteShellArg)].join(" "),
   );
-  // Names of chains have at most 28 letters.
+  // iptables limits chain names to 28 characters.
   const chain = `storm-lab-allow-${createHash("sha256").update(list.cluster).digest("hex").slice(0, 8)}`;
   return `#!/bin/sh
 # Closes the ports of Apache's daemons of the cluster ${list.cluster}, except for its hosts and its allow list. storm-lab wrote this file.
@@ -74,7 +73,6 @@ for each in $tables; do rule $each -E $new $chain; done
 }
 
 /**
- * `firewall.sh check` ends with it when the rules are in force; with 0 when they could be applied,
- * and otherwise with 1.
+ * The exit code of `firewall.sh check` if the rules are active. Otherwise it is 0 if they can be applied, or else 1.
  */
 export const firewallAppliedCode = 10;

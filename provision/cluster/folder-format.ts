@@ -1,4 +1,4 @@
-/** The file `format` has the format number of a cluster's folder, with the data of its daemons. */
+/** Checks the file `format`, which records the format version of a cluster's folder and of its daemons' data. */
 import { dataFormats, type Runtime, readTextIfExists, requireDataFormat } from "../../src/runtime/index.ts";
 import type { DesiredFile } from "../../src/tools/index.ts";
 
@@ -6,7 +6,7 @@ export function buildFormatFile(folder: string): DesiredFile {
   return { path: `${folder}/format`, text: `${dataFormats.clusterFolder}\n` };
 }
 
-/** Throws SL-DATA-FORMAT. A folder that `up` has not filled yet has no number, and is accepted. */
+/** Throws SL-DATA-FORMAT for an unsupported format. Accepts a new folder that has no format version yet. */
 export async function requireFolderFormat({ fs }: Runtime, folder: string): Promise<void> {
   const format = await readTextIfExists(fs, buildFormatFile(folder).path);
   if (format?.trim()) requireDataFormat("clusterFolder", format, folder);

@@ -9,11 +9,11 @@ import type { ClusterSpec } from "./cluster-spec.ts";
  */
 const memoryMb = { shared: 50, zookeeper: 30, nimbus: 40, supervisor: 35, drpc: 30, ui: 30, worker: 110 };
 /**
- * The same for Apache's programs. A worker in Java has further processes:
- * one that writes its log, and one for each component in TypeScript.
+ * Memory estimates for Apache's programs. A Java worker includes a log writer process, and one process for each
+ * TypeScript component.
  */
 const apacheMemoryMb = { ...memoryMb, zookeeper: 200, nimbus: 300, supervisor: 200, worker: 600 };
-/** The same for the services with little data, and for the proxy that each node then has. */
+/** Memory estimates for nearly empty services, and for the service proxy on each node. */
 const serviceMemoryMb = { ...tabulateServices((service) => service.memoryMb), proxy: 30 };
 
 export const countedRoles = ["zookeeper", "nimbus", "supervisor", "drpc", "ui", ...allServices, "proxy"] as const;
@@ -27,7 +27,7 @@ export interface Footprint {
   readonly fullMb: number;
 }
 
-/** `slots`: those of each supervisor. */
+/** `slots` is the number of slots per supervisor. */
 export function estimateFootprint(
   counts: Readonly<Partial<Record<(typeof countedRoles)[number], number>>>,
   slots: number,

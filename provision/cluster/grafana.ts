@@ -1,7 +1,7 @@
 /**
- * Makes two dashboards for Grafana. Where Apache Storm 3.2 has a name for a number, a query asks for that name
- * and for storm-lab's own, so the dashboards serve both. Source of the format: Grafana's dashboard JSON model,
- * schema version 39. This code is pure.
+ * Generates two Grafana dashboards. Where Apache Storm 3.2 has an equivalent metric, queries use both its name and
+ * storm-lab's, so the dashboards work with either. Format: Grafana's dashboard JSON model, schema version 39. This code
+ * is pure.
  */
 import { writeJson } from "../../src/platform/base/index.ts";
 
@@ -10,7 +10,7 @@ type Panel = readonly [title: string, unit: string, legend: string, ...queries: 
 
 const datasource = { type: "prometheus", uid: "$datasource" };
 const chosen = '{topology="$topology"}';
-/** Apache's workers also report ackers and their streams. */
+/** Excludes system components and streams, which Apache's workers also report. */
 const own = 'component!~"__.*",stream!~"__.*"';
 const chosenOwn = `{topology="$topology",${own}}`;
 
@@ -37,10 +37,7 @@ function createTopologyPanel(title: string, storms: string, ours: string): Panel
   return [title, "ops", "{{topology}}", ...queries.map((series) => buildRateQuery("topology", series))];
 }
 
-/**
- * A bolt counts a failed tuple, and its spout counts it again.
- * Only spouts have a complete latency, so this keeps their counts.
- */
+/** Counts failures at spouts only, because bolts count the same tuples. A complete latency identifies a spout. */
 function createFailedTreesPanel(): Panel {
   const buildSpoutQuery = (series: string, latencies: string) =>
     `sum by (topology) (rate(${series}[$__rate_interval]) and on (topology, component) ${latencies})`;
@@ -82,7 +79,7 @@ const topologyPanels: readonly Panel[] = [
   ],
 ];
 
-/** Apache's nimbus sends the numbers `summary_cluster_…` through a Pushgateway. */
+/** Apache's nimbus sends the metrics `summary_cluster_…` through a Pushgateway. */
 const clusterPanels: readonly Panel[] = [
   ["Supervisors", "short", "supervisors", "max(storm_cluster_supervisors)", "max(summary_cluster_num_supervisors)"],
   ["Topologies", "short", "topologies", "sum(storm_cluster_topologies)", "max(summary_cluster_num_topologies)"],
@@ -108,7 +105,7 @@ const clusterPanels: readonly Panel[] = [
   ["Memory", "bytes", "{{job}} {{instance}}", "process_resident_memory_bytes"],
 ];
 
-/** Returns the texts by file name. */
+/** Returns each dashboard's JSON by file name. */
 export function buildGrafanaDashboards(): Record<string, string> {
   const names = 'label_values({__name__=~"storm_emit_count_total|storm_topology_emitted_total"}, topology)';
   const topology = { name: "topology", type: "query", datasource, query: names, refresh: 2, sort: 1 };

@@ -13,7 +13,7 @@ export function startHostsScript(layout: ClusterLayout): string {
   return buildHostsScript(layout, "start-all.sh", "Starts", [listLogins(layout, layout.nodes)]);
 }
 
-/** Nimbus ends first on all hosts, or it would move all work to the last one. */
+/** Returns stop-all.sh. It stops every nimbus first, or nimbus would move all work to the last running host. */
 export function stopHostsScript(layout: ClusterLayout): string {
   const nimbusNodes = layout.nodes.filter((node) => hasNimbus(layout, node));
   return buildHostsScript(layout, "stop-all.sh", "Stops", [

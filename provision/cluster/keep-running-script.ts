@@ -7,16 +7,16 @@ import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import type { ClusterLayout } from "./layout.ts";
 import { buildProgramLines, formatStartArgs, startFunction } from "./scripts.ts";
 
-/** The pause before the next start doubles up to this length. */
+/** The maximum delay of the exponential backoff between restarts. */
 const backOffSecondsMax = 30;
-/** A daemon that has run this long is started at once when it ends. */
+/** A daemon that exits after running at least this long is restarted immediately. */
 const steadySeconds = 60;
 
 export function getKeepRunningPath(folder: string): string {
   return `${folder}/keep-running.sh`;
 }
 
-/** `layout`: the part of one node. `program`: the command that starts storm-lab. */
+/** Returns keep-running.sh for the single node in `layout`. `program` is the storm-lab command. */
 export function keepRunningScript(layout: ClusterLayout, program: readonly string[]): string {
   const lines = layout.daemons.map((daemon) => `  "$1" ${formatStartArgs(layout, daemon)}\n`);
   return `#!/usr/bin/env bash

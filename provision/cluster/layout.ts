@@ -46,13 +46,13 @@ export interface Daemon {
   readonly args: readonly string[];
   /** The working folder. */
   readonly folder: string;
-  /** The file for everything that it prints. */
+  /** The file that receives the daemon's stdout and stderr. */
   readonly outputFile: string;
   readonly pidFile: string;
   /** Files that the daemon reads when it starts. When one changes, the daemon must be restarted. */
   readonly configFiles: readonly string[];
   readonly ports: readonly PlannedPort[];
-  /** Variables besides the inherited ones: they name the file of network faults, and the daemon's node. */
+  /** Additional environment variables, which identify the network fault file and the daemon's node. */
   readonly env: Readonly<Record<string, string>>;
 }
 
@@ -65,7 +65,7 @@ export interface Node {
   readonly nimbusPort: number;
   readonly supervisorPort: number;
   readonly nimbusMetricsPort: number;
-  /** Null means that so many nodes share one address that the block has no port left. */
+  /** Null if the port block is exhausted because too many nodes share one address. */
   readonly supervisorMetricsPort: number | null;
   readonly slotPorts: readonly number[];
 }
@@ -77,16 +77,18 @@ export interface ClusterLayout {
   readonly daemons: readonly Daemon[];
   /** The cluster's own ZooKeeper servers. Empty when the cluster uses existing ones. */
   readonly ensemble: EnsembleLayout;
-  /** All ZooKeeper servers that the cluster uses, whoever runs them. */
+  /** All ZooKeeper servers that the cluster uses, including external servers. */
   readonly zooKeepers: readonly Pick<EnsembleServer, "id" | "host" | "clientPort">[];
-  /** The text of the file that `storm.scheduler` names. Only a plan reads it. */
+  /** The source code of the file in `storm.scheduler`. It is loaded only for planning. */
   readonly schedulerCode?: string;
   /** Apache's programs that the nodes need. */
   readonly software: readonly ApacheSoftware[];
   /** The storm.yaml for `submit`, `list` and other commands. */
   readonly clientYaml: string;
   readonly ports: Ports;
-  /** The `user:password` of the daemons and clients for ZooKeeper. Null means unknown here. */
+  /**
+   * The `user:password` with which daemons and clients log in to ZooKeeper, or null if this machine does not have it.
+   */
   readonly secret: string | null;
 }
 
@@ -99,7 +101,7 @@ export interface Ports {
   readonly drpcHttp: number;
   readonly ui: number;
   readonly logviewer: number;
-  /** Server N uses the port N above it. */
+  /** The base port for metrics: server N uses this port plus N. */
   readonly zooKeeperMetrics: number;
   readonly nimbusMetrics: number;
   readonly supervisorMetrics: number;
@@ -108,7 +110,7 @@ export interface Ports {
 
 /** When all nodes share one address, each has this many ports. */
 export const portsPerNode = 10;
-/** So many nodes find different ports for their slots in a block. */
+/** The maximum number of nodes whose slots fit into one port block. */
 const nodesPerBlock = 10;
 /** How many ports of a block are for the metrics of supervisors. */
 export const supervisorMetricsPorts = 17;
@@ -171,7 +173,7 @@ function countOwnServers({ zookeeper: { servers, existing } }: ClusterSpec): num
   return existing.length > 0 ? 0 : servers;
 }
 
-/** Apache's programs lie beside the folder `clusters`, and all clusters share them. */
+/** Selects the Apache programs for a cluster. They are installed next to `clusters`, and shared by all clusters. */
 function selectSoftware({ target, engine, zookeeper, apache }: ClusterSpec, folder: string) {
   const base = folder.slice(0, folder.lastIndexOf("/clusters/"));
   // Containers cannot see the folders of their machine.
@@ -187,9 +189,9 @@ function selectSoftware({ target, engine, zookeeper, apache }: ClusterSpec, fold
 }
 
 /**
- * Returns the layout as the cluster's own nodes see it. Containers know each other by name, while this machine reaches
- * them at loopback addresses. Hosts use the names in cluster.yaml, while ~/.ssh/config may have others here.
- * A cluster of processes looks the same from everywhere.
+ * Returns the layout with the addresses that nodes use among themselves. Containers use names instead of published
+ * loopback addresses, and hosts use the names in cluster.yaml instead of those from ~/.ssh/config. The layout of a
+ * cluster of processes is unchanged.
  */
 export function toInternalLayout(layout: ClusterLayout): ClusterLayout {
   const { spec, folder, clientYaml } = layout;
@@ -202,7 +204,7 @@ export function toInternalLayout(layout: ClusterLayout): ClusterLayout {
   return { ...layout, ...within, clientYaml, ensemble, secret: layout.secret };
 }
 
-/** Returns the path on whichever machine has that folder. */
+/** Returns the path of the clients' storm.yaml in the cluster's `folder`, which may be on another machine. */
 export function getClientYamlPath(folder: string): string {
   return `${folder}/conf/storm.yaml`;
 }
@@ -231,7 +233,7 @@ function resolvePorts(requested: ClusterSpec["ports"]): Ports {
         zooKeeperMetrics: 7000,
         nimbusMetrics: 7010,
         supervisorMetrics: 7020,
-        // Debian's own service has Prometheus's usual port, 9090.
+        // Avoids the default port 9090, which Debian's Prometheus service uses.
         prometheus: 7090,
       }
     : {
@@ -259,7 +261,7 @@ function layoutNode(spec: ClusterSpec, folder: string, ports: Ports, number: num
   // Apache Storm's daemons listen on all addresses of their machine.
   const isShared = address === false || (spec.engine === "apache-storm" && getTraits(spec).sharesMachine);
   const shift = isShared ? number - 1 : 0;
-  // So do the workers of Java topologies.
+  // The workers of Java topologies also listen on all addresses.
   const slotShift = isShared || !getTraits(spec).sharesMachine ? shift : (number - 1) % nodesPerBlock;
   const firstSlot = ports.firstSlot + slotShift * Math.max(portsPerNode, spec.supervisors.slots);
   const loopbackAddress = address ? `127.0.0.${number}` : "127.0.0.1";
@@ -324,9 +326,9 @@ export function getPrometheusYamlPath(folder: string): string {
 }
 
 /**
- * Returns how far above its slot a worker serves metrics.
- * In a block, Storm's 1000 would lead into the block of another cluster, so the upper half of the node's ports is used.
- * −1: nowhere, since that half has slots, or other machines could reach the port.
+ * Returns the offset from a worker's slot to its metrics port. With a port block, Storm's offset of 1000 would reach
+ * another cluster's block, so the upper half of the node's ports is used. Returns −1 (no metrics) if slots occupy that
+ * half, or if other machines could reach the port.
  */
 export function getWorkerMetricsOffset({ target, ports, supervisors }: ClusterSpec): number {
   if (!getTraits({ target }).sharesMachine) return -1;
@@ -336,7 +338,7 @@ export function getWorkerMetricsOffset({ target, ports, supervisors }: ClusterSp
 
 type StormRole = Exclude<Role, "zookeeper" | "prometheus" | "proxy" | Service>;
 
-/** The role is the daemon's command, too. `storm`: Apache Storm, when it runs this daemon. */
+/** The role is also the daemon's subcommand. `storm` is set if Apache Storm runs the daemon. */
 function createStormDaemon(
   folder: string,
   ports: Ports,
@@ -360,7 +362,7 @@ function createStormDaemon(
   };
 }
 
-/** `hasMetrics`: Apache's daemons serve none. */
+/** Lists a daemon's ports. `hasMetrics` is false for Apache's daemons. */
 function listPlannedPorts(
   { name, nimbusPort, nimbusMetricsPort, supervisorPort, slotPorts, supervisorMetricsPort }: Node,
   ports: Ports,
@@ -386,7 +388,7 @@ export function listNodesWithRole({ nodes, daemons }: ClusterLayout, targetRole:
   return nodes.filter(({ name }) => daemons.some(({ role, node }) => role === targetRole && node === name));
 }
 
-/** The role that serves each of these, and the place among its ports. */
+/** For each endpoint: the role that serves it, and its index in that daemon's ports. */
 const endpoints = { drpc: ["drpc", 0], drpcHttp: ["drpc", 2], ui: ["ui", 0], prometheus: ["prometheus", 0] } as const;
 
 /** Returns where each daemon of a kind is reached. Containers may publish them under different port numbers. */

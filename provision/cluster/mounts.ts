@@ -5,10 +5,7 @@ import type { Runtime } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 
-/**
- * Makes their paths absolute. `file`: the cluster file, from whose folder relative paths start.
- * Throws SL-CONTAINER-MOUNT.
- */
+/** Resolves the mounts' paths relative to the folder of the cluster file `file`. Throws SL-CONTAINER-MOUNT. */
 export async function withMounts({ fs }: Runtime, layout: ClusterLayout, file: string): Promise<ClusterLayout> {
   const { spec } = layout;
   if (spec.containers.mounts === undefined || !getTraits(spec).createsMachines) return layout;
@@ -20,7 +17,7 @@ export async function withMounts({ fs }: Runtime, layout: ClusterLayout, file: s
     const named = mount.slice(0, end);
     const rest = mount.slice(end + 1).split(":");
     const path = resolve(dirname(file), named);
-    // Docker would create the folder, and give it to root.
+    // Docker would create a missing folder with root as its owner.
     if ((await fs.stat(path)) === null) throw mountMissingError(path);
     const target = `/${(rest[0] ?? "")
       .split("/")

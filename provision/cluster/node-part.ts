@@ -1,10 +1,10 @@
-/** The part of a cluster on one machine, when each node has its own. This code is pure. */
+/** Extracts one node's part of a cluster in which each node has its own machine. This code is pure. */
 import { parseSubnet } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { type ClusterLayout, countNodes, getClientYamlPath, toInternalLayout } from "./layout.ts";
 
 export interface ClusterPart {
-  /** A name such as `node2`; for a host that the cluster has left, its name or address. */
+  /** A node name such as `node2`, or the host's name or address if it was removed from the cluster. */
   readonly name: string;
   readonly layout: ClusterLayout;
   /** Describes how the host is reached. */
@@ -23,9 +23,9 @@ export function listClusterParts(layout: ClusterLayout): ClusterPart[] {
 }
 
 /**
- * Returns what people call the machine of a node: its own name.
- * After a host is replaced, `node2` may be the name of another machine.
- * A host without a name of its own goes by that of its node, unless other hosts have names of that form.
+ * Returns the display name of a node's machine. The host name is preferred, because after a host is replaced, `node2`
+ * may be another machine's name. A host without a name uses its node's name, unless other hosts have names of that
+ * form.
  */
 export function getHostName({
   name,
@@ -43,10 +43,7 @@ export function getNodeHostName({ spec, nodes }: ClusterLayout, name: string): s
   return getHostName({ name, spec, number: nodes.findIndex((node) => node.name === name) + 1 });
 }
 
-/**
- * Replaces a host's own name by that of its node, also in `HOST:PORT`.
- * The host's name counts first, since that is what people see.
- */
+/** Translates a host name to its node name, also in `HOST:PORT`. Host names take precedence because users see them. */
 export function toNodeName(spec: ClusterSpec, typed: string): string {
   const [name = "", ...port] = typed.split(":");
   const used = spec.hosts.slice(0, countNodes(spec));

@@ -1,14 +1,11 @@
-/** Says which ports of a cluster other machines can reach, and which machines must. This code is pure. */
+/** Describes which ports of a cluster are exposed, and which machines need access to them. This code is pure. */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { formatAllowEntry } from "./allow-list.ts";
 import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 
-/**
- * Returns lines for the person who starts the cluster. They are empty when all ports are on loopback addresses,
- * as with processes and containers.
- */
+/** Returns the notice about open ports that is shown at startup. It is empty if all ports are on loopback. */
 export function openPortLines(layout: ClusterLayout): Text[] {
   const onHosts = getTraits(layout.spec).usesHostList
     ? [describeFirewallPorts(toInternalLayout(layout)), describeAllowed(layout)]
@@ -18,9 +15,9 @@ export function openPortLines(layout: ClusterLayout): Text[] {
 }
 
 /**
- * Returns Apache's daemons that other machines can reach, since they know no allow list.
- * Storm's Thrift servers and workers have no setting for an address, so they are open even on one machine.
- * Source: SimpleTransportPlugin, netty.Server of Storm 2.8.
+ * Returns the Apache daemons that are exposed because they ignore the allow list. Storm's Thrift servers and workers
+ * have no bind address setting, so they are exposed even on a single machine. Source: SimpleTransportPlugin,
+ * netty.Server of Storm 2.8.
  */
 export function listUncheckedDaemons(layout: ClusterLayout): Daemon[] {
   const { createsMachines, sharesMachine } = getTraits(layout.spec);
@@ -71,7 +68,7 @@ function formatPorts(ports: readonly Pick<PlannedPort, "port">[]): string {
   return toPortRanges(sorted).join(", ");
 }
 
-/** Joins neighbours in the list, such as 6700 to 6703, into `6700-6703`. */
+/** Merges consecutive ports into ranges such as `6700-6703`. */
 export function toPortRanges(ports: readonly number[]): string[] {
   const ranges: Array<{ first: number; last: number }> = [];
   for (const port of ports) {

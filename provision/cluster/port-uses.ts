@@ -1,4 +1,4 @@
-/** Says in both languages what a port of a cluster is for. This code is pure. */
+/** Describes the purpose of each cluster port in both languages. This code is pure. */
 import { type Catalogue, fillText, type Text } from "../../src/platform/i18n/index.ts";
 
 const portUses = {

@@ -1,4 +1,4 @@
-/** Writes what Prometheus and Grafana need to watch a cluster. This code is pure. */
+/** Generates the Prometheus and Grafana configuration for monitoring a cluster. This code is pure. */
 import { writeJson } from "../../src/platform/base/index.ts";
 import type { DesiredFile } from "../../src/tools/index.ts";
 import { getMetricsPort } from "../zookeeper-ensemble/layout.ts";

@@ -12,14 +12,14 @@ import {
 } from "./layout.ts";
 
 /**
- * Workers are not published, so the numbers of a node's slots are free on this machine.
- * The further daemons of these roles use them, from this offset.
+ * Additional daemons of these roles are published at a node's slot ports, starting at this offset. Those ports are free
+ * because workers are not published.
  */
 const slotOffsets: Partial<Record<Role, number>> = { nimbus: 0, drpc: 2, ui: 5 };
 
 /**
- * Gives the published ports different numbers. node1 keeps its own. ZooKeeper's client ports and the supervisors'
- * metrics count up, as in a cluster of processes. The ports of each daemon keep their order.
+ * Assigns a unique number to each published port. node1 keeps its ports. ZooKeeper client ports and supervisor metrics
+ * ports are numbered consecutively, as in a cluster of processes. Each daemon's ports keep their order.
  */
 export function separatePublishedPorts(layout: ClusterLayout): ClusterLayout {
   const daemons = layout.daemons.map((daemon) => ({ ...daemon, ports: movePorts(layout, daemon) }));

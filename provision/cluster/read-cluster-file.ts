@@ -5,7 +5,7 @@ import type { Runtime } from "../../src/runtime/index.ts";
 import { parseYaml } from "../../src/storm/conf/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 
-/** The parts of the parser's messages that quote the file. They may be from a password with one of YAML's signs. */
+/** Matches source text quoted in parser errors, which could reveal a password that contains YAML special characters. */
 const quotedSource = /(?<=\S): .*|(?<=escape sequence|reserved character|scalar indicator) .*| !\S*/s;
 
 /** Throws SL-CLUSTER-FILE. `file` is null if only values of the command line can be wrong. */

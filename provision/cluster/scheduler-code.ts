@@ -7,7 +7,9 @@ import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import type { ClusterLayout } from "./layout.ts";
 
-/** `source`: the place of the cluster file, if it is not in the cluster's folder. Throws SL-CLUSTER-SCHEDULER. */
+/**
+ * Loads the scheduler's code. `source` is the path of an external cluster file, if any. Throws SL-CLUSTER-SCHEDULER.
+ */
 export async function withScheduler(
   { fs }: Runtime,
   layout: ClusterLayout,

@@ -12,7 +12,7 @@ import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import { getServersFilePath } from "./external-servers.ts";
 import type { ClusterLayout, Daemon } from "./layout.ts";
 
-/** It needs `pidFileFunctions` and the lines of `buildProgramLines`. */
+/** The shell function `start`. It depends on `pidFileFunctions` and `buildProgramLines`. */
 export const startFunction = `export STORM_LAB_FAULTS=$PWD/run/faults.json
 export STORM_LAB_SERVERS="${getServersFilePath("$PWD")}"
 # The daemons find the JDK and the servers that storm-lab has installed in this folder.
@@ -65,9 +65,9 @@ exit $failed
 }
 
 /**
- * Nimbus would move the work of stopped supervisors, so it ends first; with the argument `nimbus`, nothing else does.
- * A supervisor would restart its workers, so it ends before them.
- * With the argument `shutdown`, keep-running.sh starts the daemons again when it runs next.
+ * Returns stop-all.sh. Nimbus stops first so that it does not reassign work, and supervisors stop before their workers
+ * so that they do not restart them. The argument `nimbus` stops only nimbus. With `shutdown`, keep-running.sh restarts
+ * the daemons on its next run.
  */
 export function stopAllScript(layout: ClusterLayout, program: readonly string[], isKept = false): string {
   const listLines = (isNimbus: boolean) =>
@@ -126,7 +126,9 @@ export function formatStartArgs(layout: ClusterLayout, daemon: Daemon): string {
   return `${daemon.node} ${daemon.id} ${paths.join(" ")} ${quotedArgs.join(" ")}`;
 }
 
-/** Like Storm's, a supervisor leaves its workers running when it ends. Storm's command `kill_workers` ends them. */
+/**
+ * Returns the lines that stop a daemon. As in Storm, workers outlive their supervisor, so `kill_workers` stops them.
+ */
 function stopLines(layout: ClusterLayout, { id, role, node, pidFile, configFiles }: Daemon): string[] {
   const stop = `stop ${id} ${quoteShellArg(toRelativePath(layout, pidFile))}`;
   if (role !== "supervisor") return [stop];
@@ -136,8 +138,8 @@ function stopLines(layout: ClusterLayout, { id, role, node, pidFile, configFiles
 }
 
 /**
- * Apache's own command misses workers that have not written their pid file yet. Their folder is in each worker's
- * command line from the start. A worker ends with the process that has started it, so one of them may be gone already.
+ * Returns a script that finds workers by the folder in their command line, because Apache's command misses workers that
+ * have no pid file yet. A worker exits with its launcher, so a matched process may already be gone.
  */
 function buildApacheWorkersScript(folder: string): string {
   const option = `"-D${workerFolderProperty}="${folder}`;

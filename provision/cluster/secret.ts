@@ -1,6 +1,6 @@
 /**
- * A cluster's daemons and clients authenticate to ZooKeeper with Storm's own keys and a password that the
- * cluster makes. Each storm.yaml contains it. The servers know its digest, and let its owner change every node.
+ * Manages the generated password with which a cluster's daemons and clients authenticate to ZooKeeper. It is stored in
+ * each storm.yaml under Storm's standard keys. The servers have its digest, and grant it access to every znode.
  */
 import { createHash } from "node:crypto";
 import type { Random } from "../../src/runtime/index.ts";
@@ -10,8 +10,7 @@ import type { ClusterLayout } from "./layout.ts";
 const payloadKey = "storm.zookeeper.auth.payload";
 
 /**
- * Values in cluster.yaml come first, and an existing secret stays.
- * `clientYaml`: the text of the cluster's storm.yaml, if it exists. This function is pure except for random numbers.
+ * Adds the secret to the layout: from cluster.yaml, else from the existing storm.yaml text `clientYaml`, else random.
  */
 export function withSecret(layout: ClusterLayout, clientYaml: string | null, random: Random): ClusterLayout {
   const own = layout.spec.storm[payloadKey];
@@ -40,7 +39,9 @@ function buildApacheWorkerAuthConf(secret: string): Readonly<Record<string, stri
 const secretBytes = 16;
 const idCharacters = 16;
 
-/** The id is public. It follows from the secret, so every machine that adopts the cluster gets the same one. */
+/**
+ * Derives the public cluster id from the secret, so that every machine that adopts the cluster computes the same id.
+ */
 export function computeClusterId(secret: string): string {
   return createHash("sha256").update(`cluster id ${secret}`).digest("hex").slice(0, idCharacters);
 }

@@ -34,7 +34,7 @@ export function getClusterServices({ daemons, zooKeepers }: ClusterLayout): Clus
   return { services: listServiceDaemons(daemons).map(({ role }) => role), zooKeeper: formatServers(zooKeepers) };
 }
 
-/** Says where programs find a service. */
+/** Describes the address at which programs reach a service. */
 export function describeServiceAddress({ spec }: ClusterLayout, service: Service): Text {
   const external = listExternalServers(spec.services).find(({ name }) => name === service);
   if (external !== undefined)
@@ -48,12 +48,12 @@ export function listServiceDaemons(daemons: readonly Daemon[]): Array<Daemon & {
   return daemons.filter((daemon): daemon is Daemon & { readonly role: Service } => isService(daemon.role));
 }
 
-/** `folder`: that of the cluster. */
+/** Returns the service's folder inside the cluster's `folder`. */
 export function getServiceFolder(folder: string, service: Service): string {
   return `${folder}/node1/${service}`;
 }
 
-/** `folder`: that of the cluster. `kafkaHome`: the folder with Kafka's `lib`. */
+/** `folder` is the cluster's folder, and `kafkaHome` contains Kafka's `lib`. */
 export function createServiceDaemon(
   folder: string,
   service: Service,
@@ -89,7 +89,7 @@ export interface ProxyConfig {
   readonly services: readonly Service[];
 }
 
-/** node1's proxy listens for the other nodes. Theirs listen on loopback, for the programs there. */
+/** Creates a node's proxy. On node1 it accepts the other nodes; elsewhere it accepts local programs on loopback. */
 export function createProxyDaemon(
   folder: string,
   node: Node,

@@ -1,7 +1,4 @@
-/**
- * Writes the storm.yaml of each node and the one for clients, like a person would, with a reason for each line.
- * This code is pure.
- */
+/** Generates a commented storm.yaml for each node and for clients. This code is pure. */
 
 import { clusterIdKey } from "../../src/network/rpc/index.ts";
 import { writeJson } from "../../src/platform/base/index.ts";
@@ -94,7 +91,7 @@ function formatIdSection({ secret }: ClusterLayout): string {
   });
 }
 
-/** Returns the root for a cluster that uses a foreign ZooKeeper. */
+/** Returns the root znode of a cluster that uses an external ZooKeeper. */
 export function getZooKeeperRoot(name: string): string {
   return `/storm-${name}`;
 }
@@ -117,12 +114,12 @@ function formatApacheFoldersSection({ folder }: Node): string {
   );
 }
 
-/** `folder`: that of a node. */
+/** Returns the local state folder inside a node's `folder`. */
 export function getLocalStateFolder(folder: string): string {
   return `${folder}/storm-local`;
 }
 
-/** `folder`: that of a node. */
+/** Returns the log folder inside a node's `folder`. */
 export function getLogFolder(folder: string): string {
   return `${folder}/conf/log4j2`;
 }
@@ -134,7 +131,7 @@ function formatSeedsSection(layout: ClusterLayout): string {
   });
 }
 
-/** A seed names the leader as the nodes know it. */
+/** Maps internal host names for clients, because a nimbus seed reports the leader by its internal name. */
 function formatHostNamesSection(layout: ClusterLayout): string {
   const within = toInternalLayout(layout).nodes.slice(0, layout.spec.nimbus.count);
   const known = within.map((inner, index) => {
@@ -175,13 +172,10 @@ function formatUiSection({ spec, nodes, ports, folder }: ClusterLayout, node: No
 
 const classroomTimings = { ...classroomTimeouts, ...shortBlacklist };
 
-/** The daemons do little work, so Java's second compiler and its parallel collector cost more than they bring. */
+/** The daemons do little work, so the optimizing JIT compiler and the parallel collector cost more than they save. */
 const quickStart = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
-/**
- * A Java process takes seconds to start, and many at once take a minute.
- * With shorter timeouts, ever more would be started.
- */
+/** Longer timeouts for Java processes, which can take a minute to start together and would be restarted endlessly. */
 const javaTimings: Readonly<Record<string, unknown>> = {
   ...classroomTimings,
   "storm.zookeeper.session.timeout": 10_000,
@@ -194,8 +188,7 @@ const javaTimings: Readonly<Record<string, unknown>> = {
   "nimbus.childopts": `-Xmx1024m ${quickStart}`,
   "supervisor.childopts": `-Xmx256m ${quickStart}`,
   "topology.worker.logwriter.childopts": `-Xmx64m ${quickStart}`,
-  // After each tuple an idle bolt looks for the next one this many times before it sleeps.
-  // With Storm's 1,000, a slow stream fills a core.
+  // How often an idle bolt polls before it sleeps. With Storm's default of 1,000, a slow stream uses a whole core.
   "topology.bolt.wait.progressive.level2.count": 100,
 };
 
@@ -211,9 +204,9 @@ function formatPaceSection({ pace: chosen, engine }: ClusterSpec): string {
 }
 
 /**
- * Apache's nimbus leads only when it has the code of all topologies, which it copies from the leader.
- * A submission does not wait for that unless the conf says so, and a missing copy is repeated only two minutes later.
- * Source: LeaderListenerCallback and LocalFsBlobStore, 2.6 to 2.8.
+ * Configures code replication. Apache's nimbus can become leader only if it has the code of all topologies. By default,
+ * a submission does not wait for replication, and a failed copy is retried only after two minutes. Source:
+ * LeaderListenerCallback and LocalFsBlobStore, 2.6 to 2.8.
  */
 function formatFailoverSection({ engine, nimbus: { count } }: ClusterSpec): string {
   if (engine !== "apache-storm" || count === 1) return "";
@@ -224,17 +217,17 @@ function formatFailoverSection({ engine, nimbus: { count } }: ClusterSpec): stri
   });
 }
 
-/** A key of cluster.yaml replaces the line written here, since YAML allows each key once. */
+/** Adds the settings from cluster.yaml. Each replaces the generated line, because YAML forbids duplicate keys. */
 function withOwn(parts: readonly string[], spec: ClusterSpec, isForNimbus: boolean): string {
   const { "storm.scheduler": named, ...others } = spec.storm;
-  // Only nimbus has a scheduler, so another one restarts no supervisor.
+  // Only nimbus gets the scheduler setting, so that changing it does not restart the supervisors.
   const file = findSchedulerFile(spec.storm);
   const scheduler = { "storm.scheduler": file === null ? named : `./${basename(file)}` };
   const storm = isForNimbus && named !== undefined ? { ...others, ...scheduler } : others;
   const rest = parts.map((part) => {
     const lines = part.split("\n");
     const left = lines.filter((line) => !Object.hasOwn(storm, line.slice(0, line.indexOf(": "))));
-    // Only the comment is left.
+    // Drop a section if only its comment is left.
     return left.length === 1 && lines.length > 1 ? "" : left.join("\n");
   });
   const own = Object.keys(storm).length === 0 ? "" : formatSection("From cluster.yaml.", storm);

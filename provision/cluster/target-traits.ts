@@ -1,6 +1,6 @@
 /**
- * What the `target` of a cluster.yaml means for the cluster's layout and files.
- * Code that runs before there is a `Site` reads these traits, and never the target's name. This code is pure.
+ * Defines how the `target` in cluster.yaml affects the cluster's layout and files. Code that runs before there is a
+ * `Site` reads these traits, and never the target's name. This code is pure.
  */
 
 /** The values of `target` in cluster.yaml. */
@@ -17,14 +17,11 @@ export interface TargetTraits {
    */
   readonly usesHostList: boolean;
   /**
-   * True means that storm-lab makes the nodes' machines.
-   * They have everything that they need, and are removed as a whole, even when they are off.
+   * True means that storm-lab creates the nodes' machines with all required software, and can delete them even when
+   * they are stopped.
    */
   readonly createsMachines: boolean;
-  /**
-   * True means that people on other machines may use and change the cluster, so its hosts know its state better
-   * than this machine does.
-   */
+  /** True means that other machines may change the cluster, so the state on its hosts is authoritative. */
   readonly isShared: boolean;
   /** True means that a Prometheus server can run as a daemon of the cluster. */
   readonly canRunPrometheus: boolean;

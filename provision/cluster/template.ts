@@ -1,4 +1,4 @@
-/** Writes cluster.yaml like a person would, with every key, its value and its meaning. This code is pure. */
+/** Generates a cluster.yaml that lists and explains every key. This code is pure. */
 
 import { writeJson } from "../../src/platform/base/index.ts";
 import { allServices, listExternalServers, listManagedServices } from "../../src/services/index.ts";
@@ -53,7 +53,7 @@ storm:${own.length === 0 ? " {}" : `\n${own.map(([key, value]) => `  ${key}: ${w
 `;
 }
 
-/** With hosts, each further line in their list adds a supervisor. */
+/** Formats the supervisor count. With hosts, the default count grows with the host list. */
 function formatSupervisors({ target, hosts, supervisors: { count } }: ClusterSpec): string {
   const follows =
     getTraits({ target }).usesHostList && getDefaultSupervisorCount({ target, hosts: hosts.length }) === count;
@@ -90,7 +90,7 @@ apache:
 `;
 }
 
-/** A cluster on this machine needs none of these lines. */
+/** Formats the host and container settings, which a cluster of local processes omits. */
 function formatHosts({ target, hosts, home, containers }: ClusterSpec): string {
   const { sharesMachine, usesHostList } = getTraits({ target });
   if (sharesMachine) return "";
@@ -110,7 +110,7 @@ home: ${home}
 `;
 }
 
-/** Others can reach only a cluster on hosts. */
+/** Formats the allow list, which matters only for a cluster on hosts. */
 function formatAllow(spec: ClusterSpec): string {
   const lines = spec.allow.map(({ from, services }) =>
     services === undefined
@@ -136,5 +136,5 @@ function toYamlScalar(name: string): string {
   return isPlain && !yamlKeywords.has(name.toLowerCase()) ? name : JSON.stringify(name);
 }
 
-/** These include the words of YAML 1.1, since other programs read the file, too. */
+/** Includes the keywords of YAML 1.1, because other programs also read the file. */
 const yamlKeywords = new Set(["true", "false", "null", "yes", "no", "on", "off", "y", "n"]);

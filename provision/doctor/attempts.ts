@@ -1,10 +1,8 @@
-/**
- * Asks questions that may fail or never end. Each has a time limit, and a question without an answer becomes a finding.
- */
+/** Runs the doctor's probes with a timeout. A probe that fails or times out becomes a finding. */
 import { type Runtime, withTimeout } from "../../src/runtime/index.ts";
 import { type ErrorText, type Finding, toErrorText, warning } from "./finding.ts";
 
-/** One question may ask several servers at once, and waits 2 s for each answer. */
+/** A probe may query several servers in parallel, and waits 2 s for each response. */
 const defaultLimitMs = 5000;
 
 export class Attempts {

@@ -1,4 +1,4 @@
-/** Finds out what is wrong with a cluster of this machine, from facts about it. This code is pure. */
+/** Diagnoses a local cluster from the collected facts. This code is pure. */
 
 import {
   findProblems,
@@ -26,9 +26,9 @@ export interface ClusterFacts {
   readonly faults: number;
   readonly servers: readonly ServerFacts[];
   readonly yamls: readonly YamlFacts[];
-  /** Null means that it could not be asked. */
+  /** Null means that the services could not be queried. */
   readonly services: ServiceFacts | null;
-  /** The facts of the diagnosis that all views share. Null means that another machine reports them. */
+  /** The input of the shared health diagnosis. Null means that another machine reports it. */
   readonly health: HealthFacts | null;
   /** The slots whose workers have ended recently. */
   readonly exits: readonly WorkerExits[];
@@ -39,12 +39,12 @@ export interface ClusterFacts {
 export interface ProcessDetails extends Pick<ProcessRow, "id" | "role" | "state" | "pid"> {
   /** The node's own name. */
   readonly host: string;
-  /** The error at the end of its log. Null means that there is none. */
+  /** The error at the end of the daemon's log, or null. */
   readonly lastError: string | null;
   readonly logFile: string;
-  /** Absent means that it listens at no old address. */
+  /** Set if the daemon still listens on an outdated address. */
   readonly staleListener?: StaleListener | undefined;
-  /** The major version of the Java that its machine has now. Absent means none, or that it does not matter. */
+  /** The major version of Java on the daemon's machine. Absent if Java is missing or irrelevant. */
   readonly javaVersion?: number | undefined;
 }
 
@@ -52,15 +52,17 @@ export interface WorkerExits {
   readonly topologyId: string;
   readonly slot: string;
   readonly count: number;
-  /** True means that the worker has lived much longer since than between its exits. Default: false. */
+  /**
+   * True if the crash loop is over: the time since the last exit far exceeds the time between exits. Default: false.
+   */
   readonly isOver?: boolean;
   readonly lastError: string;
   readonly logFile: string;
 }
 
-/** The shared diagnosis says whether the servers of a cluster serve. These findings are for a zoo.cfg alone. */
+/** Findings that apply only when a zoo.cfg is checked alone. For a cluster, the shared diagnosis covers them. */
 const servingCodes = ["SL-DOCTOR-ZK-MAJORITY", "SL-DOCTOR-ZK-APART", "SL-DOCTOR-ZK-ABSENT", "SL-DOCTOR-ZK-DOWN"];
-/** A single exit is a fault that the supervisor has already repaired. */
+/** The minimum number of exits to report. The supervisor recovers from a single exit by itself. */
 const exitsMin = 3;
 
 export function checkCluster(facts: ClusterFacts): Finding[] {
@@ -84,7 +86,7 @@ export function checkCluster(facts: ClusterFacts): Finding[] {
   ];
 }
 
-/** Whatever answers at the port of a stopped server is another program. */
+/** Discards a response from the port of a stopped server, because it must come from another program. */
 function ignoreIfStopped(server: ServerFacts, { processes }: ClusterFacts): ServerFacts {
   const isStopped = processes.some(({ id, state }) => id === `zookeeper${server.ownId}` && state !== "running");
   return isStopped ? { ...server, answer: { state: "absent", counters: null } } : server;
@@ -105,7 +107,9 @@ function addDetails(problem: Problem, { name: cluster, processes }: ClusterFacts
   };
 }
 
-/** A worker that V8 or the system ends logs no error. Node then writes to the file of its standard error. */
+/**
+ * Describes a worker's crash loop. If V8 or the OS kills a worker, the reason is in its stderr file, not in its log.
+ */
 function describeLoop(
   problems: readonly Problem[],
   { topologyId, slot, count, isOver, lastError, logFile }: WorkerExits,
@@ -113,7 +117,7 @@ function describeLoop(
   const report = isOver === true ? warning : error;
   const own = selectProblems(problems, { topology: parseTopologyName(topologyId) });
   const findError = (code: Problem["code"]) => own.find((problem) => problem.code === code)?.values.error;
-  // The last error in a Java worker's log often only follows from the reported one, unless a component has failed.
+  // Unless a component has failed, the last error in a Java worker's log is often a side effect of the reported error.
   const hasComponentFailed = own.some(({ subject }) => "component" in subject);
   const logged = (hasComponentFailed ? undefined : findError("SL-DOCTOR-WORKER-START")) ?? lastError;
   if (logged !== "") return report("SL-DOCTOR-WORKER-LOOP", { slot, count, error: logged }, logFile);

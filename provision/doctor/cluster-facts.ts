@@ -25,11 +25,11 @@ import { gatherServiceFacts } from "./storm/service-facts.ts";
 import { type LoadedYaml, readYaml } from "./storm/yaml-facts.ts";
 import { gatherServerFacts, type ServerFacts } from "./zookeeper/server-facts.ts";
 
-/** Older exits no longer matter. */
+/** Worker exits older than this are ignored. */
 const freshMs = 10 * 60_000;
 const healthTimeoutMs = 120_000;
 
-/** Collects the facts of the shared diagnosis. It has time limits of its own, and asks a silent daemon again. */
+/** Collects the input of the shared diagnosis, with its own timeouts and retries for unresponsive daemons. */
 export function gatherHealthFacts(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -39,7 +39,7 @@ export function gatherHealthFacts(
   return attempts.to("status", null, collect, healthTimeoutMs);
 }
 
-/** `missed` are findings about what could not be found out. */
+/** Collects the facts. `missed` in the result has a finding for each probe that failed. */
 export async function gatherClusterFacts(
   context: ProvisionContext,
   machine: Machine,
@@ -55,7 +55,7 @@ export async function gatherClusterFacts(
     gatherYamls(runtime, machine, layout, attempts),
     readYaml(runtime, machine, { name: clientYaml, file: clientYaml, engine: spec.engine }),
     Promise.all(nodes.map((node) => attempts.to(node.folder, [], () => readWorkerExits(runtime, node)))),
-    // Apache's supervisors report no Java.
+    // Apache's supervisors do not report their Java version.
     spec.engine === "storm-lab" ? findLocalJava(runtime) : "unneeded",
   ]);
   const { conf } = client;
@@ -123,7 +123,7 @@ async function processFacts(
   return { id, role, state, pid, host, logFile, lastError: findFinalError(log ?? ""), staleListener };
 }
 
-/** From the supervisor's own log, by topology and port. */
+/** Reads the worker exits from the supervisor's log, grouped by topology and port. */
 async function readWorkerExits(
   runtime: Runtime,
   { name, folder }: ClusterLayout["nodes"][number],

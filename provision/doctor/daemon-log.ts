@@ -1,14 +1,11 @@
-/**
- * Finds in the logs of daemons why they ended, and which workers have exited.
- * It knows the lines of storm-lab and of Apache. This code is pure.
- */
+/** Extracts fatal errors and worker exits from the logs of storm-lab's and Apache's daemons. This code is pure. */
 
 import { readJavaException } from "../../src/java/diagnose/java-exception.ts";
 import { splitLines } from "../../src/platform/base/index.ts";
 import { type ServiceName, serviceNames } from "../../src/runtime/index.ts";
 import { javaFrame } from "../index.ts";
 
-/** An error that has ended the process is in the last lines of the log. Java's stack frames do not count. */
+/** How many lines at the end of a log are searched for a fatal error, not counting Java stack frames. */
 const lastLines = 10;
 /** Error lines of storm-lab's daemons, Apache Storm's, ZooKeeper's, and Java itself. */
 const errorLine = /(?:^[✗x] |\[ERROR\] | - ERROR +\[[^\]]*\] - |^Error: |^# (?=There is insufficient memory))(.*)/;
@@ -24,13 +21,13 @@ export function findFinalError(log: string): string | null {
   return lines.flatMap((line) => errorLine.exec(line)?.[1] ?? []).at(-1) ?? null;
 }
 
-/** In the log of a supervisor, ours or Apache Storm's. */
+/** Matches a worker launch in the log of storm-lab's or Apache's supervisor. */
 const launched =
   /Launching worker with assignment (?:LocalAssignment\(topology_id:)?([^\s,]+).* on port (\d+) with id (\S+)/g;
 const exited = /^(\S+ \S+) .*Worker [Pp]rocess (\S+) (?:on port \d+ )?exited with (?:code: )?(\S+)/gm;
-/** Somebody has asked for these. Java's exit codes of killed processes are 128 and the signal's number. */
+/** Exit statuses of a deliberate stop. Java reports a killed process as 128 plus the signal number. */
 const requestedExits = new Set(["0", "SIGTERM", "143", "SIGKILL", "137"]);
-/** A client that lives comes back to a session that has expired; one that was killed does not. */
+/** Matches a client that reconnects to an expired session, which shows that it was delayed and not killed. */
 const lateClient = /^(\S+ \S+) .*Invalid session 0x\w+ for client \S+, probably expired/gm;
 
 export interface WorkerExit {
@@ -39,7 +36,7 @@ export interface WorkerExit {
   readonly atMs: number;
 }
 
-/** Ends of workers that nobody has asked for. */
+/** Returns the unexpected worker exits in a supervisor's log. */
 export function parseWorkerExits(log: string): WorkerExit[] {
   const workers = new Map(
     [...log.matchAll(launched)].map(([, topologyId = "", port = "", id]) => [id, { topologyId, port }]),
@@ -50,7 +47,7 @@ export function parseWorkerExits(log: string): WorkerExit[] {
   });
 }
 
-/** A worker that is still broken has failed again by then. */
+/** A worker that is still broken would fail again within this time. */
 const quietMinMs = 60_000;
 
 /**
@@ -63,7 +60,7 @@ export function haveExitsStopped(exits: readonly Pick<WorkerExit, "atMs">[], now
   return nowMs - lastMs > Math.max(quietMinMs, 2 * (lastMs - beforeMs));
 }
 
-/** When clients came back too late, in the log of a ZooKeeper server. */
+/** Returns the times in a ZooKeeper server's log at which clients reconnected to expired sessions. */
 export function parseLateClients(log: string): number[] {
   return [...log.matchAll(lateClient)].map(([, time = ""]) => parseTime(time));
 }
@@ -78,7 +75,7 @@ const refusedLine =
 export interface RefusedConnection {
   readonly address: string;
   readonly port: number;
-  /** Absent means that the port is one between the cluster's own processes. */
+  /** Absent for the cluster's internal ports. */
   readonly service: ServiceName | undefined;
   readonly atMs: number;
 }
@@ -92,7 +89,7 @@ export function parseRefusedConnections(log: string): RefusedConnection[] {
   }));
 }
 
-/** Daemons write the time of the machine's own zone. */
+/** Parses a log timestamp, which is in the local time zone. */
 function parseTime(text: string): number {
   return new Date(text.replace(" ", "T").replace(",", ".")).getTime();
 }

@@ -1,4 +1,4 @@
-/** Asks the machines of a cluster over SSH, and checks the answers. */
+/** Inspects a cluster's hosts over SSH, and checks the results. */
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { computeGateState } from "../../src/runtime/index.ts";
@@ -21,7 +21,7 @@ export interface ExaminedHosts extends HostFindings {
   readonly inspections: readonly HostInspection[];
 }
 
-/** Finds nothing when the cluster has no such machines. */
+/** Returns no findings if the cluster has no SSH hosts. */
 export async function examineHosts(context: ProvisionContext, layout: ClusterLayout): Promise<ExaminedHosts> {
   if (!getTraits(layout.spec).usesHostList) return { inspections: [], findings: [], lost: [] };
   const faults = await readNetworkFaults(context, layout);
@@ -30,8 +30,8 @@ export async function examineHosts(context: ProvisionContext, layout: ClusterLay
 }
 
 /**
- * Finds the hosts on which the program cannot run, before there is a plan. `name` is what the user calls a host.
- * Rejects with the error of a host that does not answer.
+ * Finds the hosts that cannot run the program, before planning. `name` gives a host's display name. Rejects if a host
+ * does not respond.
  */
 export async function findUnusableHosts(
   context: ProvisionContext,

@@ -39,11 +39,11 @@ export interface ExamineResult {
   readonly hosts: readonly ExaminedHosts[];
   /** The files that the user has named. */
   readonly configurations: readonly string[];
-  /** What Apache's programs do with the named zoo.cfg and storm.yaml files. */
+  /** How Apache's programs would handle each specified zoo.cfg and storm.yaml. */
   readonly verdicts: readonly FileVerdict[];
   /** Files from other machines, for a report. */
   readonly files: readonly NamedText[];
-  /** Only for a report. */
+  /** The raw facts, which are used only in a report. */
   readonly facts: unknown;
 }
 
@@ -94,14 +94,14 @@ async function examinePlan(
     const hosts = await examineHosts(context, layout);
     return { findings: hosts.findings, hosts: [hosts] };
   }
-  // Containers have ports of their own. They are not made just to be examined.
+  // Containers have their own ports, and are not created just for this check.
   const needed = site.localLayout === null ? [] : [site.localLayout];
   return { findings: checkMachine(await gatherMachineFacts(context, machine, needed, [])), hosts: [] };
 }
 
 /**
- * Examines this machine and the `named` cluster, or all clusters. `withFiles`: for a report.
- * Rejects with SL-CLUSTER-NONE.
+ * Examines this machine and the `named` cluster, or all clusters. `withFiles` also collects files for a report. Rejects
+ * with SL-CLUSTER-NONE.
  */
 export async function examineAll(
   context: ProvisionContext,

@@ -3,7 +3,7 @@ import { ignoreMissing, type Runtime } from "../../src/runtime/index.ts";
 
 const tailBytesMax = 256 * 1024;
 
-/** Null means that there is no such file. */
+/** Returns at most the last `bytesMax` bytes of a file, or null if the file does not exist. */
 export async function readTail({ fs }: Runtime, path: string, bytesMax = tailBytesMax): Promise<string | null> {
   if ((await fs.stat(path))?.kind !== "file") return null;
   const file = await fs.open(path, "read").catch((error: unknown) => ignoreMissing(error, null));

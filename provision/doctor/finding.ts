@@ -17,17 +17,17 @@ import { type DoctorCode, doctorTexts } from "./texts/index.ts";
 export interface Finding {
   readonly code: DoctorCode;
   readonly severity: Severity;
-  /** Present for a problem of the diagnosis that all views share. */
+  /** Set if the finding comes from the shared health diagnosis. */
   readonly subject?: Subject;
-  /** The values for the text of the code. */
+  /** The placeholder values for the finding's messages. */
   readonly values: Readonly<Record<string, TextValue>>;
-  /** The file, the process or the answer that shows the problem. */
+  /** The file, the process or the response that shows the problem. */
   readonly where: string;
   /** A command, or advice in both languages. Null means that the code's hint says what a person has to do. */
   readonly fix: string | Text | null;
-  /** What `--fix` may do by itself. It never ends a running process, and never deletes what somebody has written. */
+  /** The fix that `--fix` may apply. It never stops a running process or deletes the user's data. */
   readonly safe: SafeFix | null;
-  /** The machines that it is about, such as `node2`. Null means this machine, or none. */
+  /** The affected machines, such as `node2`. Null means this machine, or no specific machine. */
   readonly on: string | null;
 }
 
@@ -39,13 +39,13 @@ export type SafeFix =
   | { readonly kind: "copy-file"; readonly from: string; readonly path: string }
   | CodeFix;
 
-/** `id` and `topology` are the id and the name of a topology whose code is lost. `node`: its supervisor has a copy. */
+/** A fix for a topology whose code is lost. `topology` is its name, and the supervisor on `node` has a copy. */
 export type CodeFix = { readonly cluster: string; readonly id: string; readonly topology: string } & (
   | { readonly kind: "restore-code"; readonly node: string }
   | { readonly kind: "forget-topology" }
 );
 
-/** A finding with its texts, for people and for programs. */
+/** A finding with its translated messages. */
 export interface LocalizedFinding extends Pick<Finding, "severity" | "subject" | "where"> {
   readonly code: string;
   readonly what: string;
@@ -53,7 +53,7 @@ export interface LocalizedFinding extends Pick<Finding, "severity" | "subject" |
   readonly fix: string;
 }
 
-/** The values that the texts of a code need. A finding may have more, for programs. */
+/** The placeholder values that a code's messages require. A finding may add values for machine-readable output. */
 export type FindingValues<Code extends DoctorCode> = TextValues<(typeof doctorTexts)[Code]["what" | "hint"]> &
   Finding["values"];
 
@@ -75,7 +75,10 @@ export function warning<Code extends DoctorCode>(...parts: FindingArgs<Code>): F
   return { ...error(...parts), severity: "warning" };
 }
 
-/** `clusterOption`: how a command reaches the cluster. `where`: the command or the file that shows the problem. */
+/**
+ * Converts a problem to a finding. `clusterOption` selects the cluster in suggested commands, and `where` is the
+ * command or file that shows the problem.
+ */
 export function toFinding(problem: Problem, clusterOption: string, where: string): Finding {
   const { code, severity, subject, values } = problem;
   const fix = describeProblem(problem, clusterOption).next ?? { en: "nothing needs to be done", zh: "不需要处理" };
@@ -115,7 +118,7 @@ export function localizeFinding(finding: Finding, language: Language): Localized
   return { code, severity, ...(subject && { subject }), what, why: fill("why"), where, fix: fix ?? fill("hint") };
 }
 
-/** Makes a finding of the error that kept the doctor away from a machine, with the error's own text. */
+/** Converts the error that made a machine unreachable into a finding with the same message. */
 export function localizeError({ code, messages }: StormLabError, on: string, language: Language): LocalizedFinding {
   const [what, why, fix] = [messages.what, messages.why, messages.hint].map((text) => localize(language, text));
   return {

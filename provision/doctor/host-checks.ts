@@ -1,7 +1,4 @@
-/**
- * Checks whether machines can be hosts of a cluster, from facts about them.
- * With an error, `up` would fail, so it does not start. A warning may be harmless. This code is pure.
- */
+/** Checks whether machines can host a cluster. An error finding blocks `up`; a warning does not. This code is pure. */
 
 import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
 import type { ProgramTarget } from "../../src/tools/index.ts";
@@ -11,14 +8,14 @@ import { checkDisk, checkJava, checkOpenFiles, isOldLibc, reportTakenPort } from
 import { skewMaxMs } from "./storm/service-checks.ts";
 
 export interface LostHost {
-  /** What people call the machine. */
+  /** The machine's display name. */
   readonly host: string;
   readonly error: StormLabError;
 }
 
 export interface HostFindings {
   readonly findings: readonly Finding[];
-  /** The hosts that could not be asked. */
+  /** The hosts that could not be queried. */
   readonly lost: readonly LostHost[];
 }
 
@@ -36,7 +33,7 @@ export function checkHosts(inspections: readonly HostInspection[], program: Prog
     const { host, address } = inspection;
     if (inspections.some((other) => other !== inspection && other.address === address))
       return [{ host, finding: error("SL-DOCTOR-HOST-SHARED", { address }, "cluster.yaml") }];
-    // If a machine is off, it is clear that others cannot reach it, so this is left out.
+    // Do not report that other hosts cannot reach a machine that is already known to be down.
     const away = inspection.found.awayNodes.filter(({ node }) => !isLost(node));
     const facts = { ...inspection.found, awayNodes: away.map((one) => ({ ...one, node: toHostName(one.node) })) };
     return checkHost(inspection, facts, program).map((finding) => ({ host, finding }));
@@ -61,7 +58,7 @@ function checkHost(inspection: HostInspection, facts: HostFacts, program: Progra
   const { home } = inspection;
   const { homeProblem, freeBytes, openFilesMax, takenPorts } = facts;
   const unusable = checkHostSystem(facts, program);
-  // On another system, all further problems only follow from this one.
+  // On an unsupported operating system, all other problems are side effects.
   if (unusable?.code === "SL-DOCTOR-HOST-SYSTEM") return [unusable];
   return [
     ...(unusable === null ? [] : [unusable]),

@@ -1,7 +1,4 @@
-/**
- * Finds out what is wrong with this machine, with a cluster on it, or with some files.
- * It checks facts, puts findings into words, and writes reports.
- */
+/** Diagnoses this machine, its clusters and configuration files, and writes reports of the findings. */
 export { type Cause, isCondition } from "./apache/cause.ts";
 export { stormKeyRules } from "./apache/storm-key-rules.ts";
 export { stormPlugins } from "./apache/storm-plugins.ts";

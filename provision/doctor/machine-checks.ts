@@ -1,4 +1,4 @@
-/** Finds out what is wrong with this machine, from facts about it. This code is pure. */
+/** Diagnoses this machine from the collected facts. This code is pure. */
 
 import { formatKillCommand } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
@@ -8,10 +8,10 @@ import { error, type Finding, warning } from "./finding.ts";
 export interface MachineFacts extends JavaFacts {
   readonly nodeVersion: string;
   readonly platform: string;
-  /** Null means that the system has another C library, or does not tell its version. */
+  /** The glibc version. Null if it is unknown or the system uses another C library. */
   readonly glibc: string | null;
   readonly availableBytes: number;
-  /** Null means that the system does not tell it. */
+  /** The limit on open files, or null if unknown. */
   readonly openFilesMax: number | null;
   readonly disk: { readonly path: string; readonly freeBytes: number };
   readonly temp: { readonly path: string; readonly problem: string | null };
@@ -28,13 +28,13 @@ export interface TakenPort {
   readonly host: string;
   readonly port: number;
   readonly use: Text;
-  /** Null means that it cannot be found out. */
+  /** The process that uses the port, or null if unknown. */
   readonly holder: { readonly pid: number; readonly command: string } | null;
-  /** True means that it answers like the admin server of a ZooKeeper. */
+  /** True if the port responds like ZooKeeper's AdminServer. */
   readonly isAdminServer: boolean;
 }
 
-/** This is enough to recognize a program. */
+/** Command lines are truncated to this length, which is enough to recognize a program. */
 const commandMax = 60;
 const megabyte = 1024 * 1024;
 const nodeMajorMin = 24;
@@ -44,7 +44,7 @@ const memoryMinBytes = 700 * megabyte;
 const diskMinBytes = 1024 * megabyte;
 const diskFullBytes = 100 * megabyte;
 const openFilesMin = 4096;
-/** A time before storm-lab's first release. A clock that shows it was never set. */
+/** A time before storm-lab's first release. A clock that is earlier than this was never set. */
 const clockMinMs = Date.UTC(2025, 0, 1);
 
 export function checkMachine(facts: MachineFacts): Finding[] {

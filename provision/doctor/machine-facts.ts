@@ -28,7 +28,7 @@ export async function gatherMachineFacts(
   };
 }
 
-/** Pid files of known daemons do not matter, since a daemon writes its file again when it starts. */
+/** Lists stale pid files, except those of known daemons, which overwrite their pid file on startup. */
 async function listStalePidFiles(
   provisionContext: ProvisionContext,
   layout: ClusterLayout,

@@ -1,4 +1,4 @@
-/** What the doctor must ask the machine itself, because the Runtime does not offer it. */
+/** Defines the system queries that the doctor needs and the Runtime does not provide. */
 import type { MachineFacts } from "./machine-checks.ts";
 
 export interface Machine {
@@ -12,7 +12,7 @@ export interface Machine {
 
 /** The machine that the doctor runs on, when that machine itself is examined. */
 export interface LocalMachine extends Machine {
-  /** `folder`: where clusters are stored. It need not exist yet. */
+  /** Reads system information. `folder` is where clusters are stored, and need not exist yet. */
   readSystemFacts(
     folder: string,
   ): Promise<
@@ -21,7 +21,7 @@ export interface LocalMachine extends Machine {
       "nodeVersion" | "platform" | "glibc" | "availableBytes" | "openFilesMax" | "disk" | "temp" | "hostName"
     >
   >;
-  /** True means that ZooKeeper's AdminServer answers there. */
+  /** Returns true if ZooKeeper's AdminServer responds at this address. */
   isAdminServer(host: string, port: number): Promise<boolean>;
   /** Returns the processes that this user can see, each with its command line. */
   listProcesses(): readonly { readonly pid: number; readonly command: string }[];

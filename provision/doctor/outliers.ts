@@ -1,11 +1,11 @@
-/** Finds those that differ, among things that should be equal. */
+/** Finds the outliers among values that should be equal. */
 export interface Outlier<T> {
   readonly odd: T;
-  /** The value that most of the others have. */
+  /** The most common value. */
   readonly usual: T;
 }
 
-/** If no value is more frequent than another, the first one counts as usual. */
+/** Returns the items that differ from the most common value. In a tie, the first value wins. */
 export function findOutliers<T>(all: readonly T[], getText: (one: T) => string): Outlier<T>[] {
   const counts = new Map<string, number>();
   for (const one of all) counts.set(getText(one), (counts.get(getText(one)) ?? 0) + 1);

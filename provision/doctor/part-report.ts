@@ -1,7 +1,7 @@
 /**
- * Examines a cluster whose nodes have machines of their own. On each machine the doctor examines that machine's part,
- * and here it examines what clients see. The machines send findings, not facts, because some differences are odd
- * between servers of one machine but normal between several.
+ * Examines a cluster whose nodes run on separate machines. Each machine checks its own node, and this machine checks
+ * the cluster as a client. Machines send findings instead of facts, because some differences between servers are
+ * suspicious on one machine but normal across machines.
  */
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
@@ -16,11 +16,11 @@ import { maskTexts, type NamedText, readClusterTexts } from "./report.ts";
 import { gatherServiceFacts } from "./storm/service-facts.ts";
 import { readYaml } from "./storm/yaml-facts.ts";
 
-/** What one machine reports about its part. */
+/** One machine's report about its node. */
 export interface PartReport {
   readonly findings: readonly Finding[];
   readonly facts: ClusterFacts;
-  /** Configurations and the ends of logs. Empty means that they were not asked for. */
+  /** Configuration files and log tails. Empty unless requested. */
   readonly files: readonly NamedText[];
 }
 
@@ -31,7 +31,9 @@ export interface ExaminedParts {
   readonly files: readonly NamedText[];
 }
 
-/** Runs on the machine itself. See `masked` for `homes`. Null means that no files are wanted. */
+/**
+ * Examines the node on this machine. `homes` are masked in collected files (see `maskText`); null collects no files.
+ */
 export async function examinePart(
   context: ProvisionContext,
   machine: Machine,
@@ -40,12 +42,12 @@ export async function examinePart(
 ): Promise<PartReport> {
   const { facts, missed } = await gatherClusterFacts(context, machine, part);
   const files = homes === null ? [] : maskTexts(await readClusterTexts(context, part), homes);
-  // Only the machine that has asked examines what clients see of the daemons.
+  // Only the requesting machine checks the daemons as a client.
   const own = { ...facts, health: null };
   return { findings: [...checkCluster({ ...own, services: null }), ...missed], facts: own, files };
 }
 
-/** Runs on the machine that manages the cluster. */
+/** Collects the reports of all nodes. Runs on the machine that manages the cluster. */
 export async function examineParts(
   context: ProvisionContext,
   machine: Machine,
@@ -53,8 +55,7 @@ export async function examineParts(
   withFiles: boolean,
 ): Promise<ExaminedParts> {
   const attempts = new Attempts(context.runtime);
-  // The doctors on the hosts start afterwards, since they would slow the daemons' answers on a laptop
-  // that runs all hosts.
+  // Do this before the hosts run their checks, which would slow the daemons down if all hosts share one laptop.
   const health = await gatherHealthFacts(context, layout, attempts);
   const client = await examineAsClient(context, machine, layout, attempts);
   const answers = await createSite(context, layout).examineNodes(withFiles);
@@ -62,8 +63,7 @@ export async function examineParts(
   const reports = answers.flatMap(({ host, answer }) =>
     isStormLabError(answer) ? [] : [{ host, report: answer as PartReport }],
   );
-  // If a machine is away, resolving its name makes others wait.
-  // So their findings about unanswered questions are left out.
+  // Resolving the name of a machine that is down delays the other machines, so ignore their probe timeouts.
   const shouldReport = ({ code }: Finding) => lost.length === 0 || code !== "SL-DOCTOR-UNCHECKED";
   const found = reports.flatMap(({ host, report }) =>
     report.findings.filter(shouldReport).map((finding) => ({ host, finding })),
@@ -83,7 +83,7 @@ export async function examineParts(
     findings: [
       // Files on another machine must be repaired there.
       ...mergeFindings(found).map((finding) => ({ ...finding, safe: null })),
-      // If all machines are away, everything else only follows from this. Each one reports its own old addresses.
+      // If all machines are down, other findings are side effects. Each machine reports its own outdated addresses.
       ...(reports.length === 0 ? [] : seen.filter(({ code }) => code !== "SL-DOCTOR-OLD-ADDRESS")),
       ...attempts.findings(),
     ],

@@ -1,6 +1,6 @@
 /**
- * Checks, before anything is changed, that the hosts are suitable and that this machine has the Java which Apache's
- * programs need. The doctor decides what would make `up` fail.
+ * Runs the doctor's checks before `up` changes anything: the hosts must be suitable, and this machine must have the
+ * Java that Apache's programs need.
  */
 
 import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
@@ -28,7 +28,7 @@ const loadChecks = async () => ({
   localizeFinding: (await import("./finding.ts")).localizeFinding,
 });
 
-/** `onWarning` gets each finding that does not keep the cluster from working, with its code. */
+/** Creates the checks. `onWarning` is called for each finding that does not prevent the cluster from working. */
 export function createPreflight(onWarning: (code: string, what: Text) => void): Preflight {
   return {
     check: (context, prepared, file) => requireFitHosts(context, prepared, file, onWarning),
@@ -37,8 +37,8 @@ export function createPreflight(onWarning: (code: string, what: Text) => void): 
 }
 
 /**
- * Throws the first problem that would make `up` fail, and warns about others.
- * Hosts that already have all they need are not asked. `file` is the cluster's file.
+ * Throws the first problem that would make `up` fail, and warns about others. Hosts that need no changes are skipped.
+ * `file` is the cluster's file.
  */
 async function requireFitHosts(
   context: ProvisionContext,
@@ -61,7 +61,7 @@ async function requireFitHosts(
   const executable = (await context.buildExecutable?.()) ?? context.executable;
   const { findings: all, lost } = await examineHosts({ ...context, executable }, layout);
   if (lost[0] !== undefined) throw lost[0].error;
-  // All hosts have the same processor, so the JDK for one of them serves each that lacks Java.
+  // All hosts have the same processor, so a JDK that is available for one host is available for all.
   const bringsJava = steps.some(
     ({ action }) => action.kind === "jdk" || (action.kind === "packages" && action.set.name.startsWith("jdk")),
   );
@@ -73,7 +73,7 @@ async function requireFitHosts(
     onWarning(finding.code, { en: localizeFinding(finding, "en").what, zh: localizeFinding(finding, "zh").what });
 }
 
-/** The error says which JDK a command may offer. */
+/** Requires Java on this machine. The error identifies the JDK that the command may offer to install. */
 async function requireLocalJava({ runtime }: ProvisionContext, layout: ClusterLayout, file: string): Promise<void> {
   const facts = await readLocalJavaFacts(runtime, layout.software);
   const [finding] = (await loadChecks()).checkJava(facts);
@@ -83,8 +83,8 @@ async function requireLocalJava({ runtime }: ProvisionContext, layout: ClusterLa
 }
 
 /**
- * Throws the cause when a cluster on hosts has not come up in time and the doctor finds one, such as a host that
- * resolves its own name to 127.0.1.1. Otherwise throws `error`.
+ * Explains why a cluster on hosts did not start in time. Throws the cause if the doctor finds one, such as a host that
+ * resolves its own name to 127.0.1.1, and otherwise rethrows `error`.
  */
 async function throwWithCause(
   context: ProvisionContext,
@@ -112,7 +112,7 @@ const networkCodes = new Set([
 ]);
 
 /**
- * A daemon refuses a key only when it starts, and by then the old one has been stopped.
+ * Validates the Storm settings early, because a daemon would reject them only after its old process has been stopped.
  * Throws SL-CONF-REFUSED and SL-CONF-VALUE.
  */
 export function requireOwnKeys({ engine, storm }: ClusterSpec, file: string): void {

@@ -1,6 +1,6 @@
 /**
- * Finds a host that its own cluster refuses. That happens when a host has several addresses, and its packets do not
- * leave from the one that its name stands for.
+ * Detects a host that its own cluster refuses. This happens when a host has several addresses, and its source address
+ * differs from the address that its name resolves to.
  */
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { formatAllowCommand } from "../../src/runtime/index.ts";
@@ -8,7 +8,7 @@ import { type ClusterLayout, createSite, getNodeHostName, getTraits, type Provis
 import { error, type Finding } from "./finding.ts";
 import type { PartReport } from "./part-report.ts";
 
-/** Prints the machine's addresses among other words. */
+/** A script whose output includes the machine's IP addresses. */
 const addressScript = "PATH=$PATH:/usr/sbin:/sbin; ip -o address || hostname -I";
 
 export async function findRefusedHosts(context: ProvisionContext, layout: ClusterLayout): Promise<Finding[]> {

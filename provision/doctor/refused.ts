@@ -1,4 +1,4 @@
-/** Lists whom a cluster has refused lately, from the logs of its daemons and workers. */
+/** Lists the connections that a cluster has recently refused, from the logs of its daemons and workers. */
 
 import {
   getAllowListPath,
@@ -15,12 +15,12 @@ import { readTail } from "./file-tail.ts";
 import { type Finding, warning } from "./finding.ts";
 import type { Machine } from "./machine.ts";
 
-/** A lesson takes about this long. */
+/** Only refusals within this time are reported. It is about the length of a lesson. */
 const freshMs = 60 * 60_000;
-/** A class has fewer machines. */
+/** The maximum number of addresses to report, which is enough for a class. */
 const addressesMax = 50;
 
-/** Leaves out addresses that the list has by now, also by a name. `rows`: the cluster's processes. */
+/** Reads the refusals that the processes in `rows` logged, except for addresses that have since been allowed. */
 export async function readRefusedConnections(
   runtime: Runtime,
   machine: Machine,
@@ -46,7 +46,9 @@ export async function readRefusedConnections(
   return fresh.filter((one) => !isAllowed(one));
 }
 
-/** Returns one warning for each address, the latest first. It has no command, since the address may be a stranger's. */
+/**
+ * Returns one warning per address, newest first. No `allow` command is suggested, as the address may be a stranger's.
+ */
 export function checkRefusedConnections(refused: readonly RefusedConnection[]): Finding[] {
   const byAddress = Map.groupBy(
     refused.toSorted((a, b) => b.atMs - a.atMs),

@@ -1,7 +1,4 @@
-/**
- * Makes the files of a report. They hold what somebody needs who helps from elsewhere, with secrets and
- * home folders masked.
- */
+/** Collects the files of a diagnostic report for remote support, with secrets and home folders masked. */
 
 import { findSecrets } from "../../src/platform/base/index.ts";
 import {
@@ -16,7 +13,7 @@ import { readTail } from "./file-tail.ts";
 import { maskText } from "./mask.ts";
 
 const logBytesMax = 64 * 1024;
-/** Logs of very old workers are left out. */
+/** The maximum number of log files, which excludes very old workers. */
 const logsMax = 100;
 
 /** A text and its path in the archive. */
@@ -33,9 +30,9 @@ interface ClusterTexts {
 export interface ReportContents {
   /** The doctor's findings, and the versions of the programs. */
   readonly summary: unknown;
-  /** Further configurations. */
+  /** Additional configuration files. */
   readonly files: readonly string[];
-  /** Files of other machines, which have already masked them. */
+  /** Files from other machines, already masked. */
   readonly masked: readonly NamedText[];
   readonly homes: readonly string[];
 }
@@ -77,7 +74,7 @@ export async function readClusterTexts(context: ProvisionContext, layout: Cluste
   };
 }
 
-/** Masks secrets. Those of the configurations are masked wherever they appear. */
+/** Masks secrets. A secret found in a configuration file is masked in every file. */
 export function maskTexts({ configs, logs }: ClusterTexts, homes: readonly string[]): NamedText[] {
   const secrets = new Set(configs.flatMap(({ text }) => findSecrets(text)));
   return [...configs, ...logs].map(({ name, text }) => ({

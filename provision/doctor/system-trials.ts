@@ -1,4 +1,4 @@
-/** Tries what differs between systems, for the report of a machine on which storm-lab has never been tested. */
+/** Tests platform-dependent behavior, for a report from a system on which storm-lab has never been tested. */
 import { getErrorMessage } from "../../src/platform/base/index.ts";
 import {
   createTemporaryFolder,
@@ -19,7 +19,7 @@ const trialMs = 60_000;
 const heldMs = 300;
 const pollMs = 20;
 
-/** It starts a ZooKeeper server and a local topology in a temporary folder, and leaves nothing behind. */
+/** Runs the trials, which include a ZooKeeper server and a local topology, in a temporary folder and cleans up. */
 export async function runSystemTrials(runtime: Runtime): Promise<SystemTrials> {
   await using work = await createTemporaryFolder(runtime, "storm-lab-");
   const outcomes: SystemTrials = {};

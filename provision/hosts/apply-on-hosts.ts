@@ -1,6 +1,5 @@
 /**
- * Carries out the parts of hosts, on all of them at the same time.
- * After a failure, finished steps stay, and the same command continues from there.
+ * Applies a plan on all hosts in parallel. Completed steps are kept after a failure, so rerunning the command resumes.
  */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
@@ -14,15 +13,14 @@ import type { SoftwarePacks } from "./software-on-hosts.ts";
 
 export interface ApplyOnHostsOptions {
   readonly steps: StepReporter;
-  /** Only for `up`. */
+  /** The software archives to upload. Set only by `up`. */
   readonly software?: SoftwarePacks;
   readonly signal?: AbortSignal;
 }
 
 /**
- * No host starts a daemon while another still gets its programs.
- * The supervisor of Apache Storm 2.8.3 ends after about 20 s without ZooKeeper, and an upload can take much longer.
- * Rejects with the first error when all hosts have finished.
+ * Applies the plan. No daemon starts until all uploads are done, because the supervisor of Apache Storm 2.8.3 exits
+ * after about 20 s without ZooKeeper. Rejects with the first error after all hosts have finished.
  */
 export async function applyOnHosts(
   context: ProvisionContext,
@@ -63,7 +61,7 @@ function isUpload(action: Action) {
   return action.kind === "install" || action.kind === "put" || action.kind === "packages" || action.kind === "jdk";
 }
 
-/** The host does by itself, in one go, what needs nothing from here. */
+/** Applies one host's steps. Steps that need nothing from this machine run on the host in a single call. */
 async function applyPart(
   context: ProvisionContext,
   what: "up" | "down",
@@ -97,7 +95,7 @@ export class StepReporter {
     this.#onStep = onStep;
   }
 
-  /** Announces this many further steps. */
+  /** Adds `count` to the expected number of steps. */
   expect(count: number): void {
     this.#total = this.#step + count;
   }
@@ -107,7 +105,7 @@ export class StepReporter {
     this.#onStep({ files: false, ...step, step: this.#step, total: this.#total });
   }
 
-  /** Returns a function that takes the progress of the step. */
+  /** Starts a step, and returns a callback for reporting its progress. */
   begin(text: Text): (done: number, all: number) => void {
     this.report({ state: "begin", text });
     return trackPercent((percent) => this.report({ state: "going", text, percent }));
@@ -117,7 +115,7 @@ export class StepReporter {
     this.report({ state: "done", text });
   }
 
-  /** Reports a step that is impossible now. */
+  /** Reports a step that was skipped because it cannot be done now. */
   reportSkipped(text: Text): void {
     this.report({ state: "left", text });
   }

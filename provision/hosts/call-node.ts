@@ -16,8 +16,8 @@ export interface CallOptions {
 }
 
 /**
- * Rejects with the error of the other side, with SL-HOST-PROGRAM when the program is missing or does not answer,
- * or with the host's error.
+ * Sends a request to a node. Rejects with the remote error, with a connection error, or with SL-HOST-PROGRAM if the
+ * program is missing or does not respond.
  */
 export async function callNode<R extends NodeRequest>(
   host: Host,
@@ -42,7 +42,7 @@ export async function callNode<R extends NodeRequest>(
   throw noResponseError(host, code, stderr);
 }
 
-/** storm-lab on the host keeps everything in its home folder. */
+/** Returns the environment that makes storm-lab on the host use `home` for all its files. */
 export function buildHostEnv({ home }: Pick<Host, "home">): Readonly<Record<string, string>> {
   return { STORM_LAB_HOME: home, XDG_CACHE_HOME: `${home}/cache` };
 }
@@ -51,14 +51,14 @@ export function getProgramPath({ home }: Pick<Host, "home">): string {
   return `${home}/bin/storm-lab`;
 }
 
-/** True for any version of the program. */
+/** Returns true if any version of storm-lab is installed on the host. */
 export async function hasProgram(host: Host, layout: Pick<ClusterLayout, "folder">): Promise<boolean> {
   return (await host.run(withProgram(host, layout, '[ -x "$1" ]'))).code === 0;
 }
 
 /**
- * The script gets the command that starts the program as its arguments. When somebody has deleted the file, running
- * daemons still have the unpacked program, so that `down` can end them. Source: proc(5), `/proc/pid/exe`.
+ * Wraps a script so that its arguments are the storm-lab command. If the executable was deleted, the copy that a
+ * running daemon uses is taken, so that `down` still works. Source: proc(5), `/proc/pid/exe`.
  */
 function withProgram(host: Host, { folder }: Pick<ClusterLayout, "folder">, script: string): string[] {
   const { program, loader, loaderOptions } = executableFormat;
@@ -75,7 +75,7 @@ done`;
   return ["sh", "-c", `${find}\n${script}`, "sh", getProgramPath(host), folder];
 }
 
-/** Returns the command for scripts on the host. The program uses its home folder, whoever runs them. */
+/** Returns the storm-lab command for scripts on the host. It uses the same home folder for every user. */
 export function buildProgramArgs(host: Pick<Host, "home">): string[] {
   return [
     "env",

@@ -1,4 +1,4 @@
-/** A cluster has a part on the host of each node, and on hosts that it has left, until everything there is removed. */
+/** Lists a cluster's parts: one on each node's host, and one on each former host that has not been cleaned up yet. */
 import { isStormLabError, readJson, writeJson } from "../../src/platform/base/index.ts";
 import { readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
@@ -25,8 +25,8 @@ export async function findAbandonedParts(context: ProvisionContext, layout: Clus
 }
 
 /**
- * Returns the same id by whatever name the host is reached.
- * Null means that the folder is missing, or the host cannot be asked.
+ * Returns an id of the cluster's folder that is independent of the host name used to reach it. Returns null if the
+ * folder is missing or the host is unreachable.
  */
 async function fetchFolderId(context: ProvisionContext, part: ClusterPart): Promise<string | null> {
   const script = 'cat /proc/sys/kernel/random/boot_id && stat -c "%d %i" "$1"';
@@ -55,10 +55,7 @@ function getPartLocation({ spec: { hosts }, number }: ClusterPart): string {
   return host === undefined ? `${number}` : `${host.host}:${host.port}`;
 }
 
-/**
- * Returns the cluster's earlier descriptions, one for each time that hosts got parts of it.
- * Those whose parts are all removed are forgotten.
- */
+/** Returns the specs with which the cluster was previously deployed, except those that are fully cleaned up. */
 export async function readFormerSpecs(context: ProvisionContext, name: string): Promise<ClusterSpec[]> {
   const text = await readTextIfExists(context.runtime.fs, getFormerSpecsPath(context, name));
   return text === null ? [] : (readJson(text) as ClusterSpec[]);

@@ -5,9 +5,9 @@ import { toSshEntry } from "./host-pool.ts";
 import type { LocalUser } from "./ssh/target.ts";
 
 /**
- * Returns a folder that the users of these hosts can make: the tutorial's for root, and otherwise one in the user's
- * usual home folder. Users come from the hosts, from ~/.ssh/config, or from `localUser`, as with `ssh`.
- * Null means that several ordinary users have no folder in common, or the user's name does not fit into a plain path.
+ * Returns a folder that the SSH users can create: the tutorial's folder for root, or else one in the user's home. As
+ * with `ssh`, users come from the host entries, ~/.ssh/config or `localUser`. Returns null if the hosts have different
+ * non-root users, or if the user name has special characters.
  */
 export async function chooseDefaultHome(
   fs: FileSystem,
@@ -22,8 +22,8 @@ export async function chooseDefaultHome(
 }
 
 /**
- * Returns storm-lab's folder below a user's home folder on a host. Somebody who types on that host has the executable
- * or a clone as `~/storm-lab`, and the client's files in `~/.storm-lab`.
+ * Returns storm-lab's folder in a user's home on a host. It avoids `~/storm-lab` and `~/.storm-lab`, which may contain
+ * the user's own installation and client files.
  */
 export function getHomeForUser(userHome: string): string {
   return `${userHome}/storm-lab-node`;

@@ -1,6 +1,5 @@
 /**
- * `down` for a cluster on hosts. A host that cannot be reached keeps its part.
- * The error names it, and the same command finishes the work later.
+ * Implements `down` for a cluster on hosts. An unreachable host is reported, and rerunning `down` cleans it up later.
  */
 
 import { isStormLabError, type StormLabError, suggest, verbatim } from "../../src/platform/base/index.ts";
@@ -59,7 +58,7 @@ export async function planPartDown(
   }
 }
 
-/** Rejects with SL-HOST-LEFT when a part of the cluster is left. This machine then still knows the cluster. */
+/** Rejects with SL-HOST-LEFT if a host could not be cleaned up. The cluster then stays registered on this machine. */
 export async function applyDownOnHosts(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -73,7 +72,7 @@ export async function applyDownOnHosts(
   const left = await removePrograms(context, hosts?.parts ?? [], removal === undefined);
   if (left.size > 0 && !forget) throw partsLeftError(layout, left);
   await context.hosts.release(layout.spec, removal === undefined).catch((error: unknown) => {
-    // The hosts may never come back, and neither may the engine that makes machines.
+    // `--forget` must succeed even if the hosts or the container engine are gone for good.
     if (!forget || !isStormLabError(error)) throw error;
   });
   if (removal === undefined) return;
@@ -82,8 +81,8 @@ export async function applyDownOnHosts(
 }
 
 /**
- * Keeps the program where another cluster needs it, or where data is kept.
- * Returns the parts whose hosts could not be reached.
+ * Removes storm-lab from the hosts, unless another cluster needs it or data is kept. Returns the parts whose hosts
+ * could not be reached.
  */
 export async function removePrograms(
   context: ProvisionContext,
@@ -106,10 +105,7 @@ export async function removePrograms(
   return left;
 }
 
-/**
- * The cluster's folder still exists only where the program could not be asked.
- * Folders are removed only when they are empty.
- */
+/** Removes the cluster's folder, in case storm-lab on the host could not. Parent folders are removed only if empty. */
 const removeScript = `rm -rf "$2"
 rmdir "$1/clusters" 2>/dev/null
 [ -d "$1/clusters" ] || {

@@ -1,6 +1,6 @@
 /**
- * Cuts the network between hosts for all programs, with firewall rules, where the logged-in user may do that.
- * SSH still works, so that the cut can be repaired. The rules vanish when the host restarts.
+ * Partitions the network between hosts with firewall rules, if the SSH user is permitted to. SSH stays open so that the
+ * partition can be healed. The rules do not survive a reboot.
  */
 import { createHash } from "node:crypto";
 import { computeGateState, type NetworkFault } from "../../src/runtime/index.ts";
@@ -8,9 +8,9 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 
 /**
- * $1: the chain of rules, then the names or addresses that are cut off. Only incoming packets are dropped:
- * for an outgoing packet, the sender would get an error, which a broken cable never gives.
- * SSH is assumed to have the same port everywhere.
+ * $1 is the chain's name, and the other arguments are the hosts to block. Only incoming packets are dropped: for an
+ * outgoing packet, the sender would get an error, which a broken cable never gives. SSH is assumed to have the same
+ * port everywhere.
  */
 const script = `
 PATH=$PATH:/usr/sbin:/sbin
@@ -34,9 +34,7 @@ for peer; do
 done
 `;
 
-/**
- * Makes the firewalls match the faults exactly. `layout`: as the hosts see it. Returns the nodes whose firewalls cut.
- */
+/** Updates the firewalls to match the faults. `layout` has internal addresses. Returns the nodes that block traffic. */
 export async function applyFirewallRules(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -47,7 +45,7 @@ export async function applyFirewallRules(
   const done = await Promise.all(
     nodes.map(async ({ name }, index) => {
       const peers = nodes.filter((other) => computeGateState(plan, name, other.name).cut).map(({ address }) => address);
-      // An unreachable host is nobody's peer now.
+      // An unreachable host needs no rules.
       const host = await context.hosts.getHost(spec, index + 1).catch(() => null);
       const ended = await host?.run(["sh", "-c", script, "sh", getChainName(spec.name), ...peers]).catch(() => null);
       return ended?.code === 0 && peers.length > 0 ? [name] : [];
@@ -56,7 +54,7 @@ export async function applyFirewallRules(
   return new Set(done.flat());
 }
 
-/** Firewalls allow at most 28 letters. */
+/** iptables limits chain names to 28 characters. */
 function getChainName(cluster: string): string {
   return `storm-lab-${createHash("sha256").update(cluster).digest("hex").slice(0, 8)}`;
 }

@@ -4,7 +4,7 @@ import type { Runtime } from "../../src/runtime/index.ts";
 import type { Host } from "../site/host.ts";
 import type { NodeFiles } from "../site/site.ts";
 
-/** `tempPath`: a free path on this machine, where a file waits for its upload. The methods reject with SL-HOST-FILE. */
+/** `tempPath` is an unused local path for staging uploads. The methods reject with SL-HOST-FILE. */
 export function createHostFiles(runtime: Runtime, host: Host, tempPath: string): NodeFiles {
   return {
     has: async (path) => (await host.run(["sh", "-c", '[ -e "$1" ]', "sh", path])).code === 0,

@@ -1,6 +1,6 @@
 /**
- * Hosts must know each other by name; the tutorial writes the names into /etc/hosts. This finds missing names,
- * and adds lines for them. Each added line has a mark, by which it is found and removed again.
+ * Finds the names that hosts cannot resolve, and adds them to /etc/hosts, as the tutorial does. Each added line has a
+ * marker so that it can be removed later.
  */
 import type { Host } from "../site/host.ts";
 
@@ -13,15 +13,15 @@ export interface MissingNames {
   readonly host: Host;
   /** The lines for the host's /etc/hosts. */
   readonly lines: readonly string[];
-  /** True means that the logged-in user may write them. */
+  /** Whether the SSH user may write /etc/hosts. */
   readonly mayWrite: boolean;
 }
 
 const mark = "# storm-lab";
 
 /**
- * $@: names. Debian writes the machine's own name with 127.0.1.1, which is useless for others.
- * Source of the address: ssh(1).
+ * Probes the names in $@. Debian maps a machine's own name to 127.0.1.1, which other hosts cannot use. The host's
+ * address comes from the SSH session; see ssh(1).
  */
 const probeScript = `
 echo "address $(echo "$SSH_CONNECTION" | cut -d ' ' -f 3)"
@@ -32,13 +32,13 @@ done
 if [ -w /etc/hosts ] || sudo -n true 2>/dev/null; then echo "writes /etc/hosts"; fi
 `;
 
-/** The new lines come first, since the first line with a name counts. The file is changed in place. */
+/** Edits /etc/hosts in place. New lines go first, because the first match wins. */
 const writeScript = `
 text=$(cat; cat /etc/hosts) || exit 1
 if [ -w /etc/hosts ]; then printf '%s\\n' "$text" >/etc/hosts; else printf '%s\\n' "$text" | sudo -n tee /etc/hosts >/dev/null; fi
 `;
 
-/** Returns an empty list when all hosts know all names. */
+/** Returns the missing /etc/hosts lines of each host that cannot resolve all names. */
 export async function findMissingNames(all: readonly NamedHost[]): Promise<MissingNames[]> {
   const names = all.map(({ name }) => name);
   const responses = await Promise.all(
@@ -62,8 +62,8 @@ export async function findMissingNames(all: readonly NamedHost[]): Promise<Missi
 }
 
 /**
- * Returns the first address of each host that no other one has. A login through a forwarded port can arrive at the same
- * address on all of them, such as VirtualBox's 10.0.2.15.
+ * Returns each host's first unique address. Hosts behind forwarded ports can all share an address, such as VirtualBox's
+ * 10.0.2.15.
  */
 function chooseAddresses(hosts: readonly (readonly string[])[]): string[] {
   const isUnique = (address: string) =>
@@ -71,7 +71,7 @@ function chooseAddresses(hosts: readonly (readonly string[])[]): string[] {
   return hosts.map((addresses) => addresses.find(isUnique) ?? addresses[0] ?? "");
 }
 
-/** Returns false when the host does not allow it. */
+/** Adds the lines to /etc/hosts. Returns false if that is not permitted. */
 export async function writeNames({ host, lines }: MissingNames): Promise<boolean> {
   return (await host.run(["sh", "-c", writeScript], { input: lines.map((line) => `${line}\n`).join("") })).code === 0;
 }

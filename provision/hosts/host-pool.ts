@@ -16,8 +16,7 @@ import type { SshEntry } from "./ssh/target.ts";
 
 interface HostAccess extends EngineAccess, Omit<ConnectContext, "name"> {
   /**
-   * Called once for each cluster whose ports are called directly, because the login or the forwarding has
-   * failed with `reason`.
+   * Called once per cluster when SSH login or forwarding fails with `reason`, and direct connections are used instead.
    */
   readonly onDirect?: (reason: StormLabError) => void;
 }
@@ -33,7 +32,7 @@ interface Route {
   readonly number: number;
   /** The host's name in its own cluster. */
   readonly name: string;
-  /** True means that there is no way there without SSH. */
+  /** True if the host is reachable only through SSH. */
   readonly needsSsh: boolean;
 }
 
@@ -41,11 +40,11 @@ export class HostPool implements Hosts, AsyncDisposable {
   readonly #open: OpenHost;
   readonly #access: HostAccess;
   readonly #hosts = new Map<string, Promise<Host>>();
-  /** Those of `#hosts` whose login has succeeded. */
+  /** The entries of `#hosts` whose login has succeeded. */
   readonly #loggedIn = new Map<string, Host>();
   /** The routes to hosts over SSH, by address and by name. */
   readonly #routes = new Map<string, Route>();
-  /** The clusters that SSH cannot forward to, and that are therefore called directly. Their allow lists decide then. */
+  /** The clusters that use direct connections, subject to their allow lists, because SSH forwarding failed. */
   readonly #direct = new Set<string>();
   /** The host from which the others are reached, by the cluster's name. */
   readonly #entries = new Map<string, Host>();
@@ -55,13 +54,13 @@ export class HostPool implements Hosts, AsyncDisposable {
     this.#open = open;
   }
 
-  /** Finds a host where `ssh` would find it. */
+  /** Resolves a host's address as `ssh` would. */
   async resolveAddress(spec: ClusterSpec, number: number): Promise<string> {
     const { resolveTarget } = await import("./ssh/target.ts");
     const { runtime, localUser } = this.#access;
     const targets = await Promise.all(spec.hosts.map((each) => resolveTarget(runtime.fs, localUser, toSshEntry(each))));
     const { name, host, through } = must(targets[number - 1], `the host of node${number}`);
-    // Behind forwarded ports of one address, only the names tell the hosts apart.
+    // If several hosts are behind forwarded ports of one address, only their names distinguish them.
     const isShared = targets.some((other) => other.host === host && other.name !== name);
     const address = isShared ? name : host;
     const route = { spec, number, name, needsSsh: isShared || through !== null };
@@ -75,8 +74,7 @@ export class HostPool implements Hosts, AsyncDisposable {
     const { spec, number, name } = route;
     const connectFrom = (host: Host) => must(host.connect?.({ ...options, host: name }), "a way from a host over SSH");
     try {
-      // One login serves the whole cluster. But a host that is logged in reaches its own ports even if it is cut
-      // off from the others.
+      // Prefer an existing login to the host itself over the entry host, because it still works during a partition.
       const own = this.#loggedIn.get(getHostKey(spec, number));
       return await connectFrom(own?.isLost === false ? own : await this.#openEntryHost(spec));
     } catch (error) {
@@ -90,13 +88,13 @@ export class HostPool implements Hosts, AsyncDisposable {
     try {
       await this.#openEntryHost(spec);
     } catch (error) {
-      // If all hosts are off, the command's first connection says so.
+      // If all hosts are down, the command's first connection will report it.
       if (route.needsSsh || !isStormLabError(error) || error.retriable !== true) this.#fallBack(route, error);
     }
     return !this.#direct.has(spec.name);
   }
 
-  /** Decides to call the cluster directly if SSH has failed, and otherwise throws `error`. */
+  /** Switches to direct connections if SSH has failed, and otherwise throws `error`. */
   #fallBack({ spec, needsSsh }: Route, error: unknown): null {
     if (needsSsh || !isStormLabError(error) || error.code === "SL-HOST-INTERRUPTED") throw error;
     // Hosts that are off may come back, and SSH is then tried again.
@@ -115,7 +113,7 @@ export class HostPool implements Hosts, AsyncDisposable {
   async make(layout: ClusterLayout, onMade: (node: string) => void): Promise<void> {
     const { buildContainersOptions, makeContainers } = await loadContainers();
     await makeContainers(await buildContainersOptions(this.#access, layout, getLabHome()), onMade);
-    // Some nodes have other machines now.
+    // Drop the connections, because some nodes have moved to different machines.
     await this[Symbol.asyncDispose]();
   }
 
@@ -155,12 +153,12 @@ export class HostPool implements Hosts, AsyncDisposable {
     return opening;
   }
 
-  /** Returns the first host; when it is off, the first one that answers. */
+  /** Connects to the first host or, if it is down, to the first host that responds. */
   async #openEntryHost(spec: ClusterSpec): Promise<Host> {
     const known = this.#entries.get(spec.name);
     if (known?.isLost === false) return known;
     const entry = await this.getHost(spec, 1).catch((error: unknown) => {
-      // A refused login would be refused again, but a new host key is that of one host.
+      // A rejected login would fail on the other hosts too, but a changed host key affects only one host.
       const hasNewKey = isStormLabError(error, "SL-HOST-KEY-CHANGED");
       if (!hasNewKey && (!isStormLabError(error) || error.retriable !== true)) throw error;
       const others = spec.hosts.slice(1).map((_, index) => this.getHost(spec, index + 2));

@@ -7,7 +7,7 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Action } from "../plan/actions.ts";
 import type { Host } from "../site/host.ts";
 
-/** Returns nothing when there is no systemd, when the user may not change its units, or when the unit is right. */
+/** Plans changes to the unit. There are none without systemd or permission, or if the unit is up to date. */
 export async function planService(
   host: Host,
   { spec, folder }: ClusterLayout,
@@ -20,7 +20,7 @@ export async function planService(
   return [{ kind: "service", unit, text }];
 }
 
-/** Returns null when done, or the reason why not. The cluster runs in any case. */
+/** Returns null on success, or else the reason for the failure, which does not stop the cluster. */
 export async function changeService(
   host: Host,
   { unit, text }: Extract<Action, { readonly kind: "service" }>,
@@ -32,8 +32,9 @@ export async function changeService(
 }
 
 /**
- * systemd ends only the script; stop-all.sh then ends the daemons in their order, also those that `up` has started.
- * A worker that runs out of memory must not end the unit. Source: systemd.service(5), systemd.kill(5).
+ * Returns the unit file. systemd kills only the script; stop-all.sh then stops all daemons in order, including those
+ * started by `up`. A worker that runs out of memory must not stop the unit. Source: systemd.service(5),
+ * systemd.kill(5).
  */
 function buildSystemdUnit(cluster: string, folder: string): string {
   return `# Keeps this host's part of the cluster ${cluster} running. storm-lab up wrote this file; storm-lab down removes it.
@@ -60,9 +61,9 @@ WantedBy=multi-user.target
 const inspectScript = `[ -d /run/systemd/system ] && [ -w /etc/systemd/system ] || exit 1
 [ -e "/etc/systemd/system/$1" ] || exit 0
 if systemctl is-enabled --quiet "$1" && systemctl is-active --quiet "$1"; then cat "/etc/systemd/system/$1"; else echo inactive; fi`;
-/** The unit may be active with another text, so it is restarted. */
+/** Installs the unit and restarts it, because an older version may be active. */
 const installScript = `cat >"/etc/systemd/system/$1" && systemctl daemon-reload &&
 systemctl enable --quiet "$1" && systemctl restart "$1"`;
-/** The daemons end with the unit. */
+/** Removes the unit, which also stops the daemons. */
 const removeScript = `systemctl disable --now --quiet "$1"
 rm -f "/etc/systemd/system/$1" && systemctl daemon-reload`;

@@ -10,11 +10,11 @@ import { extractNodeLayout } from "../cluster/node-part.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { callNode } from "./call-node.ts";
 
-/** About so many lines go to node1 in one call, and so many groups of them may wait for it. */
+/** The approximate number of lines per call to node1, and the maximum number of queued groups of lines. */
 const linesPerCall = 50_000;
 const waitingGroupsMax = 256;
 
-/** Each call also rejects with the errors of the host. */
+/** Creates the client. Its methods can also reject with host connection errors. */
 export function createHostServices({ hosts }: ProvisionContext, cluster: ClusterLayout): ServiceClient {
   const { spec } = cluster;
   const layout = extractNodeLayout(cluster, "node1");
@@ -23,7 +23,7 @@ export function createHostServices({ hosts }: ProvisionContext, cluster: Cluster
     (async (...args: unknown[]) =>
       callNode(await getHost(), { do: "service", layout, method, args })) as ServiceCalls[Method];
   return {
-    // Workers on other nodes do not find a server on node1 that cluster.yaml does not name.
+    // Workers on other nodes can reach a server on node1 only if cluster.yaml lists it.
     findSilent: async (services) => {
       const own = services.filter((service) => hasService(spec.services, service));
       const silent = own.length === 0 ? [] : await bind("findSilent")(own);
@@ -54,7 +54,7 @@ export function createHostServices({ hosts }: ProvisionContext, cluster: Cluster
   };
 }
 
-/** A call starts a process on node1, so the lines that have come during one call go together in the next. */
+/** Batches the lines that arrive during one call into the next, because each call starts a process on node1. */
 async function* regroup(input: Lines): AsyncGenerator<readonly string[]> {
   const waiting = new PassThrough({ objectMode: true, highWaterMark: waitingGroupsMax });
   // An error of the input ends the loop below.

@@ -1,6 +1,5 @@
 /**
- * The site of a cluster whose nodes have machines of their own.
- * Each host does its part by itself; this machine tells it what.
+ * Implements `Site` for a cluster whose nodes have their own machines, by sending requests to storm-lab on each host.
  */
 
 import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
@@ -71,7 +70,7 @@ export class HostSite implements Site {
     return applyUpOnHosts(this.#context, prepared, options);
   }
 
-  /** The first node checks, because the nodes reach each other where this machine may not. */
+  /** Verifies the cluster from the first node, because this machine may be unable to reach the nodes' ports. */
   async verify(interrupted: AbortSignal): Promise<void> {
     const request = { do: "verify", layout: toInternalLayout(this.#layout), isUnchanged: true } as const;
     await callNode(await this.#context.hosts.getHost(this.#layout.spec, 1), request, { signal: interrupted });
@@ -82,7 +81,7 @@ export class HostSite implements Site {
   }
 
   async applyDown(plan: Plan, options: ApplyDownOptions): Promise<void> {
-    // Firewall rules are outside of the cluster's folders.
+    // Firewall rules need separate cleanup, because they are not stored in the cluster's folders.
     if ((await readNetworkFaults(this.#context, this.#layout)).length > 0) await this.setFaults([]).catch(() => {});
     await applyDownOnHosts(this.#context, this.#layout, plan, options);
   }
@@ -128,7 +127,7 @@ export class HostSite implements Site {
   }
 
   async probeData(address: string, request: ProbeRequest): Promise<ProbeResponse> {
-    // Nimbus knows a host by the name that it has within the cluster.
+    // Nimbus identifies a host by its internal name.
     const index = toInternalLayout(this.#layout).nodes.findIndex((node) => node.address === address);
     const part = listClusterParts(this.#layout)[index];
     // Somebody may have started a further supervisor by hand.
@@ -226,10 +225,7 @@ export class HostSite implements Site {
     return { ended, lost };
   }
 
-  /**
-   * Each host gets the rows of its node. Rejects with SL-HOST-LEFT if some have done their part,
-   * and another has failed.
-   */
+  /** Sends each host the request for its own processes. Rejects with SL-HOST-LEFT if only some hosts succeed. */
   async #change(
     rows: readonly ProcessRow[],
     change: { readonly do: "start" | "stop" } | { readonly do: "signal"; readonly signal: Signal },
@@ -271,7 +267,7 @@ function toProcessRow({ id, role, node, ports }: Daemon, state: "stopped" | "los
 
 const replaceScript = 'umask 077; cat >"$1.new" && mv "$1.new" "$1"';
 
-/** Writes a small file, whole or not at all. */
+/** Writes a small file atomically. */
 async function writeRemoteFile(host: Host, path: string, text: string): Promise<void> {
   const { code, stderr } = await host.run(["sh", "-c", replaceScript, "sh", path], { input: text });
   if (code !== 0) throw writeRefusedError(host.name, path, stderr.trim().split("\n").at(-1) ?? "");

@@ -1,4 +1,4 @@
-/** Gives a JDK to the nodes of a cluster that exists already, without restarting anything. */
+/** Installs a JDK on the nodes of an existing cluster, without restarting anything. */
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import type { Inventory } from "../../src/services/programs/index.ts";
 import { hasNeededJava } from "../../src/tools/index.ts";
@@ -16,13 +16,13 @@ import { SoftwarePacks } from "./software-on-hosts.ts";
 export interface JavaPlan extends Plan {
   /** The nodes that have a suitable Java after the plan, by their addresses within the cluster. */
   readonly readyNodes: readonly string[];
-  /** True means that at least one node has one already. */
+  /** True if at least one node already has a suitable Java. */
   readonly hasJava: boolean;
   /** Rejects with SL-DOWNLOAD, SL-PACKAGE-INSTALL and the errors of hosts. */
   apply(options: Omit<ApplyUpOptions, "retain">): Promise<void>;
 }
 
-/** Asks the nodes that run workers or Apache's programs. A node that cannot be asked is left out. */
+/** Queries the nodes that run workers or Apache's programs, and skips unreachable nodes. */
 export async function fetchJavaNodes(
   context: ProvisionContext,
   layout: ClusterLayout,

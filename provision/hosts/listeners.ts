@@ -2,7 +2,7 @@
 import { allServices, type Service } from "../../src/services/index.ts";
 import type { Host } from "../site/host.ts";
 
-/** Rejects with the errors of hosts. `isLoopback`: no other machine can connect. */
+/** Lists the listening ports. `isLoopback` means that no other machine can connect. Rejects with host errors. */
 export async function listListeners(host: Host): Promise<{ readonly port: number; readonly isLoopback: boolean }[]> {
   const { stdout } = await host.run(["cat", "/proc/net/tcp", "/proc/net/tcp6"]);
   return [...stdout.matchAll(/([\dA-F]+):([\dA-F]{4}) \S+ 0A /g)].map(([, address = "", port = ""]) => ({
@@ -15,7 +15,7 @@ export async function listListeners(host: Host): Promise<{ readonly port: number
 const printProxyConfigs = String.raw`cat /proc/[0-9]*/cmdline | tr '\0' '\n' | grep -a '^/.*/conf/proxy\.json$' |
 while read -r file; do cat "$file"; done`;
 
-/** Returns the services whose ports the proxy of any cluster holds on the host, if this user may read its files. */
+/** Returns the services whose ports are used by any cluster's proxy on the host, as far as this user can see. */
 export async function listProxiedServices(host: Host): Promise<Service[]> {
   const { stdout } = await host.run(["sh", "-c", printProxyConfigs]);
   return allServices.filter((service) => stdout.includes(`"${service}"`));

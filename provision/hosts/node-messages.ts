@@ -1,7 +1,6 @@
 /**
- * The messages between the machine that controls a cluster and `storm-lab node` on each host.
- * The request is JSON on standard input. The answer is on standard output, one JSON text in each line:
- * finished steps or records, then a result or an error.
+ * The messages between the machine that controls a cluster and `storm-lab node` on each host. The request is JSON on
+ * standard input. The response is JSON lines on standard output: finished steps or records, then a result or an error.
  */
 
 import type { ErrorData } from "../../src/platform/base/index.ts";
@@ -15,7 +14,7 @@ import type { Plan, PlanStep } from "../plan/actions.ts";
 import type { Observed } from "../plan/make-plan.ts";
 import type { ProcessRow, WorkerReport } from "../site/site.ts";
 
-/** `layout`: the node's part of the cluster; for `verify`, the whole cluster. */
+/** A request to a node. `layout` is the node's part of the cluster or, for `verify`, the whole cluster. */
 export type NodeRequest = { readonly layout: ClusterLayout } & (
   | { readonly do: "observe"; readonly files: readonly DesiredFile[]; readonly folders: readonly string[] }
   | { readonly do: "up" | "down"; readonly plan: Plan }
@@ -39,10 +38,10 @@ export interface NodeResponses {
   verify: null;
   list: readonly ProcessRow[];
   results: readonly WorkerReport[];
-  /** The doctor's request; only the doctor reads it. */
+  /** Opaque here, because only the doctor interprets this value. */
   examine: unknown;
   probe: ProbeResponse;
-  /** The result of the method. */
+  /** The return value of the called service method. */
   service: unknown;
   send: number;
   read: null;

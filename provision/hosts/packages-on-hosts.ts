@@ -1,6 +1,6 @@
 /**
- * Gives a node the JDK, Redis or MySQL that it lacks. They are stored in storm-lab's home folder there, and removed
- * with the last cluster. The node's own programs and its profile are not changed.
+ * Installs a missing JDK, Redis or MySQL on a node. They are stored in storm-lab's home folder there, and removed with
+ * the last cluster. The node's own programs and its profile are not changed.
  */
 import { basename, dirname } from "../../src/platform/base/paths.ts";
 import { buildInventoryScript, type Inventory, parseInventory } from "../../src/services/programs/index.ts";
@@ -20,7 +20,7 @@ import type { ProvisionContext } from "../site/provision-context.ts";
 import { noResponseError } from "./call-node.ts";
 import { openPartHost } from "./cluster-parts.ts";
 
-/** Rejects with the errors of hosts. */
+/** Lists the Java and the servers installed on a node. Rejects with host errors. */
 export async function fetchInventory(context: ProvisionContext, part: ClusterPart): Promise<Inventory> {
   const host = await openPartHost(context, part);
   const { code, stdout, stderr } = await host.run(["sh", "-c", buildInventoryScript(host.home, part.layout.software)]);
@@ -29,7 +29,7 @@ export async function fetchInventory(context: ProvisionContext, part: ClusterPar
   return inventory;
 }
 
-/** A Temurin from a bundle comes before the pinned JDK. The plan is empty if there is neither, or no need. */
+/** Plans a JDK, preferring a bundled Temurin to the pinned JDK. The plan is empty if none is needed or available. */
 export async function planJdk(
   { runtime, home: labHome }: ProvisionContext,
   { spec }: ClusterPart,
@@ -51,8 +51,8 @@ done
 rm -rf "$1"/jdks/.*.part-* "$1"/packages/.*.part-*`;
 
 /**
- * $1: a .tar.gz. $2: the new folder, which appears only if the command in the further arguments succeeds there.
- * Like `installPackageSet`, it replaces only a broken installation of ours. An old `sync` has no options.
+ * Unpacks the .tar.gz $1 into the new folder $2, provided that the test command in the remaining arguments succeeds.
+ * Like `installPackageSet`, it replaces only a broken storm-lab installation. Old versions of `sync` take no options.
  */
 const unpackSetScript = `archive=$1 folder=$2 work="\${2%/*}/.\${2##*/}.part-"
 shift 2
@@ -68,10 +68,10 @@ sync -f "$work" 2>/dev/null || sync 2>/dev/null
 [ ! -e "$folder/${installMark}" ] || rm -rf "$folder"
 mv -T "$work" "$folder"`;
 
-/** tar reports a full disk for each further file. */
+/** Limits the error output, because tar reports a full disk once for every remaining file. */
 const errorLinesMax = 3;
 
-/** `archive`: a file of this machine. Throws SL-HOST-FILE and SL-PACKAGE-INSTALL. */
+/** Uploads and unpacks the local file `archive`. Throws SL-HOST-FILE and SL-PACKAGE-INSTALL. */
 export async function installArchive(
   host: Host,
   archive: string,

@@ -16,7 +16,7 @@ import type { ProvisionContext } from "../site/provision-context.ts";
 import { runsWorkers } from "./java-on-nodes.ts";
 import { fetchInventory, planJdk } from "./packages-on-hosts.ts";
 
-/** `isNew`: the node has nothing of the cluster yet. Throws SL-SERVICE-MISSING where nothing is pinned. */
+/** Adds the package steps. `isNew` marks a node not yet set up. Throws SL-SERVICE-MISSING if no package is pinned. */
 export async function withPackages<Part extends HostPart & { readonly isNew: boolean }>(
   context: ProvisionContext,
   parts: readonly Part[],
@@ -36,7 +36,9 @@ function awaitsMachine({ actions }: HostPart): boolean {
   return actions[0]?.kind === "machine";
 }
 
-/** True if storm-lab has given one of these nodes a JDK. Then Java topologies may move to a new node, too. */
+/**
+ * Returns true if storm-lab installed a JDK on any of these nodes. New nodes then need one too, for Java topologies.
+ */
 async function haveOwnJdk(context: ProvisionContext, parts: readonly HostPart[]): Promise<boolean> {
   for (const part of parts) {
     const { java } = (await fetchInventory(context, part)).java;
@@ -46,7 +48,7 @@ async function haveOwnJdk(context: ProvisionContext, parts: readonly HostPart[])
   return false;
 }
 
-/** Plans what the daemons that the part starts need. `wantsJava`: the node gets a JDK in any case. */
+/** Plans the packages for the daemons that this host will start. `wantsJava` adds a JDK even if no daemon needs it. */
 async function planPackages(context: ProvisionContext, part: HostPart, wantsJava: boolean): Promise<Action[]> {
   const started = listStartedDaemons(part.actions);
   const services = started.map(({ role }) => role).filter(isService);
@@ -67,7 +69,7 @@ async function planPackages(context: ProvisionContext, part: HostPart, wantsJava
   return actions;
 }
 
-/** The pinned image has neither Java nor a server. Null means that only the running container can tell. */
+/** Predicts a container's programs: the pinned image has no Java or servers. Returns null if they must be queried. */
 function predictInventory({ spec, layout }: HostPart): Inventory | null {
   const arch = getNodeArch(spec);
   if (arch === undefined) return null;

@@ -1,21 +1,20 @@
 /**
- * Reads the output of a program on a host.
- * The shell that starts the program first prints its process group, by which it can be ended.
- * That line does not belong to the program's output, and neither does what the user's start files print before it.
+ * Collects the output of a program on a host. The launching shell first prints its process group id, so that the
+ * program can be killed. That line, and any earlier output of shell startup files, is stripped.
  */
 import { StringDecoder } from "node:string_decoder";
 import { createLineSplitter } from "../../src/runtime/index.ts";
 
 export const groupMark = "storm-lab runs it in ";
 const preambleMax = 64 * 1024;
-/** Only the end of a longer output is kept, since it says why the program has ended. */
+/** The maximum output length. The tail is kept, because it explains why the program exited. */
 const keptChars = 16 * 1024 * 1024;
 
 export class ProgramOutput {
   readonly #began = Promise.withResolvers<string | null>();
-  /** The program's process group. Null means that it ended before it began. */
+  /** The program's process group id, or null if the shell exited before starting it. */
   readonly group = this.#began.promise;
-  /** Null means that the program's own output has begun. */
+  /** The output before the process group line. Null once the program's own output has begun. */
   #preamble: Buffer | null = Buffer.alloc(0);
   readonly #stdout: Collector;
   readonly #stderr = new Collector();
@@ -29,7 +28,7 @@ export class ProgramOutput {
 
   readonly stderr = (bytes: Uint8Array): void => this.#stderr.write(bytes);
 
-  /** Returns all of it. Call it when no more will come. */
+  /** Returns the collected output. Call it after the streams have closed. */
   end(): { stdout: string; stderr: string } {
     this.#began.resolve(null);
     if (this.#preamble !== null) this.#stdout.write(this.#preamble);

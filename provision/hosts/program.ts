@@ -1,4 +1,4 @@
-/** The storm-lab executable, for machines that have nothing else of storm-lab. */
+/** Locates the storm-lab executable for hosts, and compares it with the copy installed on a host. */
 import { computeChecksum, requireProgram, runTool } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodeArch } from "../cluster/image-system.ts";
@@ -15,7 +15,7 @@ export function requireNodeProgram(context: ProvisionContext, spec: ClusterSpec)
 /** Throws SL-HOST-EXECUTABLE. */
 export async function readProgram(context: ProvisionContext, spec: ClusterSpec): Promise<ProgramFile> {
   const path = await requireNodeProgram(context, spec);
-  // This machine may itself be a host, whose cache has the checksum of another file.
+  // Use a separate cache, because this machine may also be a host that caches another file's checksum.
   const [program, ...args] = buildChecksumCommand(path, `${context.home}/cache/given`);
   const known = /^[0-9a-f]{64}$/m.exec((await runTool(context.runtime, program, args))?.output ?? "");
   return { path, checksum: known?.[0] ?? (await computeChecksum(context.runtime, path)) };
@@ -33,10 +33,7 @@ function buildChecksumCommand(file: string, cache: string): [string, ...string[]
   return ["sh", "-c", checksumScript, "sh", file, cache];
 }
 
-/**
- * Prints the checksum of the file $1, and stores it in the folder $2.
- * Reading the whole file takes seconds on a busy machine, so this is done again only when the file has changed.
- */
+/** Prints the checksum of file $1, cached in folder $2 because hashing takes seconds on a busy machine. */
 const checksumScript = `[ -f "$1" ] || exit 1
 file=$(stat -Lc '%i %s %Z' "$1" 2>/dev/null)
 read -r sum known 2>/dev/null <"$2/program.sha256"

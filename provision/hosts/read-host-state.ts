@@ -1,7 +1,4 @@
-/**
- * Reads from a host which node of a cluster it is.
- * It needs only `sh`, so any version of storm-lab may have written the files.
- */
+/** Reads the cluster state stored on a host. It uses only `sh`, so it works with any installed version of storm-lab. */
 import { readJson } from "../../src/platform/base/index.ts";
 import type { ClusterSpec, Engine } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
@@ -43,7 +40,7 @@ export async function readHostState(host: Host, { home, name }: ClusterSpec): Pr
   return nodeNumber === null ? null : { nodeNumber, clusterFile, clientYaml, engine };
 }
 
-/** Returns null for a damaged file, which `up` writes anew. */
+/** Returns null for a corrupt file, which `up` then rewrites. */
 function parseNodeNumber(part: string): number | null {
   try {
     const digits = /^node([1-9]\d*)$/.exec((readJson(part) as ClusterLayout).nodes[0]?.name ?? "")?.[1];

@@ -19,7 +19,7 @@ export interface NodeServiceOptions {
   readonly examine: (layout: ClusterLayout, withFiles: boolean) => Promise<unknown>;
 }
 
-/** `text`: the request. Every error is printed as a line. */
+/** Handles the JSON request `text`. Errors are printed as response lines. */
 export async function serveNode(options: NodeServiceOptions, text: string): Promise<void> {
   try {
     options.write({ answer: await handleRequest(options, readJson(text) as NodeRequest) });

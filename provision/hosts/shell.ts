@@ -1,8 +1,8 @@
-/** Gives a person a shell on a host, with storm-lab and the clients of its servers on the PATH. */
+/** Opens an interactive shell on a host, with storm-lab and the service clients on the PATH. */
 import type { Duplex } from "node:stream";
 import type { TerminalSize, UserTerminal } from "../site/host.ts";
 
-/** Returns the command for the user's own shell in storm-lab's folder. With a `line`, the shell runs it and ends. */
+/** Returns the command for the user's own shell in storm-lab's folder. With a `line`, the shell runs it and exits. */
 export function buildShellCommand(home: string, line?: string): string[] {
   const addClients = 'for bin in "$1"/packages/*/bin; do [ ! -d "$bin" ] || PATH=$bin:$PATH; done';
   const begin = `cd "$1"; ${addClients}; export STORM_LAB_HOME="$1" PATH="$1/bin:$PATH"; `;
@@ -11,7 +11,7 @@ export function buildShellCommand(home: string, line?: string): string[] {
     : ["sh", "-c", `${begin}eval "$2"`, "sh", home, line];
 }
 
-/** Connects both directions until the other side ends. */
+/** Pipes the terminal to and from the remote program until the program exits. */
 export async function joinTerminal(
   channel: Duplex,
   { input, output, size, onResize }: UserTerminal,

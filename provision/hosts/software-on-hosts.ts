@@ -21,10 +21,7 @@ import type { Host, UploadOptions } from "../site/host.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { installArchive } from "./packages-on-hosts.ts";
 
-/**
- * Returns the home folders of programs that the host has.
- * storm-lab itself may be missing there, so a plain command asks.
- */
+/** Returns the folders of the software installed on a host. Uses a shell command, because storm-lab may be missing. */
 export async function listInstalledSoftware(
   host: Host,
   required: readonly ApacheSoftware[],
@@ -35,7 +32,7 @@ export async function listInstalledSoftware(
   return new Set(stdout.split("\n"));
 }
 
-/** Plans what this machine must get before it can send it. Throws SL-APACHE-HOME when a given folder is not there. */
+/** Plans the local downloads that uploads depend on. Throws SL-APACHE-HOME if a configured folder does not exist. */
 export async function planSoftwareHere(context: ProvisionContext, parts: readonly HostPart[]): Promise<Action[]> {
   const puts = parts.flatMap(({ name: node, actions }) =>
     actions.flatMap((action) => (action.kind === "put" ? [{ node, software: action.software }] : [])),
@@ -54,9 +51,7 @@ export async function planSoftwareHere(context: ProvisionContext, parts: readonl
   return missing.map((software) => ({ kind: "software", software }));
 }
 
-/**
- * Returns all programs that this machine must have so that the hosts can get them. A given folder is the host's own.
- */
+/** Returns the software to upload to the hosts. Software configured as a folder must already be on the host. */
 export function listSoftwareToUpload(
   context: ProvisionContext,
   { software }: ClusterLayout,
@@ -68,7 +63,7 @@ function toLocalSoftware({ home }: ProvisionContext, { program, source }: Apache
   return resolveSoftware(home, program, source);
 }
 
-/** Packs each program into a file when the first host needs it, and removes those of Apache's at the end. */
+/** Packs each program into an archive on first use. Disposing deletes the archives of Apache's programs. */
 export class SoftwarePacks implements AsyncDisposable {
   readonly #context: ProvisionContext;
   readonly #files = new Map<string, Promise<string>>();
@@ -78,7 +73,7 @@ export class SoftwarePacks implements AsyncDisposable {
     this.#context = context;
   }
 
-  /** Gives the host the program, whole or not at all. Throws SL-HOST-FILE and errors of getting the program. */
+  /** Installs a program on a host atomically. Throws SL-HOST-FILE and download errors. */
   async install(
     host: Host,
     action: Extract<Action, { readonly kind: "put" | "packages" | "jdk" }>,
@@ -89,7 +84,7 @@ export class SoftwarePacks implements AsyncDisposable {
     return installArchive(host, archive, action, options);
   }
 
-  /** One set is packed at a time. Its file stays among the downloads, so the next host finds it there. */
+  /** Packs one package set at a time. The archive is cached with the downloads for the next host. */
   #packSet(set: PackageSet, { signal }: UploadOptions): Promise<string> {
     const { runtime, home } = this.#context;
     this.#lastSet = this.#lastSet.then(() => packPackageSet(runtime, home, set, { signal }));

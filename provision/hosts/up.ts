@@ -33,17 +33,14 @@ import { listInstalledSoftware, planSoftwareHere, SoftwarePacks } from "./softwa
 
 interface PlannedPart extends HostPart {
   readonly summary: Text;
-  /** True means that daemons of another version run there. */
+  /** Whether the host runs daemons of a different storm-lab version. */
   readonly isUpgrade: boolean;
   readonly hasStoppedDaemons: boolean;
-  /** True means that the host has nothing of the cluster yet. */
+  /** Whether the cluster has not been installed on the host yet. */
   readonly isNew: boolean;
 }
 
-/**
- * Reads and plans, but changes no cluster.
- * `known`: the program, when the plan is made again after its machines were made.
- */
+/** Plans `up` without changing the cluster. `known` is the executable, when replanning after machines were created. */
 export async function planUpOnHosts(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -51,7 +48,7 @@ export async function planUpOnHosts(
   lostNodes: readonly string[],
   known?: ProgramFile,
 ): Promise<PreparedUp> {
-  // It may have to be built. That waits until the engine or a host has answered.
+  // The executable may need building, so read it only after the engine or a host has responded.
   let reading = known === undefined ? null : Promise.resolve(known);
   const getProgram = () => (reading ??= readProgram(context, layout.spec));
   const missing = await context.hosts.findMissing(layout);
@@ -93,7 +90,7 @@ export async function planUpOnHosts(
   // Machines that have just been started may have started their daemons themselves.
   const hasSteps = listSteps({ ...files, actions }).some(({ action }) => action.kind !== "left");
   if (hasSteps || known !== undefined) actions.push(verify);
-  // One host is upgraded after the other, so that the others work meanwhile.
+  // Upgrade one host at a time, so that the others keep working.
   actions.push(
     ...upgrades.filter(({ hasStoppedDaemons }) => !hasStoppedDaemons).flatMap((part) => [upgrade(part), verify]),
   );
@@ -109,9 +106,7 @@ export async function planUpOnHosts(
   return { layout, plan, withMachines };
 }
 
-/**
- * The old hosts must know a new one before its daemons start, or they would refuse it. So their allow lists come first.
- */
+/** Splits off the allow list updates. They run first, or the existing hosts would refuse a new host's daemons. */
 function separateAllowLists(planned: readonly PlannedPart[]): { allowLists: Action[]; parts: PlannedPart[] } {
   const comesFirst = (part: PlannedPart, action: Action) =>
     action.kind === "file" &&
@@ -127,7 +122,7 @@ function separateAllowLists(planned: readonly PlannedPart[]): { allowLists: Acti
   };
 }
 
-/** A new machine has nothing yet. What a stopped one contains is unknown until it runs. */
+/** Plans for a machine that is not running. A new machine is empty; a stopped machine's content is unknown. */
 function planMachine(
   part: ClusterPart,
   { what, isNew, isReplaced }: MissingMachine,
@@ -147,7 +142,7 @@ function planMachine(
   };
 }
 
-/** Plans a host that the cluster no longer has. */
+/** Plans the cleanup of a host that was removed from the cluster. */
 async function planLeaving(context: ProvisionContext, part: ClusterPart): Promise<HostPart> {
   const planned = await planPartDown(context, part, false);
   const why = { en: "the cluster leaves this machine", zh: "集群不再使用这台机器" };
@@ -165,7 +160,7 @@ async function planNode(
   const { layout } = part;
   const host = await openPartHost(context, part);
   const folders = listClusterFolders(layout);
-  /** Another version of the program may answer, and may run the daemons there. */
+  /** Observes the host, which may have a different version of storm-lab installed and running. */
   const observeHost = async (): Promise<Observed> =>
     (await hasProgram(host, layout))
       ? deserializeObserved(await callNode(host, { do: "observe", layout, files, folders }))
@@ -188,7 +183,7 @@ async function planNode(
   };
 }
 
-/** A host gets software from here. The cluster works only when all nodes do, so this is checked once at the end. */
+/** Adapts a plan for a host: software is uploaded from this machine, and the cluster is verified once at the end. */
 function toHostPlan({ summary, actions }: Plan): Plan {
   const own = actions.filter(({ kind }) => kind !== "verify");
   return { summary, actions: own.map((action) => (action.kind === "software" ? { ...action, kind: "put" } : action)) };
@@ -204,7 +199,7 @@ const emptyObserved: Observed = {
   spareNodes: [],
 };
 
-/** Plans the files that this machine keeps for the cluster. Asks no host. */
+/** Plans the files that this machine keeps for the cluster. Contacts no host. */
 export async function planOwnFiles(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -217,7 +212,7 @@ export async function planOwnFiles(
   return toHostPlan(planUp(none, files, folders, await observe(context.runtime, none, files, folders)));
 }
 
-/** First writes this machine's files, then goes through the plan. Each host does its part by itself. */
+/** Writes this machine's files, then has each host apply its part of the plan. */
 export async function applyUpOnHosts(
   context: ProvisionContext,
   { layout, plan, withMachines }: PreparedUp,
@@ -231,7 +226,7 @@ export async function applyUpOnHosts(
   await applyHere(own);
   await saveFormerSpecs(context, spec.name, [...(await readFormerSpecs(context, spec.name)), spec]);
   const fullPlan = withMachines === undefined ? plan : await planWithMachines(plan, withMachines, steps);
-  // What a stopped container or a user's image lacks is known only now.
+  // The software missing from a stopped container or a custom image is known only once the container runs.
   if (fullPlan !== plan) await applyHere(fullPlan.actions.filter(({ kind }) => kind === "download"));
   await using software = new SoftwarePacks(context);
   let left: readonly ClusterPart[] = [];
@@ -239,7 +234,7 @@ export async function applyUpOnHosts(
     if (action.kind === "hosts") await applyOnHosts(context, action, { steps, software, signal: interrupted });
     if (action.kind === "hosts" && action.do === "down") left = await cleanUpFormerHosts(context, action.parts);
     if (action.kind !== "verify") continue;
-    // The nodes reach each other, but this machine may not.
+    // Verify from a node, because this machine may be unable to reach the nodes' ports.
     const request = { do: "verify", layout: toInternalLayout(layout) } as const;
     steps.begin(action.what);
     await callNode(await context.hosts.getHost(spec, 1), request, { signal: interrupted });

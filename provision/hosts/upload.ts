@@ -1,7 +1,4 @@
-/**
- * Copies a file to a host, whole or not at all. It is written beside its place, compared, and then moved.
- * An interrupted transfer is continued.
- */
+/** Uploads a file atomically: writes a temporary file, verifies its checksum and renames it. Uploads are resumable. */
 import { must } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { computeChecksum, readFrom } from "../../src/tools/index.ts";
@@ -14,8 +11,8 @@ interface Runner {
 }
 
 /**
- * $1: the file, $2: its SHA-256, $3: its mode or nothing.
- * Prints how many bytes are there already, and how many kilobytes are free; or that the file is complete.
+ * $1 is the file, $2 its SHA-256, and $3 its optional mode. Prints either that the file is complete, or the number of
+ * bytes already uploaded and the free disk space in kilobytes.
  */
 const inspectScript = `if [ -f "$1" ] && echo "$2  $1" | sha256sum -c >/dev/null 2>&1; then
   [ -z "$3" ] || chmod "$3" "$1"
@@ -28,7 +25,7 @@ mkdir -p "$folder" || exit 1
 if [ -f "$1.part" ]; then wc -c <"$1.part"; else echo 0; fi
 df -Pk "$folder" 2>/dev/null | tail -n 1 | { read -r _ _ _ free _; echo "$free"; }`;
 
-/** Ends with 9 when the file is not what was sent. Never replaces a folder. */
+/** Moves the upload into place. Exits with 9 on a checksum mismatch. Never replaces a folder. */
 const installScript = `echo "$2  $1.part" | sha256sum -c >/dev/null 2>&1 || { rm "$1.part"; exit 9; }
 chmod "\${3:-644}" "$1.part" && mv -fT "$1.part" "$1"`;
 const isDamaged = 9;
@@ -49,7 +46,7 @@ export async function uploadFile(
     return ended;
   };
 
-  // A part of another file shows only at the end; then everything is sent once more.
+  // Resuming from a different file's partial upload is detected only by the final checksum, so retry from the start.
   for (const isLastTry of [false, true]) {
     const [there = "", free = ""] = (await runScript(inspectScript)).stdout.split("\n");
     if (there === "same") return onProgress?.(size, size);

@@ -12,10 +12,12 @@ export interface ApacheWorker {
 /** This property names the folder of the supervisor that has started the worker. */
 export const workerFolderProperty = "storm.local.dir";
 
-/** This process starts a worker and logs its output. The worker's own command follows in its command line. */
+/** The class that launches a worker and logs its output. Its arguments are the worker's command. */
 const logWriter = "org.apache.storm.LogWriter";
 
-/** `localDir`: `storm.local.dir` of the supervisor. Before a worker runs, the process that starts it is returned. */
+/**
+ * Finds the workers whose `storm.local.dir` is `localDir`. For a worker that is still starting, returns its launcher.
+ */
 export async function findApacheWorkers(runtime: Runtime, localDir: string): Promise<ApacheWorker[]> {
   const { processes } = runtime;
   const found = new Map<string, ApacheWorker>();
@@ -46,10 +48,7 @@ async function readProc({ fs }: Runtime): Promise<Map<number, string[]>> {
   return commands;
 }
 
-/**
- * `ps` joins the arguments with spaces, and a path may have spaces.
- * So this cuts only before an option or a class of Storm.
- */
+/** Splits `ps` output into arguments. Paths may contain spaces, so it splits only before an option or a Storm class. */
 function splitBsdCommands(): Map<number, string[]> {
   return new Map(
     listBsdProcesses().map(({ pid, command }) => [pid, command.split(/ (?=-|org\.apache\.)|(?<=LogWriter) /)]),

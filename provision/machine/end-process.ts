@@ -1,4 +1,4 @@
-/** Ends a daemon or a worker of this machine. */
+/** Stops a local daemon or worker. */
 import { type Runtime, readTextIfExists, stretchTimeout, waitFor } from "../../src/runtime/index.ts";
 import { readSavingMs } from "../../src/storm/cluster-state/index.ts";
 import { getIdentityFilePath, type ManagedProcess, removeFiles } from "./managed-process.ts";
@@ -8,8 +8,8 @@ const stopTimeoutMs = 10_000;
 const stopPollMs = 20;
 
 /**
- * Sends SIGTERM, and SIGKILL after 10 s. The time in which a worker saves its results does not count.
- * Resolves when the process has ended and its file is removed.
+ * Sends SIGTERM, then SIGKILL after 10 s, not counting time that a worker spends saving results. Resolves when the
+ * process has exited and its pid file is removed.
  */
 export async function endProcess(runtime: Runtime, target: ManagedProcess): Promise<void> {
   const { processes, timers } = runtime;

@@ -1,21 +1,18 @@
-/** Reads the last output of a daemon that has ended. */
+/** Reads the last output of a daemon that has exited. */
 
 import { verbatim } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 
-/** A line of a Java stack trace. The exception before it says more. */
+/** Matches a Java stack frame, which is less informative than the exception line above it. */
 export const javaFrame = /^\s+(?:at |\.\.\. \d+ )/;
 
-/**
- * Reads why a daemon has ended. An error of storm-lab is taken apart; other output gives its last
- * three lines, and no hint.
- */
+/** Reads why a daemon exited. A storm-lab error is parsed; for other output, the last three lines are returned. */
 export async function readExitReason(
   { fs }: Runtime,
   outputFile: string,
 ): Promise<{ what: string; why: Text; hint: string | null }> {
-  // Best effort: an error here would hide that the daemon has ended.
+  // Best effort: an error here would hide that the daemon has exited.
   const output = (await readTextIfExists(fs, outputFile).catch(() => null)) ?? "";
   const lines = output
     .trim()

@@ -14,8 +14,7 @@ is_locked() {
 `;
 
 /**
- * Returns lines that keep keep-running.sh from starting a daemon until the script ends.
- * `runFolder`: as the shell gets it.
+ * Returns lines that stop keep-running.sh from starting daemons until the script exits. `runFolder` is shell syntax.
  */
 export function buildLockLines(runFolder: string): string {
   return `${lockFunction}

@@ -10,22 +10,21 @@ export interface DaemonStart {
   /** The arguments of storm-lab. */
   readonly args: readonly string[];
   readonly folder: string;
-  /** The file for everything that it prints. */
+  /** The file that receives the daemon's stdout and stderr. */
   readonly outputFile: string;
   readonly pidFile: string;
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** A daemon that this process has started, and whose end it notices at once. */
+/** A daemon started by this process, which is therefore notified when the daemon exits. */
 export interface LaunchedDaemon extends ManagedProcess {
   readonly outputFile: string;
   readonly child: Child;
 }
 
 /**
- * Resolves when the daemon has written its pid file, or has ended; before that, other commands cannot see it.
- * The daemon writes the file itself, so it is known even if this process dies.
- * `detached`: it goes on when this process ends.
+ * Starts a daemon, and resolves when it has written its pid file or exited. The daemon writes the file itself, so that
+ * other commands find it even if this process dies. A `detached` daemon outlives this process.
  */
 export async function launchDaemon(
   runtime: Runtime,
@@ -37,7 +36,7 @@ export async function launchDaemon(
     program: "storm-lab",
     args: [...args, "--pid-file", pidFile],
     cwd: folder,
-    // People read its log, whatever format the user wants of commands.
+    // The daemon's log is always text, regardless of the output format chosen for commands.
     env: { ...env, STORM_LAB_OUTPUT: "text" },
     detached,
     heap: role === "drpc" ? "normal" : "small",
@@ -52,12 +51,10 @@ export async function launchDaemon(
 }
 
 const pidFilePollMs = 10;
-/**
- * A daemon may be frozen before it writes the file. Then the caller goes on, and finds that the daemon does not serve.
- */
+/** Bounds the wait for the pid file, in case the daemon is frozen. The caller then finds that it does not serve. */
 const pidFileWaitMs = 60_000;
 
-/** Returns why nobody can listen there now. Null means that the port is free. */
+/** Returns why the port cannot be bound, or null if it is free. */
 export async function probePort(runtime: Runtime, host: string, port: number): Promise<NetError | null> {
   try {
     await tryListen(runtime, { host, port });

@@ -1,7 +1,6 @@
 /**
- * Finds the processes of a cluster by the pid files in its folder.
- * Each daemon writes its id, and beside it, in `….pid.identity`, what tells it from a later process with the same id.
- * So a signal only ever goes to the process that has written the file.
+ * Finds a cluster's processes by their pid files. Each daemon also writes `….pid.identity`, which distinguishes it from
+ * a later process with the same pid, so that signals never go to the wrong process.
  */
 
 import { defineError, exitCodes, formatKillCommand, suggest } from "../../src/platform/base/index.ts";
@@ -18,10 +17,7 @@ export interface ManagedProcess {
   readonly workerHome?: string;
 }
 
-/**
- * A daemon does this first when it gets `--pid-file`.
- * Throws SL-DAEMON-RUNS when another one runs, which would never be found again.
- */
+/** Writes this daemon's pid file. Throws SL-DAEMON-RUNS if the file belongs to a daemon that is still running. */
 export async function writePidFile(runtime: Runtime, path: string): Promise<void> {
   const { pid } = runtime.processes;
   const other = await readPidFile(runtime, "other", path);
@@ -56,13 +52,13 @@ const daemonRunningError = defineError({
   }),
 });
 
-/** Called at an orderly end. Keeps the file when another process has written it. */
+/** Removes the pid file on graceful shutdown, unless another process has overwritten it. */
 export async function removePidFile(runtime: Runtime, path: string): Promise<void> {
   const own = await readPidFile(runtime, "self", path);
   if (own?.pid === runtime.processes.pid) await removeFiles(runtime, path);
 }
 
-/** Returns null when the files are missing or the process has ended; another process may have its id then. */
+/** Returns null if the files are missing or the process has exited, even if its pid has been reused. */
 export async function readPidFile(runtime: Runtime, id: string, pidFile: string): Promise<ManagedProcess | null> {
   const text = await readTextIfExists(runtime.fs, getIdentityFilePath(pidFile));
   const [, pidText = "", identity = ""] = /^(\d{1,10}) (\S+)\s*$/.exec(text ?? "") ?? [];

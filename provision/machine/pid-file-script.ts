@@ -1,7 +1,4 @@
-/**
- * The functions that scripts use for pid files; managed-process.ts explains these.
- * The identities are those of the real Runtime.
- */
+/** Shell functions for pid files (see managed-process.ts). They compute the same process identities as the Runtime. */
 export const pidFileFunctions = `# identity PID: what tells this process from a later one with the same number.
 identity() {
   if [ -d /proc/self ] && [ "$STORM_LAB_PLATFORM" != darwin ]; then

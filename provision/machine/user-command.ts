@@ -35,13 +35,13 @@ export interface UserCommandPlan {
 }
 
 const isBatchFile = shellKind === "windows";
-/** The script's second line begins so. A file without it belongs to somebody else. */
+/** The marker at the start of the script's second line. A file without it was not written by storm-lab. */
 const scriptNote = "storm-lab path remove deletes this file.";
 const scriptMark = isBatchFile ? `rem ${scriptNote}\r` : `# ${scriptNote}`;
 const lineMark = " # storm-lab path remove deletes this line";
 const scriptMode = 0o755;
 
-/** Changes nothing. Throws SL-PATH-TAKEN if the script's name belongs to a file that storm-lab has not written. */
+/** Plans the installation. Throws SL-PATH-TAKEN if a file that storm-lab did not write has the script's name. */
 export async function planUserCommand(
   fs: FileSystem,
   environment: ShellEnvironment,
@@ -94,7 +94,7 @@ export async function removeUserCommand(fs: FileSystem, environment: ShellEnviro
     const lines = before.split(/(?<=\n)/);
     const rest = lines.filter((line) => !line.trimEnd().endsWith(lineMark)).join("");
     if (rest === before) continue;
-    // The file may be a link into a repository of settings. That link stays.
+    // The file may be a symbolic link into a dotfiles repository, so write to its target.
     const target = await fs.realPath(file);
     const folder = await fs.realPath(dirname(file));
     if (rest === "" && dirname(target ?? file) === folder) await fs.remove(file);
@@ -104,7 +104,10 @@ export async function removeUserCommand(fs: FileSystem, environment: ShellEnviro
   return changed;
 }
 
-/** Windows 10 puts the first of its two folders on the PATH, and Node's installer the second. */
+/**
+ * Lists the possible script paths. On Windows 10, the system puts the first on the PATH, and Node's installer the
+ * second.
+ */
 function listScripts({
   HOME: home,
   LOCALAPPDATA = "",
@@ -157,7 +160,7 @@ async function exists(fs: FileSystem, path: string): Promise<boolean> {
 
 async function isOwnScript(fs: FileSystem, file: string): Promise<boolean> {
   const stat = await fs.stat(file);
-  // The executable has this name too, and more than 100 MB.
+  // Skip large files, because the 100 MB executable has the same name.
   if (stat?.kind !== "file" || stat.size > 65_536) return false;
   return (await readBytesAsText(fs, file)).split("\n")[1] === scriptMark;
 }

@@ -1,6 +1,6 @@
 /**
- * Turns what nimbus stores of a topology back into what was submitted. Nimbus adds its own keys and the cluster's keys,
- * and another cluster adds its own again. Changes of a rebalance stay. This code is pure.
+ * Reconstructs a submitted topology from what nimbus stores, by removing the keys that nimbus and the cluster added.
+ * Changes made by a rebalance are kept. This code is pure.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { ComponentCommon, StormBase, StormTopology } from "../../src/platform/wire/thrift/index.ts";
@@ -38,12 +38,12 @@ export function restoreSubmittedConf(
   const ackerCount = component_executors?.get(ackers);
   if (ackerCount !== undefined && ackerCount !== num_workers) conf["topology.acker.executors"] = ackerCount;
   const users = conf["topology.users"];
-  // Without logins, Storm stores null as the owner's name.
+  // Without authentication, Storm stores null as the owner's name.
   if (Array.isArray(users)) conf["topology.users"] = users.filter((user) => user !== null && user !== owner);
   // Only Storm's keys are removed when they are empty. A user's own key may be empty on purpose.
   for (const [key, value] of Object.entries(conf))
     if (key.startsWith("topology.") && isEmptyValue(value)) delete conf[key];
-  // Nimbus stores the serializers by class, but Storm's takes only a list. Null: Kryo's own.
+  // Nimbus stores serializers as a map by class, but Apache Storm accepts only a list. Null selects Kryo's default.
   const classes = conf[kryoKey];
   if (classes !== undefined && !Array.isArray(classes))
     conf[kryoKey] = Object.entries(classes as object).map(([name, own]) => (own === null ? name : { [name]: own }));

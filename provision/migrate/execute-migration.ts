@@ -1,6 +1,4 @@
-/**
- * Carries out the steps of a migration. Each step may run again: it notices what an earlier attempt has already done.
- */
+/** Executes the steps of a migration. Each step is idempotent, so that a failed migration can be resumed. */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { stretchTimeout, waitFor } from "../../src/runtime/index.ts";
@@ -26,12 +24,12 @@ export async function executeMigration(
   userFile: UserClusterFile | null = null,
 ): Promise<void> {
   const { operations, context, from, to, formerFile, clusterFile, acceptsStateLoss: acceptStateLoss } = migration;
-  // Workers go on without nimbus, so this refusal must come before they are stopped.
+  // Workers keep running without nimbus, so this check must happen before they are stopped.
   if (running === null && from !== to) await checkWithoutNimbus(migration);
   if (mayUpgradeHosts(migration))
     await operations.converge(formerFile, { yes: true, skipIfUnchanged: true, acceptStateLoss });
   await withSteps(migration, async (step) => {
-    // Missing programs are downloaded first, while nothing is lost yet.
+    // Download missing programs first, while a failure is still harmless.
     const { onStep, signal } = migration.progress.up;
     await (await planRequiredJdk(migration))?.apply({ onStep, interrupted: signal });
     for (const software of listRequiredSoftware(migration, running ?? []))
@@ -70,7 +68,7 @@ async function saveAndKillTopologies(
   const { client, state } = cluster;
   const savepoints = toSavepointContext(migration, cluster);
   await keepBlobs(kept, client);
-  // What an interrupted restore has submitted is killed. The folder still has that topology, with its savepoint.
+  // Kill topologies left by an interrupted restore. The migration folder still has them and their savepoints.
   const complete: RunningTopology[] = [];
   for (const one of running)
     if (!(await kept.hasSavepoint(one.base.name)) || !(await abandonRestore(savepoints, one.base.name)))
@@ -104,7 +102,7 @@ async function waitUntilGone(
   { progress: { up }, context: { runtime } }: Migration,
   state: ClusterState,
 ): Promise<void> {
-  // The timeout depends on the topologies' wait times, so the check has it.
+  // The poll callback enforces the timeout, because it depends on the topologies' wait times.
   const wait = { what: "the end of the topologies", intervalMs: pollMs, timeoutMs: Infinity };
   await waitFor(runtime, wait, async (waitedMs) => {
     const ids = await state.listTopologyIds();
@@ -117,7 +115,7 @@ async function waitUntilGone(
   });
 }
 
-/** Runs between the two engines. Only ZooKeeper runs then, and Storm's data in it is deleted. */
+/** Deletes Storm's data in ZooKeeper, after the old engine has stopped and before the new engine starts. */
 async function changeHands(migration: Migration): Promise<void> {
   const { to } = migration;
   const { site } = migration.operations;
@@ -132,7 +130,7 @@ async function changeHands(migration: Migration): Promise<void> {
   await site.changeEngine(to);
 }
 
-/** A refusal leaves stopped ZooKeeper servers as they were. */
+/** Checks for unsaved topologies. If the check fails, ZooKeeper servers that it started are stopped again. */
 async function checkWithoutNimbus(migration: Migration): Promise<void> {
   const { site } = migration.operations;
   const stopped = (await site.list()).filter(({ role, state }) => role === "zookeeper" && state === "stopped");

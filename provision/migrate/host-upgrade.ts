@@ -9,7 +9,7 @@ export function mayUpgradeHosts({ operations, from, to, layout }: Migration): bo
 }
 
 /**
- * Returns the losses of `findMigrationLosses`, and the states in memory that the upgrade empties before they are saved.
+ * Returns the losses from `findMigrationLosses`, plus in-memory states that a host upgrade would lose before saving.
  */
 export async function fetchAllLosses(migration: Migration, running: readonly RunningTopology[]): Promise<Loss[]> {
   const { context, name, formerFile, progress } = migration;

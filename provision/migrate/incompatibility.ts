@@ -1,4 +1,4 @@
-/** Asks everything that the other engine will ask of a topology, while the old engine still runs it. */
+/** Checks that the target engine will accept a topology, while the old engine is still running it. */
 
 import { listJarClasses, requireBytecode } from "../../src/java/index.ts";
 import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
@@ -32,8 +32,7 @@ export async function findIncompatibility(
       { isJava },
     );
     const cluster = new StormConf(migration.desiredLayout.spec.storm);
-    // The new nimbus gets the user's groupings, not the direct ones that Apache Storm has.
-    // It does not look at the module's name.
+    // Validate the user's groupings, not the direct groupings used on Apache Storm. The module name is irrelevant here.
     const sent = description === null ? topology : topologyToThrift(description, "topology.ts");
     validateTopology(sent, { ...cluster.values, ...conf }, cluster);
     if (isJava) await requireJavaOnNodes(migration, running);
@@ -50,7 +49,7 @@ export async function findIncompatibility(
   }
 }
 
-/** Storm 3 may run with a newer Java than a node's usual one, which storm-lab's supervisors take. */
+/** Checks the nodes' default Java, which storm-lab's supervisors use and which may be older than Storm 3's. */
 async function requireJavaOnNodes(migration: Migration, { id, base }: RunningTopology): Promise<void> {
   const { context, layout, kept } = migration;
   const { fs } = context.runtime;

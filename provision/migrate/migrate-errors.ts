@@ -126,7 +126,7 @@ const migrateStateError = defineError({
   exitCode: exitCodes.refused,
 });
 
-/** `engine`: the one that the cluster is to have. */
+/** `engine` is the migration's target engine. */
 export function needsRedisError(engine: string, topologies: readonly RunningTopology[]): StormLabError {
   const names = topologies.map(({ base }) => base.name).join(", ");
   const files = topologies
@@ -160,7 +160,7 @@ export function needsSavepointError(names: readonly string[]): StormLabError {
   });
 }
 
-/** `owners`: the topology of each state of that name. */
+/** `owners` are the topologies that have a state with this name. */
 export function sameStateNameError(state: string, owners: readonly string[]): StormLabError {
   return migrateStateError({
     what: {
@@ -175,7 +175,7 @@ export function sameStateNameError(state: string, owners: readonly string[]): St
   });
 }
 
-/** Rethrows the error of a savepoint. A topology that does not come to rest can still move without one. */
+/** Rethrows a savepoint error. If the topology did not become idle, suggests migrating without savepoints. */
 export function explainNoRest(error: unknown): never {
   if (!isStormLabError(error, "SL-SAVEPOINT-NO-REST")) throw error;
   throw new StormLabError({

@@ -1,4 +1,6 @@
-/** Moves a cluster to the other engine: it checks whether that can work, makes the plan, asks, and carries it out. */
+/**
+ * Migrates a cluster to the other engine: checks compatibility, plans, asks for confirmation, and executes the plan.
+ */
 import { dirname } from "../../src/platform/base/paths.ts";
 import { requireOwnKeys } from "../doctor/preflight.ts";
 import {
@@ -28,13 +30,13 @@ import { getMigrateText } from "./texts.ts";
 
 export interface MigrateOptions {
   readonly engine: Engine;
-  /** Which ZooKeeper servers run afterwards. Default: those of the engine. */
+  /** The ZooKeeper implementation to run afterwards. Default: the one that matches the engine. */
   readonly zookeeper?: "storm-lab" | "apache" | undefined;
   /** How long pending tuples may take to finish, in seconds. Default: each topology's message timeout. */
   readonly waitSecs?: number | undefined;
   /** False means that no savepoints are taken, so states and positions stay where they are. Default: true. */
   readonly savepoints?: boolean | undefined;
-  /** The address of a Redis that takes the place of the SQLite files of states. Default: they stay. */
+  /** The address of a Redis to move SQLite states into. Default: states stay in SQLite. */
   readonly state?: string | undefined;
   /** True means that the checks run and the plan is returned, but nothing is changed. Default: false. */
   readonly dryRun?: boolean;
@@ -45,7 +47,7 @@ export interface MigrateOptions {
 }
 
 export interface MigrateCallbacks extends MigrationProgress {
-  /** Called after all checks. It rejects to refuse; then nothing has changed. */
+  /** Asks for confirmation after all checks. Rejecting cancels the migration before anything changes. */
   confirm(plan: MigrationPlan): Promise<void>;
 }
 
@@ -55,7 +57,7 @@ export type MigrateResult =
   | { readonly outcome: "planned"; readonly plan: MigrationPlan };
 
 /**
- * Takes the cluster's lock. After a failure, the same call continues, and a call with the old engine goes back.
+ * Migrates a cluster under its lock. After a failure, call it again to resume, or with the old engine to roll back.
  * Rejects with the errors of `up`, and with SL-MIGRATE-… and SL-SAVEPOINT-… errors.
  */
 export function migrateCluster(
@@ -142,7 +144,7 @@ function withEngines(text: string, engine: Engine, zookeeper: string): string {
   return editClusterFile(editClusterFile(text, ["engine"], engine), ["zookeeper", "engine"], zookeeper);
 }
 
-/** Null means that nimbus does not run. */
+/** Returns the running topologies, or null if nimbus is not running. */
 async function runningNow({ operations }: Migration): Promise<RunningTopology[] | null> {
   const rows = await operations.site.list();
   if (!rows.some(({ role, state }) => role === "nimbus" && state === "running")) return null;
@@ -150,7 +152,7 @@ async function runningNow({ operations }: Migration): Promise<RunningTopology[] 
   return await fetchRunningTopologies(cluster);
 }
 
-/** Returns the new text of the person's own file, from which the cluster was made. Null means that there is none. */
+/** Returns the updated text of the user's cluster file, or null if there is no such file. */
 async function updateUserFile({ context, name, to, desiredLayout }: Migration): Promise<UserClusterFile | null> {
   const { text, source } = await readEditableFile(context, name);
   return source === null ? null : { path: source, text: withEngines(text, to, desiredLayout.spec.zookeeper.engine) };

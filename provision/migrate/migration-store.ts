@@ -1,6 +1,6 @@
 /**
- * Stores on disk what neither engine has during a migration: the topologies as they were submitted, and people's own
- * blobs. Each file is deleted when the cluster has its content again. So a migration that fails halfway loses nothing.
+ * Stores the topologies and user blobs on disk during a migration. Each file is deleted only after its content is back
+ * in the cluster, so a failed migration loses nothing.
  */
 import { readJson, writeJson } from "../../src/platform/base/index.ts";
 import { gzipThrift, StormTopology } from "../../src/platform/wire/thrift/index.ts";
@@ -13,9 +13,7 @@ export interface SavedTopology {
   readonly conf: Conf;
   readonly topology: StormTopology;
   readonly credentials?: Readonly<Record<string, string>>;
-  /**
-   * The states in SQLite move into this database if the migration to this engine goes on. Absent means that they stay.
-   */
+  /** The database to move SQLite states into if the migration to `engine` continues. Absent if they stay in SQLite. */
   readonly stateMove?: { readonly engine: string; readonly database: string };
   /** The code archive, which Storm calls a jar. */
   readonly archive: Uint8Array<ArrayBuffer>;
@@ -32,13 +30,13 @@ export class MigrationStore {
   readonly folder: string;
   readonly #runtime: Runtime;
 
-  /** The files are in the cluster folder's `migration`. */
+  /** The store is the `migration` subfolder of `clusterFolder`. */
   constructor(runtime: Runtime, clusterFolder: string) {
     this.#runtime = runtime;
     this.folder = `${clusterFolder}/migration`;
   }
 
-  /** Makes the folder. It shows that a migration is unfinished, also when it holds nothing. */
+  /** Creates the folder. Its existence marks an unfinished migration, even if it is empty. */
   open(): Promise<void> {
     return this.#runtime.fs.makeDirectory(this.folder);
   }
@@ -56,11 +54,9 @@ export class MigrationStore {
       .sort();
   }
 
-  /**
-   * The conf file is written last. A topology without it does not count, so each is stored completely or not at all.
-   */
+  /** Saves a topology atomically: the conf file is written last, and a topology without it is ignored. */
   async keepTopology({ name, topology, archive, ...metadata }: SavedTopology): Promise<void> {
-    // The topology has gone on since an earlier attempt took this savepoint.
+    // A savepoint from an earlier attempt is stale, because the topology has kept running.
     await this.#remove("topologies", `${name}${extensions.savepoint}`);
     await this.#write("topologies", `${name}${extensions.archive}`, archive);
     await this.#write("topologies", `${name}${extensions.topology}`, thrift.encode(topology));
@@ -83,12 +79,12 @@ export class MigrationStore {
     return (await this.#runtime.fs.stat(this.getSavepointPath(name))) !== null;
   }
 
-  /** The conf file is removed first. */
+  /** Deletes a saved topology, starting with the conf file that marks it as complete. */
   async dropTopology(name: string): Promise<void> {
     for (const ending of Object.values(extensions)) await this.#remove("topologies", `${name}${ending}`);
   }
 
-  /** Returns the keys. */
+  /** Returns the keys of the saved blobs. */
   async listBlobs(): Promise<string[]> {
     const names = await this.#list("blobs");
     return names.flatMap((name) =>

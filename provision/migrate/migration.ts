@@ -1,4 +1,4 @@
-/** Describes one migration: the cluster, its old and new engine, and the way to its daemons and its state. */
+/** Describes one migration: the cluster, its old and new engine, and access to its daemons and its state. */
 import { NimbusClient } from "../../src/storm/client/index.ts";
 import { type ClusterState, openClusterState, TransactionalZnodes } from "../../src/storm/cluster-state/index.ts";
 import { getTransactionalSettings, getZooKeeperSettings } from "../../src/storm/conf/index.ts";
@@ -24,11 +24,13 @@ export type Engine = ClusterSpec["engine"];
 
 export const titles: Readonly<Record<Engine, string>> = { "storm-lab": "storm-lab", "apache-storm": "Apache Storm" };
 
-/** What a migration reports while it works. */
+/** The progress callbacks of a migration. */
 export interface MigrationProgress {
-  /** For the runs of `up` inside the migration. The signal, steps and warnings serve the migration's own steps too. */
+  /**
+   * Callbacks for the migration's `up` runs. Its own steps also use this signal and these step and warning callbacks.
+   */
   readonly up: UpCallbacks;
-  /** Called after each of those runs. */
+  /** Called after each `up` run. */
   onUp(result: UpResult): void;
   /** Called while Apache Storm is installed and uploaded for Java topologies. */
   onJavaEvent(event: JavaEvent): void;
@@ -36,7 +38,7 @@ export interface MigrationProgress {
   onSubmitEvent(event: SubmitEvent): void;
 }
 
-/** Everything by which a migration reaches the cluster's processes. */
+/** The operations that a migration performs on the cluster's processes. */
 export interface ClusterOperations {
   /** The site of the cluster before the migration. */
   readonly site: Pick<Site, "installsProgram" | "list" | "start" | "stop" | "changeEngine">;
@@ -58,23 +60,23 @@ export interface Migration {
   readonly to: Engine;
   /** The cluster after the migration. */
   readonly desiredLayout: ClusterLayout;
-  /** The cluster.yaml before the migration. The next field is the one after it. */
+  /** The cluster.yaml before the migration. */
   readonly formerFile: ClusterFile;
   readonly clusterFile: ClusterFile;
   readonly kept: MigrationStore;
-  /** Undefined means each topology's own message timeout. */
+  /** How long pending tuples may take to finish. Default: each topology's message timeout. */
   readonly waitSecs: number | undefined;
   /** False means that states and positions stay where they are. */
   readonly takesSavepoints: boolean;
   /** True means that a topology may lose its state in memory. */
   readonly acceptsStateLoss: boolean;
-  /** The database that takes the place of the SQLite files of states. Undefined means that they stay. */
+  /** The database to move SQLite states into. Undefined means that they stay in SQLite. */
   readonly stateDatabase: string | undefined;
 }
 
 export interface ClusterConnection extends AsyncDisposable {
   readonly client: NimbusClient;
-  /** An interruption does not end the calls of this client. */
+  /** A client for cleanup, whose calls are not aborted by an interrupt. */
   readonly cleanupClient: NimbusClient;
   readonly state: ClusterState;
   readonly transactional: TransactionalState;
@@ -115,5 +117,5 @@ async function connect(
   };
 }
 
-/** Servers that have just started must elect a leader first, and Java's take longer. */
+/** Newly started ZooKeeper servers must elect a leader first, and Apache's servers start slowly. */
 const connectionTimeoutMs = 60_000;

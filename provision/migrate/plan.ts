@@ -65,15 +65,14 @@ export async function requireRunnable(migration: Migration, running: readonly Ru
   );
 }
 
-/** The new version of the file from which a person has made the cluster. */
+/** The updated version of the user's cluster file. */
 export interface UserClusterFile {
   readonly path: string;
   readonly text: string;
 }
 
-/** What a migration will do. */
 export interface MigrationPlan {
-  /** What the user agrees to. */
+  /** The action that the user is asked to confirm. */
   readonly action: Text;
   /** The heading of the steps. It tells whether an earlier attempt is continued. */
   readonly summary: Text;
@@ -87,7 +86,7 @@ export interface MigrationPlan {
   readonly lacksExecutable: boolean;
 }
 
-/** `own` is the person's file, if it changes too. */
+/** Builds the plan. `own` is the user's cluster file, if it changes too. */
 export async function describeMigration(
   migration: Migration,
   running: readonly RunningTopology[],
@@ -129,7 +128,7 @@ export async function describeMigration(
   };
 }
 
-/** Says what becomes of the topology's states and positions. */
+/** Describes what happens to the topology's states and positions. */
 function describeState(migration: Migration, one: RunningTopology): Text[] {
   const names = one.base.name;
   if (!canSave(one.topology)) return [];
@@ -143,7 +142,7 @@ function describeState(migration: Migration, one: RunningTopology): Text[] {
   ];
 }
 
-/** Plans a JDK for the nodes that will run Apache's daemons. Null means that none will, or that they are here. */
+/** Plans a JDK for the nodes that will run Apache's daemons. Returns null if there are none, or if they are local. */
 export async function planRequiredJdk({ context, desiredLayout }: Migration) {
   const isNeeded = desiredLayout.software.some(({ program }) => program !== "apache-kafka");
   return isNeeded && !getTraits(desiredLayout.spec).sharesMachine ? planJavaOnNodes(context, desiredLayout) : null;

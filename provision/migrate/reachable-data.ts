@@ -1,7 +1,4 @@
-/**
- * Tries the databases and source files that the topologies will need on the other engine, while the old
- * one still runs them.
- */
+/** Checks that the topologies' databases and source files will be reachable from the target engine. */
 import { listStates } from "../../src/storm/stateful/identity/index.ts";
 import { canSave, probeState, requireSourceFiles, resolveComponents } from "../../src/storm/submit/index.ts";
 import { type DataProbe, stateKeys } from "../../src/storm/topology/index.ts";

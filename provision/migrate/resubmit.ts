@@ -1,4 +1,4 @@
-/** Gives a migrated cluster its topologies and blobs again, in the form that its new engine needs. */
+/** Restores the topologies and blobs of a migrated cluster, in the form that its new engine needs. */
 
 import { installStorm, resolveStorm } from "../../src/java/toolchain.ts";
 import { isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
@@ -20,7 +20,7 @@ import type { ClusterConnection, Migration } from "./migration.ts";
 import type { SavedTopology } from "./migration-store.ts";
 import { getMigratedConf, toSavepointContext } from "./states.ts";
 
-/** Blobs come first, since topologies may refer to them. */
+/** Restores the blobs. This runs before topologies are submitted, because they may refer to blobs. */
 export async function storeAgain({ kept }: Migration, client: NimbusClient): Promise<void> {
   for (const key of await kept.listBlobs()) {
     await keepBlob(client, key, () => kept.readBlob(key));
@@ -71,8 +71,8 @@ async function submitKept(migration: Migration, client: NimbusClient, topology: 
 }
 
 /**
- * Waits until the active topologies work on Apache Storm, also those of an earlier attempt, and reports each.
- * Throws SL-TOPOLOGY-START.
+ * Waits until tuples flow in each active topology on Apache Storm, including topologies submitted by an earlier
+ * attempt, and reports each. Throws SL-TOPOLOGY-START.
  */
 export async function checkTupleFlow({ progress, context }: Migration, client: NimbusClient): Promise<void> {
   for (const name of (await client.calls.getTopologySummaries()).map((each) => each.name).sort()) {
@@ -93,15 +93,15 @@ async function prepareForTargetEngine(
   const { runtime } = context;
   if (isJavaTopology(topology)) {
     if (to === "storm-lab") {
-      // Apache's daemons may have had another version, and nodes have no Maven.
+      // The worker's Storm version may differ from that of Apache's daemons, and nodes have no Maven to download it.
       const version = getWorkerStormVersion(desiredLayout.spec);
       const java = { runtime, labHome: context.home, onEvent: progress.onJavaEvent };
       const { home } = await installStorm(java, resolveStorm(context.home, version));
       if (!createSite(context, desiredLayout).sharesDownloads) await uploadStorm(java, client, home, version);
     }
-    // Storm 3 refuses a topology that names Storm 2. Each nimbus takes one without a version for its own.
+    // Storm 3 rejects a topology marked as Storm 2. Without a version, each nimbus assumes its own.
     const { storm_version: _, ...anyVersion } = topology;
-    // Storm's own client sends the proof to both engines.
+    // Storm's own client sends the ZooKeeper credentials to either engine.
     return {
       topology: anyVersion,
       jsonConf: confToJson(

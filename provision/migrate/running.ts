@@ -21,7 +21,7 @@ export interface RunningTopology {
   readonly topology: StormTopology;
   readonly conf: Conf;
   readonly credentials: Readonly<Record<string, string>>;
-  /** The SQLite files of its states. */
+  /** The SQLite files that store the topology's states. */
   readonly sqliteFiles: readonly SqliteFile[];
 }
 
@@ -40,7 +40,7 @@ export async function fetchRunningTopologies({
     const base = await state.getStormBase(id);
     if (base === null && (await state.listTopologyIds()).includes(id)) throw topologyUnreadableError(id);
     if (base === null || base.status === "KILLED") continue;
-    // Reads the blob that the workers read, since nimbus' answers leave out the secrets.
+    // Reads the blob that the workers read, since nimbus' responses leave out the secrets.
     const topology = gzipThrift(StormTopology).decode(await readBlobContent(client, `${id}-stormcode.ser`));
     const kept = gunzipSync(await readBlobContent(client, `${id}-stormconf.ser`), { maxOutputLength: confBytesMax });
     const conf = restoreSubmittedConf(
@@ -71,7 +71,7 @@ export function getSubmitStatus(base: StormBase): "ACTIVE" | "INACTIVE" {
   return (base.status === "REBALANCING" ? base.prev_status : base.status) === "INACTIVE" ? "INACTIVE" : "ACTIVE";
 }
 
-/** Stores people's own blobs. */
+/** Saves the blobs that users uploaded. */
 export async function keepBlobs(kept: MigrationStore, client: NimbusClient): Promise<void> {
   const calls = await client.getPinnedCalls();
   const keys: string[] = [];
@@ -84,7 +84,7 @@ export async function keepBlobs(kept: MigrationStore, client: NimbusClient): Pro
   for (const key of keys.filter(isPeoplesBlob)) await kept.keepBlob(key, await readBlobContent(client, key));
 }
 
-/** True means that the blob belongs to no topology, no savepoint, and no storm-lab program that was sent along. */
+/** Returns true for a user's blob: one that is not part of a topology, a savepoint or an uploaded storm-lab program. */
 export function isPeoplesBlob(key: string): boolean {
   return !topologyBlob.test(key) && !isProgramKey(key) && !isSavepointBlob(key);
 }

@@ -1,4 +1,4 @@
-/** Finds out what becomes of the topologies' states in a migration, before anything is changed. */
+/** Determines what happens to the topologies' states in a migration, before anything is changed. */
 import type { SavepointContext } from "../../src/storm/submit/index.ts";
 import { canSave } from "../../src/storm/submit/index.ts";
 import { type Conf, savepointKeys, stateKeys, topologyHostKey } from "../../src/storm/topology/index.ts";
@@ -29,8 +29,8 @@ export function findMigrationLosses(
 }
 
 /**
- * Returns the conf with which the topology is submitted again. Without a SQLite file, it is no longer bound to a host.
- * A later attempt may name another database. One that goes back and names none returns to SQLite.
+ * Returns the conf for resubmitting a topology. Once its state leaves SQLite, it is no longer pinned to a host. A retry
+ * may specify a different database, and a rollback without a database returns to SQLite.
  */
 export function getMigratedConf(
   { stateDatabase, to }: Pick<Migration, "stateDatabase" | "to">,
@@ -65,13 +65,13 @@ export function requireMovableStates(migration: Migration, running: readonly Run
   }
 }
 
-/** The names of its Trident states in databases. */
+/** Returns the names of the topology's Trident states that are stored in databases. */
 function listStateNames({ topology }: RunningTopology): string[] {
   if (!canSave(topology)) return [];
   return topologyFromThrift(topology).components.flatMap(({ conf }) => (conf[savepointKeys.states] ?? []) as string[]);
 }
 
-/** Nobody draws the progress of a savepoint within a step. */
+/** Builds a savepoint context that does not display progress. */
 export function toSavepointContext({ context, progress }: Migration, cluster: ClusterConnection): SavepointContext {
   const { transactional, cleanupClient: client } = cluster;
   return { runtime: context.runtime, client, transactional, signal: progress.up.signal, onProgress: () => {} };

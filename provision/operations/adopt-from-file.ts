@@ -13,9 +13,9 @@ import { findLocalClusterFile, readRunningFile, resolveClusterFile } from "./clu
 import { withClusterLock } from "./lock.ts";
 
 /**
- * Looks for the cluster of a file on its hosts, unless this machine knows it. `path` is the value of `--file`.
- * Without it, ./cluster.yaml counts if it describes the `named` cluster, or if this machine has no cluster.
- * Returns the cluster's name. Null means that no file counts.
+ * Looks up a cluster file's cluster on its hosts, unless it is already registered locally. `path` is the value of
+ * `--file`. Without it, ./cluster.yaml is used if it describes the `named` cluster, or if there is no local cluster.
+ * Returns the cluster's name, or null if no file applies.
  */
 export async function adoptFromFile(
   provisionContext: ProvisionContext,
@@ -39,10 +39,7 @@ export async function adoptFromFile(
   return name;
 }
 
-/**
- * Returns the file with its hosts in the order of their nodes, and warns if they had another.
- * The caller holds the lock.
- */
+/** Returns the file with its hosts in node order, and warns if they had to be reordered. The caller holds the lock. */
 export async function adoptBeforeUp(
   context: ProvisionContext,
   name: string,
@@ -61,8 +58,8 @@ export async function adoptBeforeUp(
 }
 
 /**
- * Learns of hosts that another machine has added. `down` itself reports an unreadable file or a lost host.
- * The caller holds the lock.
+ * Discovers hosts that another machine has added. `down` itself reports an unreadable file or a lost host. The caller
+ * holds the lock.
  */
 export async function adoptBeforeDown(provisionContext: ProvisionContext, name: string): Promise<void> {
   try {

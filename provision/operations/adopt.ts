@@ -1,6 +1,6 @@
 /**
- * Learns a cluster from its hosts. They are the truth: another machine may have made or changed the cluster,
- * and this one may have lost its folder. Nothing on a host is changed here.
+ * Registers a cluster locally from the state on its hosts, without changing them. The hosts are authoritative, because
+ * another machine may have created or changed the cluster, or the local folder may have been lost.
  */
 
 import { isDeepStrictEqual } from "node:util";
@@ -39,11 +39,11 @@ interface Member extends HostState {
 }
 
 /**
- * Records the cluster that the hosts of `spec` have, with its password, in this machine's folder.
- * A cluster.yaml that is there already stays. The caller holds the cluster's lock.
+ * Saves the cluster found on the hosts of `spec`, including its password, in the local folder. An existing cluster.yaml
+ * is kept. The caller holds the cluster's lock.
  *
- * Returns the hosts of `spec` in the order of their nodes if `spec` has them in another order, and otherwise null.
- * Rejects with the error of a host that cannot be reached.
+ * Returns the hosts in node order if `spec` lists them differently, and otherwise null. Rejects if a host is
+ * unreachable.
  */
 export async function adoptCluster(
   context: ProvisionContext,
@@ -54,7 +54,7 @@ export async function adoptCluster(
   const former = await readFormerSpecs(context, spec.name);
   const last = former.at(-1);
   const knownEngine = await readDeployedEngine(context, spec.name);
-  // The cluster of this name is somewhere else, and `refuseMove` will say so.
+  // A cluster with this name runs elsewhere, which `refuseMove` will report.
   if (knownEngine !== null && (last === undefined || !getTraits(last).isShared || last.home !== spec.home)) return null;
   const members = await findMembers(context, spec, allowsLostHosts);
   const [first] = members;
@@ -62,7 +62,7 @@ export async function adoptCluster(
   const { text } = readCopy(first.clusterFile);
   const written = await parseClusterFile(text, `${first.entry.host}:${spec.home}/clusters/${spec.name}/cluster.yaml`);
   const hosts = matchHosts(written, spec, members);
-  // The hosts differ while a migration is half done.
+  // Hosts have different engines during an unfinished migration.
   const engine = members.every((one) => one.engine === first.engine) ? first.engine : (knownEngine ?? written.engine);
   const running = { ...written, name: spec.name, hosts, engine };
   const ownText = isDeepStrictEqual(hosts, written.hosts) ? text : editClusterFile(text, ["hosts"], hosts);
@@ -76,7 +76,7 @@ export async function adoptCluster(
 
 /** Returns the hosts that have a node of the cluster, in the order of their nodes. */
 async function findMembers(context: ProvisionContext, spec: ClusterSpec, allowsLostHosts: boolean): Promise<Member[]> {
-  // A login makes the home folder, and a command that only looks for the cluster must leave nothing behind.
+  // A login creates the home folder, and a command that only looks for the cluster must leave nothing behind.
   const isKnown = (await context.runtime.fs.stat(getClusterFilePath(context, spec.name))) !== null;
   const login = allowsLostHosts && !isKnown ? { ...spec, home: "/" } : spec;
   const outcomes = await Promise.allSettled(
@@ -103,9 +103,7 @@ async function toOccupiedHost({ entry, nodeNumber, clusterFile, clientYaml }: Me
   return { host: entry.host, secret: readSecret(clientYaml), peers: peers.map(({ host }) => host) };
 }
 
-/**
- * Returns the running cluster's hosts as this machine's file has them, since each machine has its own users and keys.
- */
+/** Maps the running cluster's hosts to the local file's entries, because SSH users and keys differ between machines. */
 function matchHosts(running: ClusterSpec, own: ClusterSpec, members: readonly Member[]): SshHostSpec[] {
   return running.hosts.map(
     (theirs, index) =>
@@ -120,10 +118,7 @@ function hasSameHosts(one: ClusterSpec, other: ClusterSpec): boolean {
   return isDeepStrictEqual(list(one), list(other));
 }
 
-/**
- * Writes all files if this machine has none. Otherwise it writes only the storm.yaml for clients,
- * if that has another password.
- */
+/** Writes all client files if they are missing. Otherwise updates only storm.yaml, if the password has changed. */
 async function writeClientFiles(
   context: ProvisionContext,
   running: ClusterSpec,

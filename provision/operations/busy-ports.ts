@@ -18,7 +18,7 @@ import { createSite } from "./create-site.ts";
 export interface BusyPort extends PlannedPort {
   /** The daemon that needs the port, such as `zookeeper1`. */
   readonly daemon: string;
-  /** The program that uses it: a daemon of another cluster, or any other program. Null means unknown. */
+  /** The program that uses the port: a daemon of another cluster, or any other program. Null means unknown. */
   readonly holder: { readonly cluster: string; readonly daemon: string } | PortHolder | null;
 }
 

@@ -37,20 +37,17 @@ export interface AllowResult {
   readonly laxHosts: readonly LaxHost[];
 }
 
-/** A host that has missed a removal. */
+/** A host whose allow list still has an entry that was removed from the other hosts. */
 export interface LaxHost {
   readonly host: string;
-  /** Whom only this host accepts, as a text. */
+  /** The sources that only this host accepts, formatted for display. */
   readonly sources: string;
-  /** Gives it the list of the others. */
+  /** The command that brings this host's list in line with the others. */
   readonly command: string;
 }
 
 interface DeployedLists {
-  /**
-   * What every host that answers permits. A host that was off can have missed only a removal,
-   * since an addition needs all hosts.
-   */
+  /** The entries common to all reachable hosts. A host can miss only removals, because additions require all hosts. */
   readonly entries: readonly AllowEntry[];
   readonly hosts: readonly { readonly host: string; readonly entries: readonly AllowEntry[] }[];
   readonly lost: readonly { readonly node: string; readonly host: string; readonly error: StormLabError }[];
@@ -71,15 +68,15 @@ export async function readAllowList(context: ProvisionContext, name: string): Pr
   };
 }
 
-/** Returns the hosts that accept somebody whom another host refuses. Hosts that cannot be reached do not count. */
+/** Returns the reachable hosts that allow a source which another host refuses. */
 export async function listLaxHosts(context: ProvisionContext, spec: ClusterSpec): Promise<LaxHost[]> {
   return findLaxHosts(spec.name, await readDeployedLists(context, spec));
 }
 
 /**
- * Writes the changed list into cluster.yaml and to each node. It counts for the next connection.
- * Other edits in the person's file wait for the next `up`. A removal closes every host that answers. An addition
- * rejects with the error of a host that cannot be reached, and then nothing has changed. Rejects with SL-CLUSTER-NONE.
+ * Writes the changed list to cluster.yaml and to each node, where it applies to new connections. Other edits in the
+ * user's file wait for the next `up`. A removal is applied on every reachable host. An addition fails without changes
+ * if any host is unreachable. Rejects with SL-CLUSTER-NONE.
  */
 export async function changeAllowList(
   context: ProvisionContext,
@@ -110,7 +107,7 @@ export async function changeAllowList(
   });
 }
 
-/** Another machine may have changed the list of a cluster on hosts. That machine's changes must not be undone. */
+/** Reads the allow lists from the hosts, so that changes made from another machine are not overwritten. */
 async function readDeployedLists(context: ProvisionContext, spec: ClusterSpec): Promise<DeployedLists> {
   const used = getTraits(spec).isShared ? spec.hosts.slice(0, countNodes(spec)) : [];
   const answers = await Promise.all(
@@ -133,7 +130,7 @@ async function readDeployedLists(context: ProvisionContext, spec: ClusterSpec): 
   };
 }
 
-/** Throws the error of the first lost host, if all hosts are needed, or if none has answered. */
+/** Throws the first unreachable host's error if all hosts are required, or if no host responded. */
 function requireHosts({ hosts, lost: [first] }: DeployedLists, needsAll: boolean): void {
   if (first !== undefined && (needsAll || hosts.length === 0)) throw first.error;
 }
@@ -143,8 +140,7 @@ function findLaxHosts(cluster: string, deployed: DeployedLists): LaxHost[] {
     const more = subtractAllowEntries(entries, deployed.entries);
     const [first] = more;
     if (first === undefined) return [];
-    // Any change gives all hosts the list that they have in common, so the command must only take
-    // nothing from that list.
+    // Any change resets all hosts to their common list, so the command only has to leave that list intact.
     const kept = deployed.entries.find(({ from }) => from === first.from)?.services ?? [];
     const change = kept.length === 0 ? "--remove" : kept.map((service) => `--service ${service}`).join(" ");
     const command = `storm-lab allow ${first.from} ${change} --cluster ${cluster}`;
@@ -156,7 +152,7 @@ function withEntries({ text }: ClusterFile, entries: readonly AllowEntry[]): str
   return editClusterFile(text, ["allow"], toAllowValue(entries));
 }
 
-/** Keeps the rewrites of files that hold the list. */
+/** Selects the actions that rewrite files containing the allow list. */
 function selectWrites(actions: readonly Action[], layout: ClusterLayout): Action[] {
   const paths = [getAllowListPath, getNodePartPath, getFirewallScriptPath].map((getPath) => getPath(layout.folder));
   return actions.flatMap((action): Action[] => {

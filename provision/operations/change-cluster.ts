@@ -1,7 +1,4 @@
-/**
- * The ways to bring a cluster up or to change it. Each takes the cluster's lock, chooses the wanted file,
- * and calls `converge`.
- */
+/** Operations that start or change a cluster. Each acquires the lock, builds the desired file, and calls `converge`. */
 
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import type { Service } from "../../src/services/index.ts";
@@ -27,20 +24,16 @@ import { withClusterLock } from "./lock.ts";
 const schedulerKey = ["storm", "storm.scheduler"];
 const defaultScheduler = "org.apache.storm.scheduler.DefaultScheduler";
 
-/**
- * Which cluster is wanted. The optional values override its file, are checked like the file's own,
- * and are written into it.
- */
+/** Selects a cluster. The optional values override the cluster file, and are validated and saved into it. */
 export interface ClusterRequest {
   /** Null means the name in the file, or that of the only cluster. */
   readonly name: string | null;
   /**
-   * The path of the cluster's file. Null means that ./cluster.yaml if no name is given, else the existing cluster's
-   * file, else the default.
+   * The cluster file. Null selects ./cluster.yaml if no name is given, else the existing cluster's file, else defaults.
    */
   readonly file: string | null;
   readonly pace?: string | undefined;
-  /** `free`: any free block of ports. */
+  /** The port setting. `free` selects any free block of ports. */
   readonly ports?: number | string | undefined;
   readonly supervisors?: number | string | undefined;
   readonly zooKeeperServers?: number | string | undefined;
@@ -65,7 +58,7 @@ export async function up(
 }
 
 /**
- * Starts what is stopped in a cluster. If there is none of this name, it creates one of the default size on free ports.
+ * Starts a cluster's stopped daemons. If the cluster does not exist, creates it with the default size on free ports.
  */
 export function ensureUp(context: ProvisionContext, name: string, callbacks: UpCallbacks): Promise<UpResult> {
   return withClusterLock(context, name, async () => {
@@ -81,8 +74,8 @@ export function ensureUp(context: ProvisionContext, name: string, callbacks: UpC
 }
 
 /**
- * Restarts the nodes one by one with this program. Edits in the person's file wait for the next `up`.
- * Rejects with SL-CLUSTER-NONE.
+ * Restarts the nodes one by one with this program. Edits in the user's file wait for the next `up`. Rejects with
+ * SL-CLUSTER-NONE.
  */
 export function upgrade(
   context: ProvisionContext,
@@ -136,9 +129,7 @@ export function createScale(
   });
 }
 
-/**
- * Gives nimbus Storm's scheduler, and changes nothing else. Other edits in the person's file wait for the next `up`.
- */
+/** Resets nimbus to Storm's default scheduler. Other edits in the user's file wait for the next `up`. */
 export function useDefaultScheduler(
   context: ProvisionContext,
   name: string,
@@ -186,7 +177,7 @@ async function resolveRequest(
   const text = edits.reduce((before, [path, value]) => editClusterFile(before, path, value), base.text);
   await parseClusterFile(text, null);
   if (edits.length > 0) return { name, file: { text, source: base.source, isEdited: true } };
-  // The start scripts name the copy, which must go on pointing to the person's file.
+  // The start scripts pass the copy as the file, and the copy must keep pointing to the user's original.
   const isCopy = request.file !== null && resolve(request.file) === getClusterFilePath(context, name);
   return { name, file: isCopy ? await readRunningFile(context, name) : base };
 }
@@ -204,7 +195,7 @@ async function findClusterFile(
       named === null || named === name ? await resolveClusterFile(context, name, file, text) : { text, source: null };
     const scheduler = findSchedulerFile(storm);
     if (meant.source !== null || scheduler === null) return meant;
-    // The cluster will not remember where a template was.
+    // Make the scheduler path absolute, because the template's location is not recorded.
     return { text: editClusterFile(meant.text, schedulerKey, resolve(dirname(file), scheduler)), source: null };
   }
   const names = await listClusterNames(context);

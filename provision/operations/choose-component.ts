@@ -1,4 +1,4 @@
-/** Finds the workers that run a component, for a person who names it instead of a process. */
+/** Resolves a component name to the workers that run the component. */
 
 import { escapeControls } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
@@ -12,16 +12,16 @@ import { findSlotWorker, listInnerHosts } from "./slot-workers.ts";
 
 interface PlacedComponent {
   readonly name: string;
-  /** Its name and its id, each also after the topology's name. */
+  /** The component's name and id, each with and without the topology prefix. */
   readonly selectors: readonly string[];
-  /** Such as `word-count/split`. */
+  /** The name with the topology prefix, such as `word-count/split`. */
   readonly fullName: string;
   readonly workers: readonly ProcessRow[];
 }
 
 /**
- * Works like `chooseProcesses`. A `selector` that names no process may be a component's name or id, also after
- * `TOPOLOGY/`: then all workers with one of its executors are returned. Throws SL-CLUSTER-TARGET.
+ * Like `chooseProcesses`, but `selector` may also be a component's name or id, optionally prefixed with `TOPOLOGY/`.
+ * This selects all workers that run the component. Throws SL-CLUSTER-TARGET.
  */
 export async function chooseProcessesOrComponent(
   runtime: Runtime,

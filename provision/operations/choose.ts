@@ -1,4 +1,4 @@
-/** Finds the processes and the node that a person means. */
+/** Resolves the process and node names that a user types. */
 
 import { clusterTargetError, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
@@ -13,7 +13,10 @@ export function matchProcesses(rows: readonly ProcessRow[], selector: string): P
   );
 }
 
-/** Like `matchProcesses`, and all without a `selector`. Throws SL-CLUSTER-TARGET, which also lists `otherNames`. */
+/**
+ * Like `matchProcesses`, but returns all rows without a `selector`. Throws SL-CLUSTER-TARGET, which also lists
+ * `otherNames`.
+ */
 export function chooseProcesses(
   rows: readonly ProcessRow[],
   selector: string | undefined,

@@ -1,4 +1,4 @@
-/** Finds the text that describes a cluster, for `up`, `scale` and all others that change it. */
+/** Locates and reads the cluster file for `up`, `scale` and other commands that change a cluster. */
 import { resolve } from "../../src/platform/base/paths.ts";
 import { readTextIfExists, systemFeatures } from "../../src/runtime/index.ts";
 import { hasServicePassword } from "../cluster/external-servers.ts";
@@ -10,13 +10,13 @@ import { getClusterFilePath, type ProvisionContext } from "../site/provision-con
 /** The read bits of the group and of all others. */
 const readableByOthers = 0o044;
 
-/** Returns the file of the cluster as it runs, even if the person's own file has changed since. */
+/** Returns the cluster file that was last applied, even if the user's file has changed since. */
 export async function readRunningFile(provisionContext: ProvisionContext, name: string): Promise<ClusterFile> {
   return readCopy(await readText(provisionContext, getClusterFilePath(provisionContext, name)));
 }
 
 /**
- * Returns the file that a person edits for an existing cluster. If it was deleted, or now describes another cluster,
+ * Returns the file that the user edits for an existing cluster. If it was deleted, or now describes another cluster,
  * this is the copy in the cluster's folder.
  */
 export async function readEditableFile(provisionContext: ProvisionContext, name: string): Promise<ClusterFile> {
@@ -51,7 +51,7 @@ export async function resolveClusterFile(
   return { text, source: isOurs ? source : null };
 }
 
-/** Adds to the plan that the person's own file is written, if it was edited or others can read a password in it. */
+/** Adds a step that rewrites the user's file if it was edited, or if it has a password and is readable by others. */
 export async function withSource(
   context: ProvisionContext,
   plan: Plan,

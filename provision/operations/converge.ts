@@ -1,6 +1,4 @@
-/**
- * Brings a cluster to the state that its cluster.yaml describes. `up`, `scale`, `upgrade` and `migrate` all end here.
- */
+/** Brings a cluster to the state that its cluster.yaml describes. `up`, `scale`, `upgrade` and `migrate` all use it. */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { platform } from "../../src/runtime/index.ts";
@@ -27,14 +25,10 @@ export interface UpOptions {
   /** True means that `confirmStops` is not called. Default: false. */
   readonly yes?: boolean;
   /**
-   * True means that a running topology may lose its state. Default: it may not, and the error refers to `up`,
-   * which has the option.
+   * Whether a running topology may lose its state. Undefined forbids it, with an error that points to `up`'s option.
    */
   readonly acceptStateLoss?: boolean | undefined;
-  /**
-   * True means that the caller has ended all topologies, so the cluster is not asked what the plan would lose.
-   * Default: false.
-   */
+  /** True if the caller has killed all topologies, so the check for state loss is skipped. Default: false. */
   readonly isEmpty?: boolean;
   /**
    * True means that after a failure, processes and files stay as they are.
@@ -43,11 +37,11 @@ export interface UpOptions {
   readonly retain?: boolean;
   /** True means that daemons and workers restart with this version of the program, node by node. Default: false. */
   readonly upgrade?: boolean;
-  /** True means that a restart is never critical, even if others may use the cluster. Default: false. */
+  /** Whether restarts are allowed without explicit consent, even on a shared cluster. Default: false. */
   readonly mayRestart?: boolean;
   /** True means that if the plan is empty, the cluster is not verified and no progress is reported. Default: false. */
   readonly skipIfUnchanged?: boolean;
-  /** The cluster's file as hints name it. Default: cluster.yaml. */
+  /** The cluster file's name in hints. Default: cluster.yaml. */
   readonly fileName?: string;
 }
 
@@ -64,14 +58,13 @@ export interface UpCallbacks {
   readonly signal: AbortSignal;
   readonly preflight: Preflight;
   /**
-   * Called before a plan stops or deletes anything. It rejects to refuse; then nothing has changed.
-   * `critical` lists the steps that need consent even when nobody can be asked:
-   * deletions, and on a cluster that others may use, restarts too.
+   * Asks for confirmation before a plan stops or deletes anything; rejecting cancels the plan. `critical` lists the
+   * steps that need consent even in non-interactive use: deletions, and restarts on a shared cluster.
    */
   confirmStops(plan: Plan, critical: readonly Text[]): Promise<void>;
   /**
-   * Called before a plan lets in somebody whom the cluster refuses now. `action` names who that is. It rejects to
-   * refuse; then nothing has changed. `isAgreed`: the person has said yes to all questions, and is only told.
+   * Asks for confirmation before a plan grants the new access that `action` describes; rejecting cancels the plan. If
+   * `isAgreed`, the user has consented in advance and is only notified.
    */
   confirmOpening(action: Text, isAgreed: boolean): Promise<void>;
   /** Called before the first step. */
@@ -125,7 +118,7 @@ export async function converge(
   if (options.skipIfUnchanged === true && steps.length === 0) return finish("skipped");
   requireConsent(name, plan.losses ?? [], options.acceptStateLoss);
   const site = createSite(context, layout);
-  // Daemons that run need not work, and "is up" must be true.
+  // Verify the cluster even if nothing changes, because running daemons are not necessarily healthy.
   if (steps.every(({ action }) => action.kind === "left"))
     await site.verify(signal).catch((error: unknown) => preflight.diagnose(context, layout, fileName, error));
   const { all, forGood } = listDestructiveSteps(plan);

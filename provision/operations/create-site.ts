@@ -1,4 +1,4 @@
-/** Decides where a cluster lives. */
+/** Creates the `Site` for a cluster's target. */
 
 import { FsError, ignoreMissing } from "../../src/runtime/index.ts";
 import { defaultSpec } from "../cluster/cluster-spec.ts";
@@ -16,13 +16,15 @@ export async function loadSiteForRemoval(context: ProvisionContext, name: string
   return createSite(context, await loadLayoutForRemoval(context, name));
 }
 
-/** For `down`. When the cluster's file is missing or invalid, only this machine's part is known. */
+/** Loads the layout for `down`. If the cluster file is missing or invalid, only local files can be removed. */
 export async function loadLayoutForRemoval(context: ProvisionContext, name: string): Promise<ClusterLayout> {
   const layout = await loadCluster(context, name).catch(ignoreBrokenCluster);
   return layout ?? layoutCluster({ ...defaultSpec, name }, getClusterFolder(context, name), true);
 }
 
-/** A broken cluster can still be removed. But a failed read is thrown, since that file may name hosts that run. */
+/**
+ * Ignores an invalid cluster so that it can be removed. Rethrows read errors, since the file may list running hosts.
+ */
 export function ignoreBrokenCluster(error: unknown): null {
   return error instanceof FsError ? ignoreMissing(error, null) : null;
 }

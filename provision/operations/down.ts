@@ -12,9 +12,9 @@ import { withDownLosses } from "./plan-losses.ts";
 import { prepareClient, withClusterState } from "./stored-state.ts";
 
 export interface DownOptions {
-  /** True means that only the processes end, and `up` can start them again. Default: false. */
+  /** Whether to only stop the processes, so that `up` can start them again. Default: false. */
   readonly keepData?: boolean;
-  /** True means that unreachable hosts are no error; what they have stays there. Default: false. */
+  /** Whether to ignore unreachable hosts and leave their files in place. Default: false. */
   readonly forget?: boolean;
   /** True means that only the plan is returned, and nothing is changed. Default: false. */
   readonly dryRun?: boolean;
@@ -25,14 +25,13 @@ export interface DownOptions {
 }
 
 export interface DownCallbacks {
-  /** Called before data is deleted. It rejects to refuse; then nothing has changed. */
+  /** Asks for confirmation before data is deleted. Rejecting cancels the plan. */
   confirmRemoval(plan: Plan): Promise<void>;
   /**
-   * Opens connections that outlive those to the cluster's hosts.
-   * Called only for a cluster whose ZooKeeper is not its own.
+   * Opens connections that outlive those to the cluster's hosts. Called only for a cluster with an external ZooKeeper.
    */
   openClientContext(): ProvisionContext;
-  /** Called before the first step, unless `confirmRemoval` has got the plan. */
+  /** Called before the first step, unless `confirmRemoval` was already given the plan. */
   onPlan(plan: Plan): void;
   onStep(step: PlanStep): void;
   /** Called after the last step, also when one has failed. */
@@ -70,9 +69,8 @@ export async function down(
 }
 
 /**
- * Returns a function that deletes what the cluster has stored in a ZooKeeper that is not its own,
- * and warns if that does not answer. The address is read now, while the cluster's files still exist.
- * Null means that there is nothing to delete.
+ * Returns a function that deletes the cluster's data from an external ZooKeeper and warns on failure, or null if there
+ * is nothing to delete. The address is read now, while the cluster's files still exist.
  */
 async function prepareRootRemoval(
   context: ProvisionContext,
@@ -84,7 +82,7 @@ async function prepareRootRemoval(
   const client = openClientContext();
   const conf = await prepareClient(client, await loadCluster(client, name), onWarning);
   const root = conf.getString("storm.zookeeper.root");
-  // If a person has chosen the root, others may use it too.
+  // A root that the user configured may be shared with other clusters.
   if (root !== getZooKeeperRoot(name)) return null;
   const warn = (error: unknown) =>
     onWarning({

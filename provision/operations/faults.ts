@@ -1,6 +1,6 @@
 /**
- * Causes and ends faults in a cluster. Signals kill and stop processes. Network faults between nodes act inside the
- * processes themselves, and firewalls of hosts can also cut programs that do not belong to the cluster.
+ * Injects and heals faults in a cluster. Processes are killed and paused with signals. Network faults are applied
+ * inside storm-lab's processes and, on hosts, also by firewall rules that affect all programs.
  */
 import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
 import type { NetworkFault } from "../../src/runtime/index.ts";
@@ -18,8 +18,8 @@ export interface AddedFault {
 }
 
 /**
- * The fault lies between `a` and `b`; an empty `b` means all other nodes.
- * Throws SL-CLUSTER-TARGET for an unknown node, and SL-FAULT-APACHE.
+ * Adds a fault between nodes `a` and `b`; an empty `b` means all other nodes. Throws SL-CLUSTER-TARGET for an unknown
+ * node, and SL-FAULT-APACHE.
  */
 export async function addNetworkFault(
   context: ProvisionContext,
@@ -40,16 +40,15 @@ export async function addNetworkFault(
 }
 
 /**
- * Network faults cannot act inside Apache's programs.
- * Only a firewall between hosts can cut them, and nothing can slow them.
+ * Checks that the fault is possible. Apache's programs can be partitioned only by host firewalls, and never delayed.
  */
 function requireFaultSupport({ software }: ClusterLayout, { hasFirewalls }: Site, kind: NetworkFault["kind"]): void {
-  // Kafka is beside the nodes, or behind their proxies, in which faults act.
+  // Kafka is fine: it runs outside the nodes, or behind their proxies, which apply the faults.
   if (software.every(({ program }) => program === "apache-kafka") || (hasFirewalls && kind === "partition")) return;
   throw faultApacheError();
 }
 
-/** Returns the faults that are over now. Without `id` all of them end. */
+/** Heals the fault with this `id`, or all faults, and returns the healed faults. */
 export async function healNetwork(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -61,7 +60,7 @@ export async function healNetwork(
   return healed;
 }
 
-/** Paused ones go on, daemons that do not run are started. */
+/** Resumes paused processes and starts stopped daemons. */
 export async function healProcesses(
   context: ProvisionContext,
   layout: ClusterLayout,

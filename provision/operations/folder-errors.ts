@@ -1,4 +1,4 @@
-/** Explains a disk's error: a cluster's folder cannot be written, read or removed. */
+/** Explains file system errors that occur when a cluster's folder is written, read or removed. */
 import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { FsError } from "../../src/runtime/index.ts";

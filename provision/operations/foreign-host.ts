@@ -1,6 +1,6 @@
 /**
- * Notices a host of another group's cluster in a cluster.yaml. In a class all machines may have one password and all
- * clusters one name, so a mistyped address leads to a login that works. This code is pure.
+ * Detects a host in cluster.yaml that belongs to another group's cluster. In a classroom, machines often share a
+ * password and clusters share a name, so login to a mistyped address can succeed. This code is pure.
  */
 import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
@@ -9,9 +9,9 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 export interface OccupiedHost {
   /** The name or address in the file. */
   readonly host: string;
-  /** The password of that cluster. Null means that its storm.yaml has none. */
+  /** The password of the cluster on this host, or null if its storm.yaml has none. */
   readonly secret: string | null;
-  /** The other hosts of that cluster, as its own file names them. */
+  /** The other hosts of the cluster on this host, according to that cluster's file. */
   readonly peers: readonly string[];
 }
 

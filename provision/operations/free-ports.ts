@@ -4,15 +4,15 @@ import type { Runtime } from "../../src/runtime/index.ts";
 import { portsInBlock } from "../cluster/cluster-spec.ts";
 import { probePort } from "../machine/launch-daemon.ts";
 
-/** This is below the ports that systems use for outgoing connections (Linux: from 32768). */
+/** Blocks are chosen below the ephemeral port range, which starts at 32768 on Linux. */
 const lowest = 10_000;
 const highest = 32_000;
 const triesMax = 20;
 
 /**
- * Returns the first port of the block. No daemon uses that port.
- * This process listens on it until it ends, so another storm-lab cannot choose the same block while the daemons start.
- * Other programs may still take a port, so `up` checks again. Throws SL-PORTS-TAKEN.
+ * Returns the first port of a free block. No daemon uses that port, so this process holds it until exit to reserve the
+ * block against other storm-lab processes. Other programs may still take a port, so `up` checks again. Throws
+ * SL-PORTS-TAKEN.
  */
 export async function findFreePortBlock(runtime: Runtime): Promise<number> {
   const blocks = Math.floor((highest - lowest) / portsInBlock);

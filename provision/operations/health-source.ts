@@ -37,7 +37,8 @@ export async function openHealthSource(context: ProvisionContext, layout: Cluste
   const hosts = listInnerHosts(whole);
   const getHost = (node: string) => hosts.get(node) ?? node;
   const existing = whole.ensemble.servers.length > 0 ? [] : whole.zooKeepers;
-  // The daemons get little time to answer, and a login must not use it up. The list of processes shows a failed login.
+  // Log in first, so that the login does not count against the daemons' short timeouts. The process list reports
+  // failures.
   await context.hosts.enter(layout.spec).catch(() => false);
   return {
     daemons: [
@@ -75,7 +76,7 @@ function toExpectedDaemon(daemon: Daemon, host: string): ExpectedDaemon {
   return { id, role, title, node, host, address: address ?? null, isManaged: true };
 }
 
-/** `probeServices` asks it, so it needs no `address`. */
+/** Describes an external server. It needs no `address`, because `probeServices` checks it. */
 function toExternalDaemon(server: ExternalServer): ExpectedDaemon {
   const { name, address } = server;
   const { host } = toEndpoint(server);

@@ -1,4 +1,4 @@
-/** Finds out from how `logs` has ended on each host whether entries are missing. This code is pure. */
+/** Determines from each host's `logs` result whether log entries are missing. This code is pure. */
 import { findErrorJson, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import { hostProgramError } from "../hosts/errors.ts";
 import type { HostsRunResult } from "../site/site.ts";
@@ -11,7 +11,7 @@ export interface LogsResult {
   readonly failures: readonly StormLabError[];
 }
 
-/** Throws if no host has the logs: a host's error if they may be there, and otherwise SL-CLUSTER-TARGET. */
+/** Throws if no host returned logs: the error of a failed host if there is one, and otherwise SL-CLUSTER-TARGET. */
 export function checkHostResults(source: string, { ended, lost }: HostsRunResult): LogsResult {
   const failures = ended.flatMap(({ host, code, stderr }) => {
     const error = findErrorJson(stderr.split("\n"));

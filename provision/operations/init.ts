@@ -51,8 +51,8 @@ export async function saveAndStartCluster(
 }
 
 /**
- * Returns `file`, unless it is a cluster.yaml that the working folder lacks. Then it returns the file of the `named` or
- * only cluster, or null if there is no such cluster yet. Rejects with SL-USAGE if there are several.
+ * Returns `file`. If it is the default cluster.yaml and does not exist, returns the file of the `named` or only cluster
+ * instead, or null if there is no such cluster. Rejects with SL-USAGE if there are several clusters.
  */
 export async function findFileToEdit(
   context: ProvisionContext,

@@ -40,7 +40,7 @@ async function take(context: ProvisionContext, name: string, path: string): Prom
   throw clusterBusyError(name, "unknown");
 }
 
-/** Each further try means that a lock's owner has died between the look and the try. */
+/** A retry is needed only when the lock's owner dies between two steps of acquiring it. */
 const attemptsMax = 5;
 
 const clusterBusyError = defineError({

@@ -5,9 +5,9 @@
 import { splitLines } from "../../src/platform/base/index.ts";
 import { type FileHandle, type FileSystem, FsError } from "../../src/runtime/index.ts";
 
-/** A line with a time, and the lines without a time that follow it. */
+/** A line with a timestamp, and its continuation lines. */
 export interface LogEntry {
-  /** The time of the first line. Null means that the log does not tell it. */
+  /** The timestamp of the first line, or null if it has none. */
   readonly timeMs: number | null;
   readonly level: string | null;
   readonly text: string;
@@ -23,10 +23,7 @@ const head = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d[.,]\d{3}) (?:\d+ +\d+\t|(?:.*?\[)
 export class LogReader {
   readonly #fs: FileSystem;
   readonly #path: string;
-  /**
-   * Identifies the file that is being read, since a new file may take its name.
-   * The next field tells how far it was read.
-   */
+  /** The inode of the file being read, which reveals when the log has been rotated. */
   #inode = "";
   #position = 0;
   /** A line whose end has not been written yet. */
@@ -54,8 +51,8 @@ export class LogReader {
   }
 
   /**
-   * Returns the entries that were appended since, whether they pass the filter or not.
-   * If the log was rotated, the rest of the old file comes first.
+   * Returns the entries that were appended since the last read, unfiltered. If the log was rotated, the rest of the old
+   * file comes first.
    */
   async readNew(): Promise<LogEntry[]> {
     const now = await this.#fs.stat(this.#path);
@@ -89,7 +86,7 @@ export class LogReader {
   }
 }
 
-/** Lines before the first time belong to no entry, so each becomes one of its own. */
+/** Groups lines into entries. Each line before the first timestamp becomes a separate entry. */
 export function parseLogEntries(lines: readonly string[]): LogEntry[] {
   const entries: LogEntry[] = [];
   for (const line of lines) {
@@ -114,10 +111,7 @@ interface OpenFile extends AsyncDisposable {
   readonly size: number;
 }
 
-/**
- * Null means that there is no such file. If the log is rotated while it is opened, it is opened again,
- * so that `inode` belongs to `handle`.
- */
+/** Opens a log, or returns null if it is missing. Retries after a concurrent rotation, so `inode` matches `handle`. */
 async function openFile(fs: FileSystem, path: string): Promise<OpenFile | null> {
   for (let before = await fs.stat(path); before !== null; ) {
     const handle = await fs.open(path, "read").catch((error: unknown) => {

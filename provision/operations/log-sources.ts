@@ -11,9 +11,9 @@ export interface LogSource {
   /** A name such as `nimbus1` or `node2:6700 word-count-1-1767225600`. */
   readonly name: string;
   readonly path: string;
-  /** Words by which a user can select it: its node, its role, its id, its topology's id. */
+  /** The names that select this log: its node, role, id and topology id. */
   readonly selectors: readonly string[];
-  /** Only for workers. `second` and `submission` are those of the id. A restarted nimbus counts submissions anew. */
+  /** Set for workers. `second` and `submission` come from the topology id; the counter resets when nimbus restarts. */
   readonly topology?: { readonly name: string; readonly second: number; readonly submission: number };
 }
 
@@ -72,7 +72,7 @@ async function listWorkerLogs({ runtime }: ProvisionContext, { nodes }: ClusterL
   for (const { name: node, folder } of nodes) {
     const artifacts = `${folder}/logs/workers-artifacts`;
     for (const topologyId of await listFolderIfExists(runtime.fs, artifacts)) {
-      // An id consists of the name, the number of the submission, and its second.
+      // A topology id consists of the name, a submission counter, and the submission time in seconds.
       const [, name = topologyId, submission = 0, second = 0] = /^(.*)-(\d+)-(\d+)$/.exec(topologyId) ?? [];
       const topology = { name, second: Number(second), submission: Number(submission) };
       for (const port of await listFolderIfExists(runtime.fs, `${artifacts}/${topologyId}`)) {
@@ -82,7 +82,7 @@ async function listWorkerLogs({ runtime }: ProvisionContext, { nodes }: ClusterL
         const worker = `${node}:${port} ${topologyId}`;
         const source = { selectors: [`${node}:${port}`, node, "worker", topologyId], topology };
         found.push({ ...source, name: metrics === null ? worker : `${worker} (Java)`, path });
-        // It stays empty without a LoggingMetricsConsumer.
+        // The metrics log stays empty without a LoggingMetricsConsumer.
         if (metrics !== null && metrics.size > 0)
           found.push({ ...source, name: `${worker} (metrics)`, path: `${path}.metrics` });
       }

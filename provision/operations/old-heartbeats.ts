@@ -6,10 +6,10 @@ import { callAnyNimbus } from "../processes/call-nimbus.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { prepareClient, withClusterState } from "./stored-state.ts";
 
-/** Servers that have just started must elect a leader first, and Java's take longer. */
+/** Newly started ZooKeeper servers must elect a leader first, and Apache's servers start slowly. */
 const timeoutMs = 60_000;
 
-/** Does nothing on Storm 2. It runs after every `up`, so the next one makes up for one that has failed. */
+/** Removes Storm 2's heartbeats on a Storm 3 cluster. It runs after every `up`, so a failed attempt is retried. */
 export async function removeOldHeartbeats(
   context: ProvisionContext,
   layout: ClusterLayout,

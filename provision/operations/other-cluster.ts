@@ -1,4 +1,4 @@
-/** Notices that another cluster answers at a cluster's address. */
+/** Detects that a different cluster is listening at a cluster's address. */
 
 import { clusterIdKey, fetchClusterId } from "../../src/network/rpc/index.ts";
 import { defineError, exitCodes, type Hint, type StormLabError, suggest } from "../../src/platform/base/index.ts";
@@ -9,8 +9,8 @@ import { problemTexts } from "../../src/storm/health/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 
 /**
- * Returns the `host:port` of another cluster's nimbus. Null means that the cluster's own answers there, or none does,
- * or the cluster has no id.
+ * Returns the `host:port` at which a different cluster's nimbus responds. Returns null if the nimbus is this cluster's
+ * own, if none responds, or if this cluster has no id.
  */
 export async function findOtherNimbus(
   runtime: Runtime,
@@ -26,7 +26,7 @@ export async function findOtherNimbus(
   return nimbus === null || nimbus.clusterId === id ? null : nimbus.address;
 }
 
-/** `address`: that of the other nimbus. */
+/** `address` is the other cluster's nimbus address. */
 function describeOtherCluster(address: string): Text {
   return fillText(problemTexts["SL-DOCTOR-OTHER-CLUSTER"].what, { address });
 }
@@ -51,7 +51,7 @@ const clusterOtherError = defineError({
   exitCode: exitCodes.noCluster,
 });
 
-/** `cluster`: the one that the command means. Null means that only a storm.yaml names it. */
+/** `cluster` is the name of the intended cluster, or null if it was selected by a storm.yaml. */
 export function otherClusterError(address: string, cluster: string | null): StormLabError {
   return clusterOtherError({
     what: describeOtherCluster(address),
@@ -66,7 +66,7 @@ export function otherClusterError(address: string, cluster: string | null): Stor
   });
 }
 
-/** The user has no cluster, and somebody's is at Storm's default address. */
+/** The error for a user without a cluster, when someone else's cluster listens at Storm's default address. */
 export function unnamedClusterError(address: string): StormLabError {
   return clusterOtherError({
     what: {

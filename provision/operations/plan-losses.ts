@@ -1,6 +1,5 @@
 /**
- * Asks a cluster what it keeps, and adds to a plan what the plan would lose.
- * A cluster that does not answer costs a few seconds.
+ * Queries a cluster's states, and annotates a plan with the data it would lose. Queries time out after a few seconds.
  */
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
@@ -18,7 +17,7 @@ import { fetchServiceLosses } from "./service-facts.ts";
 import { fetchStateFacts } from "./state-facts.ts";
 import { queryClusterTransactional } from "./stored-state.ts";
 
-/** For a plan that brings the cluster to `after`. It asks nothing if the plan only adds. */
+/** Adds the losses to a plan that changes the cluster to `after`. A plan that only adds things needs no queries. */
 export async function withUpLosses(context: ProvisionContext, plan: Plan, after: ClusterLayout): Promise<Plan> {
   const isLeaving = plan.actions.some((each) => each.kind === "hosts" && each.do === "down" && each.parts.length > 0);
   if (listDestructiveSteps(plan).all.length === 0 && !isLeaving) return plan;
@@ -28,7 +27,7 @@ export async function withUpLosses(context: ProvisionContext, plan: Plan, after:
   return losses === null && !isCalled ? plan : { ...plan, losses };
 }
 
-/** For a plan that stops or removes the cluster. It does not call a cluster of which nothing runs. */
+/** Adds the losses to a plan that stops or removes the cluster. A stopped cluster is not queried. */
 export async function withDownLosses(
   context: ProvisionContext,
   name: string,
@@ -43,10 +42,7 @@ export async function withDownLosses(
   };
 }
 
-/**
- * Tells ZooKeeper which files a plan has deleted, so that later commands say "lost".
- * Without the record they say "unreachable".
- */
+/** Records deleted files in ZooKeeper, so that later commands report them as "lost" instead of "unreachable". */
 export async function recordLostFiles(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -60,7 +56,7 @@ export async function recordLostFiles(
   });
 }
 
-/** Null means that ZooKeeper has told nothing, and no state or service is in danger. */
+/** Returns null if ZooKeeper provided no information, and no state or service is at risk. */
 async function fetchLosses(
   context: ProvisionContext,
   change: ClusterChange,
@@ -80,7 +76,7 @@ async function fetchLosses(
   return losses.some(needsConsent) || ofServices.length > 0 ? [...losses, ...ofServices] : null;
 }
 
-/** An `up` may have failed before it made the volumes. Without an engine, no volume can be removed either. */
+/** Lists nodes with no volume to lose: `up` failed before creating it, or no container engine is there to remove it. */
 async function listNodesWithoutVolume({ hosts }: ProvisionContext, layout: ClusterLayout): Promise<string[]> {
   try {
     return (await hosts.findMissing(layout)).filter(({ isNew }) => isNew).map(({ node }) => node);
@@ -95,8 +91,7 @@ function hasStops(plan: Plan): boolean {
 }
 
 /**
- * The cluster's file may be edited already, but a cluster on hosts records what they got last.
- * Null means that the files are invalid.
+ * Loads the layout that was last deployed, since the cluster file may have been edited. Returns null if it is invalid.
  */
 function loadDeployedLayout(context: ProvisionContext, name: string): Promise<ClusterLayout | null> {
   const load = async () => {

@@ -17,7 +17,7 @@ import { type LogEntry, type LogFilter, LogReader } from "./log-reader.ts";
 import { logSources } from "./log-sources.ts";
 
 const pollMs = 200;
-/** How often it looks for new logs while it follows them. */
+/** The interval for discovering new log files in follow mode. */
 const newSourcesMs = 1000;
 /** `logs` waits for the first worker until a topology is this old. */
 const firstLogSecs = 30;
@@ -26,11 +26,11 @@ const levels = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"];
 export interface LogQuery {
   /** A node, a role, a process or a topology. Default: all logs. */
   readonly source?: string | undefined;
-  /** How many of the last entries are wanted. */
+  /** The number of most recent entries to return. */
   readonly count: number;
   /** A valid regular expression that an entry must match. Default: every entry. */
   readonly grep?: string | undefined;
-  /** The lowest level that is wanted, such as `warn`. Default: every level. */
+  /** The minimum level, such as `warn`. Default: every level. */
   readonly level?: string | undefined;
   /** True means that new entries are reported until `signal` aborts, or until the cluster's folder is deleted. */
   readonly follow: boolean;
@@ -38,17 +38,17 @@ export interface LogQuery {
 }
 
 export interface NamedEntry {
-  /** Such as `nimbus1`, or `node2:6700 word-count-1-1767225600`. */
+  /** The log's name, such as `nimbus1` or `node2:6700 word-count-1-1767225600`. */
   readonly name: string;
   readonly entry: LogEntry;
 }
 
-/** `isMerged`: the entries come from several logs, so a reader needs their names. */
+/** Receives a log entry. `isMerged` means that several logs are being read, so the log's name should be shown. */
 export type OnLogEntry = (entry: NamedEntry, isMerged: boolean) => void;
 
 /**
  * Calls `onEntry` for each entry, oldest first. For a topology that was just submitted, it waits for the first log.
- * Rejects with SL-CLUSTER-TARGET, and with a host's error if the logs may be there.
+ * Rejects with SL-CLUSTER-TARGET, and with a host's error if that host may have the logs.
  */
 export async function readLogs(
   context: ProvisionContext,
@@ -72,8 +72,8 @@ export async function readLogs(
 }
 
 /**
- * Replaces the name of a running topology by its id. By the name, a host without one of its workers would give the logs
- * of an earlier topology. Whoever follows a name also wants the later ones.
+ * Replaces a running topology's name with its id, so that hosts do not return the logs of an earlier topology with that
+ * name. Follow mode keeps the name, in order to include later submissions.
  */
 async function resolveTopologyName(
   { runtime }: ProvisionContext,
@@ -85,10 +85,7 @@ async function resolveTopologyName(
   return topologies.find(({ name }) => name === source)?.id ?? source;
 }
 
-/**
- * True means that the query names a young topology.
- * A single host does not wait, since the workers may all be elsewhere.
- */
+/** Returns true if the queried topology was just submitted. A single host never waits, as it may get no workers. */
 async function isStarting(
   { runtime }: ProvisionContext,
   layout: ClusterLayout,
@@ -109,7 +106,7 @@ interface LogLine {
   readonly text: string;
 }
 
-/** Null means that the cluster has no hosts, so its logs are on this machine. */
+/** Reads the logs on the hosts. Returns null if the cluster runs on this machine. */
 async function readOnHosts(
   site: Site,
   { spec }: ClusterLayout,
@@ -134,7 +131,7 @@ async function readOnHosts(
   if (ran === null) return null;
   const isMerged = new Set(all.map(({ name }) => name)).size > 1;
   for (const entry of takeLast(all, count)) onEntry(entry, isMerged);
-  // An interruption ends the hosts' commands with an exit code of its own.
+  // An interrupt makes the remote commands exit with a non-zero code, which is not a failure.
   const ended = signal.aborted ? ran.ended.map((one) => ({ ...one, code: 0 })) : ran.ended;
   return checkHostResults(source ?? "", { ...ran, ended });
 }

@@ -40,7 +40,7 @@ async function refuseOlderStorm(
   if (before.apache.storm === spec.apache.storm) return;
   const isStorm3 = async ({ apache }: ClusterSpec) =>
     (await readLocalJavaFacts(runtime, [resolveSoftware(home, "apache-storm", apache.storm)])).javaNeeded !== undefined;
-  // The name of an archive may not tell its version. Then it is taken for a newer one.
+  // If the version cannot be read from an archive's name, assume that it is newer.
   const isUnknown =
     getSoftwareKind(spec.apache.storm) === "archive" && parseStormMajorFromName(spec.apache.storm) === null;
   if (isUnknown || !(await isStorm3(before)) || (await isStorm3(spec))) return;
@@ -151,7 +151,7 @@ export async function readDeployedEngine(
   return (await fs.stat(getLogFolder(node))) === null ? "storm-lab" : "apache-storm";
 }
 
-/** Describes the place in the words of cluster.yaml. */
+/** Describes where the cluster is deployed, using the keys of cluster.yaml. */
 function describeDeployment({ target, home }: Deployment): string {
   return getTraits({ target }).sharesMachine ? target : `${target}:${home}`;
 }

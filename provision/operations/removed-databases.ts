@@ -1,5 +1,6 @@
 /**
- * Looks for SQLite files in the folders that a plan removes. A state is there only if its user has chosen such a path.
+ * Looks for SQLite files in the folders that a plan removes. They exist only if the user has configured a state's path
+ * there.
  */
 import type { FileSystem } from "../../src/runtime/index.ts";
 import { getHostName } from "../cluster/node-part.ts";
@@ -7,7 +8,7 @@ import { openPartHost } from "../hosts/cluster-parts.ts";
 import type { Action, HostPart, Plan } from "../plan/actions.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 
-/** The first bytes of each such file. Source: SQLite, "Database File Format". */
+/** The header of every SQLite file. Source: SQLite, "Database File Format". */
 const header = "SQLite format 3";
 /** The supervisors' copies of submitted code, which may have many files. */
 const codeFolder = "stormdist";
@@ -22,10 +23,10 @@ const searchScript = `search() {
 }
 command -v head >/dev/null && search "$1" 2>/dev/null`;
 
-/** Returns their paths, as `host:path` on a host. A folder that cannot be searched is returned itself. */
+/** Returns the SQLite files' paths, as `host:path` on a host. A folder that cannot be searched is returned itself. */
 export async function findRemovedDatabases(context: ProvisionContext, { actions }: Plan): Promise<string[]> {
   const { fs } = context.runtime;
-  // Best effort: the whole folder counts as a database then, so the user is asked.
+  // Best effort: if the search fails, report the whole folder, so that the user is asked.
   const here = listRemoved(actions).map(async (folder) =>
     search(fs, (await fs.realPath(folder)) ?? folder).catch(() => [folder]),
   );
@@ -45,7 +46,7 @@ async function searchHost(context: ProvisionContext, part: HostPart, folder: str
   return paths.map((path) => `${getHostName(part)}:${path}`);
 }
 
-/** It follows no link, since a removal does not either. */
+/** Searches a folder recursively. Like the removal, it does not follow symbolic links. */
 async function search(fs: FileSystem, path: string): Promise<string[]> {
   try {
     if ((await fs.realPath(path)) !== path) return [];

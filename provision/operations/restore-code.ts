@@ -15,7 +15,7 @@ import { prepareClient, withClusterState } from "./stored-state.ts";
 export interface CodeCopies {
   /** The nodes whose supervisors have the whole code. */
   readonly holders: readonly string[];
-  /** The hosts that could not be asked. */
+  /** The hosts that could not be reached. */
   readonly unreached: readonly string[];
 }
 
@@ -42,10 +42,7 @@ export async function findCodeCopies(
   return { holders, unreached };
 }
 
-/**
- * Copies the code from the supervisor of the node `holder` into the blob store of each nimbus,
- * which finds it there by itself.
- */
+/** Copies the code from the supervisor on node `holder` into each nimbus's blob store, where nimbus discovers it. */
 export async function restoreCode(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -64,7 +61,7 @@ export async function restoreCode(
   for (const nimbus of listNodesWithRole(layout, "nimbus")) {
     const target = await site.openFiles(nimbus);
     for (const { key, data, meta } of await listCodeFiles(nimbus, topologyId)) {
-      // The bytes come last, since they tell that the blob is there.
+      // Write the data file last, because its existence marks the blob as complete.
       await target.write(meta, SettableBlobMeta.encode(defaultBlobMeta));
       await target.write(data, must(contents.get(key), key));
     }

@@ -1,4 +1,6 @@
-/** Summarizes the daemons of a cluster, in one line for each role. The problems decide its mark. This code is pure. */
+/**
+ * Summarizes a cluster's daemons in one line per role, with the severity of that role's problems. This code is pure.
+ */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { allServices, serviceTitles } from "../../src/services/index.ts";
@@ -18,7 +20,7 @@ export interface RoleSummary {
   readonly text: Text;
 }
 
-/** A line that would only give an address is left out if a problem says that nothing works there. */
+/** Returns the summary lines. A line with only an address is omitted if the daemon at that address is not working. */
 export function summarizeRoles(
   layout: ClusterLayout,
   facts: HealthFacts,

@@ -1,4 +1,4 @@
-/** Asks the services what they hold, before a plan deletes or leaves their data (docs/design/connectors.md). */
+/** Queries the services' contents before a plan deletes or abandons their data (docs/design/connectors.md). */
 import { must } from "../../src/platform/base/index.ts";
 import { getServiceFolder } from "../cluster/service-daemons.ts";
 import type { ServiceLoss } from "../plan/loss.ts";
@@ -8,10 +8,10 @@ import type { ProvisionContext } from "../site/provision-context.ts";
 import { createSite } from "./create-site.ts";
 import { waitForAnswer } from "./state-facts.ts";
 
-/** On a host, each question starts a process. All are asked at once. */
+/** The timeout is long because on a host each query starts a process, and all queries run in parallel. */
 const contentsTimeoutMs = 15_000;
 
-/** Leaves out a service that is known to be empty, and that no topology uses. */
+/** Returns the data that services would lose, except for services that are known to be empty and unused. */
 export async function fetchServiceLosses(
   context: ProvisionContext,
   { plan, before, after }: ClusterChange,

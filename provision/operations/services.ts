@@ -1,4 +1,4 @@
-/** Finds and asks the services of a cluster, wherever it runs. */
+/** Finds and queries the services of a cluster, wherever it runs. */
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import {
   getLocalEndpoint,
@@ -22,7 +22,7 @@ import {
 } from "../site/provision-context.ts";
 import { createSite } from "./create-site.ts";
 
-/** Returns the cluster's services that do not serve. Null means that node1 could not be asked. */
+/** Returns the cluster's unresponsive services, or null if node1 is unreachable. */
 export async function fetchSilentServices(context: ProvisionContext, layout: ClusterLayout): Promise<Service[] | null> {
   const site = createSite(context, layout);
   const external = listExternalServers(layout.spec.services).map(({ name }) => name);
@@ -39,8 +39,8 @@ export async function fetchSilentServices(context: ProvisionContext, layout: Clu
 }
 
 /**
- * Returns the services whose Kafka a command means: those of the `named` cluster, else this machine's if a Kafka runs
- * here, else those of the only cluster with Kafka. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
+ * Opens the services for a Kafka command. Prefers the `named` cluster, then a Kafka running on this machine, then the
+ * only cluster with Kafka. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
  */
 export async function openKafkaServices(context: ProvisionContext, named: string | null): Promise<ServiceClient> {
   if (named !== null) return createSite(context, await loadCluster(context, named)).openServices();

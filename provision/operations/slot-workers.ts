@@ -7,12 +7,12 @@ interface Slot {
   readonly port: number;
 }
 
-/** Returns the host by which nimbus knows each node, by the node's name. */
+/** Maps each node name to the host name that nimbus uses for the node. */
 export function listInnerHosts(layout: ClusterLayout): ReadonlyMap<string, string> {
   return new Map(toInternalLayout(layout).nodes.map(({ name, address }) => [name, address]));
 }
 
-/** Returns the topology's worker in this slot, if there is one. `hosts`: those of `listInnerHosts`. */
+/** Returns the topology's worker in this slot, if there is one. `hosts` comes from `listInnerHosts`. */
 export function findSlotWorker(
   hosts: ReadonlyMap<string, string>,
   rows: readonly ProcessRow[],

@@ -1,6 +1,6 @@
 /**
- * Finds out what a cluster keeps. Nimbus knows the topologies. Without it ZooKeeper knows them, and without both the
- * plan knows their workers. Their components are then read from a supervisor's disk (docs/design/state.md).
+ * Finds the states of a cluster's topologies. The topologies are listed by nimbus, or else by ZooKeeper, or else taken
+ * from the workers in the plan. Their components are read from a supervisor's disk (docs/design/state.md).
  */
 import { gunzipSync } from "node:zlib";
 import type { Calls } from "../../src/network/rpc/index.ts";
@@ -28,9 +28,9 @@ import { queryClusterTransactional } from "./stored-state.ts";
 type NimbusCalls = Calls<typeof Nimbus.methods>;
 type Placement = Pick<TopologyStates, "id" | "name" | "slots">;
 
-/** The limit for all calls to nimbus together, and for those to ZooKeeper. */
+/** The total timeout for the calls to nimbus, and separately for the calls to ZooKeeper. */
 const answerTimeoutMs = 3000;
-/** A conf has a few kilobytes. */
+/** A generous limit, since a conf is normally a few kilobytes. */
 const confBytesMax = 64 * 1024 * 1024;
 
 export async function fetchStateFacts(
@@ -39,14 +39,14 @@ export async function fetchStateFacts(
   plan: Plan,
 ): Promise<StateFacts> {
   const { runtime, hosts } = context;
-  // Making the plan has logged in to every host that answers, so no password is asked here.
+  // Planning has already logged in to every reachable host, so this does not prompt for a password.
   await waitForAnswer(runtime, hosts.enter(layout.spec));
   const [otherNimbus, topologies, records] = await Promise.all([
     waitForAnswer(runtime, findOtherNimbus(runtime, layout)),
     waitForAnswer(runtime, callAnyNimbus(runtime, layout, fetchTopologies)),
     queryClusterTransactional(context, layout, listAllSqliteFiles),
   ]);
-  // Where another cluster's nimbus answers, its ZooKeeper may answer too.
+  // If the nimbus at this address belongs to another cluster, the ZooKeeper may too, so ignore its records.
   const files = otherNimbus === null ? records : null;
   if (otherNimbus === null && topologies !== null) return { topologies, files };
   const stored = files === null ? null : await fetchPlacements(runtime, layout);
@@ -57,8 +57,7 @@ export async function fetchStateFacts(
 }
 
 /**
- * Returns the states in memory that end with these processes.
- * Unless a supervisor's disk shows such a state, no daemon is asked.
+ * Returns the in-memory states lost if these processes stop. Daemons are queried only if a supervisor's disk shows any.
  */
 export async function fetchWorkerLosses(
   context: ProvisionContext,
@@ -83,7 +82,7 @@ export async function fetchWorkerLosses(
   return running === null ? [...losses.values()] : running.flatMap(({ id }) => losses.get(id) ?? []);
 }
 
-/** Null means that it has failed, or takes too long. */
+/** Waits for a result, and returns null on failure or timeout. */
 export function waitForAnswer<T>(
   { timers }: Runtime,
   answer: Promise<T>,
@@ -107,7 +106,7 @@ async function fetchTopology(calls: NimbusCalls, { id, name }: TopologySummary):
   return { id, name, slots, ...listKeptComponents(topology, JSON.parse(conf) as Conf) };
 }
 
-/** Null means that ZooKeeper does not answer. */
+/** Reads where each topology's workers run. Returns null if ZooKeeper does not respond. */
 async function fetchPlacements(runtime: Runtime, { clientYaml }: ClusterLayout): Promise<Placement[] | null> {
   const { openClusterState } = await import("../../src/storm/cluster-state/index.ts");
   const { conf } = await readStormConf(runtime, { file: clientYaml, candidates: [], overrides: [] });
@@ -150,7 +149,7 @@ function listPlannedPlacements(layout: ClusterLayout, plan: Plan): Placement[] {
   }));
 }
 
-/** Only hosts that have a part in the plan are asked, since the others may be off. */
+/** Reads a topology's states from the hosts in the plan only, because other hosts may be down. */
 async function readStates(
   context: ProvisionContext,
   layout: ClusterLayout,

@@ -20,14 +20,14 @@ export async function prepareClient(
   return conf;
 }
 
-/** Runs `work` and closes the connection. `timeoutMs`: how long to wait for a ZooKeeper that does not answer. */
+/** Connects to ZooKeeper within `timeoutMs`, runs `work`, and closes the connection. */
 export async function withClusterState(
   { runtime }: ProvisionContext,
   conf: StormConf,
   timeoutMs: number,
   work: (state: ClusterState) => Promise<unknown>,
 ): Promise<void> {
-  // Few commands need this code.
+  // Imported lazily, because few commands need it.
   const { openClusterState } = await import("../../src/storm/cluster-state/index.ts");
   const state = openClusterState(runtime, { ...getZooKeeperSettings(conf), connectionTimeoutMs: timeoutMs });
   await work(state).finally(() => state.close());

@@ -21,7 +21,7 @@ export async function prepareUp(
   return (await createWritableSite(context, spec, clusterFile)).planUp(clusterFile, options);
 }
 
-/** Also works for a cluster whose nodes still belong to another engine. It then shows what `up` will do later. */
+/** Like `prepareUp`, but also accepts a cluster that still runs another engine, to preview what `up` will do later. */
 export async function prepareChange(
   context: ProvisionContext,
   spec: ClusterSpec,

@@ -17,16 +17,16 @@ import type { Loss } from "./loss.ts";
 export type Action =
   /** `isPrivate`: only its owner may enter the folder, even if the command shares its other files. */
   | { readonly kind: "folder"; readonly path: string; readonly isPrivate?: boolean }
-  /** Takes the rights of other users from a cluster's folder that exists already. */
+  /** Removes other users' permissions from an existing cluster folder. */
   | { readonly kind: "restrict"; readonly path: string }
-  /** `before`: the present content; null: nothing is there. */
+  /** Writes a file. `before` is its current content, or null if it does not exist. */
   | ({ readonly kind: "file"; readonly before: string | null } & DesiredFile)
   | { readonly kind: "remove"; readonly path: string; readonly what: Text }
-  /** The program stays for other clusters. */
+  /** Installs an Apache program on this machine. It is never removed, because other clusters may use it. */
   | { readonly kind: "software"; readonly software: ApacheSoftware }
-  /** This machine downloads the missing packages of the set, which have `bytes` together. */
+  /** Downloads the set's missing packages, `bytes` in total, to this machine. */
   | { readonly kind: "download"; readonly set: PackageSet; readonly bytes: number; readonly labHome: string }
-  /** `isForGood`: nothing starts the process again. `workers`: those of a supervisor that go on while it restarts. */
+  /** Stops a process, permanently if `isForGood`. `workers` keep running while their supervisor restarts. */
   | {
       readonly kind: "stop";
       readonly process: ManagedProcess;
@@ -34,31 +34,29 @@ export type Action =
       readonly isForGood?: boolean;
       readonly workers?: readonly ManagedProcess[];
     }
-  /** All daemons start at the same time, and find each other. */
+  /** Starts the daemons in parallel. */
   | { readonly kind: "start"; readonly daemons: readonly Daemon[] }
-  /**
-   * A supervisor that was stopped with its workers starts them again, unless nimbus has given their tasks to others.
-   */
+  /** Waits for a restarted supervisor to relaunch its workers, unless nimbus has reassigned their tasks. */
   | { readonly kind: "workers"; readonly node: Pick<Node, "name" | "folder">; readonly count: number }
   | { readonly kind: "verify"; readonly what: Text }
-  /** All hosts do their parts at the same time. `down`: the cluster leaves them. */
+  /** Applies each host's part in parallel. `down` removes the cluster from these hosts. */
   | { readonly kind: "hosts"; readonly do: "up" | "down"; readonly parts: readonly HostPart[] }
-  /** An action such as `make its container`. Only then the other actions on that node are known. */
+  /** Creates or starts a node's machine. The node's other actions can be planned only afterwards. */
   | { readonly kind: "machine"; readonly what: Text; readonly isReplaced: boolean }
   /** Installs the program on the host. */
   | { readonly kind: "install"; readonly path: string }
-  /** The host gets the software from this machine, since it may not reach any registry. */
+  /** Uploads software from this machine, because the host may have no internet access. */
   | { readonly kind: "put"; readonly software: ApacheSoftware }
-  /** The machine gets the program of the set at `path`. `labHome`: where this machine keeps the packages. */
+  /** Installs a package set at `path`. The downloaded packages are in this machine's `labHome`. */
   | { readonly kind: "packages"; readonly set: PackageSet; readonly path: string; readonly labHome: string }
-  /** The host gets the Temurin JDK in `archive`, a file of this machine, and unpacks it at `path`. */
+  /** Uploads the Temurin JDK in the local file `archive`, and unpacks it at `path`. */
   | { readonly kind: "jdk"; readonly archive: string; readonly path: string }
-  /** `text`: the systemd unit that restarts that host's part; empty: the unit is removed. */
+  /** Installs the systemd unit with the content `text`, or removes the unit if `text` is empty. */
   | { readonly kind: "service"; readonly unit: string; readonly text: string }
-  /** The cluster no longer has this host, and cannot reach it, so nothing can be done there. */
+  /** Reports files left on a former host that is unreachable. */
   | { readonly kind: "left"; readonly path: string };
 
-/** What one host does, one action after the other. */
+/** The actions for one host, in order. */
 export interface HostPart extends ClusterPart {
   readonly actions: readonly Action[];
 }
@@ -68,7 +66,7 @@ export interface Plan {
   readonly summary: Text;
   readonly actions: readonly Action[];
   /**
-   * What the actions lose or leave behind. Null means that ZooKeeper could not be asked, and no state is in danger.
+   * What the actions lose or leave behind. Null means that ZooKeeper could not be reached, and no state is at risk.
    * Default: nothing.
    */
   readonly losses?: readonly Loss[] | null;
@@ -76,12 +74,12 @@ export interface Plan {
 
 /** One line of a plan. */
 export interface PlannedStep {
-  /** Null means that this machine does it. */
+  /** The node that performs the step, or null for this machine. */
   readonly node: string | null;
-  /** What people call the machine of that node. */
+  /** The display name of the node's machine. */
   readonly host: string | null;
   readonly action: Action;
-  /** Such as `node1: start nimbus1 (127.0.0.1:6627)`. */
+  /** The step's description, such as `node1: start nimbus1 (127.0.0.1:6627)`. */
   readonly text: Text;
 }
 
@@ -105,7 +103,7 @@ export function listStartedDaemons(actions: readonly Action[]): Daemon[] {
   return actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
 }
 
-/** Returns the steps that end something, and those among them whose loss is permanent. */
+/** Returns the steps that stop or delete something, and the subset whose effect is permanent. */
 export function listDestructiveSteps(plan: Plan): Readonly<Record<"all" | "forGood", readonly PlannedStep[]>> {
   const steps = listSteps(plan);
   const forGood = steps.filter(
@@ -118,16 +116,16 @@ export function listDestructiveSteps(plan: Plan): Readonly<Record<"all" | "forGo
   return { all, forGood };
 }
 
-/** Tells how far a plan is. */
+/** A progress report for a plan. */
 export interface PlanStep {
   /** Counted from 1. */
   readonly step: number;
   readonly total: number;
   readonly state: "begin" | "going" | "done" | "undone" | "left";
   readonly text: Text;
-  /** How much of the present step is done. */
+  /** How much of the current step is done. */
   readonly percent?: number;
-  /** True means that it only writes folders and files. */
+  /** Whether the step only writes folders and files. */
   readonly files: boolean;
 }
 
@@ -212,7 +210,7 @@ function describeDownload({ set, bytes }: Extract<Action, { readonly kind: "down
   };
 }
 
-/** Returns a function that takes the progress of a step. It calls `report` whenever the percentage has grown. */
+/** Returns a function that receives the progress of a step. It calls `report` whenever the percentage has grown. */
 export function trackPercent(report: (percent: number) => void): (done: number, all?: number) => void {
   let lastReported = 0;
   return (done, all = Infinity) => {

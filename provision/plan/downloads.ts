@@ -4,7 +4,7 @@ import type { Runtime } from "../../src/runtime/index.ts";
 import { listMissingPackages, type PackageSet } from "../../src/tools/conda/index.ts";
 import type { Action } from "./actions.ts";
 
-/** Returns an action for each set of which this machine lacks something. A shared package counts once. */
+/** Returns a download action for each incomplete set. A package shared by several sets is counted once. */
 export async function planDownloads(
   { runtime, home }: { readonly runtime: Runtime; readonly home: string },
   sets: readonly PackageSet[],

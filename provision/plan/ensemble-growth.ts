@@ -18,7 +18,7 @@ export function deferNewServers(plan: Plan, layout: ClusterLayout): Plan {
   return { ...plan, actions: [...first, ...later, { kind: "verify", what: verifyText(layout) }] };
 }
 
-/** Null means that the plan changes no zoo.cfg. */
+/** Returns the ensemble's size before the plan, or null if the plan changes no zoo.cfg. */
 function countFormerServers(plan: Plan): number | null {
   for (const { action } of listSteps(plan)) {
     if (action.kind === "file" && action.path.endsWith("/zoo.cfg") && action.before !== null)
@@ -27,7 +27,7 @@ function countFormerServers(plan: Plan): number | null {
   return null;
 }
 
-/** `keepsOthers`: the actions that start nothing stay. */
+/** Filters the daemons that the actions start. If `keepsOthers` is true, all other actions are kept. */
 function selectStarts(
   actions: readonly Action[],
   isWanted: (daemon: Daemon) => boolean,

@@ -22,20 +22,20 @@ export type Loss =
 export interface ServiceLoss {
   readonly kind: "service";
   readonly service: Service;
-  /** `left`: the cluster goes on without the service, and the data stay in its folder. */
+  /** `left` means that the service is removed from the cluster, but its data stays in its folder. */
   readonly outcome: "deleted" | "left";
   /** Null means that the service is stopped, or does not answer. */
   readonly contents: ServiceContents | null;
-  /** The names of running topologies. Null means that they could not be looked up. */
+  /** The running topologies that use the service, or null if they could not be looked up. */
   readonly usedBy: readonly string[] | null;
   readonly topology: null;
 }
 
-/** A place that the plan empties or leaves, and of which nobody can tell whether it has a state. */
+/** A location that the plan deletes or abandons, and that could not be checked for state. */
 export interface UnknownLoss {
   readonly kind: "unknown";
   readonly place: "workers" | "container" | "host" | "path";
-  /** The name of the workers' topology, that of the node or host, or the path. */
+  /** The topology name, node name, host name or path that identifies the location. */
   readonly name: string;
   readonly topology: null;
 }
@@ -43,7 +43,10 @@ export interface UnknownLoss {
 /** The SQLite file of a state. */
 export interface FileLoss {
   readonly kind: "file";
-  /** `left`: the cluster goes on, and no worker can reach the file any more. `kept`: the file outlives the cluster. */
+  /**
+   * `left`: the cluster keeps running, but no worker can reach the file any more. `kept`: the file outlives the
+   * cluster.
+   */
   readonly outcome: "deleted" | "left" | "kept";
   /** Null means that no running topology uses the file. */
   readonly topology: string | null;
@@ -154,8 +157,8 @@ function describeFileLoss({ outcome, topology, path, host }: FileLoss): Text {
 }
 
 /**
- * Throws SL-STATE-LOSS if a running topology would or may lose a state.
- * `isAccepted`: the value of `--accept-state-loss`; undefined: the command has no such option, so the error names `up`.
+ * Throws SL-STATE-LOSS if a running topology would or may lose a state. `isAccepted` is the value of
+ * `--accept-state-loss`, or undefined if the command lacks that option, in which case the error suggests `up`.
  */
 export function requireConsent(cluster: string, losses: readonly Loss[], isAccepted: boolean | undefined): void {
   const refused = losses.filter(needsConsent);

@@ -19,9 +19,9 @@ import { listSteps, type Plan } from "./actions.ts";
 import type { FileLoss, Loss } from "./loss.ts";
 import { listUsedServices } from "./service-losses.ts";
 
-/** What a cluster keeps. Hosts have the names by which nimbus knows them. */
+/** The states stored in a cluster. Hosts are identified by the names that nimbus uses. */
 export interface StateFacts {
-  /** Killed ones are left out. */
+  /** The topologies, excluding killed ones. */
   readonly topologies: readonly TopologyStates[];
   /** Null means that ZooKeeper does not answer. */
   readonly files: readonly SqliteFileRecord[] | null;
@@ -30,13 +30,13 @@ export interface StateFacts {
 export interface TopologyStates extends KeptComponents {
   readonly id: string;
   readonly name: string;
-  /** True means that its components could not be read, so their lists are empty. Default: false. */
+  /** True means that the topology's components could not be read, so their lists are empty. Default: false. */
   readonly isUnknown?: boolean;
-  /** Where its workers run. */
+  /** The slots of the topology's workers. */
   readonly slots: readonly { readonly host: string; readonly port: number }[];
 }
 
-/** The readable names of a topology's components, by what they keep. */
+/** The display names of a topology's components, grouped by the kind of state that they keep. */
 interface KeptComponents {
   readonly inMemory: readonly string[];
   readonly withPosition: readonly string[];
@@ -51,7 +51,7 @@ export interface ClusterChange {
   readonly after: ClusterLayout | null;
 }
 
-/** `conf`: the topology's. A Java topology tells nothing about its states. */
+/** Lists the stateful components, using the topology's `conf`. A Java topology does not declare its states. */
 export function listKeptComponents({ spouts, bolts }: StormTopology, conf: Conf): KeptComponents {
   const components = [...spouts, ...bolts].map(([id, { common }]) => ({
     id,
@@ -79,7 +79,7 @@ export function findLosses(facts: StateFacts, change: ClusterChange): Loss[] {
   return [...ofTopologies, ...ofFiles];
 }
 
-/** Without ZooKeeper, any machine may have a state's file: also one whose supervisor an earlier plan has taken. */
+/** Without ZooKeeper, any machine may have a state file, even if an earlier plan removed its supervisor. */
 function findUnknownMachines(change: ClusterChange): Loss[] {
   const { before, after } = change;
   return toInternalLayout(before).nodes.flatMap(({ address: name }): Loss[] => {
@@ -95,7 +95,7 @@ function findTopologyLosses(states: TopologyStates, change: ClusterChange): Loss
   const ends = leavesZooKeeper(change);
   const losses: Loss[] = [];
   if (ends) losses.push({ kind: "topology", topology });
-  // `down` leaves the positions in a ZooKeeper that is not the cluster's own.
+  // `down` does not delete positions from an external ZooKeeper.
   const keepsPositions = change.after === null && change.before.spec.zookeeper.existing.length > 0;
   if (ends && !keepsPositions && withPosition.length > 0)
     losses.push({ kind: "position", topology, components: withPosition });
@@ -105,7 +105,7 @@ function findTopologyLosses(states: TopologyStates, change: ClusterChange): Loss
   return losses;
 }
 
-/** True means that the cluster is removed, or goes on with another ensemble. */
+/** Returns true if the cluster is removed, or switches to another ensemble. */
 function leavesZooKeeper({ before, after }: ClusterChange): boolean {
   if (after === null) return true;
   const former = before.spec.zookeeper.existing;
@@ -113,9 +113,7 @@ function leavesZooKeeper({ before, after }: ClusterChange): boolean {
   return former.length + desired.length > 0 && !former.some((server) => desired.includes(server));
 }
 
-/**
- * Any worker of the topology counts, since nimbus may then give the other workers new tasks, which restarts them too.
- */
+/** Returns true if any worker of the topology stops, because nimbus may then reassign and restart the other workers. */
 function stopsWorker({ id, slots }: TopologyStates, change: ClusterChange): boolean {
   const isStopped = listSteps(change.plan).some(
     ({ action }) => action.kind === "stop" && "topologyId" in action.process && action.process.topologyId === id,
@@ -125,11 +123,11 @@ function stopsWorker({ id, slots }: TopologyStates, change: ClusterChange): bool
   const isKept = ({ host, port }: TopologyStates["slots"][number]) =>
     !replaced.includes(host) &&
     supervisors.some(({ address, slotPorts }) => address === host && slotPorts.includes(port));
-  // The plan does not touch a supervisor that a person has started on another machine.
+  // The plan does not touch a supervisor that was started manually on another machine.
   return isStopped || slots.some((slot) => hasHost(change.before, slot.host) && !isKept(slot));
 }
 
-/** Null means that the change does not concern the file. */
+/** Returns what happens to the file, or null if the change does not affect it. */
 function findFileOutcome(file: SqliteFileRecord, change: ClusterChange): FileLoss["outcome"] | null {
   if (file.isLost) return null;
   const { plan, before, after } = change;
@@ -151,7 +149,7 @@ function findFileOutcome(file: SqliteFileRecord, change: ClusterChange): FileLos
   return isLeft(file.host, change) ? "left" : null;
 }
 
-/** True means that the cluster goes on, and has no supervisor on this machine any more. */
+/** Returns true if the cluster keeps running, but no longer has a supervisor on this host. */
 function isLeft(host: string, { before, after }: ClusterChange): boolean {
   const hasSupervisor = (layout: ClusterLayout) => listSupervisorNodes(layout).some(({ address }) => address === host);
   return after !== null && !getTraits(before.spec).sharesMachine && hasSupervisor(before) && !hasSupervisor(after);
@@ -182,7 +180,7 @@ function listSupervisorNodes(layout: ClusterLayout | null): ClusterLayout["nodes
   return layout === null ? [] : listNodesWithRole(toInternalLayout(layout), "supervisor");
 }
 
-/** Only containers are replaced, and nimbus knows each by the name of its node. */
+/** Lists the containers that the plan replaces, by node name, which is also their host name in nimbus. */
 function listReplacedHosts({ plan }: ClusterChange): (string | null)[] {
   return listSteps(plan).flatMap(({ node, action }) => (action.kind === "machine" && action.isReplaced ? [node] : []));
 }

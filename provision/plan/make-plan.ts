@@ -1,6 +1,6 @@
 /**
- * Computes the actions that lead from the present state of a cluster to the wanted one.
- * This code is pure, so the plan that is shown is the one that is carried out.
+ * Computes the actions that lead from the current state of a cluster to the desired state. This code is pure, so the
+ * plan that is shown is the one that is carried out.
  */
 
 import { pluralize, quoteShellArg } from "../../src/platform/base/index.ts";
@@ -22,16 +22,16 @@ export interface ObservedProcesses {
   readonly workers: ReadonlyMap<string, readonly ManagedProcess[]>;
 }
 
-/** The present state. */
+/** The cluster's current state. */
 export interface Observed extends ObservedProcesses {
-  /** The content of the wanted files, by path. Null means that the file or folder is missing. */
+  /** The current content of each desired file, by path. Null means that the file or folder is missing. */
   readonly files: ReadonlyMap<string, string | null>;
   readonly folders: ReadonlySet<string>;
   /** The home folders of Apache's programs that are installed. */
   readonly software: ReadonlySet<string>;
   /** The folders of nodes that are no longer wanted. */
   readonly spareNodes: readonly string[];
-  /** False means that other users have rights on the cluster's folder. Default: true. */
+  /** False means that other users have access to the cluster's folder. Default: true. */
   readonly isPrivate?: boolean | undefined;
   /** The ids of daemons that stay bound to an old address of their machine. Default: none. */
   readonly atOldAddress?: readonly string[] | undefined;
@@ -96,7 +96,9 @@ export function planUp(
   return { summary: summarizePlan(layout, observed, actions, starts), actions };
 }
 
-/** `startAll`: the script as it is now. It tells with which of Apache's programs the daemon was started last. */
+/**
+ * Returns true if the daemon was last started with different Apache software, according to the current start-all.sh.
+ */
 function hasOtherApache({ id, node, args }: Daemon, startAll: string | null | undefined): boolean {
   const line = startAll?.split("\n").find((each) => each.startsWith(`start ${node} ${id} `)) ?? "";
   const now = ` --apache ${quoteShellArg(args.at(-1) ?? "")}`;
@@ -108,7 +110,7 @@ function describeReplacement({ software }: ClusterLayout, { args }: Daemon): Tex
   return { en: `${title} replaces it`, zh: `由 ${title} 接替` };
 }
 
-/** A supervisor of Storm 3 ends when it finds the folder of a worker of Storm 2. */
+/** Plans to delete old worker folders, because a Storm 3 supervisor exits when it finds a Storm 2 worker's folder. */
 function forgetWorkers(observed: ObservedProcesses, { id, folder }: Daemon): Action[] {
   const orphans = observed.running.has(id) ? [] : (observed.workers.get(id) ?? []);
   const path = `${getLocalStateFolder(folder)}/workers`;
@@ -119,7 +121,7 @@ function forgetWorkers(observed: ObservedProcesses, { id, folder }: Daemon): Act
   return [...orphans.map((worker) => stop(worker, reasons.orphan)), { kind: "remove", path, what }];
 }
 
-/** Only daemons matter here; everything else is assumed to be right. */
+/** Defaults for planning only the daemons. Files and software are assumed to be up to date. */
 const daemonsOnlyDefaults = { files: new Map<string, string>(), folders: new Set<string>(), spareNodes: [] } as const;
 
 /** For one machine: restarts the nodes one after the other, and waits each time until the cluster works again. */
@@ -135,10 +137,7 @@ export function planUpgrade(layout: ClusterLayout, observed: ObservedProcesses):
   return { summary: describeUpgrade(layout), actions: [...planMissingDaemons(layout, observed), ...actions] };
 }
 
-/**
- * Each wait of an upgrade needs all daemons, so the stopped ones start first.
- * Workers without a supervisor have the old version, too.
- */
+/** Starts stopped daemons first, because each upgrade step waits for all of them. Orphaned workers are outdated too. */
 function planMissingDaemons(layout: ClusterLayout, observed: ObservedProcesses): Action[] {
   const daemons = layout.daemons.filter(({ id }) => !observed.running.has(id));
   if (daemons.length === 0) return [];
@@ -165,8 +164,8 @@ function planWorkerRecovery({ daemons, nodes }: ClusterLayout, observed: Observe
 }
 
 /**
- * Nimbus would move workers, so it ends first. A supervisor would restart its workers, so it ends before them.
- * Workers write to the services until they end.
+ * Nimbus stops first so that it does not reassign work, and supervisors stop before their workers so that they do not
+ * restart them. Services stop after the workers that write to them.
  */
 export const stopOrder = [
   "nimbus",

@@ -1,4 +1,4 @@
-/** Finds the services whose data a plan deletes or leaves, and the topologies that use them. This code is pure. */
+/** Finds the services whose data a plan deletes or abandons, and the topologies that use them. This code is pure. */
 import { allServices, type Service, servicePorts } from "../../src/services/index.ts";
 import type { Conf } from "../../src/storm/topology/states.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
@@ -8,7 +8,7 @@ import type { Action, Plan } from "./actions.ts";
 import type { ServiceLoss } from "./loss.ts";
 
 export interface AffectedService extends Pick<ServiceLoss, "service" | "outcome"> {
-  /** `former`: the cluster's file does not name it, so it has data only if it has run earlier. */
+  /** `former` means that the service is not in the cluster file, but may have data from an earlier run. */
   readonly status: "running" | "stopped" | "former";
 }
 
@@ -34,8 +34,8 @@ export function findAffectedServices(
 }
 
 /**
- * Returns the services that these confs of components name: by an address on loopback, as the default of Redis's
- * state provider, or in the options of the agent that leads a Java program to them.
+ * Returns the services that these component confs refer to: by a loopback address, by the Redis state provider's
+ * default, or in the options of the Java agent that redirects connections.
  */
 export function listUsedServices(confs: readonly Conf[]): Service[] {
   const text = JSON.stringify(confs);
@@ -53,7 +53,7 @@ function usesDefaultRedis(conf: Conf): boolean {
   return /redis/i.test(String(conf["topology.state.provider"])) && !conf["topology.state.provider.config"];
 }
 
-/** If node1 gets another host, both hosts count. */
+/** Lists the actions on node1. If node1 moves to another host, the actions on both hosts are included. */
 function listActionsOnNode1({ actions }: Plan): Action[] {
   const parts = actions.flatMap((action) => (action.kind === "hosts" ? action.parts : []));
   return parts.filter(({ number }) => number === 1).flatMap((part) => part.actions);

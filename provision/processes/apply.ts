@@ -15,17 +15,17 @@ import { waitForWorkers } from "./workers.ts";
 
 export interface ApplyOptions {
   readonly onStep?: (step: PlanStep) => void;
-  /** Ends a download. */
+  /** Aborts a download. */
   readonly signal?: AbortSignal | undefined;
-  /** Starts one daemon, and resolves when its process is there. Needed for plans that start something. */
+  /** Starts one daemon, and resolves when its process exists. Needed for plans that start something. */
   readonly start?: (daemon: Daemon) => Promise<ManagedProcess>;
-  /** Resolves when the cluster works. Rejects when it does not in time, or when a daemon has ended. */
+  /** Resolves when the cluster is ready. Rejects on timeout, or when a daemon exits. */
   readonly verify?: () => Promise<void>;
   /** Called before each action. Throws when the user wants to stop. */
   readonly checkpoint?: (next: Action) => void | Promise<void>;
   /** True means that finished actions stay after a failure, so that the user can look at them. */
   readonly retain?: boolean;
-  /** True means that they stay after this error, even without `retain`. */
+  /** Returns true if completed actions should be kept after this error, even without `retain`. */
   readonly retainAfter?: (error: unknown) => boolean;
 }
 
@@ -131,7 +131,7 @@ function describeRemoval(path: string): Text {
   return { en: `removed ${path}`, zh: `已删除 ${path}` };
 }
 
-/** Returns the highest missing folder of the path. Null means that all exist. */
+/** Returns the topmost missing folder of the path. Null means that all exist. */
 async function findFirstMissingFolder(runtime: Runtime, path: string): Promise<string | null> {
   let missing: string | null = null;
   for (let at = path; at !== "" && at !== "."; at = at.slice(0, Math.max(0, at.lastIndexOf("/")))) {

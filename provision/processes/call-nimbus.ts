@@ -1,4 +1,4 @@
-/** Asks nimbus about the cluster: which nimbus leads, which supervisors there are, and what runs. */
+/** Queries nimbus for the cluster's leader, supervisors and topologies. */
 
 import type { ClusterSummary, TopologyInfo } from "../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
@@ -10,13 +10,13 @@ export function fetchClusterSummary(runtime: Runtime, layout: ClusterLayout): Pr
   return callAnyNimbus(runtime, layout, (calls) => calls.getClusterInfo());
 }
 
-/** With the newest error of each component; null as above, or when there is no such topology. */
+/** Fetches a topology with each component's newest error. Returns null if there is no leader or no such topology. */
 export function fetchTopologyInfo(runtime: Runtime, layout: ClusterLayout, id: string): Promise<TopologyInfo | null> {
   const options = { num_err_choice: "ONE" as const };
   return callAnyNimbus(runtime, layout, (calls) => calls.getTopologyInfoWithOpts({ id, options }));
 }
 
-/** Returns the answer of the first nimbus that gives one. Null means that none does. */
+/** Tries each nimbus in turn and returns the first response, or null if none responds. */
 export async function callAnyNimbus<T>(
   runtime: Runtime,
   layout: ClusterLayout,
@@ -26,7 +26,7 @@ export async function callAnyNimbus<T>(
     try {
       return await callNimbusAt(runtime, { host, port }, ask);
     } catch {
-      // This nimbus is missing or does not lead, but the next one may.
+      // This nimbus is down or is not the leader, so try the next.
     }
   }
   return null;

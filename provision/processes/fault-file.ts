@@ -16,7 +16,7 @@ import { type ClusterLayout, getFaultFilePath, toInternalLayout } from "../clust
 import { getTraits } from "../cluster/target-traits.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 
-/** Returns the present network faults. */
+/** Returns the active network faults. */
 export async function readNetworkFaults(
   context: ProvisionContext,
   { spec }: ClusterLayout,
@@ -49,10 +49,7 @@ export async function writeFaults(
   await replaceFile(fs, path, Buffer.from(formatFaultFile(layout, faults)), `.${processes.pid}`);
 }
 
-/**
- * ZooKeeper's servers share an address, so their ports identify them.
- * A node with its own address is identified by that.
- */
+/** Lists how each node is recognized: by its own address if it has one, and by ports for a shared address. */
 function listFaultNodes({ spec, nodes, daemons }: ClusterLayout): FaultPlan["nodes"] {
   const shared = new Set(
     daemons.flatMap(({ role, ports }) => (role === "zookeeper" ? ports.map(({ host }) => host) : [])),
@@ -63,7 +60,7 @@ function listFaultNodes({ spec, nodes, daemons }: ClusterLayout): FaultPlan["nod
     name,
     hosts: isAlone(address) ? [address] : [],
     places: daemons
-      // On its own machine, each node has the services' ports on loopback. Only node1's proxy is reached from others.
+      // Every node proxies the service ports on loopback, but other nodes connect only to node1's proxy.
       .filter(({ node, role }) => node === name && (role !== "proxy" || node === "node1"))
       .filter(({ role }) => getTraits(spec).sharesMachine || !isService(role))
       .flatMap(({ ports }) => ports.map(({ host, port }) => `${host}:${port}`)),

@@ -1,8 +1,7 @@
 /**
- * Tells keep-running.sh which daemons it must start again: each has an empty file `run/ID.keep`.
- * The script and a command never act at the same time. Each first creates its lock, `run/KIND.PID.IDENTITY.lock`,
- * and then looks for the other's. The script gives way, and the command waits.
- * All these files are empty, and stopping only removes one, so that it works on a full disk.
+ * Tells keep-running.sh which daemons to restart, through empty `run/ID.keep` files. The script and commands exclude
+ * each other: each creates its lock file, `run/KIND.PID.IDENTITY.lock`, and then checks for the other's. On a conflict,
+ * the script backs off and the command waits. All files are empty, so that stopping works on a full disk.
  */
 import { FsError, listFolderIfExists, type Runtime, waitFor } from "../../src/runtime/index.ts";
 import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
@@ -15,18 +14,18 @@ export class KeptDaemons {
   readonly #runtime: Runtime;
   readonly #folder: string;
 
-  /** `folder`: the cluster's. Where it has no keep-running.sh, no file is written. */
+  /** If the cluster's `folder` has no keep-running.sh, no files are written. */
   constructor(runtime: Runtime, folder: string) {
     this.#runtime = runtime;
     this.#folder = folder;
   }
 
-  /** Runs `work` while the script starts nothing. */
+  /** Runs `work` while keep-running.sh is prevented from starting daemons. */
   async withLock<T>(work: () => Promise<T>): Promise<T> {
     if (!(await this.#hasScript())) return work();
     const { fs, processes } = this.#runtime;
     const lock = `${this.#folder}/run/command.${processes.pid}.${processes.getIdentity(processes.pid)}.lock`;
-    // The script cannot create its lock then either, and so starts nothing.
+    // If this lock cannot be created, the script cannot create its lock either, and so starts nothing.
     await fs.writeFile(lock, new Uint8Array()).catch((error: unknown) => {
       if (!(error instanceof FsError)) throw error;
     });
@@ -39,18 +38,18 @@ export class KeptDaemons {
     }
   }
 
-  /** Returns the ids of the daemons that the script starts again. */
+  /** Returns the ids of the daemons that keep-running.sh restarts. */
   async list(): Promise<string[]> {
     const names = await listFolderIfExists(this.#runtime.fs, `${this.#folder}/run`);
     return names.filter((name) => name.endsWith(".keep")).map((name) => name.slice(0, -".keep".length));
   }
 
-  /** Call it when the daemon has its pid file. */
+  /** Enables restarts for a daemon. Call it after the daemon has written its pid file. */
   async add(id: string): Promise<void> {
     if (await this.#hasScript()) await this.#runtime.fs.writeFile(this.#getPath(id), new Uint8Array());
   }
 
-  /** Call it before the daemons are ended. */
+  /** Disables restarts for these daemons. Call it before stopping them. */
   async remove(ids: readonly string[]): Promise<void> {
     for (const id of await this.list()) if (ids.includes(id)) await this.#runtime.fs.remove(this.#getPath(id));
   }

@@ -24,7 +24,7 @@ async function buildDaemonRow(
   const { id, role, node } = daemon;
   const ports = daemon.ports.map(({ port }) => port);
   const state = readProcessState(runtime, managed);
-  // An orderly end takes the file away.
+  // A graceful shutdown removes the pid file, so a leftover file means a crash.
   const hasDied = managed === undefined && (await readTextIfExists(runtime.fs, daemon.pidFile)) !== null;
   const row = { id, role, node, state, pid: managed?.pid ?? null, ports, topology: null };
   return hasDied ? { ...row, hasDied } : row;

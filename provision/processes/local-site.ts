@@ -1,4 +1,4 @@
-/** The site of a cluster whose nodes are folders and processes of this machine. */
+/** Implements `Site` for a cluster whose nodes are folders and processes of this machine. */
 
 import { buildShellArgv, defineError, exitCodes, isStormLabError } from "../../src/platform/base/index.ts";
 import { delimiter } from "../../src/platform/base/paths.ts";
@@ -78,12 +78,12 @@ export class LocalSite implements Site {
     return keepFileActions((await this.planUp(clusterFile)).plan);
   }
 
-  /** Checks that ports are free. Undoes its steps when it fails. */
+  /** Checks that the ports are free and applies the plan. Rolls back on failure. */
   applyUp({ plan }: Pick<PreparedUp, "plan">, options: ApplyUpOptions): Promise<void> {
     return this.#kept.withLock(async () => {
       const keptBefore = await this.#kept.list();
       const desired = this.#layout.daemons.map(({ id }) => id);
-      // A plan that only changes the allow list takes no daemon away.
+      // A plan that only changes the allow list removes no daemon.
       const script = getKeepRunningPath(this.#layout.folder);
       const changesDaemons = plan.actions.some((action) => action.kind === "file" && action.path === script);
       const dropped = changesDaemons ? keptBefore.filter((id) => !desired.includes(id)) : [];
@@ -99,7 +99,9 @@ export class LocalSite implements Site {
     });
   }
 
-  /** Ends daemons that keep-running.sh has started since the plan was made, if the plan starts, stops or drops them. */
+  /**
+   * Stops daemons that keep-running.sh has started since the plan was made, if the plan starts, stops or drops them.
+   */
   async #endRestarted({ actions }: Plan, kept: readonly string[], dropped: readonly string[]): Promise<void> {
     if (kept.length === 0) return;
     const { runtime } = this.#context;
@@ -130,7 +132,7 @@ export class LocalSite implements Site {
       checkpoint,
       signal: interrupted,
       retain,
-      // The repair of lost code needs the daemons.
+      // Keep the daemons running, because they are needed to repair lost code.
       retainAfter: (error) => isStormLabError(error, "SL-DOCTOR-CODE-LOST"),
       start: async (daemon) => {
         recording ??= recordComputer(this.#context, layout);
@@ -193,7 +195,7 @@ export class LocalSite implements Site {
     return requireNewPorts(this.#context, this.#layout, desired);
   }
 
-  /** No node has a machine of its own. */
+  /** Ignores the address, because all nodes are on this machine. */
   async probeData(_address: string, request: ProbeRequest): Promise<ProbeResponse> {
     const redis = findExternalEndpoint(this.#layout.spec.services, "redis");
     const databases = request.databases.map((each) => ({ ...each, address: redirectRedis(each.address, redis) }));
@@ -221,7 +223,7 @@ export class LocalSite implements Site {
     const daemons = this.#layout.daemons.filter(({ id }) => selectedIds.has(id));
     return this.#kept.withLock(async () => {
       const { running, workers } = await observeProcesses(runtime, this.#layout.folder);
-      // keep-running.sh may have been faster.
+      // keep-running.sh may already have started some of the daemons.
       const missing = daemons.filter(({ id }) => !running.has(id));
       await requireStartableServices(runtime, missing);
       await requireFreePorts(this.#context, missing, workers);
@@ -279,7 +281,7 @@ export class LocalSite implements Site {
   async runOnNode({ folder }: Node, line: string | null): Promise<number> {
     const { runtime } = this.#context;
     const { processes } = runtime;
-    // The clients of the services, such as redis-cli, may be there.
+    // These folders may contain service clients such as redis-cli.
     const folders = await (await import("../../src/services/servers.ts")).listUserProgramFolders(runtime);
     const path = [...folders, processes.environment.PATH].filter(Boolean).join(delimiter);
     const env = { STORM_LAB_CLUSTER: this.#layout.spec.name, PATH: path };
@@ -292,12 +294,12 @@ export class LocalSite implements Site {
     return Promise.resolve(null);
   }
 
-  /** Afterwards nothing but a command starts these daemons. */
+  /** Stops keep-running.sh from restarting these daemons. */
   #stopKeeping(rows: readonly ProcessRow[]): Promise<void> {
     return this.#kept.withLock(() => this.#kept.remove(rows.map(({ id }) => id)));
   }
 
-  /** The processes are looked up again, so that none gets a signal that has ended since. */
+  /** Looks the processes up again, so that no signal is sent to the pid of a process that has since exited. */
   async #findRunning(rows: readonly ProcessRow[]): Promise<ManagedProcess[]> {
     const { running, workers } = await observeProcesses(this.#context.runtime, this.#layout.folder);
     const selectedIds = new Set(rows.map(({ id }) => id));

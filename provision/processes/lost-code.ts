@@ -1,8 +1,7 @@
 /**
- * Finds topologies whose code no nimbus has, as after the loss of a disk.
- * A nimbus leads only with the code of every topology, so then none leads.
- * Apache's does not even start, because its check of ZooKeeper's ACLs needs each topology's conf.
- * So the disks are read, and no nimbus is asked. Source: LeaderListenerCallback and AclEnforcement of Storm 2.8.
+ * Finds topologies whose code is missing on every nimbus, for example after a disk failure. No nimbus can then become
+ * leader, and Apache's does not even start, because its ACL check needs each topology's conf. This code therefore reads
+ * the disks instead of calling nimbus. Source: LeaderListenerCallback and AclEnforcement of Storm 2.8.
  */
 
 import {
@@ -38,12 +37,12 @@ export type Disks = Pick<Site, "openFiles">;
 
 const zooKeeperTimeoutMs = 3000;
 
-/** With one of these keys, the blobs are not where storm-lab puts them. */
+/** Settings that move the blob store away from its default location. */
 const blobStoreKeys = ["blobstore.dir", "nimbus.blobstore.class", "storm.local.dir"];
 
 /**
- * `clientYaml`: a storm.yaml for this machine.
- * Empty means that nothing is lost, or ZooKeeper or the host of a nimbus does not answer.
+ * Returns the topologies with lost code, or none if ZooKeeper or a nimbus host is unreachable. `clientYaml` is this
+ * machine's storm.yaml.
  */
 export async function findLostCode(
   runtime: Runtime,
@@ -54,7 +53,7 @@ export async function findLostCode(
   return selectLostCode(layout, disks, await listTopologies(runtime, clientYaml).catch(() => []));
 }
 
-/** Returns those of `topologies` whose code is on the disk of no nimbus. */
+/** Returns the topologies whose code is missing from every nimbus's disk. */
 export async function selectLostCode(
   layout: ClusterLayout,
   disks: Disks,
@@ -78,9 +77,9 @@ export async function selectLostCode(
   return [...lost];
 }
 
-/** Returns where a node has each of the topology's three blobs, or would have it. */
+/** Returns the paths of the topology's three blobs on a node, whether or not they exist. */
 export async function listCodeFiles(node: Node, topologyId: string): Promise<CodeFile[]> {
-  // Few commands need this code.
+  // Imported lazily, because few commands need it.
   const { getBlobFolder, getTopologyBlobKey, NodePaths, stormDistFiles } = await import(
     "../../src/storm/cluster-state/index.ts"
   );

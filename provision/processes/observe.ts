@@ -1,5 +1,5 @@
 /**
- * Reads the present state of a cluster on this machine: the files of its folder, and the processes of its pid files.
+ * Reads the current state of a cluster on this machine: the files of its folder, and the processes of its pid files.
  */
 import { isLoopback, listFolderIfExists, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import { type DesiredFile, isSoftwareInstalled } from "../../src/tools/index.ts";
@@ -44,24 +44,22 @@ export async function observe(
 }
 
 /**
- * Apache's nimbus puts its own `storm.local.dir` into each topology's conf, and a worker makes that folder on its host.
- * Such a folder was never a node there.
+ * Keeps only real node folders. Apache's workers also create nimbus's `storm.local.dir` on their own hosts, because
+ * nimbus puts it into each topology's conf.
  */
 async function keepNodeFolders({ fs }: Runtime, folders: readonly string[]): Promise<string[]> {
   const entries = await Promise.all(folders.map((folder) => listFolderIfExists(fs, folder)));
   return folders.filter((_, index) => entries[index]?.join() !== "storm-local");
 }
 
-/**
- * Leaves out daemons that move to the new address by themselves: those of storm-lab do, unless they listen on loopback.
- */
+/** Finds daemons stuck on an old address. storm-lab's daemons rebind automatically, unless they listen on loopback. */
 async function findStuckDaemons(runtime: Runtime, { daemons }: ClusterLayout): Promise<string[]> {
   const isApache = (id: string) => daemons.some((daemon) => daemon.id === id && daemon.args.includes("--apache"));
   const stale = await findStaleListeners(runtime, daemons);
   return stale.filter(({ id, address }) => isApache(id) || isLoopback(address)).map(({ id }) => id);
 }
 
-/** Returns what runs from this folder, whatever the cluster's file says now. */
+/** Returns the processes that run from this folder, regardless of the current cluster file. */
 export async function observeProcesses(runtime: Runtime, folder: string) {
   const running = await findRunningDaemons(runtime, folder);
   const workers = await findWorkersBySupervisor(runtime, folder);

@@ -1,6 +1,6 @@
 /**
- * Notices that a cluster of processes runs on another computer.
- * In a classroom, all computers may share one home folder, and a pid file means nothing on another computer.
+ * Detects that a cluster of processes runs on another computer. In a classroom, all computers may share one home
+ * folder, and a pid file means nothing on another computer.
  */
 import { defineError, exitCodes, formatRemoveCommand, suggest } from "../../src/platform/base/index.ts";
 import { readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
@@ -9,7 +9,7 @@ import { getTraits } from "../cluster/target-traits.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { observeProcesses } from "./observe.ts";
 
-/** Call it before a daemon starts. */
+/** Records that the cluster runs on this computer. Call it before starting a daemon. */
 export async function recordComputer({ runtime, hostName }: ProvisionContext, layout: ClusterLayout): Promise<void> {
   if (!getTraits(layout.spec).sharesMachine) return;
   const path = getComputerFilePath(layout);
@@ -24,17 +24,14 @@ export async function releaseComputer({ runtime }: ProvisionContext, layout: Clu
     await runtime.fs.remove(getComputerFilePath(layout));
 }
 
-/**
- * Returns the name of the computer that has started the daemons and has not stopped them.
- * Null means that it is this one, or there is none.
- */
+/** Returns the name of another computer on which the cluster was started and not stopped, or null. */
 export async function findOtherComputer(
   { runtime, hostName }: ProvisionContext,
   layout: ClusterLayout,
 ): Promise<string | null> {
   const recorded = (await readTextIfExists(runtime.fs, getComputerFilePath(layout)))?.trim() ?? hostName;
   if (recorded === hostName) return null;
-  // A laptop may get another name in another network, while its daemons go on.
+  // A laptop's host name can change with the network while its daemons keep running.
   return (await observeProcesses(runtime, layout.folder)).running.size > 0 ? null : recorded;
 }
 

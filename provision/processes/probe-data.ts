@@ -1,4 +1,4 @@
-/** Looks at databases and source files as a task on this machine would, and changes nothing. */
+/** Checks that a task on this machine could access the given databases and source files. Changes nothing. */
 import { findFiles } from "../../src/extensions/connectors/index.ts";
 import { isStormLabError, toErrorData } from "../../src/platform/base/index.ts";
 import { dirname } from "../../src/platform/base/paths.ts";
@@ -20,9 +20,8 @@ export async function probeData(runtime: Runtime, { databases, patterns }: Probe
 }
 
 /**
- * For a cluster that `up` has not made, whose hosts cannot be asked.
- * It tries only the databases whose addresses mean the same here and on `host`.
- * Another machine may reach a Redis that this one does not, so it then rejects, like a host that cannot be asked.
+ * Probes from this machine, for a cluster that `up` did not create. Only databases with the same address here and on
+ * `host` are tried. Rejects as inconclusive if a Redis is unreachable, because the host may still reach it.
  */
 export async function probeDataFromClient(
   runtime: Runtime,
@@ -60,7 +59,7 @@ async function readKey({ fs, databases }: Runtime, address: string, key: string)
   }
   const database = await databases.open(address);
   try {
-    // A replica, or a Redis that evicts keys, refuses only a write. This one removes a key that never exists.
+    // A replica, or a Redis that evicts keys, fails only on writes, so test by deleting a key that never exists.
     await database.write(new Map([[`${key}/probe`, undefined]]));
     return (await database.get([key]))[0] ?? null;
   } finally {
@@ -68,7 +67,7 @@ async function readKey({ fs, databases }: Runtime, address: string, key: string)
   }
 }
 
-/** A task makes the missing folders of its file. */
+/** Checks that the file could be created. Missing parent folders are fine, because the task creates them. */
 async function requireCreatable(fs: FileSystem, path: string): Promise<void> {
   const folder = dirname(path);
   const stat = await fs.stat(folder);

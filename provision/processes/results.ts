@@ -1,11 +1,11 @@
-/** Reads what the workers of a topology have published from their files on this machine. */
+/** Reads the results that a topology's workers have published, from their files on this machine. */
 import { listFolderIfExists, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type { WorkerReport } from "../site/site.ts";
 import { listProcesses } from "./list-processes.ts";
 
-/** Returns one report for each living worker that has written any. The files of dead workers stay, and do not count. */
+/** Returns a report for each running worker that has written one. Files left by dead workers are ignored. */
 export async function readWorkerReports(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -20,7 +20,7 @@ export async function readWorkerReports(
   return [...Map.groupBy(saved, ({ pid }) => pid).values()].map(mergeReports);
 }
 
-/** Apache Storm's workers have a report for each task. */
+/** Merges the per-task reports of an Apache Storm worker into one report. */
 function mergeReports(saved: readonly SavedResults[]): WorkerReport {
   const results: Record<string, unknown[]> = {};
   for (const { report } of saved)
@@ -29,9 +29,8 @@ function mergeReports(saved: readonly SavedResults[]): WorkerReport {
 }
 
 /**
- * Returns the texts of `results.json`, one for each worker that has written it.
- * With Apache Storm, each component's process writes one. A file has only the largest entries of a large value.
- * With `isWhole`, the others are fetched, as far as they still exist.
+ * Returns the text of each worker's `results.json` (on Apache Storm, one per component process). Large values are
+ * truncated to their largest entries. With `isWhole`, the remaining entries are fetched if they are still available.
  */
 export async function readWorkerResults(
   context: ProvisionContext,
@@ -57,7 +56,7 @@ export async function readWorkerResults(
   return texts;
 }
 
-/** Asks the worker for what its file lacks. A worker that has ended in good order has left it in another file. */
+/** Fetches the truncated entries from the worker, or from the file that it wrote during a graceful shutdown. */
 async function completeResults(
   runtime: Runtime,
   address: { readonly artifacts: string; readonly topologyId: string; readonly port: number },

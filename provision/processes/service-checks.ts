@@ -40,7 +40,7 @@ export async function withMissingServers(context: ProvisionContext, plan: Plan):
   return { ...plan, actions: [...downloads, ...actions, ...plan.actions] };
 }
 
-/** Returns the services among these daemons that do not serve. */
+/** Returns the services among these daemons that do not respond. */
 export async function findSilentServices(runtime: Runtime, daemons: readonly Daemon[]): Promise<Service[]> {
   const found = listServiceDaemons(daemons).map(async ({ role, folder }) =>
     (await (await loadServices()).isDaemonServing(runtime, role, folder)) ? [] : [role],
@@ -58,7 +58,7 @@ export async function waitForServices(
   await finishServiceStarts(runtime, daemons);
 }
 
-/** Call it when the services among `daemons` serve. Kafka then gets its class archive, if it has none yet. */
+/** Creates Kafka's class archive if it is missing. Call it once the services among `daemons` are ready. */
 export async function finishServiceStarts(runtime: Runtime, daemons: readonly Daemon[]): Promise<void> {
   for (const daemon of listServiceDaemons(daemons)) {
     const home = findServiceHome(daemon);
@@ -66,7 +66,7 @@ export async function finishServiceStarts(runtime: Runtime, daemons: readonly Da
   }
 }
 
-/** The same for the proxy among `daemons`. Only its own node can tell whether it listens. */
+/** Waits until the proxy among `daemons` is listening, which can be checked only on its own node. */
 export async function waitForProxy(
   runtime: Runtime,
   daemons: readonly Daemon[],

@@ -1,9 +1,9 @@
-/** Checks whether the daemons of a role answer. It asks them over HTTP, which all of them serve. */
+/** Checks over HTTP whether the daemons of a role respond. */
 import type { Runtime } from "../../src/runtime/index.ts";
 import { fetchMetricsResponse } from "../../src/storm/health/index.ts";
 import { type ClusterLayout, listEndpoints } from "../cluster/layout.ts";
 
-/** Returns `host:port` of the daemons that do not answer. */
+/** Returns `host:port` of the daemons that do not respond. */
 export async function findSilentDaemons(
   runtime: Runtime,
   layout: ClusterLayout,

@@ -1,6 +1,6 @@
 /**
- * Finds daemons that listen at an old address: one that their machine no longer has, or a loopback address to which its
- * name led before somebody corrected /etc/hosts. Only Linux can be asked. Source: proc_net_tcp(5).
+ * Finds daemons that listen on an outdated address: either the machine no longer has it, or it is a loopback address
+ * that the host name resolved to before /etc/hosts was fixed. Linux only. Source: proc_net_tcp(5).
  */
 import { isLoopback, loopbackAddress, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import type { Daemon } from "../cluster/layout.ts";

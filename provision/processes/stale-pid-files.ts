@@ -19,7 +19,7 @@ export async function findStalePidFiles(
   return found.flat();
 }
 
-/** Keeps the file when another process has written it meanwhile. */
+/** Removes a stale pid file, unless another process has overwritten it in the meantime. */
 export async function removeStalePidFile(runtime: Runtime, path: string): Promise<void> {
   if ((await readPidFile(runtime, "", path)) === null) await removeFiles(runtime, path);
 }

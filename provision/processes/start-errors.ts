@@ -1,4 +1,4 @@
-/** Says why a daemon cannot start: a port is taken, or the daemon has ended. */
+/** Reports why a daemon cannot start: a port is in use, or the daemon has exited. */
 
 import { defineError, exitCodes, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
@@ -9,7 +9,7 @@ import { type LaunchedDaemon, probePort } from "../machine/launch-daemon.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { PortHolder, ProvisionContext } from "../site/provision-context.ts";
 
-/** Throws SL-PORT-BUSY for a taken port that a cluster on this machine does not have yet. */
+/** Throws SL-PORT-BUSY if a port that a local cluster newly needs is in use. */
 export async function requireNewPorts(
   context: ProvisionContext,
   now: ClusterLayout,
@@ -24,8 +24,8 @@ export async function requireNewPorts(
 }
 
 /**
- * Throws SL-PORT-BUSY for the first taken port of these daemons. `workers`: the running ones by supervisor.
- * Their ports do not count, since a supervisor takes over its workers.
+ * Throws SL-PORT-BUSY if a port of these daemons is in use. The ports of the running `workers` are skipped, because a
+ * restarted supervisor adopts its workers.
  */
 export async function requireFreePorts(
   { runtime, portHolder }: Pick<ProvisionContext, "runtime" | "portHolder">,
@@ -41,7 +41,7 @@ export async function requireFreePorts(
   }
 }
 
-/** Returns the error for a daemon that ended but should have stayed. `isUndone`: the command may remove the log. */
+/** Returns the error for a daemon that exited unexpectedly. `isUndone` means that a rollback may remove the log. */
 export async function daemonExitedError(
   runtime: Runtime,
   { id, outputFile, child }: LaunchedDaemon,
@@ -92,13 +92,10 @@ const portBusyError = defineError({
 /** This much of a command line is shown. */
 const commandMax = 60;
 
-/** A daemon with a full disk or a wrong configuration ends about this soon after it has written its pid file. */
+/** A daemon with a full disk or a wrong configuration exits within about this time after writing its pid file. */
 const survivalMs = 300;
 
-/**
- * Throws SL-DAEMON-ENDED for a daemon that ends at once.
- * It does not wait until they serve, which may need other daemons.
- */
+/** Throws SL-DAEMON-ENDED if a daemon exits immediately. Does not wait for readiness, which may need other daemons. */
 export async function requireSurvival(runtime: Runtime, launched: readonly LaunchedDaemon[]): Promise<void> {
   if (launched.length === 0) return;
   const firstEnded = Promise.race(launched.map((daemon) => daemon.child.exited.then(() => daemon)));

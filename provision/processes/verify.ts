@@ -19,12 +19,12 @@ const timeoutMs = 30_000;
 /** Java is slow to start, and Storm's supervisors are slow to register. */
 const javaTimeoutMs = 120_000;
 const pollMs = 50;
-/** A cluster that has waited this long for a leading nimbus is searched for lost code, and again after this time. */
+/** The interval between checks for lost code while no nimbus is the leader. */
 const lostCodeEveryMs = 4000;
 const leadingNimbus = { en: "a nimbus that leads", zh: "一个成为 leader 的 nimbus" };
 
 export interface VerifyOptions {
-  /** The daemons that were just started. The wait fails if one of them ends. Default: none. */
+  /** The daemons that were just started. The wait fails if one of them exits. Default: none. */
   readonly started?: readonly LaunchedDaemon[];
   /** Throws when the user wants to stop. */
   readonly checkpoint?: () => void;
@@ -55,7 +55,7 @@ export async function verifyCluster(
       throw await daemonExitedError(runtime, first);
     }
     missing = await findUnmetCondition(runtime, layout, isUnchanged);
-    // One check can last until the cluster works, and Ctrl-C may have come meanwhile.
+    // A single check can take until the cluster is ready, and the user may have pressed Ctrl-C in the meantime.
     checkpoint();
     if (missing === null) return true;
     if (missing === leadingNimbus && runtime.clock.monotonicMs() - searchedMs >= lostCodeEveryMs) {
@@ -75,13 +75,13 @@ async function refuseLostCode(runtime: Runtime, layout: ClusterLayout): Promise<
   if (lost.length > 0) throw lostCodeError(layout.spec.name, lost);
 }
 
-/** A cluster on hosts is verified on node1. Null means that another host has a nimbus, too. */
+/** Returns access to the nimbus files, or null if some nimbus is on a host other than node1, where this runs. */
 function findNimbusDisks(runtime: Runtime, { spec }: ClusterLayout): Disks | null {
   if (!getTraits(spec).sharesMachine && spec.nimbus.count > 1) return null;
   return { openFiles: () => Promise.resolve(createLocalFiles(runtime)) };
 }
 
-/** Says what is still missing. Null means nothing. */
+/** Describes the first readiness condition that is not met, or returns null. */
 async function findUnmetCondition(
   runtime: Runtime,
   layout: ClusterLayout,
@@ -102,7 +102,7 @@ async function findUnmetCondition(
   const summary = await fetchClusterSummary(runtime, layout);
   const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);
   if (summary === null || leader === undefined) return leadingNimbus;
-  // The first nimbus in the queue is called the leader while it still checks whether it has all code.
+  // The first nimbus in the queue is reported as the leader while it still checks whether it has all code.
   const disks = findNimbusDisks(runtime, layout);
   if (disks !== null && (await selectLostCode(layout, disks, summary.topologies)).length > 0) return leadingNimbus;
   const expected = layout.daemons.filter(({ role }) => role === "supervisor").length;

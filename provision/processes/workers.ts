@@ -1,6 +1,6 @@
 /**
  * Finds the workers that a node's supervisor has recorded, in the files `storm-local/workers/<worker id>/pids/<pid>` as
- * in Storm. A file contains what tells the process from a later one with the same id; Apache Storm's files are empty.
+ * in Storm. A file contains an identity that guards against pid reuse; Apache Storm's files are empty.
  */
 import { listFolderIfExists, type Runtime, readTextIfExists, waitFor } from "../../src/runtime/index.ts";
 import type { Node } from "../cluster/layout.ts";
@@ -11,7 +11,7 @@ import type { ManagedProcess } from "../machine/managed-process.ts";
 export interface WorkerProcess extends ManagedProcess {
   readonly port: number;
   readonly topologyId: string;
-  /** True means that Apache Storm's worker runs there. False means Node. */
+  /** True for Apache Storm's Java worker, and false for a Node worker. */
   readonly isJava: boolean;
 }
 
@@ -32,7 +32,7 @@ export async function findWorkers(runtime: Runtime, nodeFolder: string, node: st
   for (const workerId of await listFolderIfExists(runtime.fs, root)) {
     const home = `${root}/${workerId}`;
     const port = Number(await readTextIfExists(runtime.fs, `${home}/port`));
-    // A worker in Java has a configuration of its own.
+    // Only a Java worker has its own storm.yaml.
     const isJava = (await runtime.fs.stat(`${home}/storm.yaml`)) !== null;
     const topologyId = ((await readTextIfExists(runtime.fs, `${home}/topology`)) ?? "").trim();
     for (const name of await listFolderIfExists(runtime.fs, `${home}/pids`)) {
@@ -46,7 +46,7 @@ export async function findWorkers(runtime: Runtime, nodeFolder: string, node: st
   return found;
 }
 
-/** After this time nimbus has noticed that they are missing, and has given their tasks to others. */
+/** After this time, nimbus has noticed the missing workers and reassigned their tasks. */
 const launchMs = 15_000;
 const pollMs = 50;
 

@@ -1,6 +1,6 @@
 /**
- * The interface of a machine that has a node of a cluster, however it is reached. No process of storm-lab waits there.
- * It needs only the storm-lab executable, and a way to run it.
+ * The interface to a machine that hosts a cluster node, independent of the transport. No agent runs on the machine; it
+ * needs only the storm-lab executable and a way to run it.
  */
 
 import type { Readable, Writable } from "node:stream";
@@ -11,41 +11,35 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 
 export interface Host extends AsyncDisposable {
-  /** What messages call it: the user's name for it, or else that of its node, such as `node1`. */
+  /** The display name: the user's name for the host, or else its node name, such as `node1`. */
   readonly name: string;
   /** The name or address by which the other hosts reach it; it must mean the same on all of them. */
   readonly address: string;
   /** STORM_LAB_HOME on the host. It contains the clusters, and the program as `bin/storm-lab`. */
   readonly home: string;
-  /** True means that the connection has ended. Open a new one to go on. */
+  /** True if the connection has closed, and a new one must be opened. */
   readonly isLost: boolean;
   /**
-   * Runs a program with exactly these arguments; no shell splits them. Resolves when it has ended,
-   * whatever its exit code. Rejects when the host is lost. Aborting `signal` ends the program and rejects, too.
+   * Runs a program without shell word splitting. Resolves when it exits, whatever its exit code. Rejects if the
+   * connection is lost. Aborting `signal` kills the program and also rejects.
    */
   run(argv: readonly string[], options?: RunOptions): Promise<RunResult>;
-  /**
-   * Gives a person a shell there until it ends. Returns its exit code.
-   * Null means that a signal has ended it, or the host was lost.
-   */
+  /** Opens an interactive shell. Returns its exit code, or null if it was killed or the connection was lost. */
   openShell(terminal: UserTerminal): Promise<number | null>;
-  /**
-   * Makes `remote` equal to `local`, whole or not at all. An interrupted transfer is continued.
-   * Does nothing when the checksums agree.
-   */
+  /** Copies `local` to `remote` atomically, resuming an interrupted transfer. Does nothing if the checksums match. */
   upload(local: string, remote: string, options?: UploadOptions): Promise<void>;
-  /** Connects from the host, like `Net`. Only hosts that may have others behind them need it. */
+  /** Opens a TCP connection from the host. Only hosts that can forward to other hosts implement it. */
   connect?(options: ConnectOptions): Promise<Socket>;
 }
 
-/** The person's terminal, which passes on every key unchanged. */
+/** The user's terminal, in raw mode. */
 export interface UserTerminal {
   readonly input: Readable;
   readonly output: Writable;
   /** The value of TERM. */
   readonly type: string;
   size(): TerminalSize;
-  /** The returned function ends it. */
+  /** Subscribes to size changes, and returns a function that unsubscribes. */
   onResize(listener: () => void): () => void;
 }
 
@@ -58,17 +52,17 @@ export interface TerminalSize {
 export type Input = string | AsyncIterable<Uint8Array>;
 
 export interface RunOptions {
-  /** The program's standard input, which is closed after it. A `Readable` need not ever end. Default: empty. */
+  /** The data for the program's stdin, which is closed afterwards. A `Readable` may be endless. Default: empty. */
   readonly input?: Input | undefined;
-  /** Variables besides those of the host. They never appear on a command line. */
+  /** Additional environment variables. They never appear on a command line. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Gets each line of standard output as it comes, without its end. */
+  /** Called with each line of stdout as it arrives, without the newline. */
   readonly onLine?: (line: string) => void;
   readonly signal?: AbortSignal | undefined;
 }
 
 export interface RunResult {
-  /** Null means that a signal has ended the program. */
+  /** The exit code, or null if the program was killed by a signal. */
   readonly code: number | null;
   /** Only the end of a very long output is kept; `onLine` gets everything. */
   readonly stdout: string;
@@ -92,19 +86,19 @@ export interface ProgramFile {
 /** A machine for a node that is missing, stopped, or different from the cluster's file. */
 export interface MissingMachine {
   readonly node: string;
-  /** A text such as `make its container`. */
+  /** The action to take, such as `create its container`. */
   readonly what: Text;
-  /** True means that nothing is stored for that node. */
+  /** True if the node has no stored data yet. */
   readonly isNew: boolean;
-  /** True means that the machine runs, and must end first, with its daemons. */
+  /** True if the machine is running, and must first be stopped with its daemons. */
   readonly isReplaced: boolean;
-  /** What this machine needs to make its image. Empty means that the image exists, or needs no packages. */
+  /** The packages needed to build the image. Empty if the image exists or needs none. */
   readonly packages: readonly PackageSet[];
 }
 
 /** The machines of clusters that run elsewhere. */
 export interface Hosts {
-  /** Returns the host of a node, numbered from 1. Rejects when it cannot be reached; it does not make one. */
+  /** Returns the host of a node, numbered from 1. Rejects if it is unreachable, and never creates a machine. */
   getHost(spec: ClusterSpec, number: number): Promise<Host>;
   /**
    * Returns the address by which this machine reaches a node over SSH, or its name if other hosts share that address.
@@ -112,23 +106,24 @@ export interface Hosts {
    */
   resolveAddress(spec: ClusterSpec, number: number): Promise<string>;
   /**
-   * Connects to a daemon through SSH, from one of the cluster's hosts, so that its owner needs no place on the allow
-   * list. Knows the addresses that `resolveAddress` has returned. Null means that this machine must connect directly.
+   * Connects to a daemon through an SSH tunnel, so that the cluster's owner need not be on the allow list. Handles only
+   * addresses returned by `resolveAddress`. Returns null if the caller must connect directly.
    */
   connect(options: ConnectOptions): Promise<Socket | null>;
   /**
-   * Logs in to a cluster on hosts, so that `connect` need not ask or wait for a login.
-   * False means that the cluster is called directly.
+   * Logs in ahead of time, so that `connect` never prompts or waits for a login. Returns false for direct connections.
    */
   enter(spec: ClusterSpec): Promise<boolean>;
-  /** Returns what `make` would do; empty for machines that are simply there. */
+  /** Returns what `make` would do. Empty for machines that storm-lab does not create. */
   findMissing(layout: ClusterLayout): Promise<readonly MissingMachine[]>;
-  /** Gives every node its machine. `onMade` is called for each node. */
+  /** Creates or starts each node's machine. `onMade` is called for each node. */
   make(layout: ClusterLayout, onMade: (node: string) => void): Promise<void>;
-  /** Starts the machine of a node if it was made for the cluster and is stopped. */
+  /** Starts the machine of a node if it was created for the cluster and is stopped. */
   wake(spec: ClusterSpec, number: number): Promise<void>;
-  /** Releases one machine that the cluster no longer uses. A machine that was made for it is removed with its data. */
+  /**
+   * Releases one machine that the cluster no longer uses. A machine that was created for it is removed with its data.
+   */
   drop(spec: ClusterSpec, number: number): Promise<void>;
-  /** Releases all machines of the cluster. Those that were made for it are removed. `keepData`: their data stays. */
+  /** Releases all of the cluster's machines. Machines created for it are removed, with their data unless `keepData`. */
   release(spec: ClusterSpec, keepData: boolean): Promise<void>;
 }

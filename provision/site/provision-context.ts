@@ -1,4 +1,4 @@
-/** All clusters of this machine are in one folder. Each has a folder in it, and stores nothing outside. */
+/** Locates and loads this machine's clusters. Each cluster keeps all its files in its own folder under `clusters`. */
 
 import { defineError, exitCodes, readJson, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import { platform, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
@@ -21,11 +21,11 @@ export interface ProvisionContext {
   readonly hostName: string;
   /** The command that starts storm-lab, for scripts. */
   readonly program: readonly string[];
-  /** The storm-lab executable, for hosts that have nothing of storm-lab. Null means that there is none. */
+  /** The single executable to install on hosts, or null if there is none. */
   readonly executable: string | null;
   /**
-   * Builds the executable unless it is up to date, and returns its path. Default of `arch`: this machine's processor.
-   * Absent means that it cannot be built here, or the user has named one.
+   * Builds the executable for `arch` (default: this machine's) if it is outdated, and returns its path. Absent if it
+   * cannot be built here, or if the user has specified an executable.
    */
   readonly buildExecutable?: ((arch?: string) => Promise<string>) | undefined;
   /** The machines of clusters that run elsewhere. */
@@ -80,7 +80,7 @@ export async function resolveClusterLayout(context: ProvisionContext, spec: Clus
   const folder = getClusterFolder(context, spec.name);
   const { sharesMachine, usesHostList } = getTraits(spec);
   if (sharesMachine) return layoutCluster(spec, folder, await hasLoopbackAliases(context.runtime));
-  // Elsewhere the engine runs in a virtual machine, and only 127.0.0.1 surely leads there.
+  // Outside Linux, the container engine runs in a virtual machine, which is reliably reachable only at 127.0.0.1.
   const hasOneAddress = !usesHostList && platform !== "linux";
   const addresses = await Promise.all(
     Array.from({ length: countNodes(spec) }, async (_, index) =>
@@ -91,7 +91,7 @@ export async function resolveClusterLayout(context: ProvisionContext, spec: Clus
   return { ...(hasOneAddress ? separatePublishedPorts(layout) : layout), clientYaml: getClientYamlPath(folder) };
 }
 
-/** Returns the layout with everything for its files. The cluster keeps its secret, or gets a new one. */
+/** Returns the layout with all data needed to write its files, including the existing or a newly generated secret. */
 export async function prepareLayout(context: ProvisionContext, spec: ClusterSpec): Promise<ClusterLayout> {
   const layout = await resolveClusterLayout(context, spec);
   return withSecret(layout, await readTextIfExists(context.runtime.fs, layout.clientYaml), context.runtime.random);

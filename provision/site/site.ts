@@ -1,7 +1,6 @@
 /**
- * The site of a cluster: the machines that its nodes are on, and what can be done there.
- * One kind has all nodes as processes of this machine, the other has them on hosts.
- * `createSite` chooses, so nothing else needs to know where a cluster lives.
+ * Defines `Site`, the interface to the machines on which a cluster runs. One implementation uses local processes, and
+ * the other uses hosts. `createSite` selects one, so that other code is independent of the cluster's location.
  */
 
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
@@ -17,11 +16,11 @@ export interface Site {
   /** Apache's programs that this machine must have so that the cluster can run. */
   readonly software: readonly ApacheSoftware[];
   /**
-   * The Java that the nodes run. `local`: this machine's. `image`: a copy of that.
-   * `host`: each host's own, which it may lack.
+   * The Java that the nodes run. `local`: this machine's. `image`: a copy of this machine's. `host`: each host's own,
+   * which it may lack.
    */
   readonly javaSource: "local" | "image" | "host";
-  /** True means that the nodes read Apache's programs where this machine has downloaded them. */
+  /** True if the nodes use Apache's programs directly from this machine's download folder. */
   readonly sharesDownloads: boolean;
   /** True means that `up` copies storm-lab to the nodes, so they may have another version than this process. */
   readonly installsProgram: boolean;
@@ -32,7 +31,10 @@ export interface Site {
    * Null means that only the nodes can.
    */
   readonly localLayout: ClusterLayout | null;
-  /** Plans what brings the cluster to the state in its file, and changes nothing. `clusterFile`: the file's text. */
+  /**
+   * Plans the actions that bring the cluster to the state in its file, and changes nothing. `clusterFile`: the file's
+   * text.
+   */
   planUp(clusterFile: string, options?: PlanUpOptions): Promise<PreparedUp>;
   /** Plans only the files on this machine. */
   planFiles(clusterFile: string): Promise<Plan>;
@@ -53,14 +55,13 @@ export interface Site {
    */
   requireNewPorts(desired: ClusterLayout): Promise<void>;
   /**
-   * Runs the doctor on each node's own machine. An unreachable one has its error as the answer.
-   * `withFiles`: for a report.
+   * Runs the doctor on each node's machine. An unreachable node yields its error. `withFiles` collects report files.
    */
   examineNodes(withFiles: boolean): Promise<{ readonly host: string; readonly answer: unknown }[]>;
-  /** Looks at databases and files on the node with this address. Rejects when that cannot be reached. */
+  /** Checks access to databases and files from the node with this address. Rejects if the node is unreachable. */
   probeData(address: string, request: ProbeRequest): Promise<ProbeResponse>;
   /**
-   * Returns what each living worker of a topology has published. It needs neither nimbus nor a supervisor.
+   * Returns the results that each running worker of a topology has published. It needs neither nimbus nor a supervisor.
    * Rejects when a node with slots cannot be reached.
    */
   readResults(topologyId: string): Promise<WorkerReport[]>;
@@ -68,41 +69,38 @@ export interface Site {
   openServices(): Promise<ServiceClient>;
   /** Starts the stopped daemons among `rows`, and returns their ids. Supervisors start their workers themselves. */
   start(rows: readonly ProcessRow[]): Promise<string[]>;
-  /** Ends processes in good order, and returns their ids. Data is kept. */
+  /** Stops processes gracefully, and returns their ids. Data is kept. */
   stop(rows: readonly ProcessRow[]): Promise<string[]>;
-  /** SIGSTOP freezes a process: it keeps its connections and answers nobody, like a machine that hangs. */
+  /** Sends a signal. After SIGSTOP, a process keeps its connections open but does not respond, like a hung machine. */
   signal(rows: readonly ProcessRow[], signal: Signal): Promise<string[]>;
-  /** Makes these the only faults on the network between the nodes. Returns the nodes whose firewalls cut, too. */
+  /** Replaces the active network faults. Returns the nodes whose firewalls also enforce them. */
   setFaults(faults: readonly NetworkFault[]): Promise<ReadonlySet<string>>;
-  /** Removes from the nodes what only the old engine can read. Logs stay. Nothing of the cluster may run. */
+  /** Removes the old engine's data, except logs, from the nodes. The cluster must be stopped. */
   changeEngine(engine: ClusterSpec["engine"]): Promise<void>;
-  /** Gives access to the files on a node's machine. Rejects when that cannot be reached. */
+  /** Gives access to the files on a node's machine. Rejects if the machine is unreachable. */
   openFiles(node: Node): Promise<NodeFiles>;
   /**
-   * Lets a person work on a node. `line`: a command; null: a shell. Returns the exit code.
-   * Null means that it was ended by a signal, or lost.
+   * Runs the command `line` on a node, or an interactive shell if `line` is null. Returns the exit code, or null if the
+   * process was killed or the connection was lost.
    */
   runOnNode(node: Node, line: string | null, options: WorkOptions): Promise<number | null>;
   /**
-   * Runs a storm-lab command on every host, which acts on the host's own node.
-   * Null means that all nodes are here, so the command is for this process. Rejects when no host can be reached.
+   * Runs a storm-lab command on every host, each for its own node. Returns null if all nodes are local, so that the
+   * caller must do the work itself. Rejects if no host is reachable.
    */
   runOnHosts(argv: readonly string[], options: Pick<RunOptions, "onLine" | "signal">): Promise<HostsRunResult | null>;
 }
 
-/** The paths are absolute. */
+/** Access to the files on a node, by absolute path. */
 export interface NodeFiles {
   has(path: string): Promise<boolean>;
   read(path: string): Promise<Uint8Array>;
-  /** Makes the folder, and writes the file whole or not at all. */
+  /** Writes the file atomically, creating its folder if necessary. */
   write(path: string, bytes: Uint8Array): Promise<void>;
 }
 
 export interface PlanUpOptions {
-  /**
-   * True means that the daemons and workers of this machine restart with this program.
-   * On hosts that happens anyway when it is needed.
-   */
+  /** Whether to restart local daemons and workers with this version of storm-lab. Hosts are upgraded automatically. */
   readonly upgrade?: boolean;
   /** The nodes that cannot be reached, and get no part of the plan. Default: none. */
   readonly lostNodes?: readonly string[];
@@ -111,20 +109,20 @@ export interface PlanUpOptions {
 export interface PreparedUp {
   readonly layout: ClusterLayout;
   readonly plan: Plan;
-  /** Makes the missing machines of the plan, and plans again: only then the steps on them are known. */
+  /** Creates the plan's missing machines and replans, because the steps on a machine are known only once it runs. */
   readonly withMachines?: (onMade: (node: string) => void) => Promise<PreparedUp>;
 }
 
 export interface ApplyUpOptions {
   readonly onStep: (step: PlanStep) => void;
   readonly interrupted: AbortSignal;
-  /** True means that after a failure everything stays as it is. On hosts it always does. */
+  /** Whether to skip the rollback after a failure. Hosts are never rolled back. */
   readonly retain: boolean;
 }
 
 export interface ApplyDownOptions {
   readonly onStep: (step: PlanStep) => void;
-  /** True means that unreachable hosts are no error; what they have stays there. */
+  /** Whether to ignore unreachable hosts and leave their files in place. */
   readonly forget?: boolean;
 }
 
@@ -135,22 +133,22 @@ export interface ProcessRow {
   readonly node: string;
   /** `lost`: the host cannot be reached. */
   readonly state: "running" | "paused" | "stopped" | "lost";
-  /** It is stopped, and nobody has asked it to end in order. */
+  /** Set if the process exited without a graceful shutdown. */
   readonly hasDied?: true;
   /** Null means that the process is stopped. */
   readonly pid: number | null;
   readonly ports: readonly number[];
-  /** Only for workers. */
+  /** The topology that a worker runs. Null for daemons. */
   readonly topology: string | null;
   /** The worker is a Java process. */
   readonly isJava?: true;
 }
 
-/** What the tasks of one worker have published. */
+/** The results that the tasks of one worker have published. */
 export interface WorkerReport {
   /** The values by the name under which they were published, one for each task. */
   readonly results: Readonly<Record<string, readonly unknown[]>>;
-  /** The exact counters of its tasks; nothing is sampled. */
+  /** The exact counters of the worker's tasks; nothing is sampled. */
   readonly tasks: readonly {
     readonly componentId: string;
     readonly kind: "spout" | "bolt";
@@ -170,9 +168,9 @@ export interface WorkerReport {
 }
 
 export interface WorkOptions {
-  /** Used for a shell. */
+  /** The terminal for an interactive shell. */
   readonly terminal: UserTerminal;
-  /** Used for a command, like the next two. On this machine it gets this process's own input and output instead. */
+  /** The stdin of a remote command. A local command inherits this process's input and output instead. */
   readonly input?: RunOptions["input"];
   readonly onLine: (line: string) => void;
   readonly onError: (text: string) => void;
@@ -180,8 +178,8 @@ export interface WorkOptions {
 }
 
 export interface HostsRunResult {
-  /** `host`: what people call the machine. */
+  /** The result from each host, with the host's display name. */
   readonly ended: readonly (RunResult & { readonly host: string })[];
-  /** Hosts that could not be asked, with the errors. */
+  /** Hosts that could not be reached, with the errors. */
   readonly lost: readonly { readonly host: string; readonly error: unknown }[];
 }

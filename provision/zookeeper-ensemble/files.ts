@@ -6,8 +6,8 @@ import { type EnsembleLayout, type EnsembleServer, formatZooConfig } from "./lay
 import { buildZkServerBatchFile, buildZkServerScript } from "./script.ts";
 
 /**
- * `program`: the command that starts storm-lab. `servers`: the servers whose files are returned.
- * `isKept`: their node has keep-running.sh. This function is pure.
+ * Returns the files of `servers`. `program` is the storm-lab command. `isKept` means that their node has
+ * keep-running.sh. This function is pure.
  */
 export function buildEnsembleFiles(
   layout: EnsembleLayout,

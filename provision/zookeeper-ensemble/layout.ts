@@ -14,7 +14,7 @@ export interface EnsembleLayout {
   /** The home folder of Apache ZooKeeper, when the servers run it. Null means that they run storm-lab. */
   readonly apacheHome: string | null;
   readonly servers: readonly EnsembleServer[];
-  /** The `user:hash` that may change every node. Null means that nobody may. */
+  /** The `user:hash` of ZooKeeper's superuser, or null if there is none. */
   readonly superDigest: string | null;
 }
 
@@ -34,7 +34,7 @@ export interface EnsembleServer {
   readonly outputFile: string;
   readonly dataDir: string;
   readonly dataLogDir: string;
-  /** ZooKeeper's own zkServer.sh uses the same place. */
+  /** ZooKeeper's own zkServer.sh uses the same path. */
   readonly pidFile: string;
 }
 
@@ -51,20 +51,20 @@ const portsPerBlock = 10;
 
 export interface EnsembleOptions {
   /**
-   * With P, clients use the ports from P+1, the quorum those from P+11, and the election those from P+21.
-   * Null means the tutorial's ports.
+   * With a base P, clients use the ports from P+1, the quorum those from P+11, and the election those from P+21. Null
+   * means the tutorial's ports.
    */
   readonly portBase: number | null;
   readonly tickTimeMs: number;
-  /** Default: null. */
+  /** See `EnsembleLayout.metricsBase`. Default: null. */
   readonly metricsBase?: number | null;
-  /** Default: null. */
+  /** See `EnsembleLayout.apacheHome`. Default: null. */
   readonly apacheHome?: string | null;
-  /** The machine of each server; absent: all are on this one. */
+  /** The host of each server. Default: all servers run on this machine. */
   readonly hosts?: readonly string[];
   /**
-   * True means that all servers have the same port for clients, since Apache Storm knows only one.
-   * Each server then needs its own host.
+   * True means that all servers have the same client port, as Apache Storm requires. Each server then needs its own
+   * host.
    */
   readonly isOnePort?: boolean;
 }
@@ -157,7 +157,9 @@ snapSizeLimitInKb=16384
 ${formatSuperDigest(layout)}${metricsPort === null ? "" : formatMetricsConfig(server.host, metricsPort)}`;
 }
 
-/** Without an address, ZooKeeper accepts everybody who reaches the machine, and /storm decides whose code runs. */
+/**
+ * Restricts the listen address. By default ZooKeeper accepts anyone, and write access to /storm allows running code.
+ */
 function formatAddressLines({ host }: EnsembleServer): string {
   return listenHost(host) === null ? "" : `# Only clients on this machine can connect.\nclientPortAddress=${host}\n`;
 }
@@ -177,7 +179,7 @@ metricsProvider.httpPort=${port}
 `;
 }
 
-/** The longest session with ZooKeeper's usual tick of 2 s. */
+/** The maximum session timeout with ZooKeeper's usual tick of 2 s. */
 const usualSessionMsMax = 40_000;
 
 function formatSessionConfig({ tickTimeMs }: EnsembleLayout): string {

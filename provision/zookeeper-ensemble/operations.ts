@@ -23,9 +23,9 @@ export interface EnsembleOptions {
   readonly program: readonly string[];
   /** True means that the servers outlive this process, and the function returns once they serve. */
   readonly background: boolean;
-  /** In the foreground, it stops the servers that were started here. */
+  /** In the foreground, aborting stops the servers that this call started. */
   readonly signal: AbortSignal;
-  /** Called when the files are there. `created` is false if they existed before. */
+  /** Called when the files have been written. `created` is false if they existed before. */
   readonly onFiles: (created: boolean) => void;
   /** Called when the servers serve. */
   readonly onReady: (layout: EnsembleLayout, servers: readonly ServerStatus[]) => void;
@@ -34,8 +34,8 @@ export interface EnsembleOptions {
 }
 
 /**
- * Writes the files if they do not exist, and starts the servers that do not run. After a failure it stops these again.
- * Throws SL-ZK-ENSEMBLE-EXISTS, SL-ZK-ENSEMBLE-START and SL-ZK-ENSEMBLE-QUORUM.
+ * Writes the files if they do not exist, and starts the servers that do not run. On failure, it stops the servers that
+ * it started. Throws SL-ZK-ENSEMBLE-EXISTS, SL-ZK-ENSEMBLE-START and SL-ZK-ENSEMBLE-QUORUM.
  */
 export async function launchEnsemble(
   runtime: Runtime,
@@ -61,7 +61,7 @@ export async function launchEnsemble(
   }
 }
 
-/** An existing ensemble, and the servers of it that an operation is for. */
+/** An existing ensemble, and the servers selected for an operation. */
 export interface ServerSelection {
   readonly layout: EnsembleLayout;
   readonly servers: readonly EnsembleServer[];
@@ -128,7 +128,7 @@ async function awaitQuorum(
   if (!isSettled && !signal.aborted) throw noQuorumError(states, stretchTimeout(runtime.timers, quorumTimeoutMs));
 }
 
-/** Reports every change of a role until the signal aborts, or until the last server has ended. */
+/** Reports every change of a role until the signal aborts, or until the last server has exited. */
 async function watchRoles(
   runtime: Runtime,
   layout: EnsembleLayout,

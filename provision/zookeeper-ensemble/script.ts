@@ -62,7 +62,7 @@ esac
 `;
 }
 
-/** `apache`: further arguments of the server. */
+/** Returns the script's shell functions. `apache` contains extra server arguments for Apache ZooKeeper. */
 function buildFunctions(apache: string): string {
   return `refuse_second() {
   local pid
@@ -127,7 +127,7 @@ status() {
 `;
 }
 
-/** Like ZooKeeper's own zkServer.cmd, it runs the server in the foreground. */
+/** Returns zkServer.cmd, which runs the server in the foreground, like ZooKeeper's own. */
 export function buildZkServerBatchFile(server: EnsembleServer, program: readonly string[]): string {
   const comment = `Runs server ${server.id} until Ctrl-C. storm-lab wrote this file.`;
   const args = [

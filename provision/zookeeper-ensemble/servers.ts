@@ -13,7 +13,7 @@ export type ServerRole = ServerMode | "stopped";
 
 export interface ServerStatus {
   readonly id: number;
-  /** `looking`: the server runs, but serves nobody without a majority. `stopped`: there is no process. */
+  /** `looking`: the server runs, but cannot serve without a quorum. `stopped`: there is no process. */
   readonly role: ServerRole;
   readonly pid: number | null;
   readonly client: number;
@@ -57,14 +57,12 @@ export async function fetchServerStatus(runtime: Runtime, server: EnsembleServer
   return { id, role, pid, client, quorum, election, dataDir };
 }
 
-/**
- * Returns the process in the pid file, if it still is this server. The system may have given its id to another process.
- */
+/** Returns the pid from the pid file, unless the server has exited or the pid has been reused. */
 export async function findRunningPid(runtime: Runtime, server: EnsembleServer): Promise<number | null> {
   return (await findServerProcess(runtime, server))?.pid ?? null;
 }
 
-/** Starts the server with its own output file. `detached`: it goes on when this process ends. */
+/** Starts the server with its own output file. A `detached` server outlives this process. */
 export async function startEnsembleServer(runtime: Runtime, server: EnsembleServer, detached: boolean): Promise<void> {
   const daemon = { id: `zookeeper${server.id}`, role: "zookeeper", folder: server.home };
   const args = ["zookeeper", "--config", server.configFile];
@@ -103,7 +101,7 @@ function findServerProcess(runtime: Runtime, { id, pidFile }: EnsembleServer): P
 
 type ServerAddress = Pick<EnsembleServer, "host" | "clientPort">;
 
-/** Also returns `looking` when nobody answers. */
+/** Queries a server's role. Returns `looking` if the server does not respond. */
 export async function fetchServerRole(runtime: Runtime, server: ServerAddress): Promise<ServerRole> {
   return (await askServerMode(runtime, { host: server.host, port: server.clientPort })) ?? "looking";
 }

@@ -1,19 +1,18 @@
-/** A process listens on addresses and connects to them; this reads them. */
+/** Parses, formats and classifies network addresses. */
 import { type ListenOptions, NetError, type Runtime } from "./runtime.ts";
 
 export const loopbackAddress = "127.0.0.1";
 
-/** Returns an IPv4 address in its plain form. A listener for IPv4 and IPv6 gives it in an IPv6 form. */
+/** Converts an IPv4-mapped IPv6 address, as reported by a dual-stack listener, to plain IPv4. */
 export function normalizeAddress(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.)/i, "");
 }
 
-/** True when the address stands for this machine alone. */
 export function isLoopback(address: string): boolean {
   return address === "localhost" || address === "::1" || address.startsWith("127.");
 }
 
-/** The loopback address to listen on for this name; null when the name is no loopback address. */
+/** Returns the loopback address to listen on for this name, or null if it is not a loopback name. */
 export function listenHost(name: string): string | null {
   if (name === "localhost") return loopbackAddress;
   return /^127\.\d+\.\d+\.\d+$/.test(name) || name === "::1" ? name : null;

@@ -1,16 +1,16 @@
 /**
- * The table of a server's connections bounds their number and checks them regularly. When the table is full,
- * the connection that has been silent longest makes room for a new one, so idle clients keep nobody out.
+ * Tracks a server's connections, limits their number and checks them periodically. When the table is full, the
+ * longest-idle connection is closed, so that idle clients cannot lock others out.
  */
 
 import { RequestBufferBudget } from "./request-buffer-budget.ts";
 import type { Listener, ListenOptions, Runtime, Socket, Timer } from "./runtime.ts";
 
-/** The connection of one client. `onData` and what else a server does with it are in the server's own class. */
+/** The base class of a client connection. Each server's subclass implements its protocol. */
 export abstract class TableConnection {
   protected readonly table: ConnectionTable;
   protected readonly socket: Socket;
-  /** True means that nothing more is read or answered. The socket may still send what it has. */
+  /** True once the connection has stopped reading and responding. The socket may still flush its buffer. */
   isOver = false;
   /** The value of `ConnectionTable.tick` when the connection last received something. */
   lastReceivedTick: number;
@@ -36,9 +36,9 @@ export abstract class TableConnection {
     });
   }
 
-  /** True means that the client waits for no answer. */
+  /** True if the client is not waiting for a response. */
   abstract get isIdle(): boolean;
-  /** Called at the table's regular checks. Ends the connection when its client has stood still for too long. */
+  /** Called periodically. Closes the connection if the client has stalled for too long. */
   abstract checkIdle(): void;
   /** Called when there is room for unfinished requests again. */
   abstract resume(): void;
@@ -56,15 +56,15 @@ export abstract class TableConnection {
     return this.socket.remotePort;
   }
 
-  /** Sends what was answered, then closes. */
+  /** Flushes the pending responses, then closes the connection. */
   end(): void {
     this.#unregister();
     this.socket.end();
-    // What still comes is read and dropped; otherwise the client's own end would never show.
+    // Keep reading and discarding input, or the client's close would never be detected.
     this.pause(false);
   }
 
-  /** The client is gone, but what it sent is still unread. */
+  /** Called when the client has disconnected while some of its data is still unread. */
   protected onClientGone(): void {
     this.destroy();
   }
@@ -90,19 +90,19 @@ export abstract class TableConnection {
 }
 
 export interface TableOptions {
-  /** What is served, as the log calls it. */
+  /** The server's name in log messages. */
   readonly name: string;
   readonly connectionsMax: number;
   readonly checkIntervalMs: number;
-  /** The most bytes of all unfinished requests; see `RequestBufferBudget`. */
+  /** The maximum total size of all unfinished requests; see `RequestBufferBudget`. */
   readonly unfinishedBytesMax: number;
 }
 
 type TableRuntime = Pick<Runtime, "log" | "net" | "timers">;
 
-/** Closed connections get this long to deliver answers that are on their way. */
+/** How long a closing connection may take to flush its responses. */
 const lingerMs = 1000;
-/** The log names this many closed connections between two checks; it only counts the rest. */
+/** The maximum number of closed connections logged individually per check interval. The rest are only counted. */
 const loggedMax = 10;
 
 export class ConnectionTable {
@@ -114,7 +114,7 @@ export class ConnectionTable {
   #checkTimer: Timer | null = null;
   #loggedCount = 0;
   #lastGone: (() => void) | null = null;
-  /** Counts the regular checks. */
+  /** The number of periodic checks so far. */
   tick = 0;
 
   constructor(runtime: TableRuntime, options: TableOptions) {
@@ -137,10 +137,7 @@ export class ConnectionTable {
     this.#checkTimer = this.#runtime.timers.every(this.#options.checkIntervalMs, () => this.#checkConnections());
   }
 
-  /**
-   * Makes room for one more connection. Returns false if all clients wait for answers, and `newcomer` has to go.
-   * The log tells both.
-   */
+  /** Makes room for a new connection. Returns false if no connection is idle, so that `newcomer` must be rejected. */
   admit(newcomer: Pick<Socket, "remoteAddress" | "remotePort">): boolean {
     const { connectionsMax } = this.#options;
     while (this.#connections.size >= connectionsMax) {
@@ -166,7 +163,7 @@ export class ConnectionTable {
     if (this.#connections.size === 0) this.#lastGone?.();
   }
 
-  /** Logs why a connection is closed. Many in a short time are logged in one line. */
+  /** Logs why a connection was closed. A burst of closes is summarized in one line. */
   logClose({ remoteAddress, remotePort }: Pick<Socket, "remoteAddress" | "remotePort">, reason: string): void {
     if (++this.#loggedCount > loggedMax) return;
     this.#runtime.log.warn(
@@ -174,7 +171,7 @@ export class ConnectionTable {
     );
   }
 
-  /** Takes no more connections, ends all, and resolves when they are closed. */
+  /** Stops accepting connections, closes the existing ones, and resolves when they are closed. */
   async close(): Promise<void> {
     const closing = this.#listener?.close();
     await this.#endAll();

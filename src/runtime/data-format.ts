@@ -14,8 +14,8 @@ export const dataFormats = {
 } as const;
 
 /**
- * Throws SL-DATA-FORMAT unless `found` is this version's number, or its text.
- * `place` names the file or database, without a password.
+ * Throws SL-DATA-FORMAT unless `found` is the current format version, as a number or a string. `place` names the file
+ * or database, without a password.
  */
 export function requireDataFormat(kind: keyof typeof dataFormats, found: unknown, place: string): void {
   const format = String(found).trim();

@@ -1,6 +1,4 @@
-/**
- * Log lines: one line each, levels, plain text for people and JSON for programs. Where they go is the sink's matter.
- */
+/** Levelled logging with one line per entry, as plain text or JSON. A sink determines where the lines go. */
 
 import { escapeControls } from "../platform/base/index.ts";
 import type { Log, LogLevel } from "./runtime.ts";
@@ -18,7 +16,7 @@ export type LogSink = (line: LogLine) => void;
 
 export interface LogOptions {
   readonly name: string;
-  /** Lines below it are dropped before they are made. Default `info`. */
+  /** The minimum level. Lower entries are dropped before they are formatted. Default: `info`. */
   readonly level?: LogLevel;
   readonly nowMs: () => number;
   readonly sink: LogSink;

@@ -1,4 +1,4 @@
-/** Reads files and folders that may be missing, or removed at this moment. Any other error is thrown. */
+/** Reads files and folders that may be missing, or removed concurrently. Any other error is thrown. */
 import { type FileSystem, FsError } from "./runtime.ts";
 
 /** Returns no names when the folder is missing. */
@@ -18,7 +18,7 @@ export async function readTextIfExists(fs: FileSystem, path: string): Promise<st
 }
 
 /**
- * Returns `nothing` if the error says that the file is not there, and throws any other error.
+ * Returns `nothing` if the error means that the file does not exist, and throws any other error.
  *
  * @example
  * const handle = await fs.open(path, "read").catch((error: unknown) => ignoreMissing(error, null));
@@ -29,8 +29,8 @@ export function ignoreMissing<T>(error: unknown, nothing: T): T {
 }
 
 /**
- * Returns `nothing` if the system denies access, and throws any other error. It is for a search through folders that
- * the user has not named: a home folder or a drive always has some that are closed.
+ * Returns `nothing` if the system denies access, and throws any other error. Use it when searching a home folder or a
+ * drive, which always contains some inaccessible folders.
  */
 export function ignoreDenied<T>(error: unknown, nothing: T): T {
   if (error instanceof FsError && (error.code === "EACCES" || error.code === "EPERM")) return nothing;

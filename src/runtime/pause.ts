@@ -1,4 +1,4 @@
-/** Every wait here has an end. */
+/** Helpers for waiting with a timeout or an abort signal. */
 import type { Timers } from "./runtime.ts";
 
 /** Resolves after `delayMs`, or as soon as `signal` is aborted. The caller checks which it was. */

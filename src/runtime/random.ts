@@ -49,7 +49,7 @@ export class SeededRandom implements Random {
     return bytes;
   }
 
-  /** `min` ≤ x < `max`, fractions included. */
+  /** Returns a floating-point number x with `min` ≤ x < `max`. */
   between(min: number, max: number): number {
     return min + (max - min) * this.float();
   }

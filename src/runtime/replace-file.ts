@@ -3,12 +3,12 @@
 import { dirname } from "../platform/base/paths.ts";
 import { type FileSystem, FsError } from "./runtime.ts";
 
-/** Where the new contents wait until they are complete; a left-over one is overwritten by the next replacement. */
+/** The suffix of the temporary file. A leftover temporary file is overwritten by the next replacement. */
 const replacementSuffix = ".new";
 
 /**
- * Replaces the file, or makes it; durable when it resolves. The folder must be there, and durable itself.
- * Writers that may replace the same file at the same time each need a `suffix` of their own.
+ * Replaces or creates a file atomically and durably. The folder must already exist durably. Concurrent writers of the
+ * same file must use different suffixes.
  */
 export async function replaceFile(
   fs: FileSystem,
@@ -35,7 +35,7 @@ export async function replacePrivateFile(fs: FileSystem, path: string, bytes: Ui
   await replaceFile(fs, path, bytes);
 }
 
-/** Makes the folder with its parents, each of them durable, up to the first that this user may not read. */
+/** Creates a folder and its parents, and syncs each parent up to the first that this user cannot read. */
 export async function makeDurableDirectory(fs: FileSystem, path: string): Promise<void> {
   await fs.makeDirectory(path);
   for (let folder = dirname(path); ; folder = dirname(folder)) {
@@ -44,7 +44,7 @@ export async function makeDurableDirectory(fs: FileSystem, path: string): Promis
   }
 }
 
-/** Returns false when the folder belongs to somebody else, and so was there before. Throws other errors again. */
+/** Returns false for a permission error, which means that the folder already existed. Rethrows other errors. */
 function isForbidden(error: unknown): false {
   if (error instanceof FsError && ["EACCES", "EPERM"].includes(error.code)) return false;
   throw error;

@@ -6,7 +6,7 @@ export class RequestBufferBudget<C extends { resume(): void }> {
   readonly #max: number;
   readonly #starved = new Set<C>();
   readonly #held = new Map<C, number>();
-  /** This connection goes on while the others wait. */
+  /** The one connection that may keep reading while the budget is exceeded. */
   #favoured: C | null = null;
   #bytes = 0;
 
@@ -14,7 +14,7 @@ export class RequestBufferBudget<C extends { resume(): void }> {
     this.#max = max;
   }
 
-  /** `connection` now holds this many unfinished bytes. */
+  /** Records that `connection` now buffers `bytes` of incomplete requests. */
   update(connection: C, bytes: number): void {
     const more = bytes - (this.#held.get(connection) ?? 0);
     this.#bytes += more;
@@ -30,13 +30,13 @@ export class RequestBufferBudget<C extends { resume(): void }> {
     return this.#favoured === connection;
   }
 
-  /** Returns the connection that holds the most. Null means that there is room. */
+  /** The connection that buffers the most bytes, or null if the budget is not exceeded. */
   get greediest(): C | null {
     if (this.#bytes <= this.#max) return null;
     return [...this.#held].reduce((a, b) => (b[1] > a[1] ? b : a))[0];
   }
 
-  /** The connection itself waits for something else, so another one may go on in its place. */
+  /** Gives up the connection's priority while it waits for something else, so that another connection can read. */
   yieldPriority(connection: C): void {
     if (this.#favoured !== connection) return;
     this.#favoured = null;
@@ -52,7 +52,7 @@ export class RequestBufferBudget<C extends { resume(): void }> {
     this.#starved.delete(connection);
   }
 
-  /** Lets connections that wait go on when there is room. */
+  /** Resumes the waiting connections if there is room. */
   resumeSoon(): void {
     if (this.#starved.size === 0) return;
     const starved = [...this.#starved];

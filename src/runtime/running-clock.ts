@@ -1,10 +1,10 @@
-/** Measures how long others are silent, without the time in which this process did not run itself. */
+/** A clock for heartbeat timeouts that excludes time during which this process was not running. */
 import type { Clock } from "./runtime.ts";
 
 /**
- * A monotonic clock that skips pauses of this process, such as the sleep of a laptop that runs virtual machines.
- * Whoever was paused has heard nothing, so that time says nothing about the others.
- * The clock has no timer: its owner must read it once in each period.
+ * A monotonic clock that skips pauses of this process, such as the sleep of a laptop that runs virtual machines. A
+ * paused process receives no heartbeats, so the pause must not count against its peers. The clock has no timer: its
+ * owner must read it once in each period.
  *
  * @example
  * const clock = new RunningClock(runtime.clock, monitorMs);

@@ -1,7 +1,7 @@
 /**
- * The interface through which the world reaches every daemon: time, timers, randomness, sockets, message links,
- * files, processes, threads and the log. `real` is Node; `simulated` is virtual time and a seeded network, disk and
- * process table. A daemon cannot tell which it was given.
+ * The interface for all of a daemon's I/O: time, timers, randomness, sockets, message links, files, processes, threads
+ * and the log. `real` is Node; `simulated` is virtual time and a seeded network, disk and process table. A daemon
+ * cannot tell which it was given.
  */
 import type { ServiceName } from "./access/allow-list.ts";
 import type { Refusal } from "./access/refusal.ts";
@@ -25,7 +25,7 @@ export interface Runtime {
 export interface Clock {
   /** Wall clock, milliseconds since 1970-01-01 UTC; may jump. For timestamps only. */
   nowMs(): number;
-  /** Never goes back; fractions of a millisecond count. For durations and deadlines. */
+  /** Monotonic time in fractional milliseconds. Use it for durations and deadlines. */
   monotonicMs(): number;
 }
 
@@ -35,34 +35,31 @@ export interface Timer {
 }
 
 export interface Timers {
-  /**
-   * `waitFor` and `stretchTimeout` multiply timeouts by it; the timers themselves do not.
-   * The default is 1, as in virtual time.
-   */
+  /** The factor by which `waitFor` and `stretchTimeout` multiply timeouts. It does not affect timers. Default: 1. */
   readonly timeoutFactor?: number;
   after(delayMs: number, callback: () => void): Timer;
-  /** First call after one period. A call that comes late does not make the next ones bunch up. */
+  /** Calls `callback` periodically, starting after one period. Missed calls are not made up in a burst. */
   every(periodMs: number, callback: () => void): Timer;
-  /** Runs after the I/O that is already waiting has been served; costs no delay. */
+  /** Calls `callback` right after pending I/O has been handled, like `setImmediate`. */
   soon(callback: () => void): void;
 }
 
 export interface Random {
-  /** 0 … 2³²−1. */
+  /** Returns an integer from 0 to 2³²−1. */
   uint32(): number;
-  /** 0 ≤ x < 1. */
+  /** Returns a number x with 0 ≤ x < 1. */
   float(): number;
-  /** 0 ≤ x < `bound`, `bound` ≤ 2³². */
+  /** Returns an integer x with 0 ≤ x < `bound`, where `bound` ≤ 2³². */
   below(bound: number): number;
   bytes(count: number): Uint8Array;
 }
 
-/** TCP. */
+/** TCP servers and clients. */
 export interface Net {
   /**
-   * Port 0 picks a free one. Rejects with `NetError` (`EADDRINUSE`, `EACCES`, `EADDRNOTAVAIL`).
-   * Without `host` every address of the machine, IPv4 and IPv6, is listened on.
-   * A listener whose `host` is a name follows the name when the machine gets a new address.
+   * Port 0 picks a free one. Rejects with `NetError` (`EADDRINUSE`, `EACCES`, `EADDRNOTAVAIL`). Without `host` every
+   * address of the machine, IPv4 and IPv6, is listened on. A listener whose `host` is a name rebinds when the machine
+   * gets a new address.
    */
   listen(options: ListenOptions, onConnection: (socket: Socket) => void): Promise<Listener>;
   /**
@@ -72,8 +69,8 @@ export interface Net {
   connect(options: ConnectOptions): Promise<Socket>;
   /**
    * Calls `onChange` within seconds each time that `host` resolves to another address, or this machine loses the
-   * address from which it reaches `host`. It serves connections that others make, such as ZeroMQ or a child process.
-   * If it is absent, addresses never change.
+   * address from which it reaches `host`. It is meant for connections made by ZeroMQ or by a child process. If it is
+   * absent, addresses never change.
    */
   readonly watchRoute?: ((host: string, onChange: (reason: string) => void) => Timer) | undefined;
 }
@@ -81,7 +78,7 @@ export interface Net {
 export interface ListenOptions {
   readonly host?: string;
   readonly port: number;
-  /** True means that the listener does not keep its process from ending. Default: false. */
+  /** True means that the listener does not keep its process from exiting. Default: false. */
   readonly isBackground?: boolean;
   /**
    * The service that the port belongs to in a cluster's allow list.
@@ -91,8 +88,8 @@ export interface ListenOptions {
   /** True means that no entry of the allow list opens the port: only the cluster's hosts connect. Default: false. */
   readonly isForHostsOnly?: boolean;
   /**
-   * Returns the answer for a client that is not on the allow list, from its request's first bytes.
-   * Null means that more bytes are needed. It must not throw. Default: the connection is closed without an answer.
+   * Builds the response for a client that is not on the allow list from the first bytes of its request, or returns null
+   * if more bytes are needed. It must not throw. Default: the connection is closed without a response.
    */
   readonly explainRefusal?: (request: Buffer, refusal: Refusal) => Uint8Array | null;
 }
@@ -106,7 +103,7 @@ export interface ConnectOptions {
 export interface Listener {
   readonly host: string;
   readonly port: number;
-  /** Stops accepting; established sockets live on. */
+  /** Stops accepting connections. Established sockets stay open. */
   close(): Promise<void>;
 }
 
@@ -114,14 +111,14 @@ export interface SocketHandlers {
   data(bytes: Uint8Array): void;
   /** The write buffer has emptied after `write` returned false. */
   drain?(): void;
-  /** The peer will send no more. Without this handler the socket is ended in answer. */
+  /** The peer has half-closed the connection. Without this handler, the socket closes its side too. */
   end?(): void;
   /**
-   * The peer has closed its side while this side is paused: what it sent is unread, and `end` comes behind it.
-   * At most once a pause.
+   * The peer closed its side while this socket was paused; `end` follows the unread data. Called at most once per
+   * pause.
    */
   peerClosed?(): void;
-  /** Exactly once, last; `error` is absent after an orderly close. */
+  /** Called exactly once, after all other handlers. `error` is absent after a normal close. */
   close(error?: NetError): void;
 }
 
@@ -130,16 +127,15 @@ export interface Socket {
   readonly localPort: number;
   readonly remoteAddress: string;
   readonly remotePort: number;
-  /** Bytes written that the operating system has not taken. */
+  /** The number of bytes written but not yet passed to the operating system. */
   readonly bufferedBytes: number;
-  /** Once, in the same turn in which the socket was received. */
+  /** Sets the handlers. Call it once, in the same event loop turn in which the socket was received. */
   handle(handlers: SocketHandlers): void;
   /**
-   * The bytes belong to the socket from here on. Returns false if the buffer is above its mark, wait for `drain`.
-   * Ignored after close.
+   * Takes ownership of `bytes`. Returns false above the high-water mark; wait for `drain` then. Ignored after close.
    */
   write(bytes: Uint8Array): boolean;
-  /** Stop and go on delivering `data`. */
+  /** Stops `data` events until `resume` is called. */
   pause(): void;
   resume(): void;
   /** Sends what is buffered, then ends the stream (FIN). */
@@ -158,41 +154,39 @@ export class NetError extends Error {
 }
 
 /**
- * Links carry whole messages: from many pushers to one puller, like ZeroMQ's PUSH and PULL, or questions and their
- * answers, like its REQ and REP.
+ * Links carry whole messages: from many pushers to one puller, like ZeroMQ's PUSH and PULL, or requests and responses,
+ * like its REQ and REP.
  */
 export interface Links {
   /**
-   * `tcp://host:port` (port `0` or `*`: a free one) or `ipc://path`. Rejects with `NetError` when the address is taken.
+   * Receives frames at `tcp://host:port` (port `0` or `*` picks a free port) or `ipc://path`. Rejects with `NetError`
+   * when the address is taken.
    */
   pull(address: string, onFrame: (frame: Uint8Array) => void): Promise<PullLink>;
-  /** Never fails because the peer is away: it connects, and connects again, until closed. */
+  /** Opens a sending link. If the peer is unreachable, it keeps reconnecting until it is closed. */
   push(address: string): PushLink;
   /**
-   * Answers questions, one after the other, whoever asks. `tcp://host:port` only (port `0` or `*`: a free one);
-   * rejects with `NetError`. Whoever sends a frame above `maxBytes` is cut off.
+   * Serves requests one at a time at `tcp://host:port` (port `0` or `*` picks a free port). A client that sends more
+   * than `maxBytes` in a frame is disconnected. Rejects with `NetError`.
    */
   reply(address: string, answer: RequestHandler, maxBytes: number): Promise<ReplyLink>;
-  /** Never fails because the other side is away: it connects, and connects again, until closed. */
+  /** Opens a request link. If the server is unreachable, it keeps reconnecting until it is closed. */
   request(address: string, maxBytes: number): RequestLink;
 }
 
-/** `from` is the address of the asker. */
+/** Returns the response to a request. `from` is the client's address. */
 export type RequestHandler = (question: Uint8Array, from: string) => Promise<Uint8Array>;
 
 export interface ReplyLink {
-  /** The address that can be asked, with the port that was bound. */
+  /** The address that clients connect to, with the port that was bound. */
   readonly address: string;
   close(): Promise<void>;
 }
 
 export interface RequestLink {
-  /**
-   * Asks one question at a time. Returns null if no answer came within `timeoutMs`; whether the
-   * question arrived is unknown.
-   */
+  /** Sends one request at a time. Returns null on timeout, in which case the request may or may not have arrived. */
   call(question: Uint8Array, timeoutMs: number): Promise<Uint8Array | null>;
-  /** Open questions are answered with null. */
+  /** Closes the link. Pending calls resolve to null. */
   close(): Promise<void>;
 }
 
@@ -207,50 +201,47 @@ export interface PullLink {
 export interface PushLink {
   readonly address: string;
   /**
-   * Takes one frame; resolves when the link has room for the next one. One call at a time: the caller waits for
-   * the promise before it sends again, so what a link holds is bounded by the link's own high-water mark.
-   * Frames that were in flight when the peer died may be lost; none is delivered twice, none out of order.
+   * Queues one frame; resolves when the link has room for the next one. One call at a time: the caller waits for the
+   * promise before it sends again, so what a link holds is bounded by the link's own high-water mark. Frames that were
+   * in flight when the peer died may be lost; none is delivered twice, none out of order.
    */
   send(frame: Uint8Array): Promise<void>;
-  /** What has not left after `lingerMs` (default 0) is dropped. */
+  /** Closes the link. Frames still unsent after `lingerMs` (default 0) are dropped. */
   close(lingerMs?: number): Promise<void>;
 }
 
 export type OpenMode = "read" | "read-write" | "create" | "create-new" | "append";
 
 export interface FileSystem {
-  /** For files that nobody needs after a restart of the machine. */
+  /** The folder for files that need not survive a reboot. */
   readonly temporaryDirectory: string;
   /**
-   * `read` and `read-write` need the file; `create` makes or empties it; `create-new` fails with `EEXIST`;
-   * `append` makes it if needed and writes at the end.
-   * Rejects with `FsError` (`ENOENT`, `EISDIR`, `EACCES`, `ENOSPC`, `EEXIST`).
+   * `read` and `read-write` require an existing file; `create` creates or truncates it; `create-new` fails if it
+   * exists; `append` creates it if needed and writes at the end. Rejects with `FsError` (`ENOENT`, `EISDIR`, `EACCES`,
+   * `ENOSPC`, `EEXIST`).
    */
   open(path: string, mode: OpenMode): Promise<FileHandle>;
   readFile(path: string): Promise<Uint8Array>;
   /**
-   * Not atomic and not synced: see `replaceFile` of base for that.
-   * `mode`: the permission bits of a new file, before the umask.
+   * Writes a file, neither atomically nor durably; use `replaceFile` for that. `mode` is the permission bits of a new
+   * file, before the umask.
    */
   writeFile(path: string, bytes: Uint8Array, mode?: number): Promise<void>;
   rename(from: string, to: string): Promise<void>;
   /**
-   * Makes a symbolic link at `path`. A relative `target` counts from the link's folder, and need not exist.
+   * Creates a symbolic link at `path`. A relative `target` is resolved from the link's folder, and need not exist.
    * Rejects with `EEXIST`.
    */
   link(target: string, path: string): Promise<void>;
-  /** A file, or a folder with all that is in it; nothing there is not an error. */
+  /** Removes a file, or a folder recursively. A missing path is not an error. */
   remove(path: string): Promise<void>;
-  /**
-   * Makes the folder and its parents. An existing folder is no error.
-   * `mode`: the permission bits of new folders, before the umask.
-   */
+  /** Creates a folder and its parents if they are missing. `mode` is their permission bits, before the umask. */
   makeDirectory(path: string, mode?: number): Promise<void>;
-  /** Names, sorted. */
+  /** Returns the sorted names of a folder's entries. */
   list(path: string): Promise<string[]>;
-  /** Returns null when nothing is there. Rejects with `FsError` if that cannot be known, such as `EACCES`. */
+  /** Returns null if the path does not exist. Rejects with `FsError` for other errors, such as `EACCES`. */
   stat(path: string): Promise<FileStat | null>;
-  /** Returns the path without symbolic links, or null when nothing is there. */
+  /** Returns the path without symbolic links, or null if it does not exist. */
   realPath(path: string): Promise<string | null>;
   /**
    * Rejects with `FsError` (`ENOENT`, `EACCES`, `EROFS`) unless this process may write to the file or folder.
@@ -265,17 +256,14 @@ export interface FileStat {
   readonly kind: "file" | "directory" | "other";
   readonly size: number;
   readonly modifiedMs: number;
-  /**
-   * The number that tells the file from all others on its file system, whatever its name is.
-   * A new file may get the number of a removed one.
-   */
+  /** The inode number, which identifies the file across renames. It may be reused after the file is deleted. */
   readonly inode: string;
   /** The permission bits, such as 0o755. Absent where there are none: on Windows, and in the simulated world. */
   readonly mode?: number;
 }
 
 export interface FileHandle {
-  /** Bytes read, 0 at the end. */
+  /** Returns the number of bytes read, or 0 at the end of the file. */
   read(into: Uint8Array, position: number): Promise<number>;
   /** Writes all bytes; in `append` mode `position` is ignored. */
   write(bytes: Uint8Array, position: number): Promise<void>;
@@ -303,15 +291,15 @@ export class FsError extends Error {
  */
 export interface Databases {
   /**
-   * `sqlite:/folder/file.db`, made if needed with its folder, for the processes of one machine; or
-   * `redis://[user:password@]host[:port][/0]`, Redis 6.0 or newer, or one that speaks like it.
+   * Opens `sqlite:/folder/file.db`, which is created if needed and is local to one machine, or
+   * `redis://[user:password@]host[:port][/0]`, which must be compatible with Redis 6.0 or newer.
    */
   open(address: string): Promise<Database>;
 }
 
 /**
- * Several processes may open the same database. The calls of one process are done in their order.
- * While the database is away, or another process holds it, a call waits up to ten seconds; then it rejects.
+ * A key-value database that several processes may share. Each process's calls run in order. If the database is
+ * unreachable or locked, a call waits up to ten seconds and then rejects.
  */
 export interface Database {
   /** Returns one value for each key, all read at the same moment; undefined where a key has none. */
@@ -323,8 +311,8 @@ export interface Database {
    */
   write(changes: ReadonlyMap<string, string | undefined>): Promise<void>;
   /**
-   * Like `write`, but only if each key of `expected` has that value at the same moment; undefined stands for no value.
-   * Resolves to false if one has another, and then changes nothing.
+   * An atomic compare-and-set: like `write`, but only if every key in `expected` has the given value (undefined means
+   * absent). Otherwise changes nothing and resolves to false.
    */
   writeIf(
     expected: ReadonlyMap<string, string | undefined>,
@@ -336,15 +324,13 @@ export interface Database {
    */
   scan(prefix: string): Promise<ReadonlyMap<string, string>>;
   /**
-   * Like `scan`, for a few thousand keys at a time. `cursor` is null at first, and then that of the page before.
-   * A key that stays meanwhile comes at least once; a Redis may repeat it.
+   * Like `scan`, but returns a few thousand keys at a time. Pass null, and then the previous page's cursor. A key that
+   * exists throughout the scan is returned at least once; Redis may repeat it.
    */
   scanPage(prefix: string, cursor: string | null): Promise<ScanPage>;
   /**
-   * Runs statements in the database's own language, for data that other programs read there.
-   * All or none are done, as with `write`; but a Redis that refuses one command may still do the others, which
-   * `findRefusedStatements` reads from the error. Returns one result for each: the rows of SQLite, the reply of Redis.
-   * A simulated Redis knows no commands.
+   * Runs SQL statements or Redis commands atomically, and returns the rows or the reply of each. If Redis rejects one
+   * command, it may still execute the others; see `findRefusedStatements`. The simulated Redis supports no commands.
    */
   run(statements: readonly Statement[]): Promise<readonly unknown[]>;
   /** Closes after the calls that were made before it. Idempotent. */
@@ -357,38 +343,31 @@ export interface ScanPage {
   readonly cursor: string | null;
 }
 
-/** SQL and the values of its question marks, or a command of Redis and its arguments. */
+/** A SQL statement with its `?` parameters, or a Redis command with its arguments. */
 export type Statement = readonly [text: string, ...values: readonly (string | number | bigint | Uint8Array | null)[]];
 
 export interface Processes {
   readonly pid: number;
   /** The variables that this process was started with; its children get them, too. */
   readonly environment: Readonly<Record<string, string>>;
-  /** `program` `storm-lab` is this program itself; anything else is an executable. */
+  /** Starts a child process. The program name `storm-lab` refers to this program itself. */
   spawn(options: SpawnOptions): Promise<Child>;
-  /** Whether a process with this id lives. */
+  /** Whether a process with this id is running. */
   isAlive(pid: number): boolean;
   /**
-   * Returns what tells this process from every other that had or will have its id, even after a restart of the machine.
-   * Record it beside the id, and compare it before you send a signal. Null when no such process runs.
-   * It is one line without spaces.
+   * Returns a token without whitespace that distinguishes a process from all others with the same pid, even across
+   * reboots. Store it with the pid, and compare it before sending a signal. Returns null if the process is not running.
    */
   getIdentity(pid: number): string | null;
-  /**
-   * Processor time that the process has used since its start, in ms.
-   * Null when it does not run or the system does not tell.
-   */
+  /** Returns the process's total CPU time in ms, or null if it is not running or the value is unavailable. */
   getCpuMs(pid: number): number | null;
-  /** Memory that the process holds, in bytes. Null when it does not run or the system does not tell. */
+  /** Returns the process's resident memory in bytes, or null if it is not running or the value is unavailable. */
   getResidentBytes(pid: number): number | null;
   /** True for a process that SIGSTOP has paused. */
   isPaused(pid: number): boolean;
-  /** False when there is no such process. */
+  /** Sends a signal. Returns false if the process does not exist. */
   signal(pid: number, signal: Signal): boolean;
-  /**
-   * Runs instead of what the signal does to a process by default (its death).
-   * One handler a signal; the last one counts.
-   */
+  /** Handles a signal instead of terminating. A new handler replaces the previous handler for that signal. */
   onSignal(signal: "SIGTERM" | "SIGINT", handler: () => void): void;
   /** The channel to the process that spawned this one with `channel: true`; `null` when there is none. */
   parentChannel(): ParentChannel | null;
@@ -403,9 +382,9 @@ export interface Processes {
 export type Pipe = Pick<Socket, "bufferedBytes" | "handle" | "write" | "pause" | "resume" | "end">;
 
 export interface ParentChannel {
-  /** Ignored after the parent's end. */
+  /** Sends a message to the parent. Ignored after the parent has exited. */
   send(message: unknown): void;
-  /** Messages that came before the first handler are kept for it. */
+  /** Sets the message handler. Messages that arrived earlier are buffered for it. */
   onMessage(handler: (message: unknown) => void): void;
 }
 
@@ -418,28 +397,26 @@ export interface SpawnOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** False means that the child gets only the variables of `env`, and none of this process. Default true. */
   readonly inheritsEnv?: boolean;
-  /** Messages as structured data between parent and child (`Child.send`, `parentChannel`). Default false. */
+  /** Whether to open a channel for structured messages (`Child.send`, `parentChannel`). Default: false. */
   readonly channel?: boolean;
   /**
-   * Lives on when its parent ends. Default false: it is killed with the parent, even one that dies by SIGKILL.
-   * A program that is not storm-lab itself only sees the end of its standard input then.
+   * Whether the child outlives its parent. By default it is killed even if the parent dies from SIGKILL, although a
+   * program other than storm-lab then only sees end-of-file on stdin.
    */
   readonly detached?: boolean;
   /**
-   * `small`: the process mostly waits, and should take little memory rather than run fast.
-   * `large`: it computes for some seconds, and may take more memory for that.
-   * Only storm-lab itself heeds it. Default `normal`.
+   * `small`: the process mostly waits, and should take little memory rather than run fast. `large`: it computes for
+   * some seconds, and may take more memory for that. Applies only to storm-lab itself. Default `normal`.
    */
   readonly heap?: "small" | "normal" | "large";
-  /** The limit of V8's heap in each thread. Only storm-lab itself heeds it. Default: V8's own. */
+  /** The limit of V8's heap in each thread. Applies only to storm-lab itself. Default: V8's own. */
   readonly heapMbMax?: number;
-  /** The process first waits for a debugger at this port of loopback. Only storm-lab itself heeds it. Default: none. */
+  /** The loopback port at which the child waits for a debugger. Applies only to storm-lab itself. Default: none. */
   readonly inspectorPort?: number;
   /**
-   * Where the output goes: to files (appended), to `onOutput`, or to this process's own output.
-   * `terminal`: to this process's own output, and the child reads this process's input,
-   * for a program that a person uses. `talk`: input and output are `Child.pipe`, `onOutput` gets standard error,
-   * Ctrl-C in the terminal does not reach the child, and this process has the processor first. Default "inherit".
+   * Where the output goes: to this process's output (`inherit`, the default), to `onOutput` (`pipe`), or appended to
+   * files. `terminal` also inherits stdin, for interactive programs. With `talk`, stdin and stdout are `Child.pipe` and
+   * stderr goes to `onOutput`; the child has a lower priority and does not receive the terminal's Ctrl-C.
    */
   readonly output?: "inherit" | "terminal" | "pipe" | "talk" | { readonly stdout: string; readonly stderr: string };
   /** Only with output `terminal`: `onOutput` gets standard error. Default false. */
@@ -453,15 +430,17 @@ export interface SpawnOptions {
 
 export interface Child {
   readonly pid: number;
-  /** Resolves once, when the process has ended. */
+  /** Resolves when the process has exited. */
   readonly exited: Promise<ExitStatus>;
   signal(signal: Signal): void;
-  /** Only with `channel`; ignored after the end. */
+  /** Sends a message to a child spawned with `channel`. Ignored after the child has exited. */
   send(message: unknown): void;
   onMessage(handler: (message: unknown) => void): void;
-  /** Only with output `talk`. Call `handle` in the turn in which the child was returned. */
+  /**
+   * The child's stdin and stdout with output `talk`. Call `handle` in the same turn in which the child was returned.
+   */
   readonly pipe: Pipe | null;
-  /** Only with output `pipe` or `talk`: whole lines, without their end. */
+  /** Receives the output line by line, without newlines. Requires output `pipe` or `talk`. */
   onOutput(handler: (stream: "stdout" | "stderr", line: string) => void): void;
 }
 
@@ -473,9 +452,7 @@ export interface ExitStatus {
 export type LogLevel = "trace" | "debug" | "info" | "warn" | "error";
 
 export interface Log {
-  /**
-   * One line; `message` says it in words (ZooKeeper's and Storm's own where they have them), `fields` carry the values.
-   */
+  /** Logs one line. `message` uses ZooKeeper's or Storm's wording where there is one, and `fields` has the values. */
   write(level: LogLevel, message: string, fields?: Readonly<Record<string, unknown>>): void;
   debug(message: string, fields?: Readonly<Record<string, unknown>>): void;
   info(message: string, fields?: Readonly<Record<string, unknown>>): void;

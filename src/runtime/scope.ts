@@ -5,11 +5,11 @@
 import { getErrorMessage } from "../platform/base/index.ts";
 import type { Log, Timer, Timers } from "./runtime.ts";
 
-/** What the start of a daemon returns. */
+/** The handle of a started daemon. */
 export interface RunningDaemon {
-  /** Resolves after `stop`. Rejects when the daemon cannot go on; it has closed everything by then. */
+  /** Resolves after `stop`. Rejects on a fatal error, after the daemon has closed its resources. */
   readonly ended: Promise<void>;
-  /** Idempotent. */
+  /** Stops the daemon. Idempotent. */
   stop(): Promise<void>;
 }
 
@@ -52,8 +52,8 @@ export class Scope implements AsyncDisposable {
   }
 
   /**
-   * Settles when the scope has closed. It rejects with the first error of a task, or else of a resource.
-   * If nobody has asked for it by then, a task's error goes to the log.
+   * Settles when the scope has closed. It rejects with the first error of a task, or else of a resource. If this
+   * property was never read, a task's error is logged instead.
    */
   get ended(): Promise<void> {
     this.#isWatched = true;
@@ -61,8 +61,8 @@ export class Scope implements AsyncDisposable {
   }
 
   /**
-   * Returns `resource`, and closes it with the scope.
-   * If it comes too late, it is closed at once, and the signal's reason is thrown.
+   * Returns `resource`, and closes it with the scope. If the scope is already closing, the resource is closed
+   * immediately, and the signal's reason is thrown.
    */
   own<T>(resource: T, close: (resource: T) => unknown): T {
     this.defer(() => close(resource));
@@ -107,7 +107,7 @@ export class Scope implements AsyncDisposable {
     return timer;
   }
 
-  /** Spawns `task` once in each period, even if the one before still runs. */
+  /** Spawns `task` periodically, even if the previous run has not finished. */
   every(periodMs: number, task: () => unknown): Timer {
     return this.#ownTimer(this.#timers.every(periodMs, () => this.spawn(task)));
   }
@@ -127,18 +127,13 @@ export class Scope implements AsyncDisposable {
     return opening;
   }
 
-  /**
-   * Closes the scope, and lets `ended` reject.
-   * Once the scope is closing, an error is a consequence of that, and is dropped.
-   */
+  /** Closes the scope and makes `ended` reject. Errors during closing are treated as side effects, and ignored. */
   fail(error: unknown): void {
     if (!this.signal.aborted) this.#taskErrors.push(error);
     this.#beginClose();
   }
 
-  /**
-   * Idempotent. Every resource is closed, even if another one fails to; then this rejects with the first such error.
-   */
+  /** Closes all resources, even if some fail, and then rejects with the first error, if any. Idempotent. */
   async close(): Promise<void> {
     this.#beginClose();
     await this.#closed.promise;
@@ -161,7 +156,7 @@ export class Scope implements AsyncDisposable {
     while (this.#tasks.size > 0) await Promise.all(this.#tasks);
   }
 
-  /** `task` never rejects. */
+  /** Registers a task for `close` to await. `task` must never reject. */
   #track(task: Promise<unknown>): void {
     const tracked: Promise<unknown> = task.then(() => this.#tasks.delete(tracked));
     this.#tasks.add(tracked);
@@ -183,7 +178,7 @@ function throwFirst(errors: readonly unknown[]): void {
   if (errors.length > 0) throw errors[0];
 }
 
-/** Turns an error that `task` throws at once into a rejection. */
+/** Turns an error that `task` throws synchronously into a rejection. */
 async function runTask<T>(task: () => T | Promise<T>): Promise<T> {
   return task();
 }

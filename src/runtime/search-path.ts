@@ -5,10 +5,7 @@ import type { FileSystem, Runtime } from "./runtime.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/**
- * Windows starts these without a shell's help, or with cmd's.
- * Maven and npm have a script for `sh` beside their `.cmd` file.
- */
+/** The executable extensions on Windows. Files without one are skipped, such as the `sh` scripts of Maven and npm. */
 const windowsEndings = [".com", ".exe", ".bat", ".cmd"];
 
 /** Returns the folders in their order. Windows allows quotes around a folder. */
@@ -19,7 +16,7 @@ export function listPathFolders({ PATH = "" }: Environment): string[] {
 /** Returns the file that would be started for this name. Returns null if there is none. */
 export async function findProgram(fs: FileSystem, environment: Environment, program: string): Promise<string | null> {
   const files = listPathFolders(environment).flatMap((folder) => listProgramFiles(join(folder, program)));
-  // Best effort: a shell, too, passes over a folder of PATH that it cannot search.
+  // Best effort: like a shell, skip PATH folders that cannot be searched.
   const stats = await Promise.all(files.map((file) => fs.stat(file).catch(() => null)));
   return files.find((_, index) => stats[index]?.kind === "file") ?? null;
 }

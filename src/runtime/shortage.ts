@@ -1,4 +1,4 @@
-/** A machine or a process can run out of disk or of open files. The code that meets the shortage is not at fault. */
+/** Recognizes errors caused by a full disk or too many open files, so that they are not reported as bugs. */
 import { defineError, exitCodes, isWindows, type StormLabError } from "../platform/base/index.ts";
 import type { Text } from "../platform/i18n/index.ts";
 
@@ -9,10 +9,7 @@ export function describeFullDisk(path: string): Text {
 const diskCodes = ["ENOSPC", "EDQUOT"];
 const fileCodes = ["EMFILE", "ENFILE"];
 
-/**
- * Returns the shortage, with what the system said, found in the error or in one of its causes.
- * Returns null if the error is of another kind.
- */
+/** Returns a user-facing error if `error` or one of its causes is a resource shortage, and otherwise null. */
 export function toShortageError(error: unknown): StormLabError | null {
   for (let at = error; at instanceof Error; at = at.cause) {
     const { code, path = "" } = at as Error & { readonly code?: unknown; readonly path?: string };

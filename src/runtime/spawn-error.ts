@@ -1,8 +1,8 @@
-/** Both sides of the Runtime report a process that cannot be started with this error. */
+/** The error that the real and the simulated Runtime throw when a process cannot be started. */
 
 import { defineError } from "../platform/base/index.ts";
 
-/** `SpawnOptions.program` names storm-lab itself by this word. */
+/** The value of `SpawnOptions.program` that refers to storm-lab itself. */
 export const selfProgram = "storm-lab";
 
 export const spawnError = defineError({

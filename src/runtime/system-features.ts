@@ -1,17 +1,14 @@
-/**
- * Says what this operating system offers. Other modules ask for the feature that they need,
- * and not for the system's name.
- */
+/** Feature flags for the operating system. Other modules test for a feature instead of for the platform's name. */
 import { isWindows } from "../platform/base/index.ts";
 
 export interface SystemFeatures {
-  /** A user may make symbolic links. Windows lets only administrators. */
+  /** Ordinary users can create symbolic links. On Windows, only administrators can. */
   readonly hasLinks: boolean;
   /** Files have modes such as 700. On Windows, the home folder is closed to other users instead. */
   readonly hasFileModes: boolean;
   /** Any program can be asked to end with SIGTERM. */
   readonly hasSignals: boolean;
-  /** `sh`, `tar` and the other tools of POSIX are there. */
+  /** `sh`, `tar` and the other POSIX tools are available. */
   readonly hasPosixTools: boolean;
   /** An absolute path begins with a drive, such as `C:`, and people write it with backslashes. */
   readonly hasDrives: boolean;
@@ -19,14 +16,14 @@ export interface SystemFeatures {
   readonly hasCodePages: boolean;
   /** The Runtime can list the children of a process. */
   readonly hasProcessTree: boolean;
-  /** ZeroMQ's `ipc` needs these. Old versions of Windows and Wine 10 lack them. */
+  /** Unix domain sockets, which ZeroMQ's `ipc` needs, are available. Old Windows versions and Wine 10 lack them. */
   readonly hasUnixSockets: boolean;
   /** A program on the PATH may only point to the system's store, as `python.exe` does on Windows. */
   readonly hasStoreAliases: boolean;
 }
 
 /**
- * What the system of this process offers. Linux and macOS have the same features.
+ * The features of the current operating system. Linux and macOS have the same features.
  *
  * @example
  * const address = systemFeatures.hasUnixSockets ? "ipc://tasks.ipc" : "tcp://127.0.0.1:5556";

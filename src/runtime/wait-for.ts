@@ -1,4 +1,4 @@
-/** The one polling loop, and the factor that stretches timeouts on a slow or busy machine. */
+/** The shared polling loop, and the factor that stretches timeouts on a slow or busy machine. */
 import { pause } from "./pause.ts";
 import type { Clock, Log, Timers } from "./runtime.ts";
 
@@ -7,14 +7,14 @@ export interface WaitOptions {
   readonly what: string;
   /** The pause between two checks. */
   readonly intervalMs: number | ((waitedMs: number) => number);
-  /** Counts from the start, or from the last progress. Infinity: only the check or the signal ends the wait. */
+  /** The timeout, measured from the start or from the last progress. May be Infinity. */
   readonly timeoutMs: number;
   /**
    * True means that the timeout factor does not apply, because the user or a protocol has set the timeout.
    * Default false.
    */
   readonly isExact?: boolean;
-  /** Read after each check. Whenever the value has changed, the timeout begins anew. */
+  /** Called after each check. The timeout restarts whenever the value changes. */
   readonly progress?: () => number | string | null;
   readonly signal?: AbortSignal | undefined;
 }
@@ -22,14 +22,10 @@ export interface WaitOptions {
 type NotYet = undefined | null | false;
 
 /**
- * Calls `check` until it returns something other than undefined, null or false, and returns that.
- * Returns undefined after the timeout, or when the signal is aborted: the caller knows which error helps then.
- * It checks at least once. An error of `check` ends the wait.
- * Unless the timeout is exact, the last check begins after it. So one slow check does not use it up.
- *
- * @example
- * const options = { what: "the pid file", intervalMs: 10, timeoutMs: 5000 };
- * const stat = await waitFor(runtime, options, () => runtime.fs.stat(path));
+ * : the caller knows which error helps then. It checks at least once. An error of `check` ends the wait. Unless the
+ * timeout is exact, the last check begins after it. So one slow check does not use it up. => , so that the caller can
+ * throw a specific error. It checks at least once, and rejects if `check` throws. Unless `isExact`, a final check
+ * starts after the deadline, so that one slow check cannot cause a timeout.
  */
 export async function waitFor<T>(
   { clock, timers, log }: { readonly clock: Clock; readonly timers: Timers; readonly log?: Log },

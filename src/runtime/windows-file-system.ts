@@ -1,4 +1,4 @@
-/** Makes a file system with Windows's rules keep the promises of `FileSystem`. */
+/** Adapts a Windows file system to the contract of `FileSystem`. */
 import { pause } from "./pause.ts";
 import { type FileSystem, FsError, type Timers } from "./runtime.ts";
 
@@ -14,12 +14,12 @@ export function adaptToWindows(fs: FileSystem, timers: Timers): FileSystem {
     remove: (path) => retryWhileBusy(timers, () => fs.remove(path)),
     link: (_target, path) =>
       Promise.reject(new FsError("EPERM", path, `EPERM: Windows lets only administrators make the link ${path}`)),
-    // Windows cannot sync a folder. NTFS logs each change of one.
+    // Windows cannot sync a folder, but NTFS journals all changes to folders.
     syncDirectory: async (path) => void (await fs.list(path)),
   };
 }
 
-/** Windows replaces no folder, and answers as it does for an open file. */
+/** Handles renaming onto a folder, which Windows rejects with the same error as for an open file. */
 async function rename(fs: FileSystem, from: string, to: string): Promise<void> {
   try {
     await fs.rename(from, to);
@@ -32,7 +32,7 @@ async function rename(fs: FileSystem, from: string, to: string): Promise<void> {
   }
 }
 
-/** It gives up after about 3.5 s, with the last error. */
+/** Retries for about 3.5 s, and then throws the last error. */
 async function retryWhileBusy(timers: Timers, action: () => Promise<void>): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {

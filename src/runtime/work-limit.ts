@@ -1,22 +1,22 @@
-/** A time limit for other processes that tells, by their processor time, why they have not finished. */
+/** A time limit for other processes, which uses their CPU time to diagnose why they did not finish. */
 import { RunningClock } from "./running-clock.ts";
 import type { Runtime, Timer } from "./runtime.ts";
 
 /**
- * `busy`: the processes have had the whole limit as processor time. `idle`: they have used almost none for that long.
- * `starved`: they got too little, or the system does not tell. That says nothing about their code.
+ * `busy`: the processes used the whole limit as CPU time. `idle`: they used almost none. `starved`: they got too little
+ * CPU time, or it cannot be measured, so the overrun is inconclusive.
  */
 export type Overrun = "busy" | "idle" | "starved";
 
-/** Processes that work slowly get this many times the limit on the clock. */
+/** The maximum factor by which the wall-clock limit is extended for processes that get little CPU time. */
 const extensionMax = 5;
-/** The timers of a process that waits take less than this share of a core. */
+/** A process that uses less than this fraction of a core counts as idle. */
 const idleShareMax = 0.005;
 const sampleMsMax = 1000;
 
 /**
- * Calls `onOverrun` once, after `limitMs` at the earliest. Time in which this process is paused does not count.
- * Unless `listsAll`, processes that seem idle may wait for others, so they get the time of starved ones.
+ * Calls `onOverrun` once, after `limitMs` at the earliest. Time in which this process is paused does not count. Unless
+ * `listsAll`, processes that seem idle may be waiting for unlisted processes, so they get the extended limit.
  */
 export function startWorkLimit(
   { clock, timers, processes }: Pick<Runtime, "clock" | "timers" | "processes">,
@@ -37,7 +37,7 @@ export function startWorkLimit(
     }
     return [...cpuMsByPid.values()].reduce((sum, cpuMs) => sum + cpuMs, 0);
   };
-  // Reading may start a program, and most limits are cancelled before their first sample.
+  // Read lazily, because reading CPU time may spawn a program, and most limits are cancelled before the first sample.
   let startCpuMs: number | undefined;
   let active = { atMs: 0, cpuMs: 0 };
   const findOverrun = (): Overrun | null => {

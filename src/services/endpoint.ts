@@ -1,10 +1,10 @@
 /** The addresses of servers. This code is pure. */
 import type { Endpoint } from "./service-definition.ts";
 
-/** No other machine can reach a server that storm-lab starts. */
+/** Services listen on loopback, so that other machines cannot reach them directly. */
 export const serviceHost = "127.0.0.1";
 
-/** Old clients of Kafka ask the ZooKeeper at this port. */
+/** The ZooKeeper port that old Kafka clients connect to. */
 export const zooKeeperPort = 2181;
 
 /** Returns `host:port`, without the user and the password. */

@@ -1,4 +1,4 @@
-/** Says why a service cannot be started or used. */
+/** The errors of starting and using services. */
 import { defineError, exitCodes, listPortsCommand, suggest, verbatim } from "../platform/base/index.ts";
 import type { Text } from "../platform/i18n/index.ts";
 import { getService, type Service } from "./index.ts";
@@ -11,7 +11,7 @@ export const serviceMissingError = defineError({
   },
   hint: { en: "Install it with the command that the error shows.", zh: "用错误里给出的命令安装它。" },
   exitCode: exitCodes.preflight,
-  /** `host`: the machine. Default: this one. */
+  /** `host` defaults to this machine. */
   describe: (products: readonly string[], programs: readonly string[], hint: Text, host?: string) => ({
     what: {
       en: `${products.join(", ")} ${products.length > 1 ? "are" : "is"} not installed on ${host ?? "this machine"}`,
@@ -80,7 +80,7 @@ export const serviceRunsError = defineError({
     zh: "如果那是你自己的服务器，请在 cluster.yaml 的 services 里写上它的地址；否则结束那个程序。",
   },
   exitCode: exitCodes.conflict,
-  /** `host`: the machine. Default: this one. `isLoopback`: the other nodes cannot reach that program. */
+  /** `host` defaults to this machine. `isLoopback` means that other nodes cannot reach the program on the port. */
   describe: (service: Service, address: string, host?: string, isLoopback = false) => {
     const { title, hasLogin, listenSetting } = getService(service);
     const entry = `services: [{ name: ${service}, address: "${address}"${hasLogin ? ', password: "…"' : ""} }]`;

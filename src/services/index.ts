@@ -1,4 +1,6 @@
-/** The facts about Kafka, Redis and MySQL. They load quickly; `servers.ts` starts and uses the servers. */
+/**
+ * Static information about Kafka, Redis and MySQL, which is cheap to import. `servers.ts` starts and uses the servers.
+ */
 import { definitions } from "./definitions.ts";
 import { formatEndpoint, serviceHost, zooKeeperPort } from "./endpoint.ts";
 import type { Endpoint, ServiceDefinition } from "./service-definition.ts";
@@ -20,7 +22,7 @@ export {
 
 export type Service = keyof typeof definitions;
 
-/** The service Kafka comes with a ZooKeeper. */
+/** A service, or the ZooKeeper that comes with Kafka. */
 export type Server = Service | "zookeeper";
 
 export const allServices = Object.keys(definitions) as readonly Service[];
@@ -39,7 +41,7 @@ export function getService(service: Service): ServiceDefinition {
   return definitions[service];
 }
 
-/** Returns one fact of each definition, by the service's name. */
+/** Maps each service's name to the value that `select` returns for its definition. */
 export function tabulateServices<T>(select: (definition: ServiceDefinition) => T): Readonly<Record<Service, T>> {
   return Object.fromEntries(allServices.map((name) => [name, select(definitions[name])])) as Record<Service, T>;
 }
@@ -49,7 +51,7 @@ export function getLocalEndpoint(server: Server): Endpoint {
   return { host: serviceHost, port: servicePorts[server] };
 }
 
-/** The same as a text, such as `127.0.0.1:9092`. */
+/** Returns the server's local address, such as `127.0.0.1:9092`. */
 export function getServiceAddress(server: Server): string {
   return formatEndpoint(getLocalEndpoint(server));
 }

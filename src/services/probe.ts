@@ -1,9 +1,9 @@
-/** Asks the servers at their ports whether they work. */
+/** Probes whether a server responds at its port. */
 
 import { type Runtime, stretchTimeout, withTimeout } from "../runtime/index.ts";
 import type { Endpoint } from "./service-definition.ts";
 
-/** What a client says first, and how the server's answer begins. */
+/** A probe request, and a pattern for the start of the expected response. */
 interface Greeting {
   readonly request: string;
   readonly response: RegExp;
@@ -11,7 +11,7 @@ interface Greeting {
 
 export const responseTimeoutMs = 2000;
 
-/** True means that some program accepts connections there. */
+/** Returns true if any program accepts connections at `endpoint`. */
 export async function isListening(runtime: Runtime, endpoint: Endpoint): Promise<boolean> {
   const socket = await connect(runtime, endpoint);
   socket?.handle({ data: () => {}, close: () => {} });
@@ -19,7 +19,7 @@ export async function isListening(runtime: Runtime, endpoint: Endpoint): Promise
   return socket !== null;
 }
 
-/** True means that the first bytes from there are those of the greeting. */
+/** Returns true if the server at `endpoint` sends the response that `greeting` expects. */
 export async function isGreeting(runtime: Runtime, endpoint: Endpoint, greeting: Greeting): Promise<boolean> {
   const socket = await connect(runtime, endpoint);
   if (socket === null) return false;

@@ -1,4 +1,4 @@
-/** What commands and labs do with the services, wherever these run. Arguments and results can be sent as JSON. */
+/** The operations that commands and labs perform on local or remote services. Arguments and results are JSON values. */
 
 import type { Runtime } from "../runtime/index.ts";
 import {
@@ -31,9 +31,9 @@ import { shortenCell } from "./tables/result-table.ts";
 const namesMax = 10;
 const nameLengthMax = 80;
 
-/** The calls with one answer. The functions of the same names say what they do and throw. */
+/** The non-streaming calls. Each is documented at the function of the same name. */
 export interface ServiceCalls {
-  /** Returns those that do not serve, or refuse the login. */
+  /** Returns the services that do not respond, or that reject the login. */
   findSilent(services: readonly Service[]): Promise<Service[]>;
   listContents(service: Service): Promise<ServiceContents>;
   listTopics(): Promise<readonly string[]>;
@@ -82,7 +82,7 @@ export function createServiceClient(runtime: Runtime, entries: readonly ServiceE
   };
 }
 
-/** Names at most ten items, sorted. A long name is cut. Throws the service's error if it does not answer. */
+/** Lists at most ten items, sorted, with long names truncated. Throws if the service does not respond. */
 async function listContents(runtime: Runtime, service: Service, endpoint: Endpoint): Promise<ServiceContents> {
   const { count, names } = await (await getService(service).loadServer()).listContents(runtime, endpoint, namesMax);
   return {
@@ -94,7 +94,9 @@ async function listContents(runtime: Runtime, service: Service, endpoint: Endpoi
   };
 }
 
-/** MySQL blocks a host whose connections keep ending before the login, so a server with logins gets nothing else. */
+/**
+ * Probes an external server with a full login if possible, because MySQL blocks hosts that keep disconnecting early.
+ */
 async function isExternalUsable(runtime: Runtime, service: Service, endpoint: Endpoint): Promise<boolean> {
   const driver = await getService(service).loadServer();
   return driver.canLogIn?.(runtime, endpoint) ?? driver.isServing(runtime, endpoint);

@@ -1,4 +1,4 @@
-/** What defines a service. See docs/design/services.md. */
+/** The interfaces that each service implements. See docs/design/services.md. */
 import type { Text } from "../platform/i18n/index.ts";
 import type { Endpoint, Runtime } from "../runtime/index.ts";
 import type { PackageSetName } from "../tools/conda/index.ts";
@@ -9,42 +9,42 @@ import type { ReadLimits } from "./tables/table.ts";
 /** Almost every command loads the definitions. So a definition holds plain facts, and loads its code on demand. */
 export interface ServiceDefinition {
   readonly title: string;
-  /** Programs have the usual port in their code, so only the private server of a check gets another one. */
+  /** The default port. Programs hard-code it, so only a check's private server uses a different port. */
   readonly port: number;
   /** The proportional set size on Linux with little data, rounded up. */
   readonly memoryMb: number;
-  /** What the server stores, in the singular, such as a table. */
+  /** The singular noun for the items that the server stores, such as "table". */
   readonly contentUnit: Text;
-  /** Matches the start of the class names of its Java clients. */
+  /** Matches the class name prefixes of the service's Java clients. */
   readonly clientClasses: RegExp;
   /** True means that storm-lab can log in to a server of the user's. Default: false. */
   readonly hasLogin?: boolean;
-  /** The file and the key that say on which addresses a user's own server listens. */
+  /** The configuration file and key that set the listen addresses of an external server, for hints. */
   readonly listenSetting?: string;
-  /** Default: it has no native programs. */
+  /** The native programs that the service needs. Default: none. */
   readonly programs?: ServicePrograms;
   /** A file in the server's folder. `zooKeeper`: as in `ServerOptions`. Default: none. */
   readonly configFile?: { readonly name: string; format(zooKeeper: string): string };
   loadServer(): Promise<ServerDriver>;
-  /** Default: `results` shows nothing of this service. */
+  /** Loads the reader for the `results` command. Without it, `results` shows nothing for this service. */
   loadResults?(): Promise<ReadResults>;
 }
 
-/** In each list of names, the first program that a machine has is used. */
+/** A service's native programs. In each list of names, the first installed program is used. */
 export interface ServicePrograms {
-  /** What a user would install. */
+  /** The product name in installation hints. */
   readonly product: string;
   readonly servers: readonly [string, ...string[]];
   readonly clients: readonly [string, ...string[]];
-  /** False means that only the user runs the client. */
+  /** Whether storm-lab itself needs the client program. */
   readonly needsClient: boolean;
-  /** Default: a program is usable at every path. */
+  /** Returns whether the program at `path` is suitable. Default: always true. */
   isUsable?(path: string): boolean;
   /** `pattern` captures the major version in the output of the server's `--version`. Default: any version. */
   readonly version?: { readonly pattern: RegExp; readonly min: number };
-  /** What storm-lab installs on a machine without a suitable server. */
+  /** The package set to install on a machine without a suitable server. */
   readonly packageSet: PackageSetName;
-  /** For the advice on other systems. `debs` are unpacked without root. */
+  /** The package names for installation hints on systems without pinned packages. `debs` are unpacked without root. */
   readonly packages: Readonly<Record<"winget" | "apt-get" | "dnf" | "brew" | "debs", string> & { conda?: string }>;
   /** A web page with an archive, for users who can use none of the packages. */
   readonly downloadPage: string;
@@ -55,15 +55,17 @@ export type { Endpoint };
 export interface ServerDriver {
   /** Returns the path of the server's program. Throws if this machine lacks it. */
   requireProgram(runtime: Runtime): Promise<string>;
-  /** Makes the folder ready for a start. A run, a cluster and a check all start the returned command. */
+  /** Prepares the server's folder, and returns the command that starts the server. */
   prepare(runtime: Runtime, options: ServerOptions): Promise<ServerCommand>;
-  /** Is called when a new server in Java serves, to make later starts cheaper. `home`: as in `ServerOptions`. */
+  /** Called once a Java server is ready, to speed up later starts. For `home`, see `ServerOptions`. */
   finishStart?(runtime: Runtime, home: string): Promise<void>;
-  /** True means that such a server answers. With its working `folder`, it must also have loaded the data there. */
+  /**
+   * Returns true if this kind of server responds. If `folder` is given, it must also have loaded that folder's data.
+   */
   isServing(runtime: Runtime, endpoint: Endpoint, folder?: string): Promise<boolean>;
-  /** True means that the server answers, and accepts the login. Only services with `hasLogin` have it. */
+  /** Returns true if the server accepts the login. Defined only for services with `hasLogin`. */
   canLogIn?(runtime: Runtime, endpoint: Endpoint): Promise<boolean>;
-  /** Names at least `namesMax` items, if there are so many. Throws if the server does not answer. */
+  /** Lists at least `namesMax` items, or all if there are fewer. Throws if the server does not respond. */
   listContents(runtime: Runtime, endpoint: Endpoint, namesMax: number): Promise<ServiceContents>;
 }
 
@@ -71,13 +73,13 @@ export interface ServerOptions {
   /** The absolute path of the working folder. The data belong in `data` below it. */
   readonly folder: string;
   readonly port: number;
-  /** False means that the data end with the server, so it need not wait for the disk. */
+  /** False if the data is discarded when the server stops, so that writes need not be synced. */
   readonly isDurable: boolean;
   /** The folder with the `lib` of a server in Java. */
   readonly home?: string;
-  /** For a server that needs ZooKeeper, as `host:port,host:port`. */
+  /** The ZooKeeper servers as `host:port,host:port`, for a server that needs them. */
   readonly zooKeeper?: string;
-  /** Ends the start. */
+  /** Aborts the startup. */
   readonly signal: AbortSignal;
 }
 
@@ -96,9 +98,9 @@ export interface ServiceContents {
 export type ReadResults = (runtime: Runtime, endpoint: Endpoint, query: ResultsQuery) => Promise<ServiceResults>;
 
 export interface ResultsQuery {
-  /** The databases in the topology's addresses, in small letters. Empty means that it may use any. */
+  /** The databases in the topology's addresses, in lower case. Empty means that it may use any. */
   readonly databases: readonly string[];
-  /** Texts of the topology that may be keys. */
+  /** Strings found in the topology that may be Redis keys. */
   readonly keys: readonly string[];
   /** Matches the keys of storm-lab's own states, which are shown elsewhere. */
   readonly stateKeyPattern: RegExp;
@@ -108,13 +110,13 @@ export interface ResultsQuery {
    */
   readonly isExternal?: boolean;
   readonly limits: ReadLimits;
-  /** For a server that cannot rank. The scans continue from one reading to the next. */
+  /** The incremental scans for a server that cannot sort. They continue from one read to the next. */
   readonly scans: Scans;
 }
 
 export interface ServiceResults {
   readonly tables: readonly ResultTable[];
-  /** They are shown above the tables. Default: none. */
+  /** Notes to show above the tables. Default: none. */
   readonly notes?: readonly Text[];
   /** True means that the server has further tables. */
   readonly isTruncated: boolean;

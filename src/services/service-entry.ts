@@ -21,7 +21,7 @@ export function getEntryName(entry: ServiceEntry): Service {
   return typeof entry === "string" ? entry : entry.name;
 }
 
-/** True means that the cluster has the service, whoever runs it. */
+/** Returns true if the cluster has the service, either managed by storm-lab or external. */
 export function hasService(entries: readonly ServiceEntry[] | undefined, service: Service): boolean {
   return entries?.some((entry) => getEntryName(entry) === service) ?? false;
 }

@@ -17,7 +17,7 @@ export function makePrivate(runtime: Runtime, path: string): Promise<void> {
   return changeMode(runtime, "600", [path]);
 }
 
-/** Closes everything below the folder to other users, whatever the modes inside are. */
+/** Denies other users access to the folder, regardless of the modes of the files inside. */
 export function makeFolderPrivate(runtime: Runtime, path: string): Promise<void> {
   return changeMode(runtime, "700", [path]);
 }

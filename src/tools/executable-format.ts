@@ -8,7 +8,7 @@ import { gunzip } from "node:zlib";
 import type { TarFile } from "../platform/base/tar.ts";
 
 export interface ExecutableHeader {
-  /** As `uname -m` prints it. */
+  /** The target architecture, as `uname -m` prints it. */
   readonly processor: string;
   /** Identifies the content. `FILE` runs from the folder `FILE.d/DIGEST`, and unpacks nothing if that exists. */
   readonly digest: string;
@@ -20,17 +20,17 @@ export const executableFormat = {
   scriptBytes: 8192,
   /** The header follows as one line of JSON. */
   prefix: "#!/bin/sh\n# storm-lab ",
-  /** Node with our code inside. All other files are in `lib/`. */
+  /** The Node binary with storm-lab embedded. All other files are in `lib/`. */
   program: "storm-lab",
   /** glibc's dynamic loader. `ps` and `top` show a process by this name. */
   loader: "lib/storm-lab",
-  /** These are arguments and not variables, so that no child process inherits them. */
+  /** Passed as arguments instead of environment variables, so that child processes do not inherit them. */
   loaderOptions: "--inhibit-cache --library-path '$ORIGIN/lib'",
-  /** Below the user's cache. It replaces `FILE.d` where that cannot be used. */
+  /** The fallback folder in the user's cache, for when `FILE.d` cannot be used. */
   cacheFolder: "storm-lab/program",
 } as const;
 
-/** `start` holds at least the script. Returns null for another kind of file, or a damaged header. */
+/** Parses the header from the file's first bytes. Returns null for another kind of file, or a corrupt header. */
 export function parseExecutableHeader(start: Uint8Array): ExecutableHeader | null {
   const { prefix, scriptBytes } = executableFormat;
   const script = new TextDecoder().decode(start.subarray(0, scriptBytes));

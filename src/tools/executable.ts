@@ -4,13 +4,13 @@ import type { Runtime } from "../runtime/index.ts";
 import { executableFormat, parseExecutableHeader } from "./executable-format.ts";
 
 export interface ProgramTarget {
-  /** As `uname -m` prints it. */
+  /** The target architecture, as `uname -m` prints it. */
   readonly processor: string;
   /** False means that the machine must have glibc 2.28 and libstdc++. */
   readonly hasLibraries: boolean;
 }
 
-/** Returns the path. Throws SL-HOST-EXECUTABLE. */
+/** Returns the path of the single executable. Throws SL-HOST-EXECUTABLE. */
 export async function requireProgram({
   runtime,
   executable: found,
@@ -18,7 +18,7 @@ export async function requireProgram({
 }: {
   readonly runtime: Runtime;
   readonly executable: string | null;
-  /** Builds the file unless it is up to date, and returns its path. If it is absent, it cannot be built here. */
+  /** Builds the executable if it is outdated, and returns its path. Absent if it cannot be built here. */
   readonly buildExecutable?: (() => Promise<string>) | undefined;
 }): Promise<string> {
   const executable = (await buildExecutable?.()) ?? found;

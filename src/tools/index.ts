@@ -1,6 +1,6 @@
 /**
- * Other people's programs on this machine: runs a tool, finds Java, downloads a JDK (`jdk/`), fetches from Maven, and
- * installs and starts Apache's software (`apache/`). Both Java topologies and provisioning need these.
+ * Manages third-party programs on this machine: runs a tool, finds Java, downloads a JDK (`jdk/`), fetches from Maven,
+ * and installs and starts Apache's software (`apache/`). Both Java topologies and provisioning need these.
  */
 export { addStormLabToPath } from "./add-to-path.ts";
 export { type ArtifactRequest, getAvailableArtifacts, type MissingArtifact } from "./apache/available-artifacts.ts";

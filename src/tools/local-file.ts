@@ -1,4 +1,4 @@
-/** Reads and writes a file in pieces, however large it is. */
+/** Streams files of any size in chunks. */
 import { createHash } from "node:crypto";
 import { must } from "../platform/base/index.ts";
 import { FsError, type Runtime } from "../runtime/index.ts";
@@ -29,7 +29,7 @@ export async function computeChecksum(runtime: Runtime, path: string, algorithm 
   return hash.digest("hex");
 }
 
-/** Creates a file from pieces. `mode`: its permission bits. `isDurable`: it is on the disk when this resolves. */
+/** Writes chunks to a new file with the permission bits `mode`. If `isDurable`, the file is synced to disk. */
 export async function writeChunks(
   { fs }: Runtime,
   path: string,

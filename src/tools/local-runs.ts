@@ -1,16 +1,16 @@
 /**
- * Records the user's local runs of Java, so that a lab's check starts none beside them.
- * Each run has a file in storm-lab's home for as long as it lasts.
+ * Records the user's running local Java topologies as files in storm-lab's home, so that a lab's check does not start
+ * another at the same time.
  */
 import { FsError, listFolderIfExists, type Runtime, readTextIfExists, replaceFile } from "../runtime/index.ts";
 
 /**
- * A lab's check sets this variable for its own `storm-lab local`. Such a run is not recorded,
- * and it has the exit code of a deadline if it gives up while work is left.
+ * A lab's check sets this variable for its own `storm-lab local`. Such a run is not recorded, and exits with the
+ * timeout exit code if it stops with work remaining.
  */
 export const labRunVariable = "STORM_LAB_RUN_BY_LAB";
 
-/** `path`: the program's file or folder. Disposal removes the record. A home that is read-only gets none. */
+/** Records a run of the program at `path` until the result is disposed. Does nothing if `home` is read-only. */
 export async function recordLocalRun(runtime: Runtime, home: string, path: string): Promise<AsyncDisposable | null> {
   const { fs, processes } = runtime;
   const file = `${home}/local-run-${processes.pid}`;

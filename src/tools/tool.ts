@@ -1,18 +1,18 @@
-/** Runs a well-known tool of this machine to its end. */
+/** Runs an external tool and waits for it to exit. */
 import type { Runtime } from "../runtime/index.ts";
 
 export interface ToolRun {
-  /** Null means that a signal has ended it. */
+  /** The exit code, or null if the tool was killed by a signal. */
   readonly code: number | null;
-  /** The last lines of both outputs. */
+  /** The last lines of stdout and stderr. */
   readonly output: string;
 }
 
 const linesKept = 20;
 
 /**
- * Returns null when this machine has no such program. `onLine` gets each line of both outputs at once.
- * `env`: further variables. `signal` kills the tool.
+ * Runs a tool, or returns null if it is not installed. `onLine` receives each line of stdout and stderr as it arrives,
+ * `env` adds environment variables, and `signal` kills the tool.
  */
 export async function runTool(
   { processes }: Pick<Runtime, "processes">,

@@ -11,7 +11,7 @@ export async function unpackTar(fs: FileSystem, archive: Uint8Array, folder: str
   return true;
 }
 
-/** The caller has checked each path with `isSafePath`. */
+/** Writes the files under `folder`. The caller must have checked each path with `isSafePath`. */
 export async function writeTarFiles(fs: FileSystem, files: readonly TarFile[], folder: string): Promise<void> {
   for (const { path, isExecutable, bytes } of files) {
     await fs.makeDirectory(dirname(join(folder, path)));

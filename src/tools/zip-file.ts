@@ -6,13 +6,13 @@ import { FsError, type Runtime } from "../runtime/index.ts";
 import { readFrom } from "./local-file.ts";
 
 export interface ZipFile {
-  /** Yields the bytes of this range that the file has. */
+  /** Yields the bytes in this range, stopping at the end of the file. */
   read(from: number, to: number): AsyncGenerator<Uint8Array>;
-  /** Throws an Error if the file is no complete zip archive. */
+  /** Throws an Error if the file is not a complete zip archive. */
   listEntries(): Promise<ZipEntry[]>;
 }
 
-/** Keeps no file open. Throws FsError. */
+/** Returns a reader that needs no closing, because it keeps no file open. Throws FsError. */
 export async function openZipFile(runtime: Runtime, path: string): Promise<ZipFile> {
   const size = (await runtime.fs.stat(path))?.size;
   if (size === undefined) throw new FsError("ENOENT", path, `${path} does not exist`);

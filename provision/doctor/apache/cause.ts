@@ -1,6 +1,4 @@
-/**
- * Defines what the doctor can notice in a zoo.cfg or storm.yaml, and what follows from it for Apache's own programs.
- */
+/** Defines the problems that the doctor detects in a zoo.cfg or storm.yaml, and their effect on Apache's programs. */
 
 import type { TextValues } from "../../../src/platform/i18n/index.ts";
 import type { CauseId, causeTexts } from "../texts/cause-texts.ts";
@@ -16,23 +14,21 @@ export interface Cause {
   readonly effect: Effect;
   /** Counted from 1. Null means that no single line is the cause. */
   readonly line: number | null;
-  /** The values for the texts of the id. */
+  /** The placeholder values for this cause's messages. */
   readonly values: Readonly<Record<string, string | number>>;
 }
 
-/** `starts-if`: it starts, provided that the machine has what every such file needs. */
+/** `starts-if` means that the program starts, provided that the machine has had the usual setup. */
 export type Verdict = Exclude<Effect, "mistake"> | "starts" | "starts-if";
 
 const conditionIds = ["folder", "myid", "zookeeper-hosts"] as const satisfies readonly CauseId[];
 
-/** Returns whether the cause is a usual step of setting up a machine, and no doubt about the file. */
+/** Returns true if the cause is a normal setup requirement of the machine, not a problem in the file. */
 export function isCondition(cause: Cause): cause is Cause & { readonly id: (typeof conditionIds)[number] } {
   return conditionIds.some((id) => id === cause.id);
 }
 
-/**
- * The values that the texts of a cause need besides the `Known` ones, as an argument. It is optional if they need none.
- */
+/** The argument with a cause's placeholder values, excluding `Known`. It is optional if there are no others. */
 export type CauseValues<Id extends CauseId, Known extends string = never> = [Missing<Id, Known>] extends [never]
   ? [values?: Cause["values"]]
   : [values: Cause["values"] & Record<Missing<Id, Known>, string | number>];
@@ -51,7 +47,7 @@ export function createCause<Id extends CauseId>(
   return { id, effect, line, values: values ?? {} };
 }
 
-/** The worst effect decides. */
+/** Returns the verdict for the most severe effect among the causes. */
 export function decideVerdict(causes: readonly Cause[]): Verdict {
   const worstFirst = ["fails", "no-clients", "depends"] as const;
   const doubts = causes.filter((cause) => !isCondition(cause));
@@ -59,7 +55,7 @@ export function decideVerdict(causes: readonly Cause[]): Verdict {
   return worst ?? (causes.some(isCondition) ? "starts-if" : "starts");
 }
 
-/** The forms of shells, Jinja, ERB, sed scripts and manuals. */
+/** Matches template variables in the styles of shells, Jinja, ERB, sed scripts and manuals. */
 const variable =
   /\$\{[^}]*\}|\$\([^)]*\)|\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|\$[A-Za-z_]\w+|%+\w+%+|@\w+@|__\w+__|<[\w .-]+>/;
 

@@ -1,17 +1,17 @@
 /**
- * Reads YAML as SnakeYAML does, which is Storm's parser. It differs from our parser: it takes no tab between tokens,
- * demands no indent inside quotes and brackets, and has fewer spellings of booleans and numbers. This code is pure.
- * Source: ScannerImpl and Resolver of SnakeYAML 2; an interop test compares the two.
+ * Parses YAML like SnakeYAML, which Storm uses. Unlike our parser, SnakeYAML rejects tabs between tokens, requires no
+ * indentation inside quotes and brackets, and has fewer spellings of booleans and numbers. This code is pure. Source:
+ * ScannerImpl and Resolver of SnakeYAML 2; an interop test compares the two.
  */
 import { isRecord } from "../../../src/platform/base/index.ts";
 import { parseYaml, type YamlPath, type YamlText } from "../../../src/storm/conf/index.ts";
 
 export interface SnakeYaml {
-  /** It has no meaning if there is a fault. */
+  /** The parsed document. Meaningless if `fault` is set. */
   readonly value: unknown;
   readonly fault: { readonly line: number; readonly message: string; readonly isTab: boolean } | null;
   readonly repeated: YamlText["repeated"];
-  /** `index`: the line of this item of the key's list. */
+  /** Returns the line number of a key, or of item `index` in the key's list. */
   findLine(key: string, index?: number): number;
 }
 
@@ -41,8 +41,7 @@ const plainInFlow = /(?:[^\s:,[\]{}]|[\u00a0\u3000]|:(?![\s,[\]{}]|$)|[ \t]+(?![
 const deepIndent = " ".repeat(40);
 
 /**
- * Finds tabs and tags between tokens. Returns the text with the spaces that our parser demands,
- * and with the same lines.
+ * Finds tabs and tags between tokens, and adds the indentation that our parser requires. Line numbers are preserved.
  */
 function scanTokens(source: string): { text: string; tabAt: number | null; tagAt: number | null } {
   const result = { text: "", tabAt: null as number | null, tagAt: null as number | null };
@@ -72,18 +71,18 @@ function scanTokens(source: string): { text: string; tabAt: number | null; tagAt
   return result;
 }
 
-/** A block scalar goes on while its lines are indented more than the line that begins it. */
+/** A block scalar continues while its lines are indented more than the line that begins it. */
 function createBlockScalarPattern(source: string, at: number): RegExp {
   const indent = source.slice(source.lastIndexOf("\n", at) + 1).search(/[^ ]/);
   return new RegExp(`.*(?:\\n(?: {${indent + 1}}.*| *(?=\\n)))*`, "y");
 }
 
-/** Our parser takes these for booleans and numbers. */
+/** Scalars that are strings for SnakeYAML, but booleans or numbers for our parser. */
 const stringsForSnakeYaml = /^(?:[yYnN]|[-+]?\.?(?:[eE][-+]?\d+)?|[-+]?0\d*[89]\d*)$/;
 
 function restoreStrings(yaml: YamlText, value: unknown, path: YamlPath): unknown {
   if (Array.isArray(value)) return value.map((item, index) => restoreStrings(yaml, item, [...path, index]));
-  // No rule accepts a date, and none accepts a symbol.
+  // Represent a date as a symbol, because every validation rule rejects both.
   if (value instanceof Date) return Symbol.for(value.toISOString());
   if (isRecord(value))
     return Object.fromEntries(

@@ -8,7 +8,7 @@ import { stormKeyRules } from "./storm-key-rules.ts";
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** Copies of the defaults.yaml of Storm 0.9 and 1 have these keys, and the sources of Storm 2.8.3 do not. */
+/** Keys that appear in the defaults.yaml of Storm 0.9 and 1, but not in the sources of Storm 2.8.3. */
 const removedKeys: ReadonlySet<string> = new Set(
   `backpressure.disruptor.high.watermark backpressure.disruptor.low.watermark pacemaker.host resource.aware.scheduler.eviction.strategy
   storm.messaging.netty.max_retries task.backpressure.poll.secs topology.bolts.outgoing.overflow.buffer.enable

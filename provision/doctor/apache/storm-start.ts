@@ -18,7 +18,7 @@ import { stormKeyRules } from "./storm-key-rules.ts";
 import { stormPlugins } from "./storm-plugins.ts";
 
 type Values = Readonly<Record<string, unknown>>;
-/** `index`: the cause is this item of the key's list. */
+/** Records a cause. `index` selects an item of the key's list. */
 type Add = <Id extends CauseId>(
   effect: Effect,
   id: Id,
@@ -26,7 +26,7 @@ type Add = <Id extends CauseId>(
   ...more: [...CauseValues<Id, "key" | "value">, index?: number]
 ) => void;
 
-/** Nimbus makes an object of each class that these keys name. */
+/** Keys that name a class which nimbus instantiates. */
 const pluginKeys =
   `storm.scheduler storm.thrift.transport nimbus.thrift.transport nimbus.authorizer nimbus.impersonation.authorizer
   nimbus.topology.validator nimbus.blobstore.class storm.principal.tolocal storm.group.mapping.service storm.cluster.state.store
@@ -34,7 +34,7 @@ const pluginKeys =
   storm.daemon.metrics.reporter.plugins nimbus.credential.renewers.classes
   nimbus.autocredential.plugins.classes`.split(/\s+/);
 
-/** An empty value replaces the default, and nimbus cannot do without these. */
+/** Keys that nimbus requires. Setting one to an empty value removes its default. */
 const requiredKeys = `storm.zookeeper.servers storm.zookeeper.port storm.zookeeper.root storm.zookeeper.session.timeout
   storm.zookeeper.connection.timeout storm.local.hostname storm.cluster.mode nimbus.thrift.port nimbus.thrift.threads
   nimbus.monitor.freq.secs`.split(/\s+/);
@@ -46,7 +46,7 @@ const removedJavaOption =
 /** The packages of Storm before 1.0, and the state stores that Storm 1 had in Clojure. */
 const removedClass = /^(backtype\.storm\.|org\.apache\.storm\.(cluster_state\.|pacemaker\.pacemaker_state_factory$))/;
 
-/** `values` have the types that Storm demands. */
+/** Returns the startup problems. `values` must already have passed type validation. */
 export function checkStart(values: Values, findLine: SnakeYaml["findLine"]): Cause[] {
   const causes: Cause[] = [];
   const add: Add = (effect, id, key, ...rest) => {
@@ -85,7 +85,7 @@ function checkPairs(values: Values, add: Add): void {
     add("fails", "needs-key", "storm.zookeeper.auth.scheme", { other: 'storm.zookeeper.superACL: "sasl:storm"' });
 }
 
-/** Nimbus starts if it reaches one server of ZooKeeper. It does not ask the other hosts at its start. */
+/** Checks the host names. To start, nimbus needs only one reachable ZooKeeper server, and contacts no other host. */
 function checkHosts(values: Values, add: Add): void {
   for (const key of ["storm.zookeeper.servers", "nimbus.seeds", "drpc.servers", "storm.local.hostname"]) {
     if ((values[key] ?? null) === null) continue;
@@ -93,7 +93,7 @@ function checkHosts(values: Values, add: Add): void {
     const hosts = [values[key]].flat().map((host) => String(host ?? ""));
     const isBad = (host: string) => !/^[\w.-]+$|^\[?[\da-f]*:[\da-f]*:[\da-f:.]*\]?$/i.test(host.trim());
     if (isNeeded && hosts.length === 0) add("fails", "empty-value", key);
-    // Storm joins the names with commas, so only the last name of such a text lacks its port.
+    // Storm joins the hosts with commas, so in a comma-separated entry it appends the port only to the last name.
     const effect = isNeeded && hosts.every((host) => host.split(",").every(isBad)) ? "fails" : "mistake";
     for (const [index, value] of hosts.entries()) {
       if (!isBad(value)) continue;
@@ -109,7 +109,7 @@ function checkHosts(values: Values, add: Add): void {
 
 function checkPlugins(values: Values, add: Add): void {
   for (const [key, entry] of Object.entries(values)) {
-    // Storm's validation looks for these classes, and tries the new name for an old one.
+    // Storm's validation loads these classes, and falls back to the new package name for an old class name.
     const isValidated = stormKeyRules.get(key)?.includes("className") === true;
     const isReplaced = key === "storm.thrift.transport" && typeof values["nimbus.thrift.transport"] === "string";
     const isLoaded = pluginKeys.includes(key) && !isReplaced;

@@ -1,6 +1,6 @@
 /**
- * Says what Apache Storm's nimbus does with the text of a storm.yaml. This code is pure.
- * Source: Utils.findAndReadConfigFile and ConfigValidation.validateFields of Storm 2.8.3.
+ * Predicts what Apache Storm's nimbus does with the text of a storm.yaml. This code is pure. Source:
+ * Utils.findAndReadConfigFile and ConfigValidation.validateFields of Storm 2.8.3.
  */
 
 import { isRecord, truncateText } from "../../../src/platform/base/index.ts";
@@ -35,8 +35,8 @@ export function judgeStormYaml(text: string): JudgedStormYaml {
 }
 
 /**
- * Returns whether a YAML file of any name is meant for Storm's daemons.
- * A file of Flux or Compose has Storm's keys only further down.
+ * Returns whether a YAML file of any name is meant for Storm's daemons. A file of Flux or Compose has Storm's keys only
+ * at a nested level.
  */
 export function hasStormKeys(text: string): boolean {
   const keys = [...text.matchAll(/^([ \t]*)["']?([A-Za-z][\w.-]*)["']?[ \t]*[:：=]/gm)];

@@ -1,6 +1,6 @@
 /**
- * Says what Apache ZooKeeper does with the text of a zoo.cfg. This code is pure.
- * Source: java.util.Properties, QuorumPeerConfig and ZooKeeperServerMain of ZooKeeper 3.9 and 3.10.
+ * Predicts what Apache ZooKeeper does with the text of a zoo.cfg. This code is pure. Source: java.util.Properties,
+ * QuorumPeerConfig and ZooKeeperServerMain of ZooKeeper 3.9 and 3.10.
  */
 import { type Property, parseProperties } from "../../../src/platform/base/index.ts";
 import { isLoopback } from "../../../src/runtime/index.ts";
@@ -37,7 +37,7 @@ const folderKeys = ["dataDir", "dataLogDir"];
 const builtInClass =
   /^org\.apache\.zookeeper\.(metrics\.impl\.(Default|Null)MetricsProvider|server\.NIOServerCnxnFactory)$/;
 
-/** The properties of a file. The last of several equal keys counts. */
+/** The properties of a file. If a key is repeated, the last value wins. */
 class ZooLines {
   readonly all: ReadonlyMap<string, Property>;
   readonly causes: Cause[] = [];
@@ -46,7 +46,7 @@ class ZooLines {
     this.all = new Map(properties.map((property) => [property.key, property]));
   }
 
-  /** Java's `trim` leaves the spaces of Unicode. */
+  /** Returns the value, trimmed like Java's `trim`, which keeps Unicode spaces. */
   get(key: string): string | null {
     return this.all.get(key)?.value.replace(/^[\0- ]+|[\0- ]+$/g, "") ?? null;
   }
@@ -64,7 +64,7 @@ class ZooLines {
     this.causes.push({ id, effect, line, values: { key, value: this.get(key) ?? "", ...values } });
   }
 
-  /** Reports a line that ZooKeeper refuses. A usual mistake in it explains more than `id` does. */
+  /** Reports a line that ZooKeeper rejects. If the line has a common mistake, that is reported instead of `id`. */
   refuse(id: LineCauseId, key: string): void {
     const value = this.all.get(key)?.value ?? "";
     const variable = findTemplateVariable(`${key}=${value}`);
@@ -78,10 +78,10 @@ class ZooLines {
   }
 }
 
-/** `text` still has its byte order mark. `hasDrives`: the paths of Windows are usual on this machine. */
+/** `text` must include any byte order mark. `hasDrives` means that Windows paths are valid on this machine. */
 export function judgeZooCfg(text: string, hasDrives = false): JudgedZooCfg {
   if (text.includes("\0d\0a\0t\0a")) return { causes: [createCause("fails", "utf-16", null)], settings: null };
-  // Java takes a byte order mark for three letters of the first key.
+  // Java reads a byte order mark as three characters of the first key.
   const lines = new ZooLines(parseProperties(text.replace(/^\uFEFF/, "ï»¿")));
   checkEscapes(lines, text);
   checkValues(lines);
@@ -148,13 +148,13 @@ function readServers(lines: ZooLines): ServerLine[] {
   return [...servers.values()].sort((a, b) => a.id - b.id);
 }
 
-/** A line that names a port for clients has an effect even so. */
+/** Checks a file with a single `server.N` line, which has an effect only if it sets a client port. */
 function checkLoneServer(lines: ZooLines, [server, ...others]: readonly ServerLine[]): void {
   if (server?.type === "participant" && server.client === null && others.length === 0)
     lines.add("mistake", "lone-server", `server.${server.id}`);
 }
 
-/** ZooKeeper makes a system property of every key that it does not know, and says nothing. */
+/** Reports misspelled keys, because ZooKeeper silently turns unknown keys into system properties. */
 function checkSpelling(lines: ZooLines): void {
   const known = [...portKeys, ...integerKeys, ...booleanKeys, ...folderKeys];
   for (const [key, { value }] of lines.all) {

@@ -53,7 +53,7 @@ function parseClientAddress(text: string): ServerLine["client"] {
   return { host: parts.length === 2 ? (parts[0] ?? null) : null, port: Number(port) };
 }
 
-/** Every key that begins with one of the two words turns on hierarchical quorums. */
+/** Returns true for a key that starts with `group` or `weight`, which enables hierarchical quorums. */
 export function isGroupKey(key: string): boolean {
   return key.startsWith("group") || key.startsWith("weight");
 }

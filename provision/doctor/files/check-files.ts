@@ -1,4 +1,4 @@
-/** Checks configurations of any ZooKeeper and Storm that the user names, and the servers and daemons in them. */
+/** Checks user-specified ZooKeeper and Storm configuration files, and the servers and daemons that they list. */
 
 import { quoteTypedArg } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
@@ -66,14 +66,14 @@ export async function checkFiles(runtime: Runtime, machine: Machine, paths: read
   };
 }
 
-/** The check of all servers together knows more about a myid: which number it must hold. */
+/** Returns true if the ensemble check reports the same myid problem. That finding also gives the correct id. */
 function isRepeated({ values }: Finding, ofServers: readonly Finding[]): boolean {
   const has = (code: Finding["code"]) => ofServers.some((finding) => finding.code === code);
   if (values.cause === "myid") return has("SL-DOCTOR-MYID-MISSING");
   return values.cause === "myid-unlisted" && has("SL-DOCTOR-MYID");
 }
 
-/** The file may be meant for another machine, which knows the name. */
+/** Downgrades an unknown host name, because the file may be meant for a machine that can resolve it. */
 function softenUnknownHost(finding: Finding): Finding {
   const isName = ["SL-DOCTOR-NAME", "SL-DOCTOR-ZK-HOST", "SL-DOCTOR-ZK-WILDCARD"].includes(finding.code);
   return isName ? { ...finding, severity: "warning" } : finding;
@@ -103,7 +103,7 @@ async function checkZooConfigs(
   return [...checkServers(servers), ...checkPeers(peers, ownHosts), ...[...fullest.values()].flatMap(checkDisk)];
 }
 
-/** The verdict is about Apache's server, so its command always comes first. */
+/** Describes how to start the server. Apache's command comes first, because the verdict is about Apache's server. */
 function describeStart(configFile: string, isSupported: boolean): Text {
   const apache = `zkServer.sh start ${quoteTypedArg(configFile)}`;
   const own = `storm-lab zookeeper --config ${quoteTypedArg(configFile)}`;
@@ -113,13 +113,13 @@ function describeStart(configFile: string, isSupported: boolean): Text {
   return { en: `${en}; ${own}   starts storm-lab's instead`, zh: `${zh}；${own}   改用 storm-lab 的服务器` };
 }
 
-/** Returns whether nothing shows that this server of an ensemble is meant to run on this machine. */
+/** Returns true if there is no sign that this ensemble member is meant to run on this machine. */
 async function isElsewhere({ fs }: Runtime, { config, ownId, answer }: ServerFacts): Promise<boolean> {
   if (config === null || config.servers.length < 2 || ownId !== null || answer.state !== "absent") return false;
   return (await fs.stat(config.dataDir)) === null;
 }
 
-/** If the folder does not exist yet, the server will make it when it starts. */
+/** Measures the free space for a folder, which need not exist before the server starts. */
 async function measureDisk(
   machine: Machine,
   path: string,
@@ -139,7 +139,7 @@ async function checkStormYamls(
     ),
   );
   const yamls = found.filter((yaml) => yaml !== null);
-  // Files that the user names together belong to one cluster. The first usable one tells where the daemons are.
+  // Files specified together are treated as one cluster. The first valid file provides the daemons' addresses.
   const first = yamls.find(({ conf }) => conf !== null);
   // A variable of a template has its own finding, and does not belong in /etc/hosts.
   const ofYamls = checkYamls(yamls.map(({ facts }) => facts)).filter(
@@ -178,7 +178,7 @@ async function diagnose(runtime: Runtime, conf: StormConf, clusterOption: string
   return findProblems({ ...facts, daemons });
 }
 
-/** Leaves out the values that Apache Storm takes and our clients do not, and the old key that has its own finding. */
+/** Omits values that Apache Storm accepts but our clients reject, and the obsolete key that is reported separately. */
 function omitInvalid(values: StormConf["values"]): StormConf["values"] {
   const isValid = (key: string, value: unknown) =>
     !Object.hasOwn(knownKeys, key) || knownKeys[key]?.rule.isValid(value);

@@ -1,4 +1,4 @@
-/** Tells a cluster that somebody has set up from a storm.yaml that is only being checked. */
+/** Determines whether a storm.yaml belongs to a deployed cluster, or is only being checked. */
 
 import { ignoreDenied, isLoopback, listFolderIfExists, type Runtime } from "../../../src/runtime/index.ts";
 import type { StormConf } from "../../../src/storm/conf/index.ts";
@@ -31,7 +31,7 @@ export async function isClusterInUse(
   return (await Promise.all([hasDaemonFolder(runtime, conf), ...signs])).includes(true);
 }
 
-/** A relative folder is below Storm's own folder, which the file does not name. */
+/** Looks for a daemon's data folder. A relative path depends on Storm's home, which storm.yaml does not specify. */
 async function hasDaemonFolder({ fs }: Runtime, conf: StormConf): Promise<boolean> {
   const folder = String(conf.get("storm.local.dir") ?? "");
   const names = folder.startsWith("/")

@@ -6,14 +6,14 @@ import { hasStormKeys } from "../apache/storm-yaml.ts";
 
 export interface NamedFiles {
   readonly zooConfigs: readonly string[];
-  /** The folder of each has only ZooKeeper's example. */
+  /** Expected zoo.cfg paths whose folder contains only ZooKeeper's sample file. */
   readonly missingZooConfigs: readonly string[];
   readonly stormYamls: readonly string[];
 }
 
 /** The tutorial's `zk-cluster/8001/conf/zoo.cfg` is three levels down. */
 const depthMax = 5;
-/** A home folder has more entries. The user must then name a smaller folder. */
+/** Limits the search in a large tree such as a home folder. The user must then specify a smaller folder. */
 const entriesMax = 20_000;
 
 /** `paths` are absolute. Throws SL-DOCTOR-NO-FILE. */
@@ -53,7 +53,7 @@ class Search {
     this.#found++;
   }
 
-  /** A usual name decides. With any other name, the keys in the file do. */
+  /** Classifies a file by its name, or by its keys if the name is not a standard one. */
   async #addNamedFile(path: string): Promise<void> {
     const name = path.slice(path.lastIndexOf("/") + 1);
     const text = Buffer.from(await this.#runtime.fs.readFile(path)).toString("utf8");

@@ -1,7 +1,4 @@
-/**
- * Judges a zoo.cfg or storm.yaml: by the rules of Apache's programs, by what this machine has,
- * and by storm-lab's own limits.
- */
+/** Checks a zoo.cfg or storm.yaml against Apache's rules, this machine's setup, and storm-lab's own limits. */
 import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
 import { fillStoredText } from "../../../src/platform/i18n/index.ts";
 import {
@@ -25,9 +22,9 @@ import { causeTexts } from "../texts/cause-texts.ts";
 export interface FileVerdict {
   readonly file: string;
   readonly kind: "zoo.cfg" | "storm.yaml";
-  /** What Apache's ZooKeeper or nimbus does with the file. */
+  /** How Apache's ZooKeeper or nimbus would handle the file. */
   readonly apache: Verdict;
-  /** Whether storm-lab's own daemons take the file. */
+  /** Whether storm-lab's own daemons accept the file. */
   readonly stormLab: "accepts" | "refuses";
   readonly causes: readonly Cause[];
 }
@@ -68,9 +65,7 @@ export async function judgeYamlFile(
   return { ...toJudgedFile(file, "storm.yaml", all, listYamlRefusals(text, file)), values };
 }
 
-/**
- * Why storm-lab's own daemons do not take a file. `isReported`: a cause has the same line, and its fix helps them too.
- */
+/** Why storm-lab's daemons reject a file. `isReported` means that another finding already covers the same line. */
 interface Refusal {
   readonly error: StormLabError;
   readonly isReported: boolean;
@@ -96,7 +91,7 @@ async function catchRefusal(read: () => Promise<unknown>): Promise<StormLabError
   }
 }
 
-/** Both programs make a missing folder. Every user may do that at home and in /tmp. */
+/** Checks a configured folder. Both servers create a missing folder, which any user can do at home and in /tmp. */
 async function checkFolder({ fs }: Runtime, key: string, value: string): Promise<Cause[]> {
   const isForeign = value.startsWith("/") && ![getHomeFolder(), "/tmp"].some((own) => value.startsWith(`${own}/`));
   if (!isForeign || (await fs.stat(value).catch((error: unknown) => ignoreDenied(error, null)))?.kind === "directory")
@@ -116,7 +111,7 @@ async function checkDataFolders(runtime: Runtime, settings: NonNullable<JudgedZo
   return causes;
 }
 
-/** A standalone server needs no myid, but it reads one that is there. */
+/** Checks myid. A standalone server does not need the file, but reads it if it exists. */
 function checkMyId(settings: NonNullable<JudgedZooCfg["settings"]>, text: string | null): Cause[] {
   const { dataDir, isEnsemble, servers, clientPort } = settings;
   const file = `${dataDir}/myid`;

@@ -13,7 +13,7 @@ import { basename, dirname, extname, resolve } from "../../../src/platform/base/
 import type { Runtime } from "../../../src/runtime/index.ts";
 import type { ComponentToExamine } from "./examiner.ts";
 
-/** Programs by the extension of the files that they run, with the names that the authors of adapters use. */
+/** Interpreters by file extension, named as the authors of the multilang adapters name them. */
 const programs: Readonly<Record<string, string>> = {
   ".py": pythonProgram,
   ".rb": "ruby",

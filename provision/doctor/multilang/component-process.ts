@@ -1,6 +1,5 @@
 /**
- * Talks with a component's process like a worker, but patiently.
- * Wrong answers and silence are reported, and do not end the process.
+ * Communicates with a component's process like a worker, but reports invalid responses and timeouts without killing it.
  */
 import { must } from "../../../src/platform/base/index.ts";
 import {
@@ -11,16 +10,16 @@ import {
 } from "../../../src/platform/wire/multilang/index.ts";
 import type { Child, Pipe, Runtime } from "../../../src/runtime/index.ts";
 
-/** What the component has sent, or that it has sent nothing. */
+/** The result of waiting for a message from the component. */
 export type Received =
   | { readonly kind: "message"; readonly message: ChildMessage }
   /** Standard output had something that is not a message. */
   | { readonly kind: "noise"; readonly text: string }
   | { readonly kind: "ended"; readonly status: string }
-  /** Nothing came in time. `rest` is the beginning of an incomplete message. */
+  /** The wait timed out. `rest` is the beginning of an incomplete message. */
   | { readonly kind: "silence"; readonly rest: string };
 
-/** The time that a process has to end after it was told to. */
+/** How long a process may take to exit after it is asked to stop. */
 const endMs = 1000;
 const printedLinesMax = 100;
 
@@ -74,7 +73,7 @@ export class ComponentProcess implements AsyncDisposable {
     this.#pipe.write(this.#writer.take());
   }
 
-  /** If no time is left, it returns silence, even if a message is there. */
+  /** Waits for the next message. If no time is left, returns `silence` even if a message is queued. */
   async next(timeoutMs: number): Promise<Received> {
     if (timeoutMs <= 0) return { kind: "silence", rest: "" };
     const first = this.#received.shift();
@@ -103,7 +102,7 @@ export class ComponentProcess implements AsyncDisposable {
         this.#add({ kind: "message", message: message as ChildMessage });
     } catch (thrown) {
       if (!(thrown instanceof MalformedMessageError)) throw thrown;
-      // The text after it can no longer be split into messages.
+      // After this error, the remaining output cannot be split into messages.
       this.#isOver = true;
       this.#add({ kind: "noise", text: thrown.text });
     }

@@ -1,9 +1,9 @@
-/** Finds in a program's output the line with its error and the line with the place, in any language. */
+/** Extracts the error message and its source location from the output of a program in any language. */
 
 const errorLine = /^(?:[\w.:]*(?:Error|Exception)\b|✗ |fatal )/;
-/** The places that Python, Node and Ruby print. */
+/** Matches source locations as Python, Node and Ruby print them. */
 const locationLine = /", line \d+|:\d+(?::\d+)?\)?$|:\d+:in /;
-/** The last line that Node prints. */
+/** Matches the version line that Node prints after a crash. */
 const versionLine = /^Node\.js v/;
 
 /** Null means that the text has no error. */

@@ -1,7 +1,6 @@
 /**
- * Does with a component in another language what a worker would do:
- * the handshake, a heartbeat and a tuple, or a spout's commands. A file does not say whether it is a spout or a bolt.
- * So if it does not answer as one of them, it is tried as the other.
+ * Tests a multilang component as a worker would drive it: the handshake, then a heartbeat and a tuple, or a spout's
+ * commands. The component may be a spout or a bolt, so if it does not respond in one role, the other is tried.
  */
 import type { Runtime } from "../../../src/runtime/index.ts";
 import type { Finding } from "../finding.ts";
@@ -22,7 +21,7 @@ export async function examineComponent(runtime: Runtime, component: ComponentToE
 
 interface Examination {
   readonly examined: ExaminedComponent;
-  /** True means that it has answered in this role, or has ended before it could. */
+  /** True if the component responded in this role, or exited before it could respond. */
   readonly isRole: boolean;
 }
 

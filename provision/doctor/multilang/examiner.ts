@@ -1,4 +1,4 @@
-/** Has one conversation with a component's process, and notes what was wrong in it. */
+/** Runs one protocol exchange with a component's process, and records the problems. */
 import { getErrorMessage, isStormLabError, truncateText } from "../../../src/platform/base/index.ts";
 import {
   type ChildMessage,
@@ -17,17 +17,17 @@ export interface ComponentToExamine {
   /** The working directory. */
   readonly folder: string;
   readonly tuple: readonly unknown[];
-  /** Keys that the component reads, besides those of the handshake. */
+  /** Configuration for the component, in addition to the standard handshake keys. */
   readonly conf: Readonly<Record<string, unknown>>;
   /** The role that is tried first. */
   readonly role: ComponentRole;
-  /** The maximum time for each answer. */
+  /** The timeout for each response. */
   readonly timeoutMs: number;
 }
 
 export type ComponentRole = "spout" | "bolt";
 
-/** An interpreter first loads its libraries, so the first answer takes longer. */
+/** An interpreter first loads its libraries, so the first response takes longer. */
 const startTimeoutFactor = 6;
 /** Storm's Python adapter creates its pid file only after it has sent its pid. */
 const pidFileTimeoutMs = 500;
@@ -37,7 +37,7 @@ const tupleId = "1";
 /** The ids of the tasks that the component emits to. */
 const taskIds = [1];
 
-/** How the wait for an answer has ended. */
+/** The outcome of waiting for a response. */
 type WaitResult = "given" | "silence" | "ended" | "noise";
 
 export class Examiner {
@@ -49,7 +49,7 @@ export class Examiner {
   readonly #command: string;
   /** The ids of tuples, or of a spout's messages, that were neither acked nor failed. */
   readonly #open = new Set<unknown>();
-  /** The errors that it has reported by the protocol. */
+  /** The errors that the component reported through the multilang protocol. */
   readonly #errors: string[] = [];
   #lastSent = "";
 
@@ -61,7 +61,7 @@ export class Examiner {
     this.#command = component.argv.join(" ");
   }
 
-  /** Returns false if it does not answer in this role, and may have the other one. */
+  /** Returns false if the component does not respond in this role, so that the other role should be tried. */
   async examine(role: ComponentRole): Promise<boolean> {
     await using child = await this.#start();
     if (child === null) return true;
@@ -165,7 +165,7 @@ export class Examiner {
     child.send(message);
   }
 
-  /** Handles all messages until the wanted one comes. */
+  /** Handles messages until one satisfies `isGiven`. */
   async #waitForResponse(child: ComponentProcess, isGiven: (message: ChildMessage) => boolean): Promise<WaitResult> {
     const { clock } = this.#runtime;
     const endMs = clock.monotonicMs() + this.#component.timeoutMs;
@@ -185,7 +185,7 @@ export class Examiner {
           return "noise";
         case "ended": {
           const values = { command: this.#command, status: received.status, message: this.#lastSent };
-          // The last reported error is the reason for the end.
+          // The last reported error explains why the process exited.
           this.#find(error("SL-DOCTOR-SHELL-ENDED", values, this.#describeError(child, this.#errors.pop())));
           return "ended";
         }
@@ -255,7 +255,7 @@ export class Examiner {
     this.findings.push(finding);
   }
 
-  /** Returns the component's error message and its place. */
+  /** Returns the component's error message and source location. */
   #describeError(child: ComponentProcess, text = child.printed): string {
     const { message, location } = findError(text) ?? { message: this.#component.folder, location: null };
     return location === null ? message : `${message} (${location})`;

@@ -1,9 +1,9 @@
-/** Finds out how each topology whose code no nimbus has can be repaired. */
+/** Determines how to repair a topology whose code is missing on every nimbus. */
 import { escapeControls } from "../../../src/platform/base/index.ts";
 import { type ClusterLayout, findCodeCopies, type ProvisionContext } from "../../index.ts";
 import { error, type Finding } from "../finding.ts";
 
-/** Returns the findings of one cluster, each about lost code with its repair. */
+/** Returns a cluster's findings, with a fix added to each finding about lost code. */
 export async function withLostCode(
   context: ProvisionContext,
   layout: ClusterLayout,
@@ -16,7 +16,7 @@ export async function withLostCode(
     const [node] = holders;
     if (node !== undefined)
       return error("SL-DOCTOR-CODE-LOST", { topology }, id, fix, { kind: "restore-code", cluster, id, topology, node });
-    // A topology is not given up while a host that is off may have its code.
+    // Do not offer to discard a topology while an unreachable host may still have its code.
     if (unreached.length > 0) return error("SL-DOCTOR-CODE-UNREACHABLE", { topology, nodes: unreached.join(", ") }, id);
     return error("SL-DOCTOR-CODE-GONE", { topology }, id, fix, { kind: "forget-topology", cluster, id, topology });
   };

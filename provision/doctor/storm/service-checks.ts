@@ -7,8 +7,8 @@ import { error, type Finding, warning } from "../finding.ts";
 import type { ServiceFacts, ZooKeeperFacts } from "./service-facts.ts";
 
 /**
- * Without ZooKeeper nothing else works, so nothing else is reported.
- * `clusterOption`: how a command reaches the cluster, such as `--config storm.yaml`.
+ * Checks the daemons. If ZooKeeper is down, only that is reported. `clusterOption` selects the cluster in suggested
+ * commands, such as `--config storm.yaml`.
  */
 export function checkServices({ memory, unreadable, leader, silent }: ServiceFacts, clusterOption: string): Finding[] {
   const { servers, root, state } = memory;
@@ -25,9 +25,9 @@ export function checkServices({ memory, unreadable, leader, silent }: ServiceFac
   ];
 }
 
-/** After these are removed, the next ones are shown. */
+/** The maximum number of unreadable znodes to report at a time. */
 const unreadableShownMax = 20;
-/** Storm's shortest normal timeouts are 30 s. In a classroom they are 5 s. */
+/** The tolerated clock skew. Storm's shortest default timeouts are 30 s, but 5 s with the classroom pace. */
 export const skewMaxMs = 3000;
 
 function checkClocks({ aheadMs, clocks, servers }: ZooKeeperFacts): Finding[] {

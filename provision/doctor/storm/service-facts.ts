@@ -1,4 +1,4 @@
-/** Asks the daemons that a storm.yaml names, storm-lab's or Apache Storm's: ZooKeeper, nimbus and DRPC. */
+/** Queries the ZooKeeper, nimbus and DRPC servers listed in a storm.yaml, whether storm-lab's or Apache's. */
 
 import { isStormLabError } from "../../../src/platform/base/index.ts";
 import { type NetError, type Runtime, withTimeout } from "../../../src/runtime/index.ts";
@@ -23,11 +23,11 @@ import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/inde
 
 export interface ServiceFacts {
   readonly memory: ZooKeeperFacts;
-  /** Znodes among Storm's that are not Storm's. */
+  /** Znodes under Storm's root that are not valid Storm data. */
   readonly unreadable: readonly UnreadableNode[];
-  /** Null means that no seed knows a leader. */
+  /** Null means that no nimbus seed reports a leader. */
   readonly leader: LeaderFacts | null;
-  /** Ports of DRPC servers on which nobody listens. */
+  /** DRPC ports that do not accept connections. */
   readonly silent: readonly { readonly place: string; readonly key: string }[];
 }
 
@@ -47,14 +47,14 @@ export interface LeaderFacts {
   /** The name that the leader has registered. */
   readonly host: string;
   readonly port: number;
-  /** The seed that has named the leader. */
+  /** The nimbus seed that reported the leader. */
   readonly seed: string;
-  /** Why the leader cannot be reached from here. Null means that it can. */
+  /** Why the leader is unreachable from this machine, or null if it is reachable. */
   readonly problem: string | null;
 }
 
 const responseTimeoutMs = 2000;
-/** The limit for a few questions, one after the other. */
+/** The total timeout for a few sequential ZooKeeper requests. */
 const memoryMs = 4000;
 
 export async function gatherServiceFacts(runtime: Runtime, conf: StormConf): Promise<ServiceFacts> {
@@ -67,7 +67,7 @@ export async function gatherServiceFacts(runtime: Runtime, conf: StormConf): Pro
   return { memory, unreadable, leader, silent };
 }
 
-/** A server that accepts a connection but never answers also counts as away. Perhaps its disk is full. */
+/** Queries ZooKeeper. A server that accepts connections but never responds (as with a full disk) counts as `away`. */
 async function gatherZooKeeperFacts(runtime: Runtime, conf: StormConf): Promise<ZooKeeperFacts> {
   const servers = getConnectString(conf);
   const root = conf.getString("storm.zookeeper.root");
@@ -75,7 +75,7 @@ async function gatherZooKeeperFacts(runtime: Runtime, conf: StormConf): Promise<
   return withTimeout(runtime.timers, memoryMs, queryZooKeeper(runtime, conf, root), () => away).catch(() => away);
 }
 
-/** If ZooKeeper cannot be asked, the other facts about it say so. */
+/** Lists unreadable znodes. A connection failure is ignored here, because `gatherZooKeeperFacts` reports it. */
 function gatherUnreadable(runtime: Runtime, conf: StormConf): Promise<readonly UnreadableNode[]> {
   const inspect = async () => {
     await using client = openMemory(runtime, conf);
@@ -111,7 +111,7 @@ async function probeZooKeeper(
     const before = clock.nowMs();
     const leaderMs = await readZooKeeperTime(client, root);
     if (leaderMs === null) return { state: "missing", aheadMs: 0 };
-    // ZooKeeper has read its clock at some time between the question and the answer.
+    // ZooKeeper read its clock at some point between the request and the response.
     return { state: "reached", aheadMs: (before + clock.nowMs()) / 2 - leaderMs };
   } catch (error) {
     return { state: isStormLabError(error, "SL-ZK-NO-AUTH") ? "refused" : "away", aheadMs: 0 };
@@ -129,7 +129,7 @@ async function gatherLeaderFacts(runtime: Runtime, conf: StormConf): Promise<Lea
   return null;
 }
 
-/** Returns the code of the error. Null means that the port answers. */
+/** Returns the connection error's code, or null if the port accepts connections. */
 export async function probePort(runtime: Runtime, host: string, port: number): Promise<string | null> {
   try {
     (await runtime.net.connect({ host, port, timeoutMs: responseTimeoutMs })).destroy();

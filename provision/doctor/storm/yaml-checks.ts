@@ -1,4 +1,4 @@
-/** Finds out what is wrong with the storm.yaml files of a cluster, from facts about them. This code is pure. */
+/** Diagnoses a cluster's storm.yaml files from the collected facts. This code is pure. */
 import { isLoopback } from "../../../src/runtime/index.ts";
 import { error, type Finding, warning } from "../finding.ts";
 import { findOutliers } from "../outliers.ts";
@@ -41,7 +41,7 @@ function checkShared(yamls: readonly YamlFacts[]): Finding[] {
 }
 
 /**
- * Two supervisors have the same id if a machine was cloned, or if they share a folder. Nimbus then takes them for one.
+ * Finds duplicate supervisor ids, caused by a cloned machine or a shared folder. Nimbus treats them as one supervisor.
  */
 function checkIds(yamls: readonly YamlFacts[]): Finding[] {
   const first = new Map<string, string>();

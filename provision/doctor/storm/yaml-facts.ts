@@ -1,4 +1,4 @@
-/** Collects the facts about one storm.yaml, a node's or one that the user names. */
+/** Collects the facts about one storm.yaml, which belongs to a node or was specified by the user. */
 
 import { writeJson } from "../../../src/platform/base/index.ts";
 import { LSSupervisorId } from "../../../src/platform/wire/thrift/index.ts";
@@ -104,7 +104,9 @@ async function resolveHosts(
   return Promise.all(named.map(async (one) => ({ ...one, address: await machine.resolveAddress(one.host) })));
 }
 
-/** A relative folder is below Storm's own folder, which the file does not name. */
+/**
+ * Reads the id from the local state folder. A relative path depends on Storm's home, which the file does not specify.
+ */
 async function readSupervisorId(runtime: Runtime, conf: StormConf): Promise<string | null> {
   const folder = String(conf.get("storm.local.dir") ?? "");
   if (!folder.startsWith("/")) return null;

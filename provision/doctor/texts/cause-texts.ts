@@ -1,4 +1,4 @@
-/** The texts of what the doctor can notice in a zoo.cfg or storm.yaml: what it is, and what to do. */
+/** Messages and fixes for the problems that can occur in both zoo.cfg and storm.yaml. */
 import type { CauseText } from "./doctor-text.ts";
 import { yamlCauseTexts } from "./yaml-cause-texts.ts";
 import { zooCauseTexts } from "./zoo-cause-texts.ts";

@@ -3,5 +3,5 @@ import type { ProblemText } from "../../../src/storm/health/index.ts";
 
 export type DoctorText = ProblemText;
 
-/** A cause in a file has no `why` of its own: its finding gives one. */
+/** The messages of a problem in a file. The finding that wraps the problem provides `why`. */
 export type CauseText = Omit<DoctorText, "why">;

@@ -1,6 +1,4 @@
-/**
- * The texts of findings about files that the user names, apart from those with which Apache's programs do not start.
- */
+/** Messages for findings in user-specified files that do not by themselves prevent Apache's programs from starting. */
 import type { DoctorText } from "./doctor-text.ts";
 
 export const fileTexts = {

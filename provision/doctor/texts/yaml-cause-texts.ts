@@ -1,4 +1,4 @@
-/** The texts of what the doctor can notice in a storm.yaml. */
+/** Messages and fixes for problems in a storm.yaml. */
 import type { CauseText } from "./doctor-text.ts";
 
 export const yamlCauseTexts = {

@@ -1,4 +1,4 @@
-/** The texts of what the doctor can notice in a zoo.cfg. */
+/** Messages and fixes for problems in a zoo.cfg. */
 import type { CauseText } from "./doctor-text.ts";
 
 export const zooCauseTexts = {

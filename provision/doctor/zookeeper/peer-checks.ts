@@ -1,11 +1,11 @@
-/** Finds out what is wrong with the servers of a zoo.cfg that are on other machines. This code is pure. */
+/** Diagnoses the servers in a zoo.cfg that run on other machines. This code is pure. */
 import { isLoopback } from "../../../src/runtime/index.ts";
 import { error, type Finding, warning } from "../finding.ts";
 import type { OwnHost, PeerFacts } from "./peer-facts.ts";
 
 /**
- * Debian and Ubuntu map a machine's own name to 127.0.1.1.
- * Peers that refuse connections then usually have the same fault.
+ * Checks the peers. Debian and Ubuntu map a machine's own name to 127.0.1.1; if this machine does, peers that refuse
+ * connections usually have the same problem.
  */
 export function checkPeers(peers: readonly PeerFacts[], ownHosts: readonly OwnHost[] = []): Finding[] {
   const remote = peers.filter(({ address }) => address !== null && address !== "0.0.0.0" && !isLoopback(address));

@@ -1,4 +1,4 @@
-/** Checks whether this machine can reach the servers of a zoo.cfg that have no configuration here. */
+/** Checks whether this machine can reach the other servers in a zoo.cfg, for which it has no configuration file. */
 import { NetError, type Runtime } from "../../../src/runtime/index.ts";
 import type { Machine } from "../machine.ts";
 import type { ServerFacts } from "./server-facts.ts";
@@ -10,11 +10,11 @@ export interface PeerFacts {
   readonly configFile: string;
   /** Null means that the name does not resolve. */
   readonly address: string | null;
-  /** Why the election port does not answer. Null means that it does. */
+  /** Why the election port is unreachable, or null if it is reachable. */
   readonly problem: string | null;
 }
 
-/** The name in a server's own `server.N` line, to whose address it binds the ports for other servers. */
+/** The host name in a server's own `server.N` line. The server binds its quorum and election ports to it. */
 export interface OwnHost {
   readonly host: string;
   readonly address: string | null;
@@ -31,7 +31,7 @@ export async function gatherPeerFacts(
   const own = new Set(servers.flatMap(({ myid, ownId }) => [myid, String(ownId)]));
   const [first] = servers.filter(({ config }) => config !== null);
   const listed = first?.config?.servers ?? [];
-  // The only server of a file is the one that reads it.
+  // If the file lists only one server, it has no peers.
   const peers = listed.length < 2 ? [] : listed.filter(({ id }) => !own.has(String(id)));
   return Promise.all(
     peers.map(async (peer) => {
@@ -42,7 +42,7 @@ export async function gatherPeerFacts(
   );
 }
 
-/** Leaves out servers that listen on every address. */
+/** Resolves each server's own host name, except for servers that listen on all addresses. */
 export function findOwnHosts(machine: Machine, servers: readonly ServerFacts[]): Promise<OwnHost[]> {
   const own = servers.flatMap(({ config, myid, configFile }) => {
     const line =

@@ -1,4 +1,4 @@
-/** Finds out what is wrong with ZooKeeper servers, from facts about them. This code is pure. */
+/** Diagnoses ZooKeeper servers from the collected facts. This code is pure. */
 import { formatCopyCommand, formatWriteCommand } from "../../../src/platform/base/index.ts";
 import { error, type Finding, warning } from "../finding.ts";
 import { findOutliers } from "../outliers.ts";
@@ -116,11 +116,11 @@ function reportNotServing(server: ConfiguredServer): Finding {
   return warning(code, values, formatClientAddress(server));
 }
 
-/** A tenth of the time at which ZooKeeper warns about a single one, `fsync.warningthresholdms`. */
+/** The limit for the average fsync time: a tenth of ZooKeeper's `fsync.warningthresholdms` for a single fsync. */
 const slowSyncMs = 100;
-/** Fewer slow ones are chance, and say nothing about the disk. */
+/** The minimum number of fsyncs for a meaningful average. */
 const syncsMin = 10;
-/** Fewer are those of a machine that slept. */
+/** The minimum number of expired sessions to report. A few expire whenever a machine sleeps. */
 const lateClientsMin = 10;
 const gigabyte = 1024 ** 3;
 
@@ -148,7 +148,7 @@ function checkCounters(server: ConfiguredServer): Finding[] {
   return found;
 }
 
-/** Returns the server's number, or the address for its clients. */
+/** Returns the server's id, or else its client address. */
 function formatName(server: ConfiguredServer): string {
   const { config, myid, ownId } = server;
   return config.servers.length > 1 ? (myid ?? String(ownId ?? "?")) : formatClientAddress(server);

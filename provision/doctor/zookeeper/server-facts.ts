@@ -1,5 +1,6 @@
 /**
- * Collects the facts about one ZooKeeper server, storm-lab's or Apache's: its zoo.cfg, its data folder and its answers.
+ * Collects the facts about one ZooKeeper server, storm-lab's or Apache's: its zoo.cfg, its data folder and its
+ * responses.
  */
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { ignoreDenied, listFolderIfExists, NetError, type Runtime } from "../../../src/runtime/index.ts";
@@ -13,16 +14,16 @@ export interface ServerFacts {
   /** Null means that the file cannot be used, and `problem` says why. */
   readonly config: ConfigFacts | null;
   readonly problem: ConfigProblem | null;
-  /** The number that its place among the others suggests. Null means that nothing suggests one. */
+  /** The server id inferred from the configuration's location, or null if none can be inferred. */
   readonly ownId: number | null;
-  /** Null means that there is none. */
+  /** The content of the myid file, or null if the file is missing. */
   readonly myid: string | null;
   /** The size of the snapshots and logs. */
   readonly dataBytes: number;
   readonly answer: ServerResponse;
-  /** How often, within ten minutes, a client came back to a session that had expired. */
+  /** How often, within ten minutes, a client reconnected to an expired session. */
   readonly lateClients: number;
-  /** The command that starts it. */
+  /** The command that starts the server. */
   readonly start: string | Text;
 }
 
@@ -30,11 +31,11 @@ export interface ConfigFacts extends Pick<ZooConfig, "dataDir" | "dataLogDir" | 
   readonly servers: readonly { readonly id: number; readonly host: string; readonly electionPort: number }[];
   /** The sorted lines `server.N=…`. */
   readonly serverLines: readonly string[];
-  /** 0: old snapshots and logs are never deleted. */
+  /** The autopurge interval. 0 means that old snapshots and logs are never deleted. */
   readonly purgeHours: number;
 }
 
-/** What the doctor needs of a zoo.cfg to find its server and its data. */
+/** The zoo.cfg settings that locate a server and its data. */
 export interface ServerSettings
   extends Pick<
     ZooConfig,
@@ -44,18 +45,18 @@ export interface ServerSettings
 }
 
 export interface ConfigProblem extends ErrorText {
-  /** The path of ZooKeeper's example, if there is only that. */
+  /** The path of zoo_sample.cfg, if only the sample exists. */
   readonly sample: string | null;
 }
 
 export interface ServerResponse {
   /**
-   * `absent`: nobody listens. `silent`: somebody listens but never answers.
-   * `closed`: connections are closed without an answer. `looking`: the server runs but does not serve.
-   * `mute`: the server may not answer. Otherwise it is the server's mode.
+   * The server's mode, or one of these states. `absent`: the port is not open. `silent`: the server accepts connections
+   * but never responds. `closed`: it closes them without a response. `looking`: it runs but does not serve. `mute`: the
+   * four-letter word is disabled.
    */
   readonly state: "absent" | "silent" | "closed" | "looking" | "mute" | ServingMode;
-  /** The counters of `mntr`. Null means that the server does not tell them. */
+  /** The counters from `mntr`, or null if they are unavailable. */
   readonly counters: ReadonlyMap<string, number> | null;
 }
 
@@ -102,7 +103,7 @@ export async function gatherServerFacts(
 
 const tenMinutesMs = 600_000;
 
-/** The logs of a server lie in `logs` beside the `conf` of its zoo.cfg. */
+/** Counts expired sessions in the server's `logs` folder, which is next to its `conf` folder. */
 async function countLateClients(runtime: Runtime, configFile: string): Promise<number> {
   const folder = configFile.replace(/[^/]*\/[^/]*$/, "logs");
   const names = await listFolderIfExists(runtime.fs, folder);
@@ -139,7 +140,7 @@ function toConfigFacts(config: ServerSettings): ConfigFacts {
   };
 }
 
-/** Folders of servers on one machine are named after a port: 8001 is that of `server.1=127.0.0.1:8001:9001`. */
+/** Infers the id from a folder named after a port: folder 8001 belongs to `server.1=127.0.0.1:8001:9001`. */
 function findIdByPort({ servers, dataDir }: ServerSettings, configFile: string): number | null {
   const folders = new Set([...configFile.split("/"), ...dataDir.split("/")]);
   const named = [...servers.values()].filter(({ quorumPort, electionPort, client }) =>
@@ -148,7 +149,7 @@ function findIdByPort({ servers, dataDir }: ServerSettings, configFile: string):
   return named.length === 1 ? (named[0]?.id ?? null) : null;
 }
 
-/** Several files in one folder are usually numbered: zoo2.cfg is that of `server.2`. */
+/** Infers the id from a numbered file name: zoo2.cfg belongs to `server.2`. */
 function findIdByName({ servers }: ServerSettings, configFile: string): number | null {
   const id = Number(/(\d+)\.(?:cfg|properties)$/.exec(configFile)?.[1]);
   return servers.has(id) ? id : null;
@@ -181,7 +182,7 @@ function classifyError(error: unknown): ServerResponse["state"] {
   return cause.code === "ETIMEDOUT" ? "silent" : "absent";
 }
 
-/** A folder of ZooKeeper's holds a few files, or some thousand if they are never purged. */
+/** The maximum number of files to measure. A data folder that is never purged can contain thousands. */
 const filesMax = 2000;
 
 async function measureData({ fs }: Runtime, folders: readonly string[]): Promise<number> {

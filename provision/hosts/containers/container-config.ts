@@ -8,9 +8,9 @@ import { initScript } from "./node-scripts.ts";
 export interface ContainerNode {
   /** A name such as `node1`. It is the host name by which the other nodes find it. */
   readonly name: string;
-  /** The address of its ports on this machine: 127.0.0.1, or another loopback address. */
+  /** The loopback address on this machine at which the container's ports are published. */
   readonly address: string;
-  /** The ports that are published there: the number in the container, and that on this machine. */
+  /** The published ports: `inner` in the container, and `outer` on this machine. */
   readonly ports: readonly { readonly inner: number; readonly outer: number }[];
 }
 
@@ -21,7 +21,7 @@ export interface ContainerLimits {
   readonly cpus?: number | undefined;
 }
 
-/** What an image that is made from this machine's files has, besides the tools. */
+/** The programs that a copied image takes from this machine, in addition to the standard tools. */
 export interface CopiedPrograms {
   /** Absent means no Java. */
   readonly javaHome?: string | undefined;
@@ -45,7 +45,7 @@ export interface DesiredContainer {
   readonly mounts?: readonly string[] | undefined;
 }
 
-/** Everything that belongs to a cluster is found by these labels. */
+/** Returns the labels that identify a cluster's containers, volumes and network. */
 export function buildLabels(cluster: string, node?: string): Labels {
   return { "storm-lab.cluster": cluster, ...(node === undefined ? {} : { "storm-lab.node": node }) };
 }
@@ -59,22 +59,22 @@ export function getContainerName(cluster: string, node: string): string {
   return `storm-lab-${cluster}-${node}`;
 }
 
-/** This label says that the image contains Java. */
+/** The label of an image that contains Java. */
 const javaLabel = "storm-lab.java";
-/** The programs of services in the image, with blanks between them. */
+/** The label that lists the image's server programs, separated by spaces. */
 const serversLabel = "storm-lab.servers";
 /** The id of the user's image. */
 const userImageLabel = "storm-lab.user-image";
-/** Engines report mounts in different forms, so this label has them as they were asked for. */
+/** The label that records the requested mounts, because engines report mounts in different formats. */
 const mountsLabel = "storm-lab.mounts";
-/** The pinned programs would look for these files in the folder in which they were built. */
+/** Overrides the data paths that were compiled into the pinned programs. */
 const dataFolders = [
   "TERMINFO=/usr/share/terminfo",
   "PYTHONTZPATH=/usr/share/zoneinfo",
   "SSL_CERT_FILE=/usr/ssl/cacert.pem",
 ];
 const nanoseconds = 1e9;
-/** A daemon may take less than this to end in good order (`stopTimeoutMs` of managed-process.ts). */
+/** Longer than a daemon's graceful shutdown may take (`stopTimeoutMs` in managed-process.ts). */
 export const stopSeconds = 20;
 const logFiles = { "max-size": "10m", "max-file": "2" };
 
@@ -126,7 +126,7 @@ export function hasCopiedPrograms({ Config: { Labels } }: ContainerFacts): boole
   return !Labels[userImageLabel] && (javaLabel in Labels || serversLabel in Labels);
 }
 
-/** No container is replaced for Redis's client. */
+/** Lists the copied servers. The Redis client is excluded, so that it never causes a container to be replaced. */
 function listCopiedServers({ node, copied }: DesiredContainer): string[] {
   return node.name === "node1" ? [...(copied?.servers.keys() ?? [])].filter((name) => name !== "redis-cli") : [];
 }
@@ -146,8 +146,8 @@ function buildHostConfig({ cluster, node, home, limits, mounts = [] }: DesiredCo
 }
 
 /**
- * Returns the names of the differences; empty: the container is right. In storm-lab's own image only copied
- * programs matter, since all others are in the volume.
+ * Returns the names of the settings that differ, or none if the container is up to date. In storm-lab's own image, only
+ * copied programs are compared, because all other programs are in the volume.
  */
 export function listConfigDifferences(
   desired: DesiredContainer,

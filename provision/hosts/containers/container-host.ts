@@ -1,7 +1,4 @@
-/**
- * A node in a container, with the interface of all hosts.
- * The engine starts programs, so no process of storm-lab waits in the container.
- */
+/** Implements `Host` for a container. The engine starts each program, so the container needs no storm-lab agent. */
 import { Readable } from "node:stream";
 import { exitCodes } from "../../../src/platform/base/index.ts";
 import { type Runtime, waitFor, waitForAbort } from "../../../src/runtime/index.ts";
@@ -13,13 +10,10 @@ import { uploadFile } from "../upload.ts";
 import type { Engine, Execution, OutputHandlers } from "./engine.ts";
 import { containerLostError } from "./errors.ts";
 
-/**
- * The engine cannot end a single program. So the shell prints the id of its process group, which can then get signals.
- */
+/** A wrapper that prints its process group id for signalling, because the engine cannot stop a single program. */
 const announced = ["/bin/sh", "-c", `echo "${groupMark}$$"; exec "$@"`, "sh"];
 /**
- * The same for programs with input. Something must read the input that the program leaves, since the engine
- * waits seconds for that.
+ * The wrapper for programs with input. It also drains unread input, for which the engine would wait several seconds.
  */
 const announcedReader = [
   "/bin/sh",
@@ -27,7 +21,7 @@ const announcedReader = [
   `echo "${groupMark}$$"; (exec "$@"); code=$?; cat >/dev/null; exit $code`,
   "sh",
 ];
-/** Sends SIGTERM to the group $1, and SIGKILL to what is left after ten seconds. Ends when nothing is left. */
+/** Sends SIGTERM to process group $1, then SIGKILL after ten seconds. Exits when the group is empty. */
 const endScript = `signal=TERM left=200
 while kill -$signal -"$1" 2>/dev/null; do
   sleep 0.05
@@ -67,7 +61,7 @@ export class ContainerHost implements Host {
     this.#throwIfAborted(options.signal);
     const output = new ProgramOutput(options.onLine);
     const env = Object.entries(options.env ?? {}).map(([name, value]) => `${name}=${value}`);
-    // A stream such as a terminal may never end, so nothing may wait for its rest.
+    // A stream such as a terminal may never end, so it must not be drained.
     const shell = options.input === undefined || options.input instanceof Readable ? announced : announcedReader;
     const execution = await this.#execute([...shell, ...argv], env, output, options.input !== undefined);
     const over = new AbortController();
@@ -93,7 +87,7 @@ export class ContainerHost implements Host {
     return uploadFile(this.#runtime, this, local, remote, options);
   }
 
-  /** There is nothing to release: the container goes on. */
+  /** There is nothing to release: the container keeps running. */
   async [Symbol.asyncDispose](): Promise<void> {}
 
   #throwIfAborted(signal: AbortSignal | undefined): void {
@@ -119,7 +113,7 @@ export class ContainerHost implements Host {
     execution.endInput();
   }
 
-  /** Ends the program with its foreground children. Never rejects; the program's exit shows the result. */
+  /** Kills the program and its foreground children on abort. Never rejects; the result shows in the program's exit. */
   async #endWhenGivenUp(
     execution: Execution,
     signal: AbortSignal | undefined,
@@ -143,7 +137,7 @@ export class ContainerHost implements Host {
     }
   }
 
-  /** Whether a killed program was killed on purpose depends on its container. */
+  /** Returns the exit code. For a killed program, it first checks whether the whole container has stopped. */
   async #exitCode(execution: Execution): Promise<number> {
     const wait = { what: "an exit code", intervalMs: exitCodePollMs, timeoutMs: exitCodeWaitMs };
     const exitCode = await waitFor(this.#runtime, wait, async () => {
@@ -158,10 +152,7 @@ export class ContainerHost implements Host {
   }
 }
 
-/**
- * The engine reports 128 plus the signal's number, like a shell.
- * 130 does not count: storm-lab itself ends with it after an interruption, in good order.
- */
+/** Returns true for 128 plus a signal number, except for 130, which storm-lab returns after a graceful interrupt. */
 function isSignalExitCode(code: number): boolean {
   return code > 128 && code < 160 && code !== exitCodes.interrupted;
 }

@@ -60,7 +60,10 @@ export interface ContainersOptions extends EngineAccess, ImageSource {
   readonly mounts?: readonly string[] | undefined;
 }
 
-/** Publishes the ports that clients use. `layout`: as this machine sees it. `labHome`: see `ImageSource`. */
+/**
+ * Builds options that publish the client ports. `layout` has this machine's addresses. For `labHome`, see
+ * `ImageSource`.
+ */
 export async function buildContainersOptions(
   access: EngineAccess,
   layout: ClusterLayout,
@@ -109,7 +112,8 @@ export async function reachContainer(
   const container = await engine.inspectContainer(getContainerName(cluster, name));
   if (container?.State.Running !== true) throw containerLostError(name);
   if (container.State.Paused) throw containerPausedError(name);
-  // Another command may make the container again while a lab or the dashboard is open. Only its name stays then.
+  // Use the container's name instead of its id, because another command may recreate it while a lab or dashboard is
+  // open.
   return new ContainerHost(runtime, engine, { name, home }, getContainerName(cluster, name));
 }
 
@@ -132,7 +136,7 @@ async function findUserImage(engine: Engine, { image }: ContainersOptions): Prom
   return found;
 }
 
-/** Tries the image in a container of its own, before a node that works is replaced. Rejects with SL-CONTAINER-IMAGE. */
+/** Tests the image in a temporary container before a working node is replaced. Rejects with SL-CONTAINER-IMAGE. */
 async function requireTools(engine: Engine, { runtime, cluster }: ContainersOptions, image: string): Promise<void> {
   const name = getContainerName(cluster, "trial");
   await engine.removeContainer(name);
@@ -187,7 +191,7 @@ export async function findMissingContainers(options: ContainersOptions): Promise
   return found.flat();
 }
 
-/** `before`: the container that the new one replaces. */
+/** Returns true if the new container needs the pinned packages. `before` is the container that it replaces. */
 async function needsPackages(
   engine: Engine,
   options: ContainersOptions,
@@ -199,7 +203,7 @@ async function needsPackages(
   return !(await hasPinnedImage(engine, options));
 }
 
-/** Null means that there is nothing to do. */
+/** Describes the action that brings the container up to date, or returns null if none is needed. */
 function describePendingAction(desired: DesiredContainer, container: ContainerFacts | null): Text | null {
   if (container === null) return { en: "make its container", zh: "创建它的容器" };
   const changes = listConfigDifferences(desired, container);
@@ -251,7 +255,7 @@ function buildDesiredContainer(
   return { cluster, home, limits, copied, node, userImage, mounts };
 }
 
-/** `image`: needed only for a new container. */
+/** Creates, replaces or starts the container as needed. `image` is used only for a new container. */
 async function ensureContainer(
   runtime: Runtime,
   engine: Engine,
@@ -284,15 +288,15 @@ async function startContainer(engine: Engine, container: ContainerFacts, node: s
   }
 }
 
-/** Lets the daemons end in good order. */
+/** Removes a container after letting its daemons shut down gracefully. */
 async function endContainer(engine: Engine, id: string): Promise<void> {
   await engine.stopContainer(id, stopSeconds);
   await engine.removeContainer(id);
 }
 
 /**
- * Looks and creates until the thing is there. A name may be taken shortly before another command's work is visible,
- * or before the removal of the last one is.
+ * Calls `poll` until it returns a resource. A name can be briefly unavailable while another command is creating the
+ * resource, or while an old one is being removed.
  */
 async function pollUntilFound<T>(runtime: Runtime, what: string, poll: () => Promise<T | null>): Promise<T> {
   const intervalMs = (waitedMs: number) => Math.min(waitedMs, pollIntervalMs);
@@ -307,16 +311,13 @@ const pollIntervalMs = 50;
 export interface RemoveContainersOptions extends EngineAccess {
   /** Removes only the container and the volume of this node. */
   readonly node?: string;
-  /**
-   * True means that volumes stay for later containers of the same names, and daemons end in good order first.
-   * Default false.
-   */
+  /** Whether to stop the daemons gracefully and keep the volumes for later containers. Default: false. */
   readonly keepData?: boolean;
 }
 
 /**
- * Removes everything of the cluster. Does nothing when there is nothing.
- * Rejects with SL-CONTAINER-ENGINE and SL-CONTAINER-REFUSED.
+ * Removes the cluster's containers, volumes and network, if any. Rejects with SL-CONTAINER-ENGINE and
+ * SL-CONTAINER-REFUSED.
  */
 export async function removeContainers(cluster: string, options: RemoveContainersOptions): Promise<void> {
   const { runtime, node, keepData = false } = options;

@@ -13,22 +13,17 @@ import { collectJavaFiles } from "./java-files.ts";
 import { buildBaseEntries, createLinkEntry, type NodeImage, neededTools } from "./node-image.ts";
 import { collectPythonFiles } from "./python-files.ts";
 
-/**
- * Further tools for people who look around, and for the scripts of a cluster. Those that this machine has are included.
- */
+/** Optional tools for interactive use and for the cluster's scripts. They are included if this machine has them. */
 const furtherTools = `awk base64 basename cp date df du echo false find flock free
   hostname id ip kill less ln ls nc nice printf ps pwd rmdir seq setsid
   sort ss stat stty sync tee test timeout touch tr true uniq xargs yes`.split(/\s+/);
 const toolFolders = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"];
-/** Older C libraries load these by name to look up an address, so no program lists them. */
+/** Older C libraries load these at run time for name resolution, so `ldd` does not list them. */
 const lookupLibraries = ["libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2"];
 /** Libraries in jars need these parts of the C library, for instance RocksDB's, which nimbus loads. */
 const jarLibraries = ["libdl.so.2", "libm.so.6", "libpthread.so.0", "librt.so.1", "libutil.so.1"];
 
-/**
- * `javaHome`: this machine's Java, for nodes that need it. Null means that they do not. `servers`: the paths of further
- * programs, by their names.
- */
+/** Builds the image. `javaHome` is the Java to copy, or null for none. `servers` maps extra programs to their paths. */
 export async function buildCopiedImage(
   runtime: Runtime,
   javaHome: string | null,
@@ -59,7 +54,7 @@ export async function buildCopiedImage(
   return { hash: hash.digest("hex"), streamArchive: () => writeTar(entries) };
 }
 
-/** Returns the real file of each tool. */
+/** Returns each tool's path with symbolic links resolved. */
 async function findTools({ fs }: Runtime): Promise<Map<string, string>> {
   const found = new Map<string, string>();
   for (const name of [...neededTools, ...furtherTools].sort()) {
@@ -74,8 +69,8 @@ async function findTools({ fs }: Runtime): Promise<Map<string, string>> {
 }
 
 /**
- * Finds libraries with `ldd`, for this program, the tools, and the files of Java and Python.
- * Those may lack some until they run.
+ * Finds the shared libraries of storm-lab, the tools, Java and Python with `ldd`. Java and Python locate some of their
+ * libraries only at run time, so those may be unresolved.
  */
 async function findLibraries(runtime: Runtime, tools: readonly string[], loaded: readonly string[]): Promise<string[]> {
   const runLdd = async (files: readonly string[]) => {
@@ -98,11 +93,11 @@ async function findLibraries(runtime: Runtime, tools: readonly string[], loaded:
 export function parseLddOutput(lines: readonly string[]): { paths: string[]; missing: string[] } {
   const found = lines.flatMap((line) => /^\s+(?:\S+ => )?(\/\S+) \(0x/.exec(line)?.[1] ?? []);
   const missing = lines.flatMap((line) => /^\s+(\S+) => not found/.exec(line)?.[1] ?? []);
-  // Java's programs name `lib/../lib`.
+  // Java's programs refer to paths such as `lib/../lib`.
   return { paths: [...new Set(found.map((path) => posix.normalize(path)))], missing: [...new Set(missing)] };
 }
 
-/** Several tools may be one program that looks at its name. It is stored once, with links for the others. */
+/** Builds the tools' archive entries. A multi-call binary is stored once, with a link for each of its other names. */
 function buildToolEntries(tools: ReadonlyMap<string, string>, files: ReadonlyMap<string, TarContent>): TarEntry[] {
   const first = new Map<string, string>();
   return [...tools].map(([name, path]) => {

@@ -9,8 +9,8 @@ import type { DockerContext } from "./engine-address.ts";
 import { unknownContextError } from "./errors.ts";
 
 /**
- * DOCKER_HOST overrides DOCKER_CONTEXT, and that overrides `currentContext` in config.json.
- * Null means that no context counts, or the default one. Throws SL-CONTAINER-ENGINE if the context does not exist.
+ * DOCKER_HOST overrides DOCKER_CONTEXT, and that overrides `currentContext` in config.json. Null means that no context
+ * applies, or the default context. Throws SL-CONTAINER-ENGINE if the context does not exist.
  */
 export async function readDockerContext({
   runtime,
@@ -40,7 +40,7 @@ interface DockerFile {
   readonly Endpoints?: { readonly docker?: { readonly Host?: unknown } };
 }
 
-/** `docker` also goes on when its config.json is damaged. */
+/** Ignores invalid JSON, as `docker` does for a corrupt config.json. */
 function parseLeniently(text: string | null): DockerFile | null {
   try {
     return JSON.parse(text ?? "null");

@@ -6,11 +6,9 @@ export type EngineEnvironment = Readonly<Record<string, string | undefined>>;
 export type EngineAddress =
   /** A Unix socket, or a named pipe of Windows. */
   | { readonly kind: "socket"; readonly path: string }
-  /**
-   * DOCKER_HOST names no local socket. dockerode reads the variable, and the certificates that belong to it, by itself.
-   */
+  /** A DOCKER_HOST that is not a local socket. dockerode reads the variable and its certificates itself. */
   | { readonly kind: "environment"; readonly host: string }
-  /** A Docker context names no local socket. */
+  /** A Docker context whose address is not a local socket. */
   | { readonly kind: "context"; readonly host: string; readonly tls: DockerContext["tls"] };
 
 /** An engine that `docker context use` or DOCKER_CONTEXT has chosen. */
@@ -18,21 +16,18 @@ export interface DockerContext {
   readonly name: string;
   /** An address of the same form as DOCKER_HOST. */
   readonly host: string;
-  /** The texts of its certificates and its key, if it has any. */
+  /** The context's TLS certificates and key, if any. */
   readonly tls: { readonly ca?: string; readonly cert?: string; readonly key?: string };
 }
 
 interface LocalSystem {
-  /** The name is Node's. */
+  /** A value of `process.platform`. */
   readonly platform: string;
   /** The user's home folder. */
   readonly home: string;
 }
 
-/**
- * Returns the addresses in the order in which they are tried.
- * DOCKER_HOST, if set, is the only one, and so is a context.
- */
+/** Returns the addresses to try, in order. If DOCKER_HOST or a context is set, only its address is returned. */
 export function listEngineAddresses(
   environment: EngineEnvironment,
   system: LocalSystem,
@@ -46,7 +41,7 @@ export function listEngineAddresses(
   return listUsualSockets(environment, system).map((path) => ({ kind: "socket", path }));
 }
 
-/** The first is the default of the command `docker`. Those in `.docker` are Docker Desktop's. */
+/** Lists the standard sockets, starting with the default of `docker`. The sockets in `.docker` are Docker Desktop's. */
 function listUsualSockets({ XDG_RUNTIME_DIR: own = "" }: EngineEnvironment, { platform, home }: LocalSystem): string[] {
   if (platform === "win32")
     return ["docker_engine", "dockerDesktopLinuxEngine", "podman-machine-default"].map((name) => `//./pipe/${name}`);

@@ -1,4 +1,4 @@
-/** Speaks Docker's API over a socket, with Docker or Podman. Only this file knows the package dockerode. */
+/** A client for the Docker API, which Podman also serves. Only this file imports dockerode. */
 
 import { type Duplex, Readable } from "node:stream";
 import type Docker from "dockerode";
@@ -29,14 +29,14 @@ export interface ImageFacts {
 
 /** A program that runs in a container. */
 export interface Execution {
-  /** Resolves when there is room for more. */
+  /** Writes to the program's stdin. Resolves when more can be written. */
   write(bytes: Uint8Array): Promise<void>;
   endInput(): void;
-  /** Disconnects from the program, which goes on. */
+  /** Disconnects from the program, which keeps running. */
   close(): void;
   /** Resolves when the program has closed its output, or the connection to the engine is lost. */
   readonly outputEnded: Promise<void>;
-  /** Null means that the program still runs, or the engine does not know it. */
+  /** Returns null if the program is still running, or is unknown to the engine. */
   exitCode(): Promise<number | null>;
 }
 
@@ -56,11 +56,11 @@ export interface EngineAccess {
   readonly environment: EngineEnvironment;
   /** The user whose known_hosts identify the machine in `DOCKER_HOST=ssh://…`. */
   readonly localUser: LocalUser;
-  /** Called when that machine was never seen before. */
+  /** Called when the SSH host in DOCKER_HOST has an unknown host key. */
   readonly acceptHostKey: AcceptHostKey;
 }
 
-/** Returns the first engine that answers. Throws SL-CONTAINER-ENGINE, SL-HOST-KEY-CHANGED and SL-HOST-KEY-UNKNOWN. */
+/** Returns the first engine that responds. Throws SL-CONTAINER-ENGINE, SL-HOST-KEY-CHANGED and SL-HOST-KEY-UNKNOWN. */
 export async function connectEngine(access: EngineAccess): Promise<Engine> {
   const { default: Client } = await import("dockerode");
   const tried: { address: string; error: unknown }[] = [];
@@ -97,7 +97,7 @@ async function buildDockerOptions(
   return [{ protocol: hasTls ? "https" : "http", host: hostname, port: port || usualPort, ...address.tls }];
 }
 
-/** Without a check, dockerode accepts any host key. */
+/** Builds SSH options that verify the host key, because dockerode accepts any key by default. */
 async function buildSshOptions(
   { runtime, localUser, acceptHostKey }: EngineAccess,
   address: string,
@@ -126,7 +126,7 @@ async function buildSshOptions(
 export class Engine {
   readonly #docker: Docker;
   readonly #local: EngineAccess | null;
-  /** For each container, whether this machine's `podman` knows it. */
+  /** Whether the local `podman` command can see each container. */
   readonly #knownToPodman = new Map<string, Promise<boolean>>();
 
   /** `local`: null if the engine is on another machine. */
@@ -135,7 +135,7 @@ export class Engine {
     this.#local = local;
   }
 
-  /** Returns the command with which people use this engine. */
+  /** Returns the name of this engine's command-line client. */
   async getClientName(): Promise<"docker" | "podman"> {
     const { Components = [] } = await this.#request(this.#docker.version());
     return Components.some(({ Name }) => Name.startsWith("Podman")) ? "podman" : "docker";
@@ -148,12 +148,11 @@ export class Engine {
     return { id: facts.Id, path: facts.Config.Env?.find((one) => one.startsWith("PATH="))?.slice("PATH=".length) };
   }
 
-  /** Gives an image a further name. */
   async tagImage(id: string, repository: string, tag: string): Promise<void> {
     await this.#request(this.#docker.getImage(id).tag({ repo: repository, tag }));
   }
 
-  /** Two commands that import at the same time leave two images, one of which has the name. */
+  /** Imports an image from a tar archive. Concurrent imports create two images, of which only one gets the tag. */
   async importImage(repository: string, tag: string, { platform, streamArchive }: NodeImage): Promise<void> {
     // The tag must be part of the name, since Podman ignores it otherwise.
     const options = {
@@ -174,8 +173,7 @@ export class Engine {
   }
 
   /**
-   * Returns the images that were imported here, even those that have lost their name.
-   * A user's image may have inherited the label.
+   * Returns the images that storm-lab imported, including untagged ones. A user's image may have inherited the label.
    */
   async listImportedImages(repository: string): Promise<string[]> {
     const rows = await this.#request(this.#docker.listImages({ filters: { label: [imageLabel] } }));
@@ -183,7 +181,7 @@ export class Engine {
     return rows.filter(({ RepoTags }) => (RepoTags ?? []).every(isOwn)).map(({ Id }) => Id);
   }
 
-  /** An image that a container uses stays. */
+  /** Removes an image, unless a container uses it. */
   async removeImage(id: string): Promise<void> {
     await this.#request(this.#docker.getImage(id).remove(), [404, 409]);
   }
@@ -212,12 +210,12 @@ export class Engine {
     await this.#request(this.#docker.getContainer(id).unpause(), [409, 500]);
   }
 
-  /** Stops the container in good order, and kills it after `timeoutSeconds`. */
+  /** Stops the container gracefully, and kills it after `timeoutSeconds`. */
   async stopContainer(id: string, timeoutSeconds: number): Promise<void> {
     await this.#request(this.#docker.getContainer(id).stop({ t: timeoutSeconds }), [304, 404]);
   }
 
-  /** Another command may already be removing it. */
+  /** Removes a container. It is not an error if another command is already removing it. */
   async removeContainer(id: string): Promise<void> {
     await this.#request(this.#docker.getContainer(id).remove({ force: true, v: true }), [404, 409]);
   }
@@ -227,7 +225,10 @@ export class Engine {
     return rows.map(({ Id }) => Id);
   }
 
-  /** Works like `createContainer`. Engines allow two networks of the same name, but not two bridges. */
+  /**
+   * Creates a network unless it exists. The bridge name enforces uniqueness, since engines allow duplicate network
+   * names.
+   */
   async createNetwork(name: string, bridge: string, labels: Labels): Promise<void> {
     const options = { "com.docker.network.bridge.name": bridge };
     const networkConfig = { Name: name, Driver: "bridge", CheckDuplicate: true, Labels: labels, Options: options };
@@ -270,7 +271,7 @@ export class Engine {
     this.#docker.modem.demuxStream(stream, createSink(output.stdout), createSink(output.stderr));
     const outputEnded = new Promise<void>((resolve) => {
       stream.once("close", resolve);
-      // A broken connection is closed, too; the exit code tells the rest.
+      // Treat a broken connection as closed. The exit code shows whether the program succeeded.
       stream.on("error", () => stream.destroy());
     });
     let isInputOpen = hasInput;
@@ -289,10 +290,7 @@ export class Engine {
     };
   }
 
-  /**
-   * Connects a person's terminal to a program in a container until the program ends. Returns its exit code.
-   * Null means that the engine does not know it.
-   */
+  /** Attaches the user's terminal to a program in a container. Returns its exit code, or null if that is unknown. */
   async join(id: string, argv: string[], env: string[], terminal: UserTerminal): Promise<number | null> {
     const attached = { AttachStdin: true, AttachStdout: true, AttachStderr: true, Tty: true };
     const execution = await this.#docker.getContainer(id).exec({ Cmd: argv, Env: env, ...attached });
@@ -312,7 +310,7 @@ export class Engine {
     return known;
   }
 
-  /** Returns the engine's answer; undefined when the status is one of `expected`. Throws SL-CONTAINER-REFUSED. */
+  /** Returns the engine's response, or undefined when the status is one of `expected`. Throws SL-CONTAINER-REFUSED. */
   async #request<T>(answer: Promise<T>): Promise<T>;
   async #request<T>(answer: Promise<T>, expected: readonly number[]): Promise<T | undefined>;
   async #request<T>(answer: Promise<T>, expected: readonly number[] = []): Promise<T | undefined> {
@@ -325,7 +323,7 @@ export class Engine {
   }
 }
 
-/** Engines have several statuses and texts for a name that another command is just taking. */
+/** Ignores the error for a name that another command is creating. Engines report it with various statuses and texts. */
 async function ignoreNameConflict(answer: Promise<unknown>): Promise<void> {
   try {
     await answer;

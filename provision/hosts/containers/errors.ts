@@ -29,7 +29,7 @@ const containerEngineError = defineError({
   exitCode: exitCodes.preflight,
 });
 
-/** `context`: the name of the Docker context that has chosen the address. Null means that there is none. */
+/** `context` is the Docker context that provided the address, or null. */
 export function noEngineError(
   tried: readonly Attempt[],
   context: string | null,

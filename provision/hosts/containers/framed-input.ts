@@ -4,7 +4,7 @@
  * This code is pure.
  */
 
-/** The decoder keeps neither of the program's outputs open, so nothing waits for it. */
+/** The decoder closes its copies of stdout and stderr, so that the caller does not wait for it. */
 const decodeScript = `decode() {
   while read -r size && [ "$size" != 0 ]; do dd iflag=fullblock bs="$size" count=1 || break; done
 }
@@ -16,7 +16,7 @@ export function withFramedInput(argv: readonly string[]): string[] {
   return ["bash", "--norc", "-c", decodeScript, "bash", ...argv];
 }
 
-/** No bytes give no frame, since an empty frame ends the input. */
+/** Encodes one frame. Empty input produces nothing, because an empty frame marks the end of the input. */
 export function encodeFrame(bytes: Uint8Array): Uint8Array {
   return bytes.length === 0 ? bytes : Buffer.concat([Buffer.from(`${bytes.length}\n`), bytes]);
 }

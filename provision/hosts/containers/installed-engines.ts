@@ -4,11 +4,11 @@ import type { EngineAccess } from "./engine.ts";
 export interface InstalledEngines {
   readonly hasDocker: boolean;
   readonly hasPodman: boolean;
-  /** True means that the user is root, whose Podman has the system's socket. */
+  /** True if the user is root, for whom Podman uses the system socket. */
   readonly isRoot: boolean;
 }
 
-/** The package podman-docker has a command `docker`, too. So Docker's daemon counts, which Debian has in sbin. */
+/** Detects Docker by its daemon (in sbin on Debian), because podman-docker also provides a `docker` command. */
 export async function findInstalledEngines({
   runtime,
   environment,
@@ -17,7 +17,7 @@ export async function findInstalledEngines({
   const folders = (environment.PATH ?? "").split(":").filter((folder) => folder !== "");
   const withSbin = folders.flatMap((folder) => [folder, folder.replace(/\/bin$/, "/sbin")]);
   const has = async (name: string) => {
-    // Best effort: a shell, too, passes over a folder of PATH that it cannot search.
+    // Best effort: like a shell, skip PATH folders that cannot be searched.
     const stats = await Promise.all(withSbin.map((folder) => runtime.fs.stat(`${folder}/${name}`).catch(() => null)));
     return stats.some((stat) => stat?.kind === "file");
   };

@@ -7,7 +7,7 @@ import type { Runtime } from "../../../src/runtime/index.ts";
 export interface JavaFiles {
   /** The paths, which are the same on this machine and in a node. */
   readonly paths: readonly string[];
-  /** Files among them that are loaded as libraries, and need further libraries. */
+  /** The shared libraries among `paths`, whose dependencies must also be copied. */
   readonly libraries: readonly string[];
 }
 

@@ -1,18 +1,18 @@
 /**
- * What each image for nodes has. storm-lab itself is not in it: `up` copies that into a node's volume, as on a host.
- * This code is pure.
+ * Defines the content common to all node images. storm-lab itself is not included, because `up` copies it into the
+ * node's volume. This code is pure.
  */
 import { type TarEntry, toTarContent } from "../../../src/platform/base/tar.ts";
 
 export interface NodeImage {
-  /** The same content gives the same hash. */
+  /** A hash of the image's content. */
   readonly hash: string;
-  /** Its system as engines name it, such as `linux/amd64`. Absent means that of the engine. */
+  /** The image's platform, such as `linux/amd64`. Default: the engine's platform. */
   readonly platform?: string;
   streamArchive(): AsyncIterable<Uint8Array>;
 }
 
-/** Nobody can work on a node without these tools. */
+/** The tools that every node requires. */
 export const neededTools = `bash cat chmod cut dd dirname env grep gzip head mkdir mktemp mv nohup readlink rm sed sh
   sha256sum sleep tail tar uname wc`.split(/\s+/);
 

@@ -1,10 +1,9 @@
 /** The script that is the first process of a container. */
 
 /**
- * It runs `$1`, the path of keep-running.sh, as soon as `up` has written that file. `$2` is the node's name.
- * While it waits, the shell adopts processes that have lost their parents. When the engine stops the container,
- * it asks all others to end and ends last, since the container ends with its first process.
- * The engine's `StopTimeout` limits how long it may wait.
+ * Runs keep-running.sh (`$1`) as soon as `up` has written it. `$2` is the node's name. As PID 1, the shell adopts
+ * orphaned processes. On stop, it signals all other processes and exits last, because the container stops with it. The
+ * engine's `StopTimeout` limits this wait.
  */
 export const initScript = `end_all() {
   trap '' TERM INT

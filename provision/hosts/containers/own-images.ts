@@ -1,4 +1,4 @@
-/** Chooses, makes and removes the images of nodes whose cluster names none. */
+/** Selects, builds and removes node images for clusters that do not specify an image. */
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { type CopiedPrograms, hasCopiedPrograms } from "./container-config.ts";
 import type { ContainerFacts, Engine } from "./engine.ts";
@@ -13,9 +13,9 @@ export interface ImageSource {
   readonly copied?: CopiedPrograms | undefined;
 }
 
-/** The names contain a host that means this machine. Podman would search registries otherwise. */
+/** The `localhost/` prefix prevents Podman from searching registries for the image. */
 const ownRepository = "localhost/storm-lab-node";
-/** Its tags are the names of volumes. */
+/** The repository of images that `keepImage` retains. Each tag is a volume name. */
 const keptRepository = "localhost/storm-lab-kept";
 
 /** True means that the engine has the image of the pinned packages, so that they need not be downloaded. */
@@ -53,7 +53,7 @@ export async function findKeptImage(engine: Engine, volume: string): Promise<str
   return (await engine.inspectImage(name)) === null ? null : name;
 }
 
-/** Removes the images that no container uses, and that are kept for no other volumes than these. */
+/** Removes the images that no container uses, unless they are kept for a volume outside `removedVolumes`. */
 export async function removeUnusedImages(engine: Engine, removedVolumes: readonly string[]): Promise<void> {
   for (const volume of removedVolumes) await engine.removeImage(`${keptRepository}:${volume}`);
   for (const id of await engine.listImportedImages(ownRepository)) await engine.removeImage(id);

@@ -14,7 +14,7 @@ export function getImageSet(): PackageSet {
   return must(findPackageSet("image", `linux-${imageArch}`), "the packages of the image");
 }
 
-/** Only `streamArchive` needs the packages, which are in the downloads of `labHome`. */
+/** Describes the image. The packages need not be downloaded to `labHome` until `streamArchive` is called. */
 export async function buildPinnedImage(runtime: Runtime, labHome: string): Promise<NodeImage> {
   const set = getImageSet();
   const own = [

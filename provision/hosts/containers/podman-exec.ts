@@ -6,15 +6,13 @@ import { must } from "../../../src/platform/base/index.ts";
 import { runTool } from "../../../src/tools/index.ts";
 import type { EngineAccess, Execution, OutputHandlers } from "./engine.ts";
 
-/**
- * False means that the command is missing, or has other containers than the engine, for example those of another user.
- */
+/** Returns false if `podman` is missing or cannot see the container, for example because another user owns it. */
 export async function isKnownToPodman(access: EngineAccess, container: string): Promise<boolean> {
   const args = ["container", "exists", container];
   return (await runTool(access.runtime, "podman", args, () => {}, getPathVariable(access)))?.code === 0;
 }
 
-/** `env`: `NAME=value` each. Only the names are on the command line. */
+/** Runs a program. `env` has `NAME=value` entries, of which only the names appear on the command line. */
 export async function executeWithPodman(
   access: EngineAccess,
   container: string,
@@ -26,7 +24,7 @@ export async function executeWithPodman(
   const names = variables.flatMap(([name]) => ["--env", name]);
   const child = await access.runtime.processes.spawn({
     program: "podman",
-    // Podman would take Ctrl-P and Ctrl-Q in the input for the keys that detach.
+    // Otherwise Podman would treat Ctrl-P Ctrl-Q in the input as its detach sequence.
     args: ["exec", "--interactive", "--detach-keys=", ...names, container, ...argv],
     env: { ...Object.fromEntries(variables), ...getPathVariable(access) },
     output: "talk",

@@ -10,17 +10,14 @@ export interface PythonFiles {
   readonly program: string;
   /** The paths, which are the same on this machine and in a node. */
   readonly paths: readonly string[];
-  /** Files among them that need libraries. */
+  /** The native files among `paths`, whose shared libraries must also be copied. */
   readonly libraries: readonly string[];
 }
 
 const unneeded =
   /^(?:__pycache__|config-.*|(?:site|dist)-packages|tests?|idlelib|tkinter|turtledemo|ensurepip|lib2to3|pydoc_data|_tkinter.*|_test.*)$/;
 
-/**
- * Takes the system's Python, since those of pyenv and conda depend on their user's folders.
- * Null means that the system has none.
- */
+/** Collects the system's Python, or returns null. Installations of pyenv and conda depend on the user's folders. */
 export async function collectPythonFiles({ fs }: Pick<Runtime, "fs">): Promise<PythonFiles | null> {
   const program = await fs.realPath("/usr/bin/python3");
   const version = /\d+\.\d+/.exec(basename(program ?? ""))?.[0];
@@ -31,7 +28,7 @@ export async function collectPythonFiles({ fs }: Pick<Runtime, "fs">): Promise<P
     if (kind === "file") paths.push(path);
     if (kind === "directory") for (const name of (await fs.list(path)).sort()) await add(`${path}/${name}`);
   };
-  // Red Hat's systems have it in lib64.
+  // Red Hat systems keep the standard library in lib64.
   for (const folder of ["/usr/lib", "/usr/lib64"]) await add(`${folder}/python${version}`);
   if (paths.length === 0) return null;
   return { program, paths: [program, ...paths], libraries: [program, ...paths.filter((path) => path.endsWith(".so"))] };

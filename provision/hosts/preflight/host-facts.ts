@@ -1,6 +1,6 @@
 /**
- * Collects facts about the machines for a cluster, before storm-lab is installed there.
- * All machines are asked at the same time, for a limited time.
+ * Collects facts about the machines for a cluster, before storm-lab is installed there. All machines are queried in
+ * parallel, with a timeout.
  */
 
 import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
@@ -18,17 +18,17 @@ import { probeScript, systemScript } from "./probe-script.ts";
 export interface HostInspection {
   /** The node's name, such as `node1`. */
   readonly node: string;
-  /** What people call its machine. */
+  /** The display name of the node's machine. */
   readonly host: string;
   /** The address that the other hosts use. */
   readonly address: string;
   readonly home: string;
   readonly needs: Footprint;
-  /** The facts, or why the machine could not be asked. */
+  /** The facts, or why the machine could not be queried. */
   readonly found: HostFacts | StormLabError;
 }
 
-/** What decides whether the program can run on a machine. */
+/** The properties that determine whether storm-lab can run on a machine. */
 export interface HostSystem {
   /** The kernel's name, such as `Linux`. */
   readonly kernel: string;
@@ -36,39 +36,39 @@ export interface HostSystem {
   readonly release: string | null;
   /** The processor, such as `x86_64` or `aarch64`. */
   readonly processor: string;
-  /** The system, such as `Debian GNU/Linux 12 (bookworm)`; empty: unknown. */
+  /** The distribution, such as `Debian GNU/Linux 12 (bookworm)`, or empty if unknown. */
   readonly system: string;
   /** The version, such as `2.36`. Null means that the host has another C library. */
   readonly glibc: string | null;
   readonly hasCppLibrary: boolean;
 }
 
-/** Null means that the host does not report it, unless a comment says otherwise. */
+/** The facts about one host. Unless noted otherwise, null means that the host did not report the value. */
 export interface HostFacts extends HostSystem, JavaFacts {
   readonly availableBytes: number | null;
   readonly freeBytes: number | null;
   readonly openFilesMax: number | null;
-  /** Why programs cannot be installed and run in its home folder. Null means that they can. */
+  /** Why programs cannot be installed and run in storm-lab's home folder, or null if they can. */
   readonly homeProblem: string | null;
-  /** The address of the host's own name, as seen on the host. Null means none. */
+  /** The address to which the host resolves its own name, or null if the name does not resolve. */
   readonly ownAddress: string | null;
-  /** True means that that address belongs to another machine, such as a router. */
+  /** True means that `ownAddress` belongs to another machine, such as a router. */
   readonly isForeign: boolean;
   /** Ports that the host's daemons need but that other programs use. */
   readonly takenPorts: readonly (PlannedPort & { readonly holder: PortHolder | null })[];
-  /** True means that daemons of this cluster run there. */
+  /** Whether daemons of this cluster are running on the host. */
   readonly runsOurs: boolean;
   /** Names of other nodes' machines that the host cannot resolve. */
   readonly unknownNames: readonly string[];
-  /** Nodes that do not answer the host at all, not even with a refusal. */
+  /** Nodes that this host cannot reach. A refused connection counts as reachable. */
   readonly awayNodes: readonly { readonly node: string; readonly port: string; readonly problem: string }[];
   /** How far the host's clock is ahead of this machine's. */
   readonly aheadMs: number | null;
 }
 
-/** A machine that takes longer counts as off. The longest step waits 3 s for another host. */
+/** A host whose probe takes longer is considered down. The slowest step waits 3 s for another host. */
 const probeTimeoutMs = 15_000;
-/** The daemons that other nodes call. */
+/** The daemons that other nodes connect to. */
 const talkative: readonly Daemon["role"][] = ["zookeeper", "nimbus", "supervisor"];
 
 export function inspectHosts(
@@ -92,7 +92,7 @@ export function inspectHosts(
   );
 }
 
-/** Needs no plan of a cluster. Rejects with the host's error. */
+/** Queries a host's operating system and processor. Rejects if the host is unreachable. */
 export async function inspectHostSystem(runtime: Runtime, host: Host): Promise<HostSystem> {
   const stdout = await runProbe(runtime, host, ["sh", "-c", systemScript]);
   return parseHostFacts(stdout, { ports: [], folder: "", nowMs: 0 });
@@ -111,7 +111,7 @@ async function probeHost(
   daemons: readonly Daemon[],
   address: string,
 ): Promise<HostFacts> {
-  // The services can have no other ports, so require-services.ts has advice of its own for them.
+  // require-services.ts checks the service ports and gives different advice, because they cannot be changed.
   const ports = daemons.flatMap(({ role, ports }) => (role === "proxy" || isService(role) ? [] : ports));
   const peers = layout.daemons.flatMap(({ node, role, ports: [first] }) =>
     daemons.some((own) => own.node === node) || first === undefined || !talkative.includes(role)
@@ -122,14 +122,14 @@ async function probeHost(
   const { clock } = runtime;
   const sentAtMs = clock.nowMs();
   let receivedAtMs: number | null = null;
-  // Starting Java takes time, so it is asked only where it is needed.
+  // Starting Java is slow, so check it only on hosts that need it.
   const script = software.length > 0 ? `${probeScript}${buildJavaProbeScript(software, host.home)}` : probeScript;
   const argv = ["sh", "-c", script, "sh", host.home, address, ports.map(({ port }) => port).join(" "), ...peers];
   const onLine = (): void => {
     receivedAtMs ??= clock.nowMs();
   };
   const stdout = await runProbe(runtime, host, argv, onLine);
-  // The host's clock was read somewhere between question and answer.
+  // The host's clock was read somewhere between the request and the response.
   return parseHostFacts(stdout, { ports, folder: layout.folder, nowMs: (sentAtMs + (receivedAtMs ?? sentAtMs)) / 2 });
 }
 
@@ -154,7 +154,7 @@ interface ProbeContext {
 
 /** Reads the facts from the script's output. */
 export function parseHostFacts(text: string, { ports, folder, nowMs }: ProbeContext): HostFacts {
-  // Answers about the other hosts come in any order.
+  // The results for the other hosts arrive in any order.
   const entries = text
     .split("\n")
     .sort()
@@ -211,7 +211,7 @@ function kilobytesToBytes(kilobytes: string | null): number | null {
   return count === null ? null : count * 1024;
 }
 
-/** Some versions of `date` know only whole seconds. Half a second more is then the best guess. */
+/** Some versions of `date` print only whole seconds, in which case half a second is added as the best estimate. */
 function computeClockSkewMs(time: string | null, nowMs: number): number | null {
   const [, seconds, part] = /^(\d+)\.(\d+)?/.exec(time ?? "") ?? [];
   if (seconds === undefined) return null;

@@ -1,9 +1,9 @@
 /**
- * A script for any `sh` that asks a host for facts before storm-lab is installed there.
- * It prints one fact in each line, with its name first. Where a program is missing, its facts are missing.
+ * A POSIX shell script that collects facts about a host before storm-lab is installed. It prints one `name value` line
+ * per fact, and omits facts for which a tool is missing.
  */
 
-/** The part that shows whether the program can run there at all. It changes nothing. */
+/** The read-only part of the probe, which shows whether storm-lab can run on the host. */
 export const systemScript = `echo "kernel $(uname -s)"
 echo "release $(uname -r)"
 echo "processor $(uname -m)"

@@ -20,7 +20,7 @@ export async function requireServices(
   for (const part of running) await requireFreePorts(context, part, services);
 }
 
-/** The ports of the services that the node's proxy already knows are the cluster's own. */
+/** Checks the service ports on a node, except for those that the cluster's own proxy already uses. */
 async function requireFreePorts(
   context: ProvisionContext,
   part: HostPart,

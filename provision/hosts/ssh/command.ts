@@ -1,7 +1,7 @@
 /**
- * Runs one program on a host. SSH passes only a line to the user's shell, and shells have different quotes.
- * So the line is always the same: a short `sh` script that prints the program's process group,
- * by which it can be ended, and reads from standard input what to run. So nobody else on the host sees the environment.
+ * Runs one program on a host. SSH passes a single command line to the user's shell, and quoting differs between shells,
+ * so that line is fixed: a short `sh` script that prints its process group id and reads the real command from stdin.
+ * This also hides the environment from other users of the host.
  */
 import { pipeline, Readable } from "node:stream";
 import { getErrorMessage, isStormLabError, quoteShellArg } from "../../../src/platform/base/index.ts";
@@ -21,7 +21,7 @@ const launcher = [
   'eval "$sl_text"',
 ].join("; ");
 
-/** A program that was asked to end is killed after this time. */
+/** A program that was asked to stop is killed after this time. */
 const endTimeoutMs = 3000;
 
 export async function runCommand(
@@ -70,7 +70,7 @@ async function runInSession(
   }
 }
 
-/** The program may end before it has read everything, which is no error here. The exit code tells the rest. */
+/** Writes the program's input. Write errors are ignored, because the program may exit without reading everything. */
 function pipeInput(channel: Channel, begin: string, input: Input): void {
   if (typeof input === "string") channel.end(begin + input);
   else {
@@ -114,7 +114,7 @@ async function endProgram(runtime: Runtime, connection: Connection, program: Rem
   throw new Error("it cannot be killed");
 }
 
-/** `take` gets the channel at once, since data that arrives with it is not repeated. */
+/** Starts the launcher. `take` is called synchronously with the channel, so that no early data is lost. */
 async function start<T>(
   runtime: Runtime,
   connection: Connection,

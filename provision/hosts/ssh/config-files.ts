@@ -6,7 +6,7 @@ import { listIncludes, matchesPatterns, readSshConfig, type SshConfig } from "./
 const systemFolder = "/etc/ssh";
 const includedFilesMax = 100;
 
-/** The system's file fills in what the user's file leaves open. */
+/** Loads a host's SSH settings. The user's configuration takes precedence over the system's. */
 export async function loadHostConfig(fs: FileSystem, home: string, host: string): Promise<SshConfig> {
   const own = await readConfig(fs, join(home, ".ssh", "config"), home, host);
   const system = await readConfig(fs, join(systemFolder, "ssh_config"), home, host);
@@ -40,7 +40,7 @@ export function expandHome(path: string, home: string): string {
   return path === "~" || path.startsWith("~/") ? join(home, path.slice(1)) : path;
 }
 
-/** Patterns work in the last part of the path, where people use them. */
+/** Reads the files that match `pattern`. Wildcards are supported only in the last path segment. */
 async function readMatchingFiles(fs: FileSystem, pattern: string, folder: string): Promise<string[]> {
   const path = isAbsolute(pattern) ? pattern : join(folder, pattern);
   if (!/[*?]/.test(basename(path))) return [await readText(fs, path)];

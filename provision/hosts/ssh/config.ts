@@ -10,19 +10,19 @@ export interface SshConfig {
   readonly hostKeyAlias?: string;
   readonly identityAgent?: string;
   readonly hashKnownHosts?: boolean;
-  /** Known only to report that it is ignored. */
+  /** Parsed only so that errors can say that it is unsupported. */
   readonly proxyCommand?: string;
   readonly userKnownHostsFiles?: readonly string[];
   readonly identityFiles: readonly string[];
 }
 
-/** The texts of included files, by the words of their `Include` lines. */
+/** The contents of included files, keyed by the argument of their `Include` line. */
 export type IncludedTexts = ReadonlyMap<string, readonly string[]>;
 
-/** The limit for files that include each other; ssh has the same one. */
+/** The maximum `Include` depth, as in OpenSSH. */
 const includesDeep = 16;
 
-/** The first value of a key counts, but identity files add up. */
+/** Parses the settings for `host`. The first value of a key wins, except that identity files accumulate. */
 export function readSshConfig(text: string, host: string, included: IncludedTexts = new Map()): SshConfig {
   const values = new Map<string, readonly string[]>();
   const identityFiles: string[] = [];
@@ -59,7 +59,7 @@ export function readSshConfig(text: string, host: string, included: IncludedText
   }
 }
 
-/** Returns the words of all `Include` lines, for any host. */
+/** Returns the arguments of all `Include` lines, for any host. */
 export function listIncludes(text: string): string[] {
   return parseSettings(text).flatMap(({ key, args }) => (key === "include" ? args : []));
 }
@@ -84,10 +84,7 @@ function parseSettings(text: string): { key: string; args: string[] }[] {
   });
 }
 
-/**
- * `hostName`: what an earlier `HostName` has made of `host`.
- * Only ssh itself can check other criteria, so their settings are ignored.
- */
+/** Evaluates a `Match` line. `hostName` is `host` after any `HostName` setting. Unsupported criteria never match. */
 function matchApplies(
   [keyword = "", patterns = "", ...more]: readonly string[],
   host: string,

@@ -18,10 +18,10 @@ export interface Connection extends AsyncDisposable {
   /** The host's name in errors. */
   readonly name: string;
   readonly client: Client;
-  /** Aborted when the connection ends, whoever has ended it. */
+  /** Aborted when either side closes the connection. */
   readonly over: AbortSignal;
   readonly sessions: Sessions;
-  /** Rejects with SL-HOST-LOST when the connection ends first. */
+  /** Waits for `work`. Rejects with SL-HOST-LOST if the connection closes first. */
   hold<T>(work: Promise<T>): Promise<T>;
 }
 
@@ -35,20 +35,20 @@ export interface ConnectContext {
   readonly acceptHostKey: AcceptHostKey;
   /** Aborts the attempt to connect. */
   readonly signal?: AbortSignal;
-  /** A machine that has not accepted the connection by then counts as off. Default: 10 s. */
+  /** The TCP connect timeout, after which the machine is considered down. Default: 10 s. */
   readonly offAfterMs?: number;
 }
 
-/** The limit for the machine to accept the connection. */
+/** The default TCP connect timeout. */
 const acceptTimeoutMs = 10_000;
-/** The limit for the SSH server to begin. A forwarded port accepts connections even if its machine is off. */
+/** The timeout for the SSH handshake. A forwarded port accepts connections even if its machine is down. */
 const handshakeTimeoutMs = 20_000;
 /**
- * The limit for the login, without a person's answers. With `UseDNS yes`, sshd first waits for each silent name server.
- * This is sshd's own limit, `LoginGraceTime`.
+ * The login timeout, excluding time spent at prompts. It equals sshd's `LoginGraceTime`, because with `UseDNS yes`,
+ * sshd first waits for each unresponsive name server.
  */
 const loginTimeoutMs = 120_000;
-/** A dead link is noticed after three of these. */
+/** The keepalive interval. A dead link is detected after three intervals. */
 const keepaliveMs = 1000;
 const unansweredMax = 3;
 const closeTimeoutMs = 1000;
@@ -81,12 +81,12 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
     ready.reject(isStormLabError(error) ? error : describe(error, target, login.createRefusedError));
   client.on("connect", () => untaken.cancel());
   client.on("handshake", idleTimeout.beginLogin);
-  // sshd opens the user's session before it answers again, and that can be slow too.
+  // sshd opens the user's session before it responds again, and that can be slow too.
   client.on("ready", () => {
     client.setNoDelay(true);
     ping(client, ready.resolve);
   });
-  // An agent that does not answer is skipped, and other keys are tried.
+  // An unresponsive SSH agent is skipped, and other keys are tried.
   client.on("error", (error: Error & { level?: unknown }) => {
     if (error.level !== "agent") fail(error);
   });
@@ -109,7 +109,7 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
       algorithms: { serverHostKey: keys.algorithms },
       hostVerifier: createHostVerifier(keys, fail),
       authHandler: (accepted, _partly, next) => {
-        // `false` gives up.
+        // Passing `false` ends the login attempts.
         login.next(accepted).then(next as (attempt: LoginTry | false) => void, fail);
       },
     });
@@ -136,7 +136,9 @@ function ping(client: Client, onAnswer: () => void): void {
   }
 }
 
-/** Ends the connection when the host stops answering. The library's own keepalive would begin during a slow login. */
+/**
+ * Closes the connection when the host stops responding. The library's own keepalive would begin during a slow login.
+ */
 function keepAlive({ timers }: Runtime, client: Client, over: AbortSignal): void {
   if (over.aborted) return;
   let unanswered = 0;
@@ -173,7 +175,7 @@ function openConnection(
       }
     },
     [Symbol.asyncDispose]: async () => {
-      // `end` would wait for the other side, which a dead link never answers.
+      // `end` would wait forever for the peer if the link is dead.
       client.destroy();
       await pause(runtime.timers, closeTimeoutMs, over);
       await jump?.[Symbol.asyncDispose]();
@@ -182,8 +184,7 @@ function openConnection(
 }
 
 /**
- * Opens a channel; `open` gets a callback for it.
- * A host that has just ended the last program it allows may refuse the next for a moment, so the call is repeated.
+ * Opens a channel with retries, because a host at its session limit may briefly refuse new channels after one closes.
  */
 export async function openChannel<T>(
   runtime: Runtime,
@@ -226,7 +227,7 @@ function describe(error: Error & { level?: unknown }, target: Target, refused: (
   return isRefusal ? refused() : hostUnreachableError(target, error);
 }
 
-/** Runs out when the host is silent for too long. It stops while a person is being asked. */
+/** Creates a timeout for an unresponsive host. It is paused while the user is being prompted. */
 function createIdleTimeout({ timers }: Runtime, onOver: () => void) {
   let isOver = false;
   const begin = (): Timer => timers.after(loginTimeoutMs, onOver);

@@ -19,7 +19,7 @@ export function formatTarget({ user, name, host, port }: Target): string {
   return name === host ? `${user}@${address}` : `${user}@${name} (${address})`;
 }
 
-/** What Node and ssh2 say about a failed connection. */
+/** Explanations for the connection errors of Node and ssh2. */
 const causes: Readonly<Record<string, Text>> = {
   ECONNREFUSED: {
     en: "the machine answers, but no SSH server listens on this port",
@@ -76,9 +76,9 @@ export const hostUnreachableError = defineError({
   },
 });
 
-/** RFC 4254, 5.1: this `reason` means that the server does not allow it. */
+/** The reason code SSH_OPEN_ADMINISTRATIVELY_PROHIBITED (RFC 4254, 5.1). */
 const prohibited = 1;
-/** What OpenSSH says about a connection that it could not make, in the words of its C library. */
+/** Maps the `strerror` texts in OpenSSH's forwarding failures to error codes. */
 const failures: readonly (readonly [RegExp, string])[] = [
   [/refused/i, "ECONNREFUSED"],
   [/timed out/i, "ETIMEDOUT"],
@@ -86,7 +86,7 @@ const failures: readonly (readonly [RegExp, string])[] = [
   [/name|address/i, "ENOTFOUND"],
 ];
 
-/** `name`: the host that should have connected to `place`. */
+/** `name` is the host that failed to connect to `address`. */
 export function forwardFailedError(name: string, address: string, cause: Error & { reason?: unknown }): Error {
   if (cause.reason !== prohibited) {
     const [, code = "EHOSTUNREACH"] = failures.find(([pattern]) => pattern.test(cause.message)) ?? [];
@@ -281,7 +281,7 @@ export function fileRefusedError(
   });
 }
 
-/** `reason`: what the host says. */
+/** `reason` is the host's error output. */
 export function writeRefusedError(name: string, path: string, reason: string): StormLabError {
   if (/permission denied/i.test(reason))
     return fileRefusedError(name, path, {

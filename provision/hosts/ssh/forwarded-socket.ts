@@ -1,4 +1,4 @@
-/** A TCP connection from a host: SSH's own forwarding, as a socket of the Runtime. */
+/** Adapts an SSH port forwarding channel to the Runtime's socket interface. */
 import {
   type ConnectOptions,
   NetError,
@@ -50,7 +50,7 @@ class ForwardedSocket implements Socket {
     this.#channel = channel;
     this.#timers = timers;
     this.#lost = lost;
-    // An error also closes the channel, which is reported.
+    // An error also closes the channel, and the close handler reports it.
     channel.on("error", () => {});
   }
 
@@ -96,7 +96,7 @@ class ForwardedSocket implements Socket {
     if (this.#channel.writable) this.#channel.end();
   }
 
-  /** The host may go on sending; the data is read and dropped. */
+  /** Closes the socket. Any further data from the host is discarded. */
   destroy(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;

@@ -1,6 +1,4 @@
-/**
- * Checks that a machine is the right one: compares its host key with known_hosts, and asks a person about a new one.
- */
+/** Verifies host keys against known_hosts, and asks the user to confirm unknown keys. */
 
 import { pushAll, type StormLabError } from "../../../src/platform/base/index.ts";
 import { dirname } from "../../../src/platform/base/paths.ts";
@@ -28,20 +26,20 @@ export interface UnknownHostKey {
   readonly fingerprint: string;
 }
 
-/** True means that it is the right machine, and its key is stored. */
+/** Asks whether to trust an unknown host key. If it resolves to true, the key is saved. */
 export type AcceptHostKey = (key: UnknownHostKey) => Promise<boolean>;
 
 export interface HostKeyCheck {
   /** The algorithms to offer, with the known kinds of keys first. */
   readonly algorithms: ServerHostKeyAlgorithm[];
-  /** Null means that it is the right machine. */
+  /** Verifies a host key. Returns null if the key is trusted, and otherwise the error. */
   check(blob: Uint8Array): Promise<StormLabError | null>;
 }
 
-/** Answers the SSH library. `isRight` false ends the connection. */
+/** The SSH library's verification callback. Calling `verify(false)` closes the connection. */
 export type HostVerifier = (blob: Uint8Array, verify: (isRight: boolean) => void) => void;
 
-/** The signatures of each kind of key, the best first, in ssh's order. */
+/** The signature algorithms for each key type, in OpenSSH's order of preference. */
 const algorithmsOf: Readonly<Record<string, readonly ServerHostKeyAlgorithm[]>> = {
   "ssh-ed25519": ["ssh-ed25519"],
   "ecdsa-sha2-nistp256": ["ecdsa-sha2-nistp256"],
@@ -94,7 +92,7 @@ export function createHostVerifier(check: HostKeyCheck, onRefused: (reason: Erro
   };
 }
 
-/** The key begins with its kind, after four bytes for the length. */
+/** Parses a key blob, which starts with a four-byte length followed by the key type. */
 function parseHostKey(blob: Uint8Array): HostKey {
   const bytes = Buffer.from(blob);
   return { type: bytes.toString("latin1", 4, 4 + bytes.readUInt32BE(0)), base64: bytes.toString("base64") };

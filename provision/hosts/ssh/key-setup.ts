@@ -12,7 +12,7 @@ import { openSshHost, type SshHostOptions } from "./ssh-host.ts";
 import { resolveTarget } from "./target.ts";
 
 export interface KeySetup {
-  /** False means that no password was needed before. */
+  /** False if key-based login already worked. */
   readonly isNew: boolean;
   /** The line in authorized_keys. */
   readonly publicKey: string;
@@ -26,8 +26,8 @@ grep -qF -- "$1" .ssh/authorized_keys && exit 0
 cat >>.ssh/authorized_keys`;
 
 /**
- * Asks for a password at most once. A second call changes nothing.
- * Rejects when the host does not accept the key afterwards.
+ * Installs the user's public key on a host, asking for a password at most once. A second call changes nothing. Rejects
+ * when the host does not accept the key afterwards.
  */
 export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
   const { runtime } = options;
@@ -59,7 +59,7 @@ function restrictToPassphrases(ask: AskSecret | undefined): AskSecret {
   return async (secret) => (secret.kind === "passphrase" && ask !== undefined ? ask(secret) : null);
 }
 
-/** Returns the first public key. A user without a key gets one, as in the tutorial. */
+/** Returns the user's first public key, and generates a key pair if there is none. */
 async function ensurePublicKey(runtime: Runtime, identityFiles: readonly string[], home: string): Promise<string> {
   for (const file of identityFiles) {
     const key = await readPublicKey(runtime, file);

@@ -13,7 +13,7 @@ export interface KnownHost {
   readonly marker: string | null;
   readonly names: string;
   readonly key: HostKey;
-  /** The place `file:line`, for people. */
+  /** The entry's `file:line`, for messages. */
   readonly location: string;
 }
 
@@ -44,26 +44,26 @@ export function formatKnownHostName(host: string, port: number): string {
 export function verifyHostKey(lines: readonly KnownHost[], host: string, port: number, key: HostKey): HostKeyVerdict {
   const isSame = (line: KnownHost): boolean => line.key.base64 === key.base64;
   const ofHost = findMatchingLines(lines, formatKnownHostName(host, port));
-  // A host on another port may be stored under its name alone. Such a line can confirm a key, but never refute it.
+  // A host on a non-default port may be listed without the port. Such a line can match a key, but is never a mismatch.
   const byName = findMatchingLines(lines, formatKnownHostName(host, defaultPort));
   const revoked = [...ofHost, ...byName].find((line) => line.marker === "@revoked" && isSame(line));
   if (revoked !== undefined) return { kind: "revoked", known: revoked };
   const plain = ofHost.filter(({ marker }) => marker === null);
   if (plain.some(isSame)) return { kind: "known" };
-  // A key of another kind counts as changed, too, since the known kinds were requested first.
+  // A key of a different type also counts as changed, because the known types were requested first.
   const known = plain.find((line) => line.key.type === key.type) ?? plain[0];
   if (known !== undefined) return { kind: "changed", known };
   if (byName.some((line) => line.marker === null && isSame(line))) return { kind: "known" };
   return { kind: "unknown", hasAuthority: ofHost.some(({ marker }) => marker === "@cert-authority") };
 }
 
-/** Returns the kinds of keys that the host has shown, so that they are requested first. */
+/** Returns the host's key types in known_hosts, so that they can be requested first. */
 export function listKnownKeyTypes(lines: readonly KnownHost[], host: string, port: number): string[] {
   const ofHost = findMatchingLines(lines, formatKnownHostName(host, port)).filter(({ marker }) => marker === null);
   return [...new Set(ofHost.map(({ key }) => key.type))];
 }
 
-/** Returns one line with its end. With `salt`, the name cannot be read from it, as `HashKnownHosts yes` requires. */
+/** Formats a line, including its newline. With `salt`, the name is hashed as for `HashKnownHosts yes`. */
 export function formatKnownHostsLine(name: string, key: HostKey, salt?: Uint8Array): string {
   const shown = salt === undefined ? name : `|1|${Buffer.from(salt).toString("base64")}|${hashHostName(name, salt)}`;
   return `${shown} ${key.type} ${key.base64}\n`;

@@ -1,4 +1,4 @@
-/** Only this file knows the package ssh2. It is loaded for the first connection. */
+/** The only importer of ssh2, which is loaded lazily for the first connection. */
 export type {
   AnyAuthMethod as LoginTry,
   Client,

@@ -15,13 +15,12 @@ export interface Secret {
   readonly attempt: number;
 }
 
-/** Null means that the person has none. */
+/** Prompts for a password or passphrase. Resolves to null if the user provides none. */
 export type AskSecret = (secret: Secret) => Promise<string | null>;
 
 export interface Login {
   /**
-   * `accepted`: the methods that the host accepts. Null means not asked yet.
-   * False means that there is nothing more to try.
+   * Returns the next login attempt, or false if none is left. `accepted` lists the host's methods, or is null at first.
    */
   next(accepted: readonly string[] | null): Promise<LoginTry | false>;
   createRefusedError(): StormLabError;
@@ -44,7 +43,7 @@ export function prepareLogin(library: SshLibrary, fs: FileSystem, target: Target
   };
 
   async function* generateAttempts(): AsyncGenerator<LoginTry, void> {
-    // This method never succeeds, but the host then names those that can.
+    // The `none` method is expected to fail, which makes the host list the methods that it accepts.
     yield { type: "none", username };
     const locked: string[] = [];
     for (const file of target.identityFiles) {

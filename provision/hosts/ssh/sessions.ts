@@ -1,8 +1,8 @@
-/** Limits how many programs run on one connection at a time. sshd allows ten, and ending a program needs one more. */
+/** Limits concurrent sessions on one connection. sshd allows ten, and killing a program needs a session too. */
 import { pause, type Timers } from "../../../src/runtime/index.ts";
 
 const sessionsMax = 8;
-/** Other sessions may run until somebody ends them, so the wait is limited. */
+/** The wait is bounded because other sessions may run indefinitely. */
 const waitTimeoutMs = 30_000;
 
 export class Sessions {
@@ -14,17 +14,14 @@ export class Sessions {
     this.#timers = timers;
   }
 
-  /**
-   * Waits for a free place. Returns false when none came in time, or when `signal` was aborted.
-   * After true, the caller must call `leave`.
-   */
+  /** Acquires a session slot, which the caller must release with `leave`. Returns false on timeout or abort. */
   async enter(signal: AbortSignal): Promise<boolean> {
     if (this.#count >= sessionsMax) {
       const turn = new AbortController();
       this.#waiting.add(turn);
       await pause(this.#timers, waitTimeoutMs, AbortSignal.any([turn.signal, signal]));
       this.#waiting.delete(turn);
-      // The caller that left has passed on its place.
+      // `leave` aborts `turn` when it hands its slot to this caller.
       return turn.signal.aborted;
     }
     this.#count += 1;

@@ -1,4 +1,4 @@
-/** A host that is reached over SSH, with the interface of all hosts. */
+/** Implements `Host` over SSH. */
 import { quoteShellArg } from "../../../src/platform/base/index.ts";
 import type { ConnectOptions, Runtime, Socket } from "../../../src/runtime/index.ts";
 import type { Host, RunOptions, RunResult, UploadOptions, UserTerminal } from "../../site/host.ts";
@@ -12,7 +12,7 @@ import type { Channel } from "./library.ts";
 import { type LocalUser, resolveTarget, type SshEntry } from "./target.ts";
 
 /**
- * Without `askSecret` there are no secrets. Without `acceptHostKey`, a machine that was never seen before is refused.
+ * Without `askSecret`, passwords and passphrases cannot be used. Without `acceptHostKey`, unknown hosts are rejected.
  */
 export interface SshHostOptions extends SshEntry, Partial<ConnectContext> {
   readonly runtime: Runtime;
@@ -37,7 +37,7 @@ export async function openSshHost(options: SshHostOptions): Promise<Host> {
   }
 }
 
-/** Returns the absolute path. */
+/** Creates the home folder on the host, and returns its absolute path. */
 async function makeHome(runtime: Runtime, connection: Connection, home: string): Promise<string> {
   const script = 'cd && mkdir -p -- "$1" && cd -- "$1" && pwd';
   const { code, stdout, stderr } = await runCommand(runtime, connection, ["sh", "-c", script, "sh", home], {});

@@ -14,7 +14,7 @@ export interface SshEntry {
   readonly port?: number | undefined;
   readonly user?: string | undefined;
   readonly identityFiles?: readonly string[];
-  /** `user@host:port`, or several separated by commas, which are used in turn. `none`: a direct connection. */
+  /** The jump host as `user@host:port`, or a comma-separated chain of them. `none` connects directly. */
   readonly jump?: string | undefined;
 }
 
@@ -27,20 +27,20 @@ export interface LocalUser {
 }
 
 export interface Target {
-  /** What the user calls the host. It differs from `host` if ~/.ssh/config has a `HostName` for it. */
+  /** The host name that the user gave. It differs from `host` if ~/.ssh/config has a `HostName` for it. */
   readonly name: string;
   readonly host: string;
   readonly port: number;
   readonly user: string;
   readonly identityFiles: readonly string[];
   readonly agentSocket: string | null;
-  /** The name under which the host's keys are stored, and their files. New keys go to the first file. */
+  /** The host's name in the known_hosts files. New keys are added to the first of these files. */
   readonly keyName: string;
   readonly keyPort: number;
   readonly knownHostsFiles: readonly string[];
   readonly hashKnownHosts: boolean;
   readonly through: Target | null;
-  /** A ProxyCommand is ignored, but an unreachable host may need it. */
+  /** Whether a ProxyCommand is configured. It is unsupported, which may explain why the host is unreachable. */
   readonly hasProxyCommand: boolean;
 }
 
@@ -85,10 +85,7 @@ export async function resolveTarget(fs: FileSystem, me: LocalUser, entry: SshEnt
   };
 }
 
-/**
- * Returns the host from which the target is reached:
- * the last of the list, which is itself reached through those before it.
- */
+/** Resolves the last jump host of the chain, which connects directly to the target. */
 async function resolveLastJump(
   fs: FileSystem,
   me: LocalUser,

@@ -1,7 +1,4 @@
-/**
- * The connection of one HTTP client. Requests are answered one after the other; the next is read when
- * the last is answered.
- */
+/** The server side of an HTTP connection. Requests are handled one at a time, in order. */
 
 import {
   encodeHttpHead,
@@ -21,16 +18,16 @@ export interface HttpResponse {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** An endless answer. It goes on until the client leaves, or no longer reads. */
+/** A streaming response, which continues until the client disconnects or stops reading. */
 export interface HttpStream {
   readonly status: number;
   readonly contentType: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Begins the answer. The returned function runs when the client has left. */
+  /** Starts the response. The returned function is called when the client disconnects. */
   readonly begin: (write: (text: string) => void) => () => void;
 }
 
-/** An answer whose bytes are read while it is sent, so only a part of it is in memory. */
+/** A response whose body is read in chunks while it is sent, so that it is never fully in memory. */
 export interface HttpBytes {
   readonly status: number;
   readonly contentType: string;
@@ -38,42 +35,42 @@ export interface HttpBytes {
   readonly length: number;
   /** Returns at most `max` bytes from `position` on; none at the end. */
   readonly read: (position: number, max: number) => Promise<Uint8Array>;
-  /** Called once, at the end or when the client has left. */
+  /** Called once, when the response is complete or the client disconnects. */
   readonly close: () => void;
 }
 
 /**
- * Answers once, now or later. The returned function runs when the client ends its side before the answer.
- * The request then gets no answer, since a client that only reads looks the same as one that has left.
- * Null means that the request is answered anyway.
+ * Handles a request and responds once, synchronously or later. May return a cancel function, which is called if the
+ * client closes its side first. No response is sent then, because a half-close looks like a disconnect. If the handler
+ * returns null, the response is sent regardless.
  */
 export type HttpHandler = (
   request: HttpRequest,
   answer: (answer: HttpResponse | HttpStream | HttpBytes) => void,
 ) => (() => void) | null;
 
-/** The number of checks within which a request must be complete, an answer read, and the next request begun. */
+/** The number of idle checks allowed for sending a request, reading a response, or starting the next request. */
 export const timeoutTicks = 6;
-/** While a request is being answered, this much is still read: the end of a stream shows only when it is read. */
+/** How much is read ahead while a request is being handled, because a disconnect is detected only by reading. */
 const readAheadBytes = 64 * 1024;
 /** A file is sent in pieces of this size. */
 const chunkBytes = 64 * 1024;
-/** A stream is ended when its client has this much unread. The client may come back and ask for what it missed. */
+/** A stream is closed when the client falls this far behind. The client can reconnect and request what it missed. */
 const unreadBytesMax = 4 * 1024 * 1024;
 
 export class HttpConnection extends TableConnection {
   readonly #server: Server;
   #reader: HttpRequestReader;
-  /** Called when the client of the open request leaves. Null means that no request is open. */
+  /** Called if the client disconnects during the current request. Null if no request is in progress. */
   #clientGone: (() => void) | null = null;
-  /** Continues an answer that is sent in pieces. */
+  /** Resumes a response that is being sent in chunks. */
   #sendOn: (() => void) | null = null;
   #isPumping = false;
-  /** True means that nothing more is read, since all clients together have too much unfinished. */
+  /** True while reading is paused because the server's budget for incomplete requests is exhausted. */
   #isStarved = false;
-  /** True means that the client has ended its side. */
+  /** True if the client has half-closed the connection. */
   #hasEnded = false;
-  /** The tick since which the connection waits for its client, and how much was unsent then. */
+  /** The tick at which the connection started waiting for the client. */
   #tick: number;
   #unsentBytes = 0;
 
@@ -88,12 +85,12 @@ export class HttpConnection extends TableConnection {
     return this.#clientGone === null;
   }
 
-  /** True means that an answer is on its way, and the client has not ended its side. */
+  /** True if a response is pending and the client has not closed its side. */
   get #isWaited(): boolean {
     return this.#clientGone !== null && !this.#hasEnded;
   }
 
-  /** Called at the server's regular checks; closes a connection whose client does nothing. */
+  /** Closes the connection if the client has been idle for too long. The server calls this periodically. */
   checkIdle(): void {
     const { tick } = this.table;
     const unsentBytes = this.socket.bufferedBytes;
@@ -112,7 +109,7 @@ export class HttpConnection extends TableConnection {
     this.end();
   }
 
-  /** The client sends no more, but may still read its answer, within the usual time. */
+  /** Handles a half-close. The client may still read its response within the normal timeout. */
   protected onClientEnd(): void {
     if (this.#clientGone !== ignoreDisconnect) this.end();
     else this.#hasEnded = true;
@@ -124,7 +121,7 @@ export class HttpConnection extends TableConnection {
 
   protected onClose(): void {
     this.#tick = this.table.tick;
-    // The socket may live on for a while, but the bytes it has received need not.
+    // Release the buffered input now, because the socket may stay open for a while.
     this.#reader = closedReader;
     const gone = this.#clientGone;
     this.#clientGone = null;
@@ -138,7 +135,7 @@ export class HttpConnection extends TableConnection {
     this.#pump();
   }
 
-  /** Also called when the server has room for unfinished requests again. */
+  /** Resumes processing. Also called when the budget for incomplete requests has room again. */
   resume(): void {
     this.#pump();
   }
@@ -157,7 +154,7 @@ export class HttpConnection extends TableConnection {
     if (!this.isOver) this.#updateFlowControl();
   }
 
-  /** Runs after all requests that could be answered. Counts the rest, and stops reading while there is enough to do. */
+  /** Accounts for the input still buffered after handling requests, and pauses reading while too much is pending. */
   #updateFlowControl(): void {
     const { unfinished } = this.table;
     const left = this.#reader.heldBytes;
@@ -222,7 +219,7 @@ export class HttpConnection extends TableConnection {
         if (!this.isOver && !this.socket.write(piece)) await this.#waitForDrain();
       }
     } catch {
-      // The client notices the missing part by the length.
+      // The client detects the truncation from Content-Length.
     }
     close();
     if (this.isOver) return;
@@ -232,7 +229,7 @@ export class HttpConnection extends TableConnection {
     else this.#next(keepsAlive);
   }
 
-  /** Resolves when the socket has sent its buffer, or the client has left. */
+  /** Resolves when the socket has sent its buffer, or the client has disconnected. */
   #waitForDrain(): Promise<void> {
     return new Promise((resolve) => {
       this.#sendOn = () => {
@@ -258,12 +255,12 @@ export class HttpConnection extends TableConnection {
   }
 }
 
-/** Returns an error like Storm's: JSON with two texts. */
+/** Returns an error response in Storm's format: JSON with `error` and `errorMessage`. */
 export function errorResponse(status: number, errorMessage: string, error = "Bad request"): HttpResponse {
   return { status, contentType: "application/json", body: JSON.stringify({ error, errorMessage }) };
 }
 
-/** Used when a request is answered even though its client has left. */
+/** The disconnect handler for requests that are completed even if the client disconnects. */
 const ignoreDisconnect = (): void => {};
-/** Ended connections share this reader; it reads nothing. */
+/** A placeholder reader for closed connections, which accepts no data. */
 const closedReader = new HttpRequestReader(0);

@@ -1,8 +1,7 @@
 /**
- * Decides who may send HTTP requests to a daemon; every daemon has this guard. A browser on this machine shows pages of
- * strangers, and any of them can send requests here. So a request must name the daemon by an address or by one of its
- * own names, since a foreign page can point its own name at this address. And it must not come from another page.
- * Source: OWASP, "Cross-Site Request Forgery Prevention"; Fetch standard, `Origin`; Fetch Metadata, `Sec-Fetch-Site`.
+ * Protects every daemon's HTTP port against requests from malicious web pages. To prevent DNS rebinding, the Host
+ * header must be an address or one of the daemon's own names. Cross-site requests are rejected. Source: OWASP,
+ * "Cross-Site Request Forgery Prevention"; Fetch standard, `Origin`; Fetch Metadata, `Sec-Fetch-Site`.
  */
 import type { HttpRequest } from "../../platform/wire/http/index.ts";
 import { errorResponse, type HttpResponse } from "./connection.ts";
@@ -12,7 +11,7 @@ export interface HttpGuard {
   readonly names: readonly string[];
   /** True means that the daemon listens beyond loopback. */
   readonly isOpen: boolean;
-  /** True means that a GET can change something here, and an image or a link on another page could send one. */
+  /** True if a GET request can have side effects, which an image or a link on another site could trigger. */
   readonly hasUnsafeGet: boolean;
 }
 
@@ -41,10 +40,7 @@ export function forbiddenResponse(message: string): HttpResponse {
   return errorResponse(403, message, "Forbidden");
 }
 
-/**
- * Nobody can register these names on the internet, where foreign pages come from.
- * Source: RFC 6762, RFC 8375, ICANN's `.internal`.
- */
+/** Names that an attacker cannot register on the internet. Source: RFC 6762, RFC 8375, ICANN's `.internal`. */
 const privateName = /^[\w-]+$|\.(?:local|lan|internal|home\.arpa)$/;
 
 function isOwnName(host: string, names: readonly string[], isOpen: boolean): boolean {

@@ -1,11 +1,11 @@
-/** Answers GET requests for a few paths, on a port of its own or on one that a daemon already has. */
+/** Serves GET requests for a few paths, on a dedicated port or on a daemon's existing port. */
 
 import { getErrorMessage } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { errorResponse, type HttpHandler, type HttpResponse } from "./connection.ts";
 import { type HttpServerOptions, serveHttp } from "./server.ts";
 
-/** The answers by path, without the query. */
+/** The handlers by path, without the query string. */
 export type HttpPages = Readonly<Record<string, () => Promise<HttpResponse>>>;
 
 const connectionsMax = 100;

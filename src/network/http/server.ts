@@ -1,4 +1,4 @@
-/** Serves HTTP, and closes connections whose clients do nothing. */
+/** An HTTP server that closes idle connections. */
 
 import { defineError, exitCodes, getErrorMessage, listPortsCommand } from "../../platform/base/index.ts";
 import { encodeHttpResponse, type HttpRequest } from "../../platform/wire/http/index.ts";
@@ -15,7 +15,7 @@ import { HttpConnection, type HttpHandler, type HttpResponse, timeoutTicks } fro
 import { checkRequest, type HttpGuard } from "./guard.ts";
 
 export interface HttpServerOptions {
-  /** Names the service in the error of a port that cannot be opened. */
+  /** The service's name, for the error when the port cannot be opened. */
   readonly name: string;
   /** The key of storm.yaml that sets the port. */
   readonly portKey: string;
@@ -24,19 +24,19 @@ export interface HttpServerOptions {
   readonly host: string | null;
   readonly port: number;
   readonly bodyBytesMax: number;
-  /** One more closes the connection that has been silent longest, unless its client waits for an answer. */
+  /** The connection limit. Above it, the longest-idle connection that is not awaiting a response is closed. */
   readonly connectionsMax: number;
   /**
-   * The most bytes of all unfinished requests. Above it, one connection at a time may finish its request.
+   * The limit on the total size of incomplete requests. Above it, one connection at a time may finish its request.
    * Default 32 MiB.
    */
   readonly unfinishedBytesMax?: number;
   readonly handler: HttpHandler;
   /** The daemon's names in lower case, besides its addresses and `localhost`. */
   readonly names: readonly string[];
-  /** True means that a GET can change something, see `HttpGuard`. Default false. */
+  /** True if a GET request can have side effects; see `HttpGuard`. Default: false. */
   readonly hasUnsafeGet?: boolean;
-  /** Headers that every answer gets, even one to an unreadable request. Default: none. */
+  /** Headers added to every response, even for a malformed request. Default: none. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -44,7 +44,7 @@ export interface HttpServer extends AsyncDisposable {
   readonly port: number;
 }
 
-/** How long a client may take to complete a request, to read an answer, and to begin the next request. */
+/** How long a client may take to complete a request, to read a response, and to begin the next request. */
 const clientTimeoutMs = 60_000;
 const defaultUnfinishedBytesMax = 32 * 1024 * 1024;
 
@@ -77,7 +77,7 @@ function explainRefusal(_request: Buffer, refusal: Refusal): Buffer {
 export class Server implements HttpServer {
   readonly bodyBytesMax: number;
   readonly handler: HttpHandler;
-  /** Every answer gets them. */
+  /** Headers added to every response. */
   readonly headers: Readonly<Record<string, string>>;
   readonly connections: ConnectionTable;
   readonly #guard: HttpGuard;
@@ -104,7 +104,7 @@ export class Server implements HttpServer {
     if (!hasCapacity) connection.refuse({ status: 503, message: "all connections wait for answers" });
   }
 
-  /** Returns an answer that refuses the request. Returns null if the handler gets it. */
+  /** Returns a response that rejects the request, or null if the request may go to the handler. */
   checkRequest(request: HttpRequest): HttpResponse | null {
     return checkRequest(request, this.#guard);
   }

@@ -1,11 +1,11 @@
-/** A daemon's metrics are families of numbers that differ by their labels. Source: the data model of Prometheus. */
+/** Defines metric families: sets of samples with one name and different labels. Source: the Prometheus data model. */
 import type { Distribution, Histogram } from "./histogram.ts";
 
 export type Labels = Readonly<Record<string, string>>;
 
 export interface MetricFamily {
   readonly name: string;
-  /** One sentence for people. */
+  /** A one-sentence description of the metric. */
   readonly help: string;
   readonly type: "counter" | "gauge" | "histogram" | "summary";
   readonly series: readonly Series[];

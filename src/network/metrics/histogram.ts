@@ -1,7 +1,4 @@
-/**
- * A histogram counts how many values were at most as large as each of its bounds.
- * The bounds are fixed, so it never grows.
- */
+/** A cumulative histogram with fixed bucket bounds, so its memory use is constant. */
 
 export interface Distribution {
   /**
@@ -19,10 +16,7 @@ export const secondsBounds: readonly number[] = [
 
 export class Histogram {
   readonly #bounds: readonly number[];
-  /**
-   * How many values lie in each bucket: above the previous bound, and at most at this one.
-   * The last bucket has no upper bound.
-   */
+  /** The non-cumulative count of each bucket. The last bucket has no upper bound. */
   readonly #counts: number[];
   #sum = 0;
 

@@ -1,4 +1,4 @@
-/** Daemons measure with this module, and Prometheus reads the result. */
+/** Collects daemon metrics and exposes them to Prometheus. */
 export { counter, gauge, histogram, type Labels, type MetricFamily, summary } from "./families.ts";
 export { Histogram, secondsBounds } from "./histogram.ts";
 export { createMetricsPage } from "./metrics-page.ts";

@@ -1,9 +1,8 @@
-/** Answers `/metrics` with a daemon's own numbers, and those that every process has. */
+/** Serves `/metrics` with a daemon's own metrics and the standard process metrics. */
 import type { Runtime } from "../../runtime/index.ts";
 import { counter, gauge, type MetricFamily } from "./families.ts";
 import { formatPrometheus, prometheusContentType } from "./prometheus-text.ts";
 
-/** An HTTP answer. */
 export interface MetricsResponse {
   readonly status: number;
   readonly contentType: string;
@@ -11,8 +10,7 @@ export interface MetricsResponse {
 }
 
 /**
- * Call it when the daemon starts; the returned function answers requests.
- * `own` is read for each answer, but only once for requests that come at the same time.
+ * Creates the `/metrics` handler at daemon startup. `own` is called per request; concurrent requests share one call.
  */
 export function createMetricsPage(
   runtime: Runtime,
@@ -38,7 +36,7 @@ interface Moment {
   readonly monotonicMs: number;
 }
 
-/** The names are those of Prometheus's own client libraries. Numbers that the system does not provide are left out. */
+/** Returns the process metrics that the system provides, named as in Prometheus's client libraries. */
 function processFamilies({ clock, processes }: Runtime, started: Moment): MetricFamily[] {
   const cpuMs = processes.getCpuMs(processes.pid);
   const residentBytes = processes.getResidentBytes(processes.pid);

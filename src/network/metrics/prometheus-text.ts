@@ -8,7 +8,7 @@ import type { Distribution } from "./histogram.ts";
 
 export const prometheusContentType = "text/plain; version=0.0.4; charset=utf-8";
 
-/** Leaves out families without a number. */
+/** Formats the families, omitting those without samples. */
 export function formatPrometheus(families: readonly MetricFamily[]): string {
   const nonEmpty = families.filter(({ series }) => series.length > 0).sort((a, b) => compareText(a.name, b.name));
   return nonEmpty.map((family, index) => formatFamily(family, nonEmpty[index - 1])).join("");

@@ -1,6 +1,6 @@
 /**
- * The client's side of a connection. Many calls can be open at once; the sequence id matches answers to calls.
- * An answer that matches no call ends the connection, since nothing on it can be trusted then.
+ * The client side of a Thrift connection. Concurrent calls are matched to responses by sequence id. An unmatched
+ * response closes the connection, because the stream can no longer be trusted.
  */
 
 import { FrameDecoder, getErrorMessage, verbatim } from "../../platform/base/index.ts";
@@ -16,18 +16,18 @@ import { notAllowedError, parseRefusal, type Runtime, type Socket, type Timer } 
 import { abortedError, busyError, connectionLostError, deadlineError } from "./errors.ts";
 
 export interface ClientLimits {
-  /** The timeout of calls that have none of their own. */
+  /** The default timeout of a call. */
   readonly timeoutMs: number;
-  /** A longer answer ends the connection. */
+  /** The maximum response size. A larger response closes the connection. */
   readonly maxFrameBytes: number;
-  /** The most open calls; one more is refused. */
+  /** The maximum number of pending calls. Further calls are rejected. */
   readonly callsMax: number;
 }
 
 export interface CallOptions {
   /** Default: the connection's timeout. */
   readonly timeoutMs?: number;
-  /** Gives the call up: it rejects at once, and a later answer is dropped. The server does not learn of it. */
+  /** Cancels the call: it rejects immediately, and a late response is dropped. The server is not notified. */
   readonly signal?: AbortSignal;
 }
 
@@ -50,7 +50,7 @@ export class ClientConnection {
   readonly #reader = new ThriftReader();
   readonly #writer = new ThriftWriter();
   readonly #calls = new Map<number, OutgoingCall>();
-  /** The ids of calls that were given up: their answers may still come. */
+  /** The ids of cancelled or timed-out calls, whose responses may still arrive. */
   readonly #abandoned = new Set<number>();
   #sequenceId = 0;
   #isFlushPending = false;
@@ -113,7 +113,7 @@ export class ClientConnection {
     });
   }
 
-  /** Open calls reject with `SL-RPC-LOST`. */
+  /** Closes the connection. Pending calls reject with `SL-RPC-LOST`. */
   close(reason: string): void {
     this.#markEnded(reason);
   }
@@ -201,7 +201,7 @@ export class ClientConnection {
   }
 
   /**
-   * A daemon that refuses this machine's address answers only the first call, so the refusal counts for all open calls.
+   * Reads an exception. An allow list refusal fails all pending calls, because the daemon responds only to the first.
    */
   #readException(): Error {
     const error = readApplicationException(this.#reader);
@@ -221,10 +221,7 @@ export class ClientConnection {
     return call;
   }
 
-  /**
-   * One timer serves all calls. It fires at the earliest timeout, and if that call has ended,
-   * it is set for the next one.
-   */
+  /** Arms the single timer shared by all calls. It fires at the earliest deadline, and is then set for the next. */
   #armTimer(dueMs: number): void {
     this.#timer?.cancel();
     this.#timerMs = dueMs;
@@ -256,7 +253,7 @@ export class ClientConnection {
 }
 
 const frameHeadBytes = 4;
-/** The most bytes of calls that the daemon has not read. */
+/** The maximum size of the unsent request data. */
 const unsentBytesMax = 64 * 1024 * 1024;
 const sequenceIdMax = 0x7fff_ffff;
 /** A larger write buffer is freed after use. */

@@ -1,6 +1,6 @@
 /**
- * Finds out whose nimbus is at an address. A stopped cluster leaves its ports free, and on a shared server
- * another one may take them.
+ * Identifies the cluster that a nimbus belongs to. On a shared server, another cluster may take a stopped cluster's
+ * ports.
  */
 
 import { Nimbus } from "../../platform/wire/thrift/index.ts";
@@ -19,16 +19,16 @@ interface Seed {
 }
 
 interface AnsweringNimbus {
-  /** The seed that has answered, as `host:port`. */
+  /** The seed that responded, as `host:port`. */
   readonly address: string;
-  /** Null means that `up` has not made its cluster. */
+  /** Null if the cluster was not created by `up`. */
   readonly clusterId: string | null;
 }
 
-/** Most commands wait for this answer first, and some must work without nimbus. */
+/** Kept short, because most commands wait for this query first, and some must work without nimbus. */
 const timeoutMs = 1500;
 
-/** Asks all seeds at once, and returns the first answer. Returns null if none has answered in time. Never rejects. */
+/** Queries all seeds in parallel and returns the first response, or null on timeout. Never rejects. */
 export async function fetchClusterId(runtime: Runtime, seeds: readonly Seed[]): Promise<AnsweringNimbus | null> {
   const ended = new AbortController();
   const limits = { connectTimeoutMs: timeoutMs, timeoutMs, signal: ended.signal };

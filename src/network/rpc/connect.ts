@@ -12,7 +12,7 @@ export interface ConnectOptions<M extends Methods> extends Partial<ClientLimits>
   readonly service: Service<M>;
   /** How long connecting may take. Default: 10 seconds. */
   readonly connectTimeoutMs?: number;
-  /** Ends the attempt to connect, and later the connection. */
+  /** Aborts the connection attempt, or closes the established connection. */
   readonly signal?: AbortSignal;
 }
 
@@ -21,17 +21,17 @@ export interface ThriftClient<M extends Methods> extends AsyncDisposable {
   readonly calls: Calls<M>;
   /** False means that every further call rejects with `SL-RPC-LOST`. */
   readonly isOpen: boolean;
-  /** The number of open calls. */
+  /** The number of pending calls. */
   readonly waitingCount: number;
-  /** Resolves when the connection has ended, whoever ended it. */
+  /** Resolves when either side has closed the connection. */
   readonly closed: Promise<void>;
-  /** Open calls reject with `SL-RPC-LOST`. Idempotent. */
+  /** Closes the connection. Pending calls reject with `SL-RPC-LOST`. Idempotent. */
   close(): Promise<void>;
 }
 
 /**
  * A call rejects with an exception that the method declares (`NotAliveException.is(error)`), with a failure of the
- * server (`isApplicationError(error)`), or with `SL-RPC-…` when there was no answer.
+ * server (`isApplicationError(error)`), or with `SL-RPC-…` when there was no response.
  */
 export type Calls<M extends Methods> = {
   readonly [N in keyof M]: Caller<ArgumentsOf<M[N]>, ResultOf<M[N]>>;
@@ -90,7 +90,7 @@ function createCalls<M extends Methods>(service: Service<M>, connection: ClientC
   return Object.fromEntries(calls) as Calls<M>;
 }
 
-/** A socket that comes too late is closed. */
+/** Waits for a connection unless `signal` aborts first, in which case a late socket is closed. */
 async function raceAbort(connecting: Promise<Socket>, signal: AbortSignal | undefined, where: string): Promise<Socket> {
   if (signal === undefined) return connecting;
   const { promise: aborted, reject } = Promise.withResolvers<never>();

@@ -1,4 +1,4 @@
-/** The errors of calls that got no answer. Where it is known, the error says whether the call may have been done. */
+/** The errors of calls that got no response. Where known, the error says whether the call may have been executed. */
 
 import { defineError, exitCodes, getErrorMessage, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -55,7 +55,7 @@ export const unreachableError = defineError({
   }),
 });
 
-/** `method` null: the connection had ended before the call. */
+/** A null `method` means that the connection had closed before the call. */
 export const connectionLostError = defineError({
   code: "SL-RPC-LOST",
   meaning: {

@@ -1,14 +1,12 @@
-/**
- * What a handler sees of a call besides its arguments: who made it, and whether somebody still waits for the answer.
- */
+/** The context that a Thrift handler receives: who the caller is, and whether it is still connected. */
 import type { MessageHead, Method } from "../../platform/wire/thrift/index.ts";
 
 export interface IncomingCall {
   /** All calls of one connection have the same object. */
   readonly connection: CallerConnection;
   /**
-   * Calls the listener once when the client leaves before it gets an answer, or at once when it has left.
-   * One listener for each call.
+   * Calls `listener` once if the client disconnects before the response, or now if it already has. One listener per
+   * call.
    */
   onClientGone(listener: () => void): void;
 }
@@ -16,13 +14,13 @@ export interface IncomingCall {
 /** The caller's connection, for data that outlives a call. */
 export interface CallerConnection {
   readonly isOver: boolean;
-  /** True means that the server has closed it for a fault of the caller, such as a call that is too long. */
+  /** True if the server closed the connection because of a client error, such as an oversized call. */
   readonly isRefused: boolean;
-  /** Calls the listener once when the connection has ended, after those of its calls, or at once when it has ended. */
+  /** Calls `listener` once when the connection closes, after the calls' listeners, or now if it is already closed. */
   onGone(listener: () => void): void;
 }
 
-/** Only its handler sees a call that is answered at once. */
+/** A call being handled. If it completes synchronously, only its handler ever sees this object. */
 export class ReceivedCall implements IncomingCall {
   readonly connection: CallerConnection;
   readonly method: Method<unknown, unknown>;
@@ -43,7 +41,7 @@ export class ReceivedCall implements IncomingCall {
     else this.#listener = listener;
   }
 
-  /** Returns false when nobody listens. */
+  /** Notifies the disconnect listener. Returns false if there is none. */
   notifyClientGone(): boolean {
     const listener = this.#listener;
     this.#listener = null;

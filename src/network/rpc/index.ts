@@ -1,4 +1,4 @@
-/** Daemons call each other here: this module serves and calls Storm's services over framed Thrift. */
+/** Serves and calls Storm's services over framed Thrift. */
 
 export type { CallOptions } from "./client-connection.ts";
 export { clusterIdKey, fetchClusterId } from "./cluster-id.ts";

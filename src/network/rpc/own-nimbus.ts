@@ -1,20 +1,20 @@
 /**
- * storm-lab's nimbus adds its version to the configuration that it returns. Clients recognize it by that.
- * It is no key of storm.yaml, so a file that both clusters share cannot confuse them.
+ * Keys that storm-lab's nimbus adds to the configuration that it returns. Clients recognize it by the version key,
+ * which is not a storm.yaml setting, so a storm.yaml shared with Apache Storm cannot mislead them.
  */
 export const ownNimbusKey = "storm-lab.version";
 
-/** There it also says which Java its nodes have, if none of them runs Java topologies. */
+/** The key that describes the nodes' Java if no node can run Java topologies. */
 export const noJavaReasonKey = "storm-lab.no.java";
 
-/** There it also lists the hosts whose supervisors cannot run Java topologies. */
+/** The key that lists the hosts whose supervisors cannot run Java topologies. */
 export const hostsWithoutJavaKey = "storm-lab.hosts.without.java";
 
-/** There it also names the oldest Java among the nodes that run Java topologies. */
+/** The key for the oldest Java version among the nodes that run Java topologies. */
 export const oldestJavaKey = "storm-lab.oldest.java";
 
-/** There it also lists the systems of its nodes, such as `linux-x64`. */
+/** The key that lists the nodes' platforms, such as `linux-x64`. */
 export const nodeSystemsKey = "storm-lab.node.systems";
 
-/** To a topology's configuration it adds what its workers are: `Java` or `Node`. */
+/** The key in a topology's configuration for its kind of worker: `Java` or `Node`. */
 export const workerKindKey = "storm-lab.worker";

@@ -1,6 +1,6 @@
 /**
- * Answers the first call of a client that is not on the allow list.
- * Stock clients show the message of a TApplicationException.
+ * Rejects the first call of a client that is not on the allow list. Stock clients show the message of a
+ * TApplicationException.
  */
 
 import {
@@ -16,7 +16,7 @@ import { describeRefusal, type Refusal } from "../../runtime/index.ts";
 
 const frameHeadBytes = 4;
 
-/** `request`: the first bytes of the connection. Null means that they do not begin with a call's head, or not yet. */
+/** Encodes the rejection for the first bytes of a connection. Returns null unless they contain a full call header. */
 export function encodeRefusedCall(request: Buffer, refusal: Refusal): Uint8Array | null {
   const head = readHead(request);
   if (head === null) return null;

@@ -21,7 +21,7 @@ import { defaultServerLimits, type ServerLimits } from "./server-limits.ts";
 
 export interface ServeOptions<M extends Methods> {
   readonly runtime: Runtime;
-  /** Default: every address of the machine. */
+  /** The address to listen on. Default: all addresses. */
   readonly host?: string;
   /** 0 uses a free port. */
   readonly port: number;
@@ -36,19 +36,19 @@ export type Handlers<M extends Methods> = {
 };
 
 /**
- * Answers a call. A thrown exception that the method declares goes to the caller; any other error
- * becomes INTERNAL_ERROR. Null instead of a result gives the caller MISSING_RESULT, as with Storm.
+ * Handles a call. A thrown exception that the method declares goes to the caller; any other error becomes
+ * INTERNAL_ERROR. Null instead of a result gives the caller MISSING_RESULT, as with Storm.
  */
 export type Handler<A, R> = (args: A, call: IncomingCall) => R | null | Promise<R | null>;
 
 export interface ThriftServer extends AsyncDisposable {
   readonly port: number;
   readonly connectionCount: number;
-  /** Takes no more calls. Finished answers are still sent, for at most a second. Idempotent. */
+  /** Stops accepting calls, and waits up to a second for completed responses to be sent. Idempotent. */
   close(): Promise<void>;
 }
 
-/** The names of Thrift services in a cluster's allow list. Only the cluster's own processes call the others. */
+/** Maps Thrift services to their names in the allow list. Services not listed here are internal to the cluster. */
 const serviceNames: Readonly<Record<string, ServiceName>> = {
   Nimbus: "nimbus",
   Supervisor: "supervisor",
@@ -71,7 +71,7 @@ export async function serveThrift<const M extends Methods>(options: ServeOptions
 
 export class Server implements ThriftServer {
   readonly limits: ServerLimits;
-  /** All connections share it and the writer; each use must end before the next begins. */
+  /** All connections share the reader and the writer, so each use must finish before the next begins. */
   readonly reader = new ThriftReader();
   readonly writer = new ThriftWriter();
   readonly #runtime: Runtime;
@@ -126,7 +126,7 @@ export class Server implements ThriftServer {
   }
 
   onHandlerError(method: string, error: unknown): void {
-    // A refusal in words, for instance by a nimbus that does not lead, is no fault of this server.
+    // An application error, such as from a nimbus that is not the leader, is deliberate and not a server failure.
     if (isApplicationError(error)) this.#runtime.log.info(`${this.#service}: refused ${method}: ${error.message}`);
     else this.#runtime.log.error(`${this.#service}: internal error processing ${method}`, { error });
   }

@@ -1,7 +1,7 @@
 /**
- * One client of a Thrift server. Each call is answered as soon as it is done, with the call's sequence id, so a slow
- * call holds up no other. A client that uses the same id for all calls (Python's, C++'s) cannot tell answers apart.
- * Such calls therefore run one after the other, as in Storm's own server.
+ * The server side of a Thrift connection. Each response is sent as soon as it is ready, so a slow call does not block
+ * others. Calls with the same sequence id (as from Python and C++ clients) run one at a time, as in Storm's server,
+ * because the client could not tell their responses apart.
  */
 
 import { FrameDecoder, getErrorMessage } from "../../platform/base/index.ts";
@@ -23,9 +23,9 @@ export interface MethodEntry {
   readonly handler: (args: unknown, call: IncomingCall) => unknown;
 }
 
-/** The number of checks within `stallMs`. */
+/** The number of idle checks within `stallMs`. */
 export const stallTicks = 6;
-/** While further calls wait, this much is still read: the end of a stream shows only when it is read. */
+/** How much is read ahead while calls are queued, because a disconnect is detected only by reading. */
 const readAheadBytes = 64 * 1024;
 const frameHeadBytes = 4;
 /** A larger write buffer is freed after use. */
@@ -40,17 +40,17 @@ export class ServerConnection extends TableConnection {
   #outBytes = 0;
   #isPumping = false;
   #isFlushPending = false;
-  /** True means that further calls wait until one is answered. */
+  /** True while new calls must wait for a pending call to complete. */
   #isWaiting = false;
   /** True means that the socket's buffer is full. */
   #isBlocked = false;
-  /** True means that the next call has the same sequence id as an open one. */
+  /** True means that the next call has the same sequence id as a pending call. */
   #isHeldBack = false;
-  /** The tick in which the unfinished frame began, and the one in which the client last read; −1: neither. */
+  /** The tick at which the current incomplete frame began, or −1 if there is none. */
   #frameTick = -1;
   #unreadTick = -1;
   #unreadBytes = 0;
-  /** The tick in which the client ended its side; −1: it has not. */
+  /** The tick at which the client half-closed the connection, or −1. */
   #endTick = -1;
   /** The tick in which the connection ended. */
   #overTick = 0;
@@ -71,7 +71,7 @@ export class ServerConnection extends TableConnection {
     return this.#calls.size === 0;
   }
 
-  /** Writes the finished answers. */
+  /** Writes the completed responses. */
   flush(): void {
     this.#isFlushPending = false;
     const out = this.#out;
@@ -86,8 +86,8 @@ export class ServerConnection extends TableConnection {
   }
 
   /**
-   * The client sends no more, but may still read: for `stallMs` it gets answers to its calls. Calls that listen for the
-   * client's departure end now, since a client that only reads looks the same as one that has left.
+   * Handles a half-close. Responses are still sent for `stallMs`, but `onClientGone` listeners fire now, because a
+   * half-close looks like a disconnect.
    */
   protected onClientEnd(): void {
     this.#endTick = this.table.tick;
@@ -100,12 +100,12 @@ export class ServerConnection extends TableConnection {
     if (this.#endTick >= 0 && this.#calls.size === 0 && !this.#isWaiting) this.end();
   }
 
-  /** Called when the server has room again. */
+  /** Resumes reading when the server's buffer budget has room again. */
   resume(): void {
     this.#pump();
   }
 
-  /** Called at the server's regular checks; closes a connection that stands still. */
+  /** Closes the connection if it has stalled. The server calls this periodically. */
   checkIdle(): void {
     const { tick } = this.table;
     if (this.isOver) {
@@ -166,7 +166,7 @@ export class ServerConnection extends TableConnection {
     this.#pump();
   }
 
-  /** True means that no further call is read until one is answered. */
+  /** True if no more calls may be read until a pending call completes. */
   get #isFull(): boolean {
     const { limits, isOverloaded } = this.#server;
     return this.#isBlocked || isOverloaded || this.#calls.size >= limits.callsPerConnectionMax;
@@ -195,7 +195,7 @@ export class ServerConnection extends TableConnection {
     this.#endIfIdle();
   }
 
-  /** Runs after all calls that could be taken. Counts the rest, and stops reading while there is enough to do. */
+  /** Accounts for the input still buffered after dispatching calls, and pauses reading while too much is pending. */
   #updateFlowControl(): void {
     const { unfinished } = this.table;
     const left = this.#frames.heldBytes;
@@ -318,8 +318,8 @@ export class ServerConnection extends TableConnection {
   }
 
   /**
-   * Returns what `write` writes as a frame, or null when it returns false.
-   * Throws `SL-THRIFT-VALUE` for a value that does not fit.
+   * Frames the output of `write`, or returns null if `write` returns false. Throws `SL-THRIFT-VALUE` for invalid
+   * values.
    */
   #encodeFrame(write: () => unknown): Buffer | null {
     const { writer } = this.#server;

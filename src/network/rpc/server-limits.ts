@@ -1,23 +1,23 @@
-/** These limits bound what clients can cost a Thrift server. */
+/** Limits on the resources that clients can consume in a Thrift server. */
 
 export interface ServerLimits {
   /**
-   * A longer call ends its connection.
-   * Default 1 MiB, as in Storm for nimbus, supervisor and DRPC (`*.max_buffer_size`).
+   * The maximum size of a call; a larger call closes its connection. Default 1 MiB, as in Storm for nimbus, supervisor
+   * and DRPC (`*.max_buffer_size`).
    */
   readonly maxFrameBytes: number;
-  /** One more closes the connection that has been silent longest, without an open call. */
+  /** The connection limit. Above it, the longest-idle connection without a pending call is closed. */
   readonly connectionsMax: number;
-  /** The most open calls of one connection. With so many, nothing more is read from it. */
+  /** The maximum number of pending calls per connection. At this limit, reading is paused. */
   readonly callsPerConnectionMax: number;
   /**
-   * The most bytes of all open calls: above it nothing is read. It also bounds all unfinished frames:
-   * above it, one connection at a time may finish its frame.
+   * The maximum total size of pending calls, above which reading is paused. The same limit applies to incomplete
+   * frames, of which only one at a time may then be finished.
    */
   readonly heldBytesMax: number;
-  /** The most bytes of answers that one client has not read; above it the connection is closed. */
+  /** The maximum size of one client's unread responses, above which the connection is closed. */
   readonly unsentBytesMax: number;
-  /** How long a client may take to finish a frame, and to read waiting answers. */
+  /** How long a client may take to finish a frame, and to read pending responses. */
   readonly stallMs: number;
 }
 

@@ -1,10 +1,10 @@
-/** On a busy machine, a working daemon may miss a deadline, and so may the process that asks it. */
+/** Retries inconclusive health probes, because on a busy machine even a healthy daemon can miss a deadline. */
 
 const attemptsMax = 3;
 
 /**
- * Calls `ask` again while `isInDoubt` says so of its answer, three times at most. Returns the last answer. There is no
- * pause: a missed deadline has taken its time, and a refused connection needs none.
+ * Calls `ask` up to three times, while `isInDoubt` returns true for the result, and returns the last result. There is
+ * no delay between attempts, because a timeout has already waited and a refused connection is unlikely to change.
  *
  * @example
  * const mode = await askAgain(() => askServerMode(runtime, server), (answer) => answer === null);

@@ -8,12 +8,12 @@ export function assert(condition: boolean, invariant: string): asserts condition
   if (!condition) throw new AssertionFailure(`invariant broken: ${invariant}`);
 }
 
-/** Ends every switch over a union: a new member is then a compile error. */
+/** An exhaustiveness check for a switch over a union: an unhandled member is a compile error. */
 export function assertNever(value: never): never {
   throw new AssertionFailure(`unexpected value: ${JSON.stringify(value)}`);
 }
 
-/** Returns the value; the caller knows that it is there. */
+/** Asserts that `value` is neither null nor undefined, and returns it. */
 export function must<T>(value: T | undefined | null, what: string): T {
   if (value === undefined || value === null) throw new AssertionFailure(`missing: ${what}`);
   return value;

@@ -1,4 +1,4 @@
-/** The errors that several modules throw, where neither loads the other. */
+/** Errors shared by modules that do not import each other. */
 import { defineError } from "./define-error.ts";
 import { exitCodes } from "./errors.ts";
 

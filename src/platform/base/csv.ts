@@ -5,8 +5,7 @@ export function formatCsv(rows: readonly (readonly (string | number)[])[]): stri
 }
 
 /**
- * Returns the cells of each line. Spreadsheets also write tabs or semicolons, so the most frequent of the three
- * separates the cells.
+ * Parses rows of cells. The separator is the most frequent of comma, tab and semicolon, as spreadsheets use all three.
  */
 export function parseCsv(text: string): string[][] {
   const unquoted = text.replaceAll(/"[^"]*"/g, "");
@@ -20,7 +19,7 @@ export function parseCsv(text: string): string[][] {
   return rows.slice(0, -1);
 }
 
-/** A spreadsheet would run a text that begins like a formula. */
+/** Formats a cell, escaping text that a spreadsheet would execute as a formula. */
 function formatCell(value: string | number): string {
   const text = String(value);
   const safe = typeof value === "string" && /^[=+\-@\t]/.test(text) ? `'${text}` : text;

@@ -1,9 +1,9 @@
-/** Reads a text whose encoding nobody has stated. */
+/** Decodes text of unknown encoding. */
 
-/** A text in GBK has far fewer characters that are valid in UTF-8 by chance than broken ones. */
+/** The minimum ratio of valid to invalid characters for UTF-8. GBK text decoded as UTF-8 is mostly invalid. */
 const validPerBrokenMin = 4;
 
-/** Programs of a Chinese Windows save GBK, which GB 18030 contains. Notepad also saves UTF-16. */
+/** Decodes UTF-8, UTF-16 (from Notepad) or GB 18030, a superset of the GBK that Chinese Windows programs write. */
 export function decodeText(bytes: Uint8Array): string {
   const utf8 = new TextDecoder().decode(bytes);
   if (isMostlyValid(utf8)) return utf8;
@@ -12,13 +12,13 @@ export function decodeText(bytes: Uint8Array): string {
     try {
       return new TextDecoder(encoding, { fatal: true }).decode(bytes);
     } catch {
-      // The next encoding may fit.
+      // Try the next encoding.
     }
   }
   return Buffer.from(bytes).toString("latin1");
 }
 
-/** A log that was cut off has a broken character. All of it would be valid GB 18030, and wrong. */
+/** Tolerates a few invalid characters, as in a truncated UTF-8 log, which would otherwise be misread as GB 18030. */
 function isMostlyValid(utf8: string): boolean {
   if (!utf8.includes("\uFFFD")) return true;
   const others = utf8.replaceAll(/\p{ASCII}+/gu, "");

@@ -18,10 +18,10 @@ interface ErrorDefinition extends Pick<ErrorParts, "exitCode" | "retriable"> {
   readonly hint: Text | Hint;
 }
 
-/** What happened this time. The definition gives each part that is left out. */
+/** The details of one occurrence. Omitted parts default to those of the definition. */
 export type ErrorOccurrence = Pick<ErrorParts, "what"> & Partial<Omit<ErrorParts, "code" | "what">>;
 
-/** Makes the errors of one code. */
+/** Creates the errors of one code. */
 export interface ErrorFactory<Values extends readonly unknown[] = [occurrence: ErrorOccurrence], Made = StormLabError> {
   (...values: Values): Made;
   readonly code: ErrorCode;
@@ -34,9 +34,9 @@ type Described<Values extends readonly unknown[]> = ErrorDefinition & {
 };
 
 /**
- * Returns the function that makes this error. It takes the parameters of `describe`.
- * A code that several places throw in different words has no `describe`, and its function takes an `ErrorOccurrence`.
- * A task can report an error only if its definition has `canHeal`.
+ * Returns a factory for this error, which takes the parameters of `describe`. Without `describe`, it takes an
+ * `ErrorOccurrence`, so that each call site can word the error itself. A task can report an error only if its
+ * definition has `canHeal`.
  */
 export function defineError<Values extends readonly unknown[] = [occurrence: ErrorOccurrence]>(
   definition: Described<Values> & { readonly canHeal: boolean },
@@ -45,7 +45,7 @@ export function defineError<Values extends readonly unknown[] = [occurrence: Err
   definition: Described<Values>,
 ): ErrorFactory<Values>;
 export function defineError<Values extends readonly unknown[]>(definition: Described<Values>): ErrorFactory<Values> {
-  // The published union gets a new code from `npm run docs`, and the definition must compile before that.
+  // `npm run docs` adds a new code to the `ErrorCode` union, and the definition must compile before then.
   const code = definition.code as ErrorCode;
   const create = (...values: Values) => {
     const occurrence = definition.describe?.(...values) ?? (values[0] as ErrorOccurrence);

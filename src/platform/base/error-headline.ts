@@ -1,13 +1,12 @@
 /** An error of a component is often long; this finds the one line that says what went wrong. */
 
-/** The way in which storm-lab prints errors. */
+/** Matches an error as storm-lab prints it. */
 const ownLine = /^\s*✗ (SL-[A-Z-]+ .+)$/m;
 const causePrefix = "Caused by: ";
 
 /**
- * Returns the first line, with the last cause of a chain of exceptions.
- * When the component is a process of its own, returns what that process said last: Apache Storm puts it into the
- * middle of a Java exception.
+ * Returns the first line, plus the root cause of an exception chain. For a multilang component, returns the
+ * subprocess's last output, which Apache Storm embeds in a Java exception.
  */
 export function getErrorHeadline(error: string): string {
   const [first = "", ...others] = error.split("\n");

@@ -25,13 +25,13 @@ export function findErrorJson(lines: readonly string[]): ErrorJson | null {
       const { error } = JSON.parse(text) as { readonly error: unknown };
       return isErrorJson(error) ? error : null;
     } catch {
-      // The next piece may complete it.
+      // The JSON may continue in the next chunk.
     }
   }
   return null;
 }
 
-/** User code runs in some commands, and may print anything. */
+/** Validates the shape, because user code in the command may have printed arbitrary JSON. */
 function isErrorJson(value: unknown): value is ErrorJson {
   if (!isRecord(value)) return false;
   const { code, message, why, hints, trace } = value;

@@ -1,7 +1,10 @@
-/** Builds inline texts. This is not in i18n, whose code needs a package that a topology's imports must not load. */
+/** Helpers for inline messages. They are outside i18n because it needs a package that topologies must not load. */
 import type { Text } from "../i18n/index.ts";
 
-/** Returns a text that is not ours to translate: the message of another program, a command line, or a piece of code. */
+/**
+ * Returns a text that is the same in every language: the message of another program, a command line, or a piece of
+ * code.
+ */
 export function verbatim(text: string): Text {
   return { en: text, zh: text };
 }

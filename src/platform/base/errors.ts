@@ -1,6 +1,6 @@
 /**
- * The one error type that reaches a person: what happened, why, what to try, and a stable code.
- * Errors cross processes as JSON, so they are told apart by `code`, never by `instanceof`.
+ * The error type shown to users: what happened, why, what to try, and a stable code. Errors cross processes as JSON, so
+ * they are told apart by `code`, never by `instanceof`.
  */
 import { inspect } from "node:util";
 import type { Text } from "../i18n/index.ts";
@@ -33,7 +33,7 @@ export interface ErrorParts {
   readonly what: Text;
   /** One sentence: the usual cause. */
   readonly why: Text;
-  /** One sentence or command: the way out. `suggest` makes one that has commands. */
+  /** One sentence or command: how to fix the problem. Use `suggest` for a hint that contains commands. */
   readonly hint: Text | Hint;
   /** Default: `exitCodes.bug`. */
   readonly exitCode?: ExitCode;
@@ -71,19 +71,18 @@ export class StormLabError extends Error {
   /** True means that the same call may succeed later without a change. Default: false. */
   readonly retriable: boolean;
   /**
-   * For an error that a task reports while it goes on. True means that the results are right again once its cause has
-   * ended. False means that it may have changed them, so it stays visible until the user acknowledges it.
-   * Other errors have no such property.
+   * Set only on errors that a task reports while it keeps running. True means that the results are correct again once
+   * the cause is gone. False means that they may be wrong, so the error stays visible until the user acknowledges it.
    */
   declare readonly canHeal?: boolean;
   /** Values for code that handles the error. Default: none. */
   readonly details: Readonly<Record<string, string>>;
   /** The stack frames of the user's code that led to the error. Default: none. */
   readonly trace: readonly string[];
-  /** The three texts in every language. */
+  /** The message, cause and hint in every language. */
   readonly messages: Pick<ErrorParts, "what" | "why" | "hint">;
 
-  /** Makes an error from its code, what happened, why, and what to try. */
+  /** Creates an error from its code, what happened, why, and what to try. */
   constructor(parts: ErrorParts) {
     const what = toText(parts.what);
     const why = toText(parts.why);
@@ -104,7 +103,7 @@ export class StormLabError extends Error {
 /** An error that storm-lab's own sources and states may report: it declares whether it can heal. */
 export type ReportableError = Error & { readonly canHeal: boolean };
 
-/** Declares that an error heals because the failed work is repeated, unless the error itself says otherwise. */
+/** Sets `canHeal` on an error whose failed work will be retried, unless the error already declares a value. */
 export function markRetried(error: Error): ReportableError {
   if (!("canHeal" in error)) Reflect.defineProperty(error, "canHeal", { value: true });
   return error as ReportableError;
@@ -157,7 +156,7 @@ export function formatErrorLine({ code, message, why, hint }: StormLabError): st
   return `${code} ${withPeriod(message)} Why: ${withPeriod(why)} Try: ${hint}`;
 }
 
-/** User code without types may give a plain string. */
+/** Accepts a plain string too, which untyped user code may pass. */
 function toText(text: string | Text): Text {
   return typeof text === "string" ? { en: text, zh: text } : text;
 }

@@ -1,11 +1,8 @@
-/**
- * Makes texts of other people harmless for terminals, such as the words that are counted.
- * Characters that would control a terminal are shown instead.
- */
+/** Escapes untrusted text, such as tuple values, so that it cannot control a terminal. */
 
 /**
  * Controls (C0, DEL, C1), separators of lines and paragraphs, and characters that change the direction of writing.
- * Joiners stay: scripts and emoji need them.
+ * Joiners are allowed, because some writing systems and emoji need them.
  */
 const steering = /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
 const steeringButTabs = /(?!\t)[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
@@ -20,7 +17,7 @@ export function escapeControls(text: string): string {
   return text.replace(steering, escapeCharacter);
 }
 
-/** Returns a line that a program printed for people. Tabs and colours stay, and the colour ends with the line. */
+/** Escapes a line of program output, but keeps tabs and colours. The colour is reset at the end of the line. */
 export function sanitizeOutputLine(line: string): string {
   const colours = line.match(colour);
   const kept = line.split(colour).map((part) => part.replace(steeringButTabs, escapeCharacter));
@@ -33,7 +30,7 @@ export function truncateText(text: string, lengthMax: number): string {
   return text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
 }
 
-/** Returns a text that can stand between two tags of XML, SVG or HTML. */
+/** Escapes text for use as element content in XML, SVG or HTML. */
 export function escapeMarkup(text: string): string {
   return text.replaceAll(/[<>&]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

@@ -3,36 +3,36 @@
  * whole numbers beyond 2⁵³ become `bigint`.
  */
 
-/** A cheap test: only texts that may hold such a number are read the slow way. */
+/** A quick test for integers that may exceed 2⁵³. Only matching texts take the slow path. */
 const longNumber = /(?:^|[\s,:[-])\d{16}/;
 const numberName = /"(?:[^"\\]|\\.)*"|-?\b(?:NaN|Infinity)\b/g;
-/** Stands for NaN while a text is read or written. No real text looks like this. */
+/** A placeholder for NaN during parsing and serialization, which real strings do not contain. */
 const notANumber = "\u0000storm-lab:NaN";
 
-/** Throws what JSON.parse throws. */
+/** Like `JSON.parse`, but returns large integers as `bigint`. */
 export function readJson(text: string): unknown {
   return longNumber.test(text) ? (JSON.parse(text, reviveExact) as unknown) : JSON.parse(text);
 }
 
-/** Like `readJson`. Throws `SyntaxError` if the text is no JSON object. */
+/** Like `readJson`. Throws `SyntaxError` if the text is not a JSON object. */
 export function parseJsonObject(text: string): Readonly<Record<string, unknown>> {
   const parsed = readJson(text);
   if (!isRecord(parsed)) throw new SyntaxError("it is not a JSON object");
   return parsed;
 }
 
-/** Also takes the bare `NaN` and `Infinity` that Python writes. */
+/** Like `readJson`, but also accepts the bare `NaN` and `Infinity` that Python writes. */
 export function readPythonJson(text: string): unknown {
   try {
     return readJson(text);
   } catch (error) {
-    // Most texts that are no JSON contain neither of these names.
+    // Without these words, the text is simply invalid JSON.
     if (!/NaN|Infinity/.test(text)) throw error;
     return JSON.parse(text.replace(numberName, toJsonNumber), reviveExact);
   }
 }
 
-/** Other languages do not know Map, Set and bytes: they get an object, a list, a list of numbers. */
+/** Serializes for other languages: a Map becomes an object, a Set a list, and bytes a list of numbers. */
 export function writeJson(message: unknown, indent?: number): string {
   return JSON.stringify(message, isPlain(message) ? undefined : toPlain, indent);
 }
@@ -47,7 +47,7 @@ export function writePythonJson(message: unknown): string {
 }
 
 function formatPlain(message: unknown): string {
-  // This is the answer to an emit, the most frequent message to a process.
+  // Fast path for the response to an emit, which is the most frequent message to a subprocess.
   if (Array.isArray(message) && message.length === 1 && Number.isInteger(message[0])) return `[${message[0]}]`;
   return JSON.stringify(message);
 }
@@ -90,12 +90,12 @@ function toPlain(_key: string, value: unknown): unknown {
   return value;
 }
 
-/** A text that `JSON.stringify` inserts unchanged; TypeScript does not know it yet. */
+/** Calls `JSON.rawJSON`, for which TypeScript has no declaration yet. */
 function toRawJson(text: string): unknown {
   return (JSON as unknown as { rawJSON(text: string): unknown }).rawJSON(text);
 }
 
-/** True for what JSON calls an object: not null, and no array. */
+/** Returns true for an object that is neither null nor an array. */
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }

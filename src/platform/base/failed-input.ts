@@ -1,10 +1,10 @@
 /**
- * Notes on an error which input of a Trident batch has caused it. The error itself stays as the user's code threw it,
- * since its name, message and stack decide how it is handled.
+ * Annotates an error with the Trident batch input that caused it. The error is not wrapped, because its name, message
+ * and stack determine how it is handled.
  */
 import type { Text } from "../i18n/index.ts";
 
-/** A topology may load a second copy of this module. */
+/** A global symbol, because a topology may load a second copy of this module. */
 const inputKey = Symbol.for("storm-lab.failedInput");
 
 const badRecord = {
@@ -12,7 +12,7 @@ const badRecord = {
   zh: "Trident 会一直重发这个批次，直到它成功，抛出 FailedException 也一样。要跳过有问题的记录，请捕获错误，并且不发出任何 tuple",
 } as const;
 
-/** An error with such a note ends with this line in a worker's log and in ZooKeeper. */
+/** The hint appended to an annotated error in the worker's log and in ZooKeeper. */
 export const failedInputHint = {
   en:
     `${badRecord.en}. If the batch is too large for a database, write it in parts. ` +

@@ -1,6 +1,6 @@
 /**
- * Cuts a byte stream into frames: four bytes of length, then the body. Thrift and ZooKeeper send such frames.
- * It holds at most one unfinished frame and what arrived with it. A frame is copied only if it came in pieces.
+ * Splits a byte stream into frames: four bytes of length, then the body. Thrift and ZooKeeper send such frames. It
+ * holds at most one unfinished frame and what arrived with it. A frame is copied only if it came in pieces.
  */
 
 export class FrameDecoder {
@@ -10,7 +10,7 @@ export class FrameDecoder {
   bytes: Buffer = emptyBuffer;
   start = 0;
   end = 0;
-  /** Why the stream cannot go on. Null means that it can. */
+  /** The reason why the stream is invalid, or null. */
   fault: string | null = null;
   #at = 0;
   /** Later pieces of an unfinished frame. They are joined once, when the frame is complete. */
@@ -35,14 +35,13 @@ export class FrameDecoder {
     this.#chunkBytes += piece.length;
   }
 
-  /** Bytes that have arrived and were not taken. */
+  /** The number of bytes received but not yet consumed. */
   get heldBytes(): number {
     return this.bytes.length - this.#at + this.#chunkBytes;
   }
 
   /**
-   * Returns true when a whole frame is there. The frame stays until `take`.
-   * For an impossible length it returns false and sets `fault`.
+   * Returns true if a complete frame is buffered; `take` consumes it. An invalid length sets `fault` and returns false.
    */
   find(): boolean {
     const length = this.peekInt();
@@ -63,16 +62,14 @@ export class FrameDecoder {
     this.#at = this.end;
   }
 
-  /** Takes the next frame's body. Returns null if it is not complete, or `fault` says why there is none. */
+  /** Consumes and returns the next frame's body. Returns null if it is incomplete or `fault` is set. */
   next(): Buffer | null {
     if (!this.find()) return null;
     this.take();
     return this.bytes.subarray(this.start, this.end);
   }
 
-  /**
-   * Adds `bytes` and hands over each frame that is complete. Returns false if `fault` says why the stream cannot go on.
-   */
+  /** Appends `bytes` and calls `onFrame` for each complete frame. Returns false if `fault` is set. */
   decode(bytes: Uint8Array, onFrame: (body: Buffer) => void): boolean {
     this.push(bytes);
     for (let body = this.next(); body !== null; body = this.next()) onFrame(body);
@@ -103,6 +100,6 @@ export class FrameDecoder {
 }
 
 const lengthBytes = 4;
-/** A frame that comes byte by byte must not need an object for each byte. */
+/** Chunks are merged at this count, so that a frame arriving byte by byte does not need an object per byte. */
 const chunksMax = 64;
 const emptyBuffer = Buffer.alloc(0);

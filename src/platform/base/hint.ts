@@ -1,7 +1,4 @@
-/**
- * A hint says what to try, and has its commands as data. So no program has to find them in the sentence.
- * This code is pure.
- */
+/** Hints, which suggest a fix. They list their commands separately, so that programs need not parse the text. */
 import type { Language, Text } from "../i18n/index.ts";
 
 export interface Hint extends Text {
@@ -36,7 +33,7 @@ export function suggestCommand(command: string): Hint {
   return { en: command, zh: command, commands: [command] };
 }
 
-/** A text that is no hint yet has no commands. */
+/** Converts a plain text to a hint without commands. */
 export function toHint(text: Text | Hint): Hint {
   return { commands: [], ...text };
 }
@@ -44,7 +41,7 @@ export function toHint(text: Text | Hint): Hint {
 /** Returns the hint after `rewrite` has changed each of its commands, also in the text. */
 export function rewriteCommands(hint: Hint, rewrite: (command: string) => string): Hint {
   if (hint.commands.length === 0) return hint;
-  // One command may be the beginning of another.
+  // One command may be a prefix of another.
   const longestFirst = hint.commands.toSorted((a, b) => b.length - a.length);
   const escaped = longestFirst.map((command) => command.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&"));
   const pattern = new RegExp(`(?:${escaped.join("|")})(?![\\w-])`, "g");

@@ -1,4 +1,4 @@
-/** This module holds what every other room needs. Nothing here knows Storm. */
+/** General utilities for all other modules. Nothing here depends on Storm. */
 
 export { askAgain } from "./ask-again.ts";
 export { AssertionFailure, assert, assertNever, must } from "./assert.ts";

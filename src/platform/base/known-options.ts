@@ -1,13 +1,13 @@
-/** Refuses an option that would be ignored. JavaScript and YAML have no types that would catch it. */
+/** Rejects unknown options at run time, because JavaScript and YAML callers have no type checking. */
 
 import { defineError } from "./define-error.ts";
 import { exitCodes } from "./errors.ts";
 import { findNearest } from "./nearest.ts";
 
-/** The compiler keeps such a table equal to the keys of `T`. */
+/** A table that must list exactly the keys of `T`. */
 export type OptionKeys<T> = { readonly [Key in keyof T]-?: true };
 
-/** `owner`: the class or function that has got the options. Throws SL-OPTION-UNKNOWN. */
+/** Throws SL-OPTION-UNKNOWN for an unknown option. `owner` names the class or function that received it. */
 export function requireKnownOptions<T extends object>(owner: string, options: T, known: NoInfer<OptionKeys<T>>): void {
   const unknown = Object.keys(options).find((key) => !Object.hasOwn(known, key));
   if (unknown !== undefined) throw unknownOptionError(owner, unknown, Object.keys(known));

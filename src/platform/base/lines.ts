@@ -1,7 +1,4 @@
-/**
- * Splits at LF and at CRLF, with which Java and most other programs end their lines on Windows.
- * After a last line end comes `""`.
- */
+/** Splits text into lines at LF or CRLF. A trailing newline produces a final empty string. */
 export function splitLines(text: string): string[] {
   return text.split(/\r?\n/);
 }

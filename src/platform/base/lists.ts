@@ -1,7 +1,4 @@
-/**
- * A spread such as `push(...items)` makes one argument of each item, and overflows the stack at about 120,000.
- * These take any number.
- */
+/** Helpers for lists of any length. A spread such as `push(...items)` overflows the stack at about 120,000 items. */
 
 /** Adds the items to the end of the list. */
 export function pushAll<T>(list: T[], items: Iterable<NoInfer<T>>): void {

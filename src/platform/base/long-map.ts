@@ -58,7 +58,7 @@ export class LongMap<V> {
     return slot;
   }
 
-  /** Moves later entries of the run back, so that no tombstones are needed. */
+  /** Moves later entries of the probe sequence back, so that no tombstones are needed. */
   private removeAt(start: number): void {
     const keys = this.keys;
     const values = this.values;

@@ -1,9 +1,6 @@
-/** A misspelt word is answered with the word that was probably meant. */
+/** Finds "did you mean" suggestions for a misspelled word. */
 
-/**
- * The candidate with the smallest edit distance (letters to put in, take out or change; case does not count),
- * if it is at most `distanceMax`; null when none is near enough to be meant.
- */
+/** Returns the candidate with the smallest case-insensitive edit distance, or null if it exceeds `distanceMax`. */
 export function findNearest(input: string, candidates: readonly string[], distanceMax: number): string | null {
   let best: string | null = null;
   let bestDistance = distanceMax + 1;

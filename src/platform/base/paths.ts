@@ -1,7 +1,6 @@
 /**
- * Paths of storm-lab have slashes on every system, such as `D:/labs/words`.
- * Windows understands them, zoo.cfg keeps them, and code may cut and compare a path at `/`.
- * These functions stand in for those of `node:path`. docs/design/code.md says why.
+ * Replacements for `node:path` that use forward slashes on every system, as in `D:/labs/words`. Windows accepts them,
+ * zoo.cfg preserves them, and code can split and compare paths at `/`. docs/design/code.md says why.
  */
 import path from "node:path";
 import { isWindows } from "./shell.ts";
@@ -9,10 +8,7 @@ import { isWindows } from "./shell.ts";
 /** The character between the folders of PATH, and of a Java class path. */
 export const delimiter: string = path.delimiter;
 
-/**
- * Converts a path that comes from the system or the user.
- * Only Windows has others, and its terminals differ in the drive's case.
- */
+/** Normalizes a Windows path: its slashes, and the drive letter's case, which varies between terminals. */
 export function toSlashes(native: string): string {
   return isWindows ? native.replaceAll("\\", "/").replace(/^[a-z]:/, (drive) => drive.toUpperCase()) : native;
 }

@@ -1,10 +1,10 @@
 /** Holds the bytes of a record or a line until their encoding is known. */
 
-/** Bytes without any loss: a text if they are valid UTF-8, which is the usual and the quick case. */
+/** Bytes in a lossless form: a string if they are valid UTF-8, which is the common and fast case. */
 export type Payload = string | Uint8Array;
 
 export function readPayload(bytes: Buffer, from: number, to: number): Payload {
-  // Undefined is UTF-8, on Node's shortest path.
+  // An undefined encoding selects Node's fastest UTF-8 path.
   const text = bytes.toString(undefined, from, to);
   if (!text.includes("\uFFFD")) return text;
   const own = Buffer.from(bytes.subarray(from, to));

@@ -1,4 +1,4 @@
-/** This is the program's one queue. It is bounded: a slow consumer stops its producer instead of filling the memory. */
+/** A bounded FIFO queue, so that a slow consumer stops its producer instead of filling the memory. */
 
 export class BoundedQueue<T> {
   readonly capacity: number;
@@ -21,7 +21,7 @@ export class BoundedQueue<T> {
     return this.#size >= this.capacity;
   }
 
-  /** Returns false and takes nothing when the queue is full. The caller decides what that means. */
+  /** Appends an item. Returns false without adding it if the queue is full. */
   push(item: T): boolean {
     if (this.#size >= this.capacity) return false;
     if (this.#size === this.#items.length) this.#grow();
@@ -30,7 +30,7 @@ export class BoundedQueue<T> {
     return true;
   }
 
-  /** The oldest item; `undefined` when there is none. */
+  /** Removes and returns the oldest item, or undefined if the queue is empty. */
   shift(): T | undefined {
     if (this.#size === 0) return undefined;
     const item = this.#items[this.#head];
@@ -50,7 +50,7 @@ export class BoundedQueue<T> {
     this.#size = 0;
   }
 
-  /** Oldest first. */
+  /** Iterates from the oldest item to the newest. */
   *[Symbol.iterator](): Iterator<T> {
     for (let i = 0; i < this.#size; i++) yield this.#items[(this.#head + i) & (this.#items.length - 1)] as T;
   }

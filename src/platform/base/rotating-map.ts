@@ -5,7 +5,7 @@
 import { LongMap } from "./long-map.ts";
 
 export class RotatingMap<V> {
-  /** Newest first. */
+  /** The buckets, newest first. */
   private readonly buckets: LongMap<V>[];
 
   constructor(bucketCount: number) {
@@ -39,7 +39,7 @@ export class RotatingMap<V> {
     return undefined;
   }
 
-  /** Moves an entry to the newest bucket; false when there is none. */
+  /** Moves an entry to the newest bucket. Returns false if the entry does not exist. */
   renew(hi: number, lo: number): boolean {
     const value = this.take(hi, lo);
     if (value !== undefined) this.set(hi, lo, value);

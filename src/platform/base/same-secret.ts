@@ -2,8 +2,8 @@
 import { timingSafeEqual } from "node:crypto";
 
 /**
- * Returns whether a peer has sent the expected token, password or digest. The time does not show how much of it
- * was right. Both values must be strings, or both bytes. Their lengths may differ.
+ * Returns whether a peer has sent the expected token, password or digest. The timing does not reveal how much of it
+ * matched. Both values must be strings, or both bytes. Their lengths may differ.
  */
 export function isSameSecret<T extends string | Uint8Array>(received: T, expected: T): boolean {
   const a = toBytes(received);
@@ -13,7 +13,7 @@ export function isSameSecret<T extends string | Uint8Array>(received: T, expecte
   return timingSafeEqual(isSameLength ? a : b, b) && isSameLength;
 }
 
-/** UTF-8 would give all lone surrogates the same bytes. */
+/** Avoids UTF-8, which would encode all lone surrogates as the same bytes. */
 function toBytes(secret: string | Uint8Array): Uint8Array {
   return typeof secret === "string" ? Buffer.from(secret, "utf16le") : secret;
 }

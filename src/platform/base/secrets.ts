@@ -1,7 +1,7 @@
 /**
- * Finds secrets, such as passwords, tokens and keys, by their names. This one list serves everything that people read:
- * answers, logs, reports. Keys of Storm's configuration are marked where they are declared, in `src/storm/conf/keys`.
- * A harmless word may be hidden by mistake; a secret must never be shown.
+ * Finds secrets, such as passwords, tokens and keys, by their names. The same rules apply to responses, logs and
+ * reports. Keys of Storm's configuration are marked where they are declared, in `src/storm/conf/keys`. A harmless word
+ * may be hidden by mistake; a secret must never be shown.
  */
 
 /** The text shown in place of a secret; Storm's own logs use it, too. */
@@ -16,26 +16,26 @@ const names =
   "secret|(?<!by)pass(?![a-z])|token(?!iz)|cred(?:s|ential)|cookie|signature|private[._-]?key|access[._-]?key|" +
   "api[._-]?key|auth[\\w.-]*payload|auth(?![\\w.-])|authorization|super(?:acl|digest)";
 const secretName = new RegExp(names, "i");
-/** `a.password`, `"apiToken"`, `--db-password`, `-Dx.trustStorePassword`. JSON within JSON has `\"`. */
+/** Matches keys like `a.password`, `"apiToken"`, `--db-password` and `-Dx.trustStorePassword`. Nested JSON has `\"`. */
 const key = `[\\w.-]*(?:${names})[\\w.-]*`;
 const quoted = `\\\\"(?:[^"\\\\]|\\\\\\\\.)*\\\\"|"(?:[^"\\\\]|\\\\.)*"|'[^']*'`;
 const value = `${quoted}|\\[[^\\]]*\\]|\\{[^}]*\\}|[^,}&\\n]+`;
 const keyWithValue = new RegExp(`((?:^|[^\\w.-])${key}(?:\\\\?["'])?[ \\t]*[:=：＝][ \\t]*)(${value})`, "gim");
 const option = new RegExp(`(\\s--?${key}[ \\t]+)(${quoted}|[^\\s-]\\S*)`, "gi");
-/** A list, a mapping or a text on the lines below its key. */
+/** Matches a secret key whose value is a list, a mapping or a string on the following lines. */
 const block = new RegExp(
   `^([ \\t]*)(["']?${key}["']?[ \\t]*:[ \\t]*[|>]?[+-]?[ \\t]*)$((?:\\n(?:\\1[ \\t]+|\\1- ).*|\\n[ \\t]*$)+)`,
   "gim",
 );
-/** A log may begin in the middle of a key, and still show its end. */
+/** Matches a PEM private key, or just its end, because a log excerpt may start in the middle of one. */
 const privateKey =
   /-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)|^[^-]*-----END [A-Z ]*PRIVATE KEY-----/g;
-/** JSON web tokens; those of GitHub, Amazon and Slack say what they are. */
+/** Matches JSON Web Tokens, and GitHub, AWS and Slack tokens, by their prefixes. */
 const knownToken =
   /\beyJ[\w-]+\.[\w-]+\.[\w-]*|\bgh[pousr]_\w{16,}|\bgithub_pat_\w+|\bA[KS]IA[0-9A-Z]{16}\b|\bxox[a-z]-[\w-]+/g;
 const bearer = /\b(Bearer|Basic)\s+[\w.~+/=-]+/g;
 const digest = /\b(digest:[^:\s"]+:)[^\s",]+/g;
-/** `scheme://user:password@host`: all but the password is told. */
+/** Matches `scheme://user:password@host`, of which only the password is hidden. */
 const inAddress = /(\w+:\/\/[^/\s"':@]*:)[^/\s"']+@/g;
 /** Without a password, the user of a web address is often a token. */
 const inWebAddress = /(\bhttps?:\/\/)[^/\s"':]+@/g;
@@ -44,12 +44,12 @@ export function isSecretName(name: string): boolean {
   return secretName.test(name);
 }
 
-/** A password is the kind of secret that people choose themselves, so it may be a plain number. */
+/** Returns true for a password key. Unlike generated secrets, a password may be a plain number. */
 export function isPasswordName(name: string): boolean {
   return passwordName.test(name);
 }
 
-/** `secrets` are hidden wherever they stand. */
+/** Masks the secrets recognized in `text`, and every occurrence of the values in `secrets`. */
 export function redactSecrets(text: string, secrets: Iterable<string> = []): string {
   let redacted = text;
   for (const secret of secrets) redacted = redacted.replaceAll(secret, hiddenText);
@@ -65,7 +65,7 @@ export function redactSecrets(text: string, secrets: Iterable<string> = []): str
     .replace(option, `$1${hiddenText}`);
 }
 
-/** Shorter values, numbers and YAML's own words occur in many places by chance. */
+/** Shorter values, numbers and YAML keywords are not searched for, because they also occur by chance. */
 const secretLengthMin = 6;
 
 /** Returns the values of a configuration's secret keys: a log may show them without their key. */

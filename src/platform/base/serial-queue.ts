@@ -1,9 +1,9 @@
-/** Runs work one after the other, in the order in which it came. */
+/** Runs asynchronous tasks one at a time, in submission order. */
 
 export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();
 
-  /** The next work begins when this one has ended, successfully or not. */
+  /** Runs `work` after all earlier work has settled. */
   run<T>(work: () => Promise<T>): Promise<T> {
     const done = this.#last.then(work);
     this.#last = done.catch(() => undefined);

@@ -1,10 +1,7 @@
 /** Suggests `--with` in the errors of clients. This code is pure. */
 import { type Hint, suggest } from "./hint.ts";
 
-/**
- * Returns the hint of an error about a server that does not answer.
- * There is none unless storm-lab could start it at this address.
- */
+/** Returns a hint for an unreachable server, but only if storm-lab could start that service at this address. */
 export function suggestService(service: string, usualPort: number, address: string): { readonly hint?: Hint } {
   const own = /^(?:\w+:\/\/(?:.*@)?)?(?:localhost|127\.0\.0\.1)(?::(\d+))?(?:\/\d*)?$/.exec(address);
   if (own === null || Number(own[1] ?? usualPort) !== usualPort) return {};

@@ -8,10 +8,10 @@ export const isWindows = globalThis.process?.platform === "win32";
 /** The shells of this machine: cmd and PowerShell, or those of POSIX. */
 export const shellKind: "windows" | "posix" = isWindows ? "windows" : "posix";
 
-/** The ending of the scripts that the user runs on this machine. */
+/** The file extension of the scripts that the user runs on this machine. */
 export const scriptExtension = isWindows ? ".cmd" : ".sh";
 
-/** The usual name of Python 3 on this machine. The installer of python.org makes no `python3` on Windows. */
+/** The usual name of Python 3 on this machine. The installer of python.org creates no `python3` on Windows. */
 export const pythonProgram = isWindows ? "python" : "python3";
 
 /**
@@ -32,8 +32,8 @@ export function quoteShellArg(arg: string): string {
 }
 
 /**
- * Writes an argument of a command that the user is told to type on this machine. On Windows, cmd and PowerShell both
- * read it: they share double quotes, and a function of PowerShell would split an argument at a comma, and drop `--`.
+ * Quotes an argument for a command that the user will type. On Windows, the result works in both cmd and PowerShell.
+ * Commas and `--` are quoted too, because a PowerShell function would split or drop them.
  */
 export function quoteTypedArg(arg: string): string {
   if (!isWindows) return quoteShellArg(arg);
@@ -47,8 +47,7 @@ export function formatTypedCommand(command: readonly string[], environment: Envi
 }
 
 /**
- * Returns the command that ends a process, as the user types it on this machine. `pid` may be a word.
- * Windows always forces it.
+ * Returns this system's command to kill a process. `pid` may be a placeholder. On Windows, the kill is always forced.
  */
 export function formatKillCommand(pid: number | string, { force = false } = {}): string {
   return isWindows ? `taskkill /F /PID ${pid}` : `kill ${force ? "-9 " : ""}${pid}`;
@@ -107,10 +106,10 @@ export function formatScriptCommand(folder: string, name: string, environment: E
   return joinCommands([formatCdCommand(folder), `.\\${name}`], environment);
 }
 
-/** Returns the command that makes `name` stand for `command` in this terminal. */
+/** Returns the command that defines `name` as an alias for `command` in this terminal. */
 export function formatAliasCommand(name: string, command: readonly string[], environment: Environment): string {
   if (!isWindows) return `alias ${name}=${quoteShellArg(command.join(" "))}`;
-  // A function gets `a,b` as an array.
+  // A PowerShell function receives `a,b` as an array.
   if (isPowerShell(environment))
     return `function ${name} { & ${command.map(quotePowerShellArg).join(" ")} @($args | % { $_ -join ',' }) }`;
   return `doskey ${name}=${command.map(quoteTypedArg).join(" ")} $*`;
@@ -121,7 +120,7 @@ export function joinCommands(commands: readonly string[], environment: Environme
   return commands.join(isWindows && isPowerShell(environment) ? "; " : " && ");
 }
 
-/** Returns the program and arguments that run `line` in a shell. Null means the user's own shell, for a person. */
+/** Returns the program and arguments that run `line` in a shell. Null starts the user's interactive shell. */
 export function buildShellArgv(line: string | null, environment: Environment): [string, ...string[]] {
   if (!isWindows) return line === null ? [environment.SHELL || "/bin/sh", "-i"] : ["sh", "-c", line];
   const shell = isPowerShell(environment) ? "powershell" : "cmd";
@@ -129,9 +128,9 @@ export function buildShellArgv(line: string | null, environment: Environment): [
 }
 
 /**
- * Returns a `.cmd` file that runs `command` with the file's own arguments. cmd reads the file in the console's
- * code page, so a command with other letters than ASCII is read with UTF-8 switched on.
- * That needs a console, so a path below `home`, the user's folder, begins with %USERPROFILE%.
+ * Returns a `.cmd` file that runs `command` and forwards its arguments. cmd reads the file in the console's code page,
+ * so a non-ASCII command switches to UTF-8 first. Because that needs a console, paths under the user's `home` are
+ * written with %USERPROFILE% instead.
  */
 export function formatBatchFile(comment: string, command: readonly string[], home?: string): string {
   const quoted = command.map((arg, index) => {
@@ -152,12 +151,12 @@ export function formatBatchFile(comment: string, command: readonly string[], hom
   return ["@echo off", `rem ${comment}`, ...body, ""].join("\r\n");
 }
 
-/** PowerShell adds a folder of the user's documents to this variable, and cmd does not. Source: about_PSModulePath. */
+/** Detects PowerShell, which adds a folder under the user's Documents to PSModulePath. Source: about_PSModulePath. */
 function isPowerShell({ PSMODULEPATH = "" }: Environment): boolean {
   return /\\(Documents|文档)\\(Windows)?PowerShell\\Modules/i.test(PSMODULEPATH);
 }
 
-/** cmd's own commands take a slash for the beginning of an option. */
+/** Uses backslashes on Windows, because cmd's built-in commands treat a slash as the start of an option. */
 function quoteTypedPath(path: string): string {
   return quoteTypedArg(isWindows ? toBackslashes(path) : path);
 }

@@ -8,7 +8,7 @@
  */
 type TaggedValue = readonly [kind: string, content: unknown];
 
-/** Throws what JSON.parse throws. */
+/** Parses tagged JSON. Throws like `JSON.parse`. */
 export function readTaggedJson(text: string): unknown {
   if (!text.includes('"$"')) return JSON.parse(text);
   return JSON.parse(text, (_key, value: unknown) => {

@@ -30,7 +30,7 @@ export interface TarFile {
   readonly bytes: Uint8Array;
 }
 
-/** What ends an archive. */
+/** The end-of-archive marker: two empty blocks. */
 export const tarEnd: Uint8Array = new Uint8Array(2 * blockBytes);
 
 export async function* writeTar(entries: Iterable<TarEntry> | AsyncIterable<TarEntry>): AsyncGenerator<Uint8Array> {
@@ -48,20 +48,17 @@ export function toTarContent(text: string): TarContent {
   return { kind: "file", size: bytes.length, bytes: () => [bytes] };
 }
 
-/** One file of an archive, as a whole. */
+/** Encodes one file with its header and padding. */
 export function encodeTarEntry({ path, isExecutable, bytes }: TarFile): Uint8Array {
   const content = { kind: "file", size: bytes.length, bytes: () => [bytes] } as const;
   const padding = new Uint8Array(paddingBytes(bytes.length));
   return Buffer.concat([encodeHeader({ path, mode: isExecutable ? 0o755 : 0o644, content }), bytes, padding]);
 }
 
-/**
- * Returns null if this is not an archive of plain files, or it was cut off or changed.
- * `skipsOthers`: folders, links and the like are left out.
- */
+/** Returns null if the archive is corrupt or truncated, or has non-file entries and `skipsOthers` is false. */
 export function readTar(archive: Uint8Array, skipsOthers = false): TarFile[] | null {
   const files: TarFile[] = [];
-  /** A long name stands in an entry of its own, before its file. */
+  /** A long name is stored in a separate entry before its file. */
   let longPath: string | undefined;
   for (let at = 0; at + blockBytes <= archive.length; ) {
     const block = Buffer.from(archive.subarray(at, at + blockBytes));
@@ -103,7 +100,7 @@ export async function* readTarStream(
     entry.on("end", () => complete.push({ path, mode, content: toContent(entry, path, chunks, select) }));
     entry.on("data", (chunk) => chunks.push(chunk));
   };
-  // The parser calls back, and throws, within `write` and `end`.
+  // The parser invokes its callbacks, and throws, synchronously from `write` and `end`.
   const parser = new Parser({ strict: true, onReadEntry });
   for await (const { buffer, byteOffset, byteLength } of archive) {
     signal?.throwIfAborted();
@@ -140,7 +137,7 @@ function encodeHeader({ path, mode, content }: TarEntry): Uint8Array {
     size: content.kind === "file" ? content.size : 0,
     ...{ mode, linkpath, uid: 0, gid: 0, mtime: new Date(0) },
   }).encode(block);
-  // The package cuts what is too long. `needPax` cannot show that, since each name that is not ASCII sets it, too.
+  // The package truncates long fields silently. `needPax` cannot detect this, because non-ASCII names also set it.
   const written = new Header(block);
   if (written.path?.replace(/\/$/, "") !== path || written.linkpath !== linkpath)
     throw new RangeError(`${path} is too long for the tar format`);

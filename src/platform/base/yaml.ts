@@ -1,4 +1,4 @@
-/** The adapter of the package `yaml`: the parts that storm-lab uses. */
+/** Re-exports the parts of the `yaml` package that storm-lab uses. */
 export {
   Document,
   isMap,

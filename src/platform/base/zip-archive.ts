@@ -1,6 +1,6 @@
 /**
- * The format of zip archives and jars: finds their files, reads them, and writes archives.
- * Only this file knows the records. Source: PKWARE's APPNOTE, 4.3 and 4.5.3.
+ * The format of zip archives and jars: finds their files, reads them, and writes archives. Only this file depends on
+ * the record layout. Source: PKWARE's APPNOTE, 4.3 and 4.5.3.
  */
 
 import { constants, crc32, inflateRawSync } from "node:zlib";
@@ -16,9 +16,9 @@ const records = {
 } as const;
 const methods = { stored: 0, deflated: 8 } as const;
 const flags = { encrypted: 0x1, utf8: 0x800 } as const;
-/** Names, extra fields and comments are at most this long, and the end record counts at most so many files. */
+/** The limit for the length of names, extra fields and comments, and for the end record's file count. */
 const uint16Max = 0xffff;
-/** A size or an offset with this value stands in the Zip64 extra field instead. */
+/** A size or an offset with this value is stored in the Zip64 extra field instead. */
 const inZip64 = 0xffffffff;
 const zip64ExtraId = 1;
 /** Version 2.0 of the format has DEFLATE and folders. Version 4.5 has Zip64. */
@@ -29,12 +29,12 @@ const folderMode = 0o40755;
 /** 1980-01-01, the first day that the format can name. A fixed date gives the same bytes for the same files. */
 const firstDay = 0x21 << 16;
 
-/** The end of an archive tells where its directory is. So many bytes always hold that. */
+/** The number of trailing bytes that always include the location of the central directory. */
 export const zipTailBytes = records.end64.bytes + records.locator.bytes + records.end.bytes + uint16Max;
-/** The header before the data of a file is at most so long. */
+/** The maximum size of a local file header. */
 export const zipHeaderBytesMax = records.local.bytes + 2 * uint16Max;
 
-/** What an archive says about the content of a file. */
+/** The metadata of a file in an archive. */
 interface Description {
   readonly method: number;
   /** The date and the time, as MS-DOS writes them. */
@@ -49,16 +49,16 @@ export interface ZipEntry extends Description {
   readonly name: string;
   readonly isEncrypted: boolean;
   readonly packedSize: number;
-  /** Where its header begins, in bytes from the start of the file that holds the archive. */
+  /** The offset of the entry's local header, from the start of the file that contains the archive. */
   readonly offset: number;
 }
 
-/** A file as an archive holds it. */
+/** A file's metadata and its stored, possibly compressed, bytes. */
 export interface PackedFile extends Description {
   readonly data: Uint8Array;
 }
 
-/** A place where the directory may be. `shift` is added to the offsets in it. */
+/** A candidate location of the central directory. `shift` is added to its offsets. */
 export interface DirectoryPlace {
   readonly from: number;
   readonly to: number;
@@ -66,9 +66,9 @@ export interface DirectoryPlace {
 }
 
 /**
- * Returns the places to try, or null if this is no zip archive. `tail`: the last `zipTailBytes` of a file of
- * `size` bytes. There can be two places, because a program may stand before the archive.
- * Offsets then count from the start of the archive or of the file.
+ * Returns candidate locations of the central directory, or null if this is not a zip archive. `tail` is the last
+ * `zipTailBytes` of a file of `size` bytes. If a program is prepended to the archive, there are two candidates, because
+ * offsets may be relative to the archive or to the file.
  */
 export function locateZipDirectory(tail: Buffer, size: number): DirectoryPlace[] | null {
   const signature = Buffer.alloc(4);
@@ -85,7 +85,7 @@ export function locateZipDirectory(tail: Buffer, size: number): DirectoryPlace[]
     .map((from) => ({ from, to: from + bytes, shift: from - offset }));
 }
 
-/** Returns the entries in the order of the directory, or null if these bytes are no directory. */
+/** Returns the entries in the order of the directory, or null if these bytes are not a central directory. */
 export function parseZipDirectory(directory: Buffer, shift: number): ZipEntry[] | null {
   const entries: ZipEntry[] = [];
   let at = 0;
@@ -112,7 +112,7 @@ export function parseZipDirectory(directory: Buffer, shift: number): ZipEntry[] 
   return entries.length === 0 && directory.length > 0 ? null : entries;
 }
 
-/** Replaces each value that stands in the Zip64 extra field. */
+/** Replaces each placeholder value with the real value from the Zip64 extra field. */
 function widen(values: readonly number[], extra: Buffer): number[] {
   let at = 0;
   while (at + 4 <= extra.length && extra.readUInt16LE(at) !== zip64ExtraId) at += 4 + extra.readUInt16LE(at + 2);
@@ -134,7 +134,7 @@ export function listZipEntries(archive: Uint8Array): ZipEntry[] | null {
   return null;
 }
 
-/** Returns true if the bytes begin as an archive does. They may still be cut off. */
+/** Returns true if the bytes start with a zip signature. The archive may still be truncated. */
 export function beginsAsZip(bytes: Uint8Array): boolean {
   return isRecord(toBuffer(bytes), 0, "local");
 }
@@ -167,8 +167,8 @@ export function readZipEntry(archive: Uint8Array, entry: ZipEntry, bytesMax: num
 }
 
 /**
- * Returns what the first `packedBytes` of a file unpack to. `bytes` begins with the file's header.
- * Throws an Error if it is broken.
+ * Decompresses the first `packedBytes` of a file. `bytes` begins with the file's header. Throws an Error if it is
+ * broken.
  */
 export function readZipEntryStart(bytes: Buffer, { method }: ZipEntry, packedBytes: number): Buffer {
   const data = skipZipHeader(bytes, 0).subarray(0, packedBytes);
@@ -192,7 +192,7 @@ export function packFile(content: Uint8Array, deflated?: Uint8Array): PackedFile
   };
 }
 
-/** `files`: by path, in this order. Throws a RangeError if the archive would have 4 GB or more. */
+/** Encodes `files`, keyed by path, in order. Throws a RangeError if the archive would have 4 GB or more. */
 export function encodeZip(files: ReadonlyMap<string, PackedFile>): Buffer<ArrayBuffer> {
   const parts: Uint8Array[] = [];
   const directory: Uint8Array[] = [];
@@ -256,7 +256,7 @@ function toBuffer({ buffer, byteOffset, byteLength }: Uint8Array): Buffer {
   return Buffer.from(buffer, byteOffset, byteLength);
 }
 
-/** Windows writes names in its own code page. */
+/** Decodes a file name, which Windows may have written in its local code page. */
 function decodeName(directory: Buffer, start: number, end: number): string {
   const name = directory.toString("utf8", start, end);
   return name.includes("\ufffd") ? decodeText(directory.subarray(start, end)) : name;

@@ -1,6 +1,6 @@
 /**
- * A text for people has all languages side by side. It is written inline, or as a template in a catalogue.
- * In a template, `{name}` stands for a value, and `{name|noun}` for a number with an English noun: 1 slot, 2 slots.
+ * A user-facing message contains all its translations. It is written inline, or as a template in a catalogue. In a
+ * template, `{name}` stands for a value, and `{name|noun}` for a number with an English noun: 1 slot, 2 slots.
  * `{name|entry|entries}` gives both forms. A missing translation and a missing value are type errors.
  */
 import type { Language } from "./language.ts";
@@ -21,10 +21,7 @@ export type ValueArgs<Template extends Text> = [Placeholders<Template[Language]>
   ? [values?: Readonly<Record<string, never>>]
   : [values: TextValues<Template>];
 
-/**
- * The keys of the templates that need no other values than `Names`.
- * This is the type of a key that a table or a parameter holds.
- */
+/** The keys of the templates whose placeholders are all in `Names`. Use it for keys in tables and parameters. */
 export type TextKey<Texts extends Catalogue, Names extends string = never> = {
   [Key in keyof Texts]: Placeholders<Texts[Key][Language]> extends Names ? Key : never;
 }[keyof Texts];
@@ -56,14 +53,14 @@ export function fillStoredText(template: Text, values: Values): Text {
   return { en: fill(template, values, "en"), zh: fill(template, values, "zh") };
 }
 
-/** Returns the text in this language, or the only one that there is. */
+/** Returns the translation for `language`. A plain string is returned unchanged. */
 export function localize(language: Language, text: string | Text): string {
   return typeof text === "string" ? text : text[language];
 }
 
 type Values = Readonly<Record<string, TextValue>>;
 
-/** The compiler cannot read a template of the type `string`. It then asks for a value whose name says so. */
+/** The placeholder names of a template. A non-literal `string` yields a name that explains the mistake. */
 type Placeholders<Template extends string> = string extends Template
   ? "the template must be one literal, in a catalogue that is written as const"
   : ListNames<Template>;

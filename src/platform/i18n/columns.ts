@@ -42,7 +42,7 @@ export function truncateLine(line: string, columns: number): string {
   return kept;
 }
 
-/** Fills a text with spaces until it takes so many columns. */
+/** Pads a text with spaces to a width of `columns` terminal cells. */
 export function padEnd(text: string, columns = 0): string {
   return text + " ".repeat(Math.max(0, columns - displayWidth(text)));
 }

@@ -1,4 +1,4 @@
-/** Chooses the language that people read, keeps texts in all languages, and measures them on a terminal. */
+/** Selects the user's language, translates messages, and measures their width on a terminal. */
 export {
   type Catalogue,
   createTranslator,

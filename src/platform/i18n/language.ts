@@ -1,4 +1,4 @@
-/** Finds out which language the person at the terminal reads. */
+/** Detects the user's language. */
 
 export const languages = ["en", "zh"] as const;
 

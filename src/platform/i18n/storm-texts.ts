@@ -1,7 +1,4 @@
-/**
- * Makes texts from the data in the answers of nimbus and of the REST API.
- * Storm's own fields stay English, as its clients expect. Pure.
- */
+/** Localizes data from nimbus and REST API responses. Storm's own fields stay in English, as its clients expect. */
 import { fillText, type Text } from "./catalogue.ts";
 
 /**
@@ -19,8 +16,8 @@ export interface SchedulingDetail extends Text {
 export const fullyScheduled: Text = { en: "Fully Scheduled", zh: "已全部调度" };
 
 /**
- * Returns a topology's whole scheduling status.
- * Apache's nimbus sends no `detail`, so its other statuses stay in its own words.
+ * Returns a topology's whole scheduling status. Apache's nimbus sends no `detail`, so its other statuses are not
+ * translated.
  */
 export function describeScheduling(status: string | null | undefined, detail: SchedulingDetail | undefined): Text {
   if (detail === undefined)
@@ -54,7 +51,7 @@ export function describeUptime(seconds: number): Text {
   return { en: en.join(" "), zh: zh.join(" ") };
 }
 
-/** An error counts as a present problem for this long. */
+/** An error counts as a current problem for this long. */
 export const freshErrorSecs = 600;
 
 /** Says how long ago something was, in its largest unit: `31m ago`. */
@@ -63,7 +60,7 @@ export function describeAge(seconds: number): Text {
   return { en: `${en.split(" ")[0]} ago`, zh: `${zh.split(" ", 2).join(" ")}前` };
 }
 
-/** Storm names a window of its statistics by its seconds, or `:all-time`. */
+/** Describes a statistics window, which Storm identifies by its length in seconds, or as `:all-time`. */
 export function describeWindow(window: string): Text {
   return window === ":all-time" ? { en: "All time", zh: "全部时间" } : describeUptime(Number(window));
 }

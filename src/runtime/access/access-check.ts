@@ -1,6 +1,5 @@
 /**
- * Decides whether an address is on the allow list.
- * It follows changes of the list, and of the addresses that its names stand for.
+ * Checks addresses against the allow list, tracking changes to the list and to the addresses that its names resolve to.
  */
 import { parseSubnet } from "../real/subnet.ts";
 import type { Runtime } from "../runtime.ts";
@@ -8,8 +7,8 @@ import { type AllowList, listAllowedSources, type ServiceName } from "./allow-li
 
 export interface AllowListSource {
   /**
-   * Returns the present list; the same object while nothing changes.
-   * It is called for each connection from another machine.
+   * Returns the current list, as the same object while nothing changes. It is called for each connection from another
+   * machine.
    */
   read(): AllowList;
   /**
@@ -24,18 +23,17 @@ interface ResolvedName {
   matchers: readonly Matcher[];
   /** When the last lookup began, on the monotonic clock. */
   startedMs: number;
-  /** Null means that no lookup runs. */
+  /** The lookup in progress, or null. */
   lookup: Promise<void> | null;
 }
 
-/** However many unknown addresses connect, each name costs the resolver one query in this time. */
+/** The minimum interval between lookups of one name, no matter how many unknown addresses connect. */
 const lookupIntervalMs = 2000;
 /**
- * Any connection has older addresses looked up again, so that an address which a host has given up
- * does not stay allowed.
+ * Cached addresses are refreshed after this time, so that an address that a host no longer has does not stay allowed.
  */
 const addressAgeMaxMs = 60_000;
-/** A connection waits this long for the resolver. Clients try again, and the lookup goes on meanwhile. */
+/** How long a connection waits for DNS. After that, the lookup continues so that the client's retry can succeed. */
 const lookupTimeoutMs = 3000;
 
 export class AccessCheck {
@@ -55,7 +53,7 @@ export class AccessCheck {
   }
 
   /**
-   * Returns a promise only if the answer depends on a lookup. It settles within `lookupTimeoutMs`, and never rejects.
+   * Returns a promise only if the result depends on a lookup. It settles within `lookupTimeoutMs`, and never rejects.
    */
   isAllowed(address: string, service: ServiceName | undefined, isForHostsOnly = false): boolean | Promise<boolean> {
     const list = this.#readList();
@@ -99,8 +97,8 @@ export class AccessCheck {
   }
 
   /**
-   * Begins a lookup if the last one is older than `ageMaxMs`. Returns the lookup that runs.
-   * Returns null if none does, or this is no name.
+   * Starts a lookup if the last is older than `ageMaxMs`. Returns the lookup in progress, or null (also for an
+   * address).
    */
   #refresh(name: string, ageMaxMs: number): Promise<void> | null {
     const resolved = this.#names.get(name);
@@ -109,7 +107,7 @@ export class AccessCheck {
     if (resolved.lookup !== null || nowMs - resolved.startedMs < ageMaxMs) return resolved.lookup;
     resolved.startedMs = nowMs;
     resolved.lookup = this.#source.resolve(name).then((addresses) => {
-      // The cluster must go on while its resolver is away.
+      // Keep the old addresses if the lookup fails, so that the cluster survives a DNS outage.
       if (addresses.length > 0) resolved.matchers = addresses.flatMap((address) => parseSubnet(address) ?? []);
       resolved.lookup = null;
     });

@@ -3,7 +3,7 @@
  * and every process of the cluster reads it. This code is pure.
  */
 
-/** The parts of a cluster that can be opened one by one. The ports between its own processes belong to none of them. */
+/** The services that can be allowed individually. The cluster's internal ports belong to none of them. */
 export const serviceNames = ["ui", "logs", "drpc", "metrics", "zookeeper", "nimbus", "supervisor"] as const;
 export type ServiceName = (typeof serviceNames)[number];
 
@@ -28,17 +28,17 @@ export interface AllowList {
  */
 export const gatewayName = "_gateway";
 
-/** `folder`: that of the cluster. */
+/** Returns the path of allow.json in the cluster's `folder`. */
 export function getAllowListPath(folder: string): string {
   return `${folder}/conf/allow.json`;
 }
 
-/** Returns the text of the file. */
+/** Returns the content of allow.json. */
 export function formatAllowList(list: AllowList): string {
   return `${JSON.stringify(list, null, 2)}\n`;
 }
 
-/** Returns null when the text is no allow list. */
+/** Returns null when the text is not a valid allow list. */
 export function parseAllowList(text: string): AllowList | null {
   try {
     const list = JSON.parse(text) as AllowList;

@@ -1,4 +1,4 @@
-/** The sentences about a refused connection: one for the client, and one for the cluster's log. This code is pure. */
+/** The messages for a refused connection: one for the client, and one for the cluster's log. This code is pure. */
 
 import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -8,16 +8,16 @@ export interface Refusal {
   readonly cluster: string;
   /** The client's address, as the cluster has seen it. */
   readonly address: string;
-  /** If it is absent, the port is one between the cluster's own processes. */
+  /** Absent for the cluster's internal ports. */
   readonly service?: ServiceName | undefined;
 }
 
-/** Returns what the owner types to let that address in. */
+/** Returns the command with which the cluster's owner can allow the refused address. */
 export function formatAllowCommand({ cluster, address, service }: Refusal): string {
   return `storm-lab allow ${address}${service === undefined ? "" : ` --service ${service}`} --cluster ${cluster}`;
 }
 
-/** Protocols for programs carry the English text. */
+/** Returns the message for the refused client. Machine-to-machine protocols send the English text. */
 export function describeRefusal(refusal: Refusal): Text {
   const { cluster, address } = refusal;
   const command = formatAllowCommand(refusal);
@@ -69,13 +69,15 @@ export const notAllowedError = defineError({
   },
 });
 
-/** Java workers write the same line, and the doctor reads it. */
+/** Formats the log line for a refusal. Java workers write the same line, and the doctor parses it. */
 export function formatRefusalLine(address: string, port: number, service: ServiceName | undefined): string {
   const target = service === undefined ? `port ${port}` : `port ${port} (${service})`;
   return `Refused a connection from ${address} to ${target}: the address is not on the cluster's allow list`;
 }
 
-/** The doctor does not read this line, since its advice, `storm-lab allow`, would not help. */
+/**
+ * Formats the refusal for a hosts-only port. The doctor ignores this line, because `storm-lab allow` would not help.
+ */
 export function formatHostsOnlyLine(address: string, port: number): string {
   return `Closed a connection from ${address} to port ${port}: only the cluster's own hosts may use it`;
 }

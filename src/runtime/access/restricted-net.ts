@@ -1,6 +1,6 @@
 /**
- * The one place where a cluster's ports are closed to strangers.
- * Each connection is checked when it is accepted, before its server sees it. See docs/design/security.md.
+ * Enforces the allow list on all of a cluster's ports. Each connection is checked when it is accepted, before its
+ * server sees it. See docs/design/security.md.
  */
 import { isLoopback, normalizeAddress } from "../addresses.ts";
 import type { ListenOptions, Net, Runtime, Socket } from "../runtime.ts";
@@ -9,13 +9,13 @@ import { formatHostsOnlyLine, formatRefusalLine } from "./refusal.ts";
 
 type RestrictedRuntime = Pick<Runtime, "clock" | "log" | "net" | "timers">;
 
-/** So many connections may wait for a lookup, and as many for an explanation. Further ones are closed at once. */
+/** The limit on connections waiting for DNS, and on those waiting for a refusal message. Any more are closed. */
 const heldSocketsMax = 64;
-/** A refused client has this long to send its request and to read the answer. */
+/** A refused client has this long to send its request and to read the response. */
 const explanationTimeoutMs = 2000;
-/** A server needs no more of a request to say why it refuses. */
+/** The maximum number of request bytes read before a refusal is sent. */
 const requestBytesMax = 1024;
-/** In each period the log names an address and port once, and has at most `linesMax` such lines. */
+/** In each period, every address and port is logged only once, and at most `linesMax` refusals are logged. */
 const logPeriodMs = 60_000;
 const linesMax = 20;
 
@@ -57,7 +57,7 @@ class ConnectionFilter {
 
   check(socket: Socket, options: ListenOptions, accept: (socket: Socket) => void): void {
     const address = toPlainAddress(socket.remoteAddress);
-    // A program of this machine that calls one of its addresses comes from that address.
+    // A local program that connects to one of this machine's addresses uses it as its source address too.
     const isOwn = isLoopback(address) || address === toPlainAddress(socket.localAddress);
     // A socket that was reset before it was accepted has no address.
     const decision =
@@ -86,8 +86,8 @@ class ConnectionFilter {
     const timer = this.#runtime.timers.after(explanationTimeoutMs, () => socket.destroy());
     let request: Buffer | null = Buffer.alloc(0);
     socket.handle({
-      // The rest of the request is read and dropped, since closing with unread bytes would reset the connection
-      // and lose the answer.
+      // The rest of the request is read and dropped, since closing with unread bytes would reset the connection and
+      // lose the response.
       data: (bytes) => {
         if (request === null) return;
         request = Buffer.concat([request, bytes.subarray(0, requestBytesMax - request.length)]);

@@ -26,7 +26,7 @@ type Message =
   | { readonly stormLab: "result"; readonly id: number; readonly value: unknown }
   | { readonly stormLab: "error"; readonly id: number; readonly thrown: Thrown };
 
-/** One end of a channel. `Remote` has the methods of the other end, and `Local` those of this one. */
+/** One end of a channel. `Remote` has the methods of the other end, and `Local` the methods of this end. */
 export class Channel<Remote, Local extends object> {
   /** A call rejects with what the method throws, or with the reason of `close`. It has no time limit of its own. */
   readonly call = createProxy<Calls<Remote>>((method, args) => this.#call(method, args));
@@ -43,8 +43,8 @@ export class Channel<Remote, Local extends object> {
   }
 
   /**
-   * Begins to receive calls, events and results. `onError` gets what the handler of an event throws.
-   * By default that is uncaught.
+   * Starts receiving calls, events and results. `onError` receives errors from event handlers; by default they are
+   * uncaught.
    */
   listen(handlers: Local, onError: (thrown: unknown) => void = rethrow): void {
     this.#port.onMessage((received) => {
@@ -64,12 +64,12 @@ export class Channel<Remote, Local extends object> {
     });
   }
 
-  /** Rejects the calls that wait now. Their results are dropped. */
+  /** Rejects all pending calls, and drops their results if they arrive later. */
   rejectCalls(reason: unknown): void {
     for (const id of this.#pending.keys()) this.#takePending(id)?.reject(reason);
   }
 
-  /** Rejects the calls that wait, and all later ones. Events that are on their way still arrive. */
+  /** Rejects all pending and future calls. Events that are in flight are still delivered. */
   close(reason: unknown): void {
     this.#closed ??= { reason };
     this.rejectCalls(reason);
@@ -87,7 +87,7 @@ export class Channel<Remote, Local extends object> {
   #answer(handlers: Local, message: Extract<Message, { stormLab: "call" }>): void {
     const { id } = message;
     const sendError = (thrown: unknown): void => {
-      // The copy of a system's error has no code, so a full disk is recognised here.
+      // Detect a full disk here, because a system error loses its code when it is copied to the other end.
       const error = isStormLabError(thrown) ? thrown : (toShortageError(thrown) ?? thrown);
       this.#send({ stormLab: "error", id, thrown: thrownToData(error) });
     };
@@ -105,7 +105,7 @@ export class Channel<Remote, Local extends object> {
   }
 }
 
-/** Sends each event to all that `listPorts` returns at that moment. */
+/** Creates a notifier that broadcasts each event to the ports that `listPorts` currently returns. */
 export function createNotifier<Remote>(listPorts: () => Iterable<Pick<ParentChannel, "send">>): Notifier<Remote> {
   return createProxy((method, args) => {
     for (const port of listPorts()) port.send({ stormLab: "event", method, args } satisfies Message);
@@ -120,7 +120,7 @@ function createProxy<Methods extends object>(send: (method: string, args: readon
   return new Proxy({} as Methods, { get });
 }
 
-/** A result that is no promise leaves at once, before other code can block this thread. */
+/** Calls a handler. A synchronous result is sent immediately, before other code can block this thread. */
 function invoke(
   handlers: object,
   { method, args }: Extract<Message, { method: string }>,

@@ -1,13 +1,13 @@
-/** Starts a child with a typed channel. A scope owns the child, and calls reject when the child has ended. */
+/** Starts a child with a typed channel. A scope owns the child, and calls reject when the child has exited. */
 import type { Child, ExitStatus, Runtime, SpawnOptions } from "../runtime.ts";
 import type { Scope } from "../scope.ts";
 import type { Thread, ThreadEnd, ThreadOptions } from "../threads.ts";
 import { Channel } from "./channel.ts";
 
 interface ChannelOptions<Local, End> {
-  /** They get the child's events and calls. */
+  /** The handlers for the child's events and calls. */
   readonly handlers: Local;
-  /** Returns the error with which calls reject after the child's end. Default: a plain error. */
+  /** Returns the error with which calls reject after the child has exited. Default: a plain error. */
   readonly toExitError?: (end: End) => Error;
 }
 
@@ -22,8 +22,8 @@ export interface ThreadChannel<Remote, Local extends object> {
 }
 
 /**
- * Starts storm-lab with `args`. When the scope closes, it kills the process and waits for its end.
- * Throws SL-PROCESS-SPAWN.
+ * Starts storm-lab with `args`. When the scope closes, it kills the process and waits for it to exit. Throws
+ * SL-PROCESS-SPAWN.
  */
 export async function spawnChild<Remote, Local extends object>(
   { processes }: Runtime,
@@ -44,8 +44,8 @@ export async function spawnChild<Remote, Local extends object>(
 }
 
 /**
- * When the scope closes, it kills the thread. It does not wait, since a thread in a native call ends only after
- * that call. So calls reject at once then, and no further event arrives.
+ * Starts a thread that is killed when the scope closes. Closing rejects calls and stops events immediately, but does
+ * not wait, because a thread in a native call exits only when that call returns.
  */
 export function startThread<Remote, Local extends object>(
   { threads }: Runtime,

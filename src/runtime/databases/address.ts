@@ -1,4 +1,4 @@
-/** A database is named by a text; this reads where the database is from it. */
+/** Parses database addresses, such as `sqlite:/folder/file.db` and `redis://host:port/0`. */
 
 import { isAbsolute, toSlashes } from "../../platform/base/paths.ts";
 import { databaseAddressError, redisPort } from "./errors.ts";
@@ -8,7 +8,7 @@ export type DatabaseAddress = SqliteAddress | RedisAddress;
 export interface SqliteAddress {
   readonly kind: "sqlite";
   readonly path: string;
-  /** For errors and logs. */
+  /** The address as shown in errors and logs. */
   readonly shown: string;
 }
 
@@ -18,11 +18,11 @@ export interface RedisAddress {
   readonly port: number;
   readonly user: string | undefined;
   readonly password: string | undefined;
-  /** Which of the server's numbered databases. */
+  /** The Redis database number. */
   readonly index: number;
   /** True means that the address ends in `?eviction=allow`, so states may be kept on a server that evicts keys. */
   readonly allowsEviction: boolean;
-  /** For errors and logs: without the password. */
+  /** The address as shown in errors and logs, without the password. */
   readonly shown: string;
 }
 

@@ -1,4 +1,4 @@
-/** The errors that a database can cause, in words for people. */
+/** The user-facing errors of databases. */
 
 import {
   defineError,
@@ -10,13 +10,10 @@ import {
 } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
-/**
- * How long a call waits for a database that is away or held:
- * less than a tuple's timeout, more than a restart of a server.
- */
+/** How long a call waits for an unreachable or locked database: under a tuple's timeout, but enough for a restart. */
 export const databaseTimeoutMs = 10_000;
 
-/** The port of an address that names none. */
+/** The default Redis port. */
 export const redisPort = 6379;
 
 export const databaseAddressError = defineError({
@@ -53,7 +50,7 @@ const databaseAwayError = defineError({
   retriable: true,
 });
 
-/** `cause`: what the last attempt came to. */
+/** `cause` is the error of the last attempt. */
 export function databaseUnreachableError(shown: string, cause: unknown): StormLabError {
   const seconds = databaseTimeoutMs / 1000;
   return databaseAwayError({
@@ -151,7 +148,7 @@ export function databaseFenceRefusedError(shown: string, cause: unknown): StormL
   });
 }
 
-/** For an address from a topology's conf, in which the password is hidden. */
+/** The error for an address from a topology's conf, where the password has been masked. */
 export function unknownPasswordError(shown: string): StormLabError {
   return databaseCommandError({
     what: {

@@ -10,15 +10,15 @@ export interface Endpoint {
   readonly password?: string | undefined;
 }
 
-/** True means that a program's `address` stands for `server`: it is that server's, or `usualPort` on loopback. */
+/** Returns true if `address` refers to `server`, either directly or as `usualPort` on loopback. */
 export function isAddressOf(address: Endpoint, usualPort: number, server?: Endpoint): boolean {
   const format = ({ host, port }: Endpoint) => `${host.toLowerCase().replace(/^127\.0\.0\.1$/, "localhost")}:${port}`;
   return [`localhost:${usualPort}`, server && format(server)].includes(format(address));
 }
 
 /**
- * Returns the address of a database with the host and port of `server`, if it stands for that Redis. It also gets the
- * server's login, unless it has a password of its own. Any other address stays as it is.
+ * Rewrites a Redis address that refers to `server` with that server's host and port, and with its credentials unless
+ * the address has a password. Other addresses are returned unchanged.
  */
 export function redirectRedis(address: string, server: Endpoint | undefined): string {
   if (server === undefined) return address;

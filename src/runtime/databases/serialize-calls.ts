@@ -1,11 +1,9 @@
-/** Every kind of database answers one call at a time, in the order in which it was called. */
+/** Makes a database execute calls one at a time, in order. */
 
 import type { Database } from "../runtime.ts";
 import { databaseClosedError } from "./errors.ts";
 
-/**
- * Wraps a `database` so that it gets one call at a time, no empty calls, and none after `close`, which it gets once.
- */
+/** Wraps `database` to serialize calls, skip empty calls, reject calls after `close`, and close it only once. */
 export function serializeCalls(database: Database): Database {
   let last: Promise<unknown> = Promise.resolve();
   let closed: Promise<void> | null = null;

@@ -1,6 +1,6 @@
 /**
- * The fault plan says which nodes a cluster has and which network faults lie between them.
- * It is a small file that every process of the cluster reads. This code is pure.
+ * The fault plan lists a cluster's nodes and the network faults between them. It is a small file that every process of
+ * the cluster reads. This code is pure.
  */
 
 export interface FaultPlan {
@@ -18,13 +18,13 @@ export interface FaultNode {
   readonly places: readonly string[];
 }
 
-/** A fault lies between each node of `a` and each node of `b`, in both directions. */
+/** A fault that applies between each node of `a` and each node of `b`, in both directions. */
 export interface NetworkFault {
   readonly id: number;
   readonly kind: "partition" | "delay";
   readonly a: readonly string[];
   readonly b: readonly string[];
-  /** How much later bytes arrive, in each direction. Only for `delay`. */
+  /** The added latency in each direction, for a `delay` fault. */
   readonly delayMs: number;
 }
 
@@ -44,7 +44,7 @@ export function parseFaultPlan(text: string): FaultPlan {
   return plan;
 }
 
-/** Returns the node that listens there, or null when it is no node of the cluster. */
+/** Returns the cluster node that listens at this host and port, or null. */
 export function findNode({ nodes }: FaultPlan, host: string, port: number): string | null {
   const endpoint = `${host}:${port}`;
   return nodes.find(({ hosts, places }) => places.includes(endpoint) || hosts.includes(host))?.name ?? null;

@@ -1,7 +1,4 @@
-/**
- * This wraps the network of a process so that partitions and delays can be put between nodes on one machine,
- * where no cable can be pulled. Everything else of the Runtime stays as it is.
- */
+/** Wraps a process's network to inject partitions and delays between nodes, even on a single machine. */
 import { pause } from "../pause.ts";
 import { type Links, type Net, NetError, type PushLink, type RequestLink, type Timers } from "../runtime.ts";
 import { GatedPushLink } from "./gated-link.ts";
@@ -38,7 +35,7 @@ export function createFaultyLinks(links: Links, gates: Gates, timers: Timers, no
   };
 }
 
-/** A question waits for the gate as long as its asker does; with a delay, question and answer take longer. */
+/** Applies faults to a request link. A partition holds a request until its timeout; a delay slows both directions. */
 function createGatedRequestLink(link: RequestLink, gate: Gate, timers: Timers, nowMs: () => number): RequestLink {
   return {
     call: async (question, timeoutMs) => {
@@ -55,7 +52,7 @@ function createGatedRequestLink(link: RequestLink, gate: Gate, timers: Timers, n
   };
 }
 
-/** Waits while the network is cut. Nothing answers then, so it rejects with ETIMEDOUT, not with a refusal. */
+/** Waits for a partition to heal. Like a real partition, it fails with ETIMEDOUT and not with a refused connection. */
 function waitUntilOpen(gate: Gate, timers: Timers, timeoutMs: number, endpoint: string): Promise<void> {
   if (!gate.state.cut) return Promise.resolve();
   return new Promise((resolve, reject) => {

@@ -1,8 +1,11 @@
-/** A push link behind a gate: frames wait while the gate is cut, and arrive later, in order, while it delays. */
+/**
+ * Applies network faults to a push link: frames are held during a partition, and delivered late but in order during a
+ * delay.
+ */
 import type { PushLink, Timer, Timers } from "../runtime.ts";
 import type { Gate } from "./gates.ts";
 
-/** How many frames may be on their way through a delay; ZeroMQ would hold as many. */
+/** The maximum number of delayed frames in flight, which matches ZeroMQ's queue size. */
 const framesMax = 16;
 
 interface Frame {

@@ -1,7 +1,6 @@
 /**
- * A connection behind a gate. While the gate is cut, the bytes of both sides wait, and neither side learns
- * that the other has closed. While it delays, everything arrives later, in order.
- * Only the side that connected has a gate, and it serves both directions.
+ * Applies network faults to a connection. A partition holds data and close notifications in both directions. A delay
+ * delivers them late but in order. Only the connecting side is wrapped, and it handles both directions.
  */
 import { ForwardingSocket } from "../forwarding-socket.ts";
 import type { NetError, Socket, SocketHandlers, Timer, Timers } from "../runtime.ts";
@@ -16,7 +15,7 @@ interface DelayedItem {
   deliver(): void;
 }
 
-/** Passes things on in their order, each when its time has come and the gate is open. */
+/** Delivers items in order, each once its delay has elapsed and there is no partition. */
 class DelayQueue {
   bytes = 0;
   readonly #gate: Gate;
@@ -26,7 +25,7 @@ class DelayQueue {
   #waiting: DelayedItem[] = [];
   #timer: Timer | null = null;
 
-  /** `moved` is called when something has passed that had to wait. */
+  /** `moved` is called after a queued item has been delivered. */
   constructor(gate: Gate, timers: Timers, nowMs: () => number, moved: () => void) {
     this.#gate = gate;
     this.#timers = timers;
@@ -38,7 +37,7 @@ class DelayQueue {
     return this.#waiting.length === 0;
   }
 
-  /** Passes at once when nothing stands in the way. */
+  /** Queues a delivery, or performs it immediately if there is no fault and the queue is empty. */
   enqueue(bytes: number, deliver: () => void): void {
     const { cut, delayMs } = this.#gate.state;
     if (!cut && delayMs === 0 && this.isEmpty) {
@@ -110,7 +109,7 @@ export class GatedSocket extends ForwardingSocket {
       drain: () => this.#onDrain(),
       end: () => this.#in.enqueue(0, () => (handlers.end === undefined ? this.end() : handlers.end())),
       ...(handlers.peerClosed === undefined ? {} : { peerClosed: () => this.#paused && handlers.peerClosed?.() }),
-      // The other side's word of its end may wait at the gate; this side knows of its own.
+      // A close by the peer is subject to the fault, but a local close is reported immediately.
       close: (error) => {
         this.#closedBehind = true;
         if (this.#destroyed) this.#close(error);
@@ -149,7 +148,7 @@ export class GatedSocket extends ForwardingSocket {
     this.#out.drop();
     this.#in.drop();
     this.behind.destroy();
-    // It may have closed before, behind the gate.
+    // The underlying socket may already have closed, with the notification still held by the fault.
     if (this.#closedBehind) this.#timers.soon(() => this.#close());
   }
 
@@ -158,7 +157,7 @@ export class GatedSocket extends ForwardingSocket {
     this.#in.flush();
   }
 
-  /** While much waits at the gate, the socket is not read: that bounds what waits. */
+  /** Pauses reading while the queue is full, to limit memory use. */
   #updateReading(): void {
     if (this.#paused || !this.#in.isEmpty) this.behind.pause();
     else this.behind.resume();

@@ -1,4 +1,7 @@
-/** A process has one gate for each node that it talks to. The fault plan's file opens and closes the gates. */
+/**
+ * A gate holds the current network fault (partition or delay) towards one node. This file updates a process's gates
+ * from the fault plan's file.
+ */
 
 import { readTextIfExists } from "../optional-files.ts";
 import type { FileSystem, Timer, Timers } from "../runtime.ts";
@@ -13,7 +16,7 @@ const watchedPollMs = 2000;
 /** Calls back when the file has changed. Returns null where the system does not report changes. */
 export type WatchFile = (file: string, changed: () => void) => { close(): void } | null;
 
-/** The gate on the way to one node. */
+/** The current fault state of the path to one node. */
 export class Gate {
   state: GateState = openGate;
   readonly #passing = new Set<() => void>();

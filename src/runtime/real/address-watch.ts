@@ -1,8 +1,8 @@
 /**
- * Notices that this machine or a peer has got a new address, as with DHCP. TCP does not report that:
- * a listener stays bound to the old address, and a connection retransmits for 15 minutes (tcp(7), tcp_retries2). A time
- * limit would also end connections to peers that are only slow, so this asks the resolver and the kernel instead.
- * One timer serves all watches of a thread.
+ * Detects that this machine or a peer has a new address, as with DHCP. TCP does not report that: a listener stays bound
+ * to the old address, and a connection retransmits for 15 minutes (tcp(7), tcp_retries2). A time limit would also end
+ * connections to peers that are only slow, so this asks the resolver and the kernel instead. One timer serves all
+ * watches of a thread.
  */
 import { createSocket, type Socket as DatagramSocket } from "node:dgram";
 import { lookup } from "node:dns/promises";
@@ -15,13 +15,13 @@ import type { Timer } from "../runtime.ts";
 export interface Route {
   readonly localAddress: string;
   readonly remoteAddress: string;
-  /** The name that has led to `remoteAddress`. If it is absent, only the local address is checked. */
+  /** The name that resolved to `remoteAddress`. If it is absent, only the local address is checked. */
   readonly host?: string | undefined;
 }
 
-/** Each name costs the resolver one query in this time. */
+/** The interval between checks. Each check resolves every watched name once. */
 const checkIntervalMs = 5000;
-/** Any port serves to find a route; nothing is sent there. */
+/** An arbitrary port for route lookups, which send no packets. */
 const discardPort = 9;
 
 /** The addresses at one moment. Each name is resolved once. */
@@ -45,8 +45,8 @@ class AddressSnapshot {
   }
 
   /**
-   * Returns true if this machine no longer has the address. Node does not list a card whose cable is pulled,
-   * so the kernel has the last word.
+   * Returns true if this machine no longer has the address. Node omits unplugged interfaces, so the result is confirmed
+   * with the kernel.
    */
   async isRemoved(address: string): Promise<boolean> {
     this.#own ??= listOwnAddresses();
@@ -55,10 +55,7 @@ class AddressSnapshot {
     return result.errorCode === "EADDRNOTAVAIL";
   }
 
-  /**
-   * Returns why nothing can pass over the route any more. Returns null if its addresses are still valid,
-   * or the resolver does not answer.
-   */
+  /** Describes the address change that broke the route. Returns null if the addresses are valid or the lookup fails. */
   async findChange({ localAddress, remoteAddress, host }: Route): Promise<string | null> {
     const local = normalizeAddress(localAddress);
     const remote = normalizeAddress(remoteAddress);
@@ -132,10 +129,7 @@ async function findRoute(snapshot: AddressSnapshot, host: string): Promise<Route
   return localAddress === null ? null : { host, remoteAddress, localAddress };
 }
 
-/**
- * Returns the address from which the kernel would send there, and sends nothing (udp(7)).
- * Returns null if there is no route.
- */
+/** Returns the source address for `remoteAddress` without sending anything (udp(7)), or null if there is no route. */
 export async function findLocalAddress(remoteAddress: string): Promise<string | null> {
   const { localAddress } = await probe(remoteAddress, (socket, done) =>
     socket.connect(discardPort, remoteAddress, done),
@@ -159,7 +153,7 @@ function probe(
   });
 }
 
-/** Returns none where the system forbids the question. */
+/** Returns this machine's addresses, or none if the system does not permit listing its interfaces. */
 export function listOwnAddresses(): ReadonlySet<string> {
   try {
     return new Set(Object.values(networkInterfaces()).flatMap((all) => all?.map(({ address }) => address) ?? []));

@@ -8,9 +8,9 @@ import { type AllowList, gatewayName, getAllowListPath, parseAllowList } from ".
 import type { Log } from "../runtime.ts";
 
 /**
- * Returns the allow list of the cluster that a storm.yaml or zoo.cfg belongs to, so that a daemon is closed however it
- * was started. These lie in `nodeN/conf` and `zk-cluster/800N/conf` of the cluster's folder. Returns undefined if the
- * file is no part of such a cluster. The list itself may have been deleted. The daemon then refuses all other machines.
+ * Returns the allow list path of the cluster that a storm.yaml (in `nodeN/conf`) or zoo.cfg (in `zk-cluster/800N/conf`)
+ * belongs to, or undefined if it is not in a cluster. This protects daemons that are started manually. If the list has
+ * been deleted, the daemon refuses all other machines.
  */
 export function findAllowList(configFile: string): string | undefined {
   const folder = ["../../..", "../../../.."].map((up) => resolve(configFile, up)).find(isClusterFolder);
@@ -24,8 +24,8 @@ function isClusterFolder(folder: string): boolean {
 }
 
 /**
- * Each connection reads the file, so a change counts at once.
- * While it cannot be read, the last list counts, or an empty one.
+ * Rereads the file for each connection, so changes apply immediately. On errors, the last list (or none) stays in
+ * effect.
  */
 export function openAllowListFile(path: string, log: Log): AllowListSource {
   let list: AllowList = { cluster: "unknown", hosts: [], allow: [] };

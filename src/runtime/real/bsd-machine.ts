@@ -1,4 +1,4 @@
-/** Asks the tools of macOS what Linux tells in /proc. Source: ps(1), lsof(8) and vm_stat(1). */
+/** Gets from macOS tools the information that Linux provides in /proc. Source: ps(1), lsof(8) and vm_stat(1). */
 import { spawnSync } from "node:child_process";
 import { runPs } from "./bsd-process-info.ts";
 
@@ -9,7 +9,7 @@ export function listBsdProcesses(): { readonly pid: number; readonly command: st
   return [...rows].map(([, pid, command = ""]) => ({ pid: Number(pid), command }));
 }
 
-/** Null means that no process of this user listens there, or `lsof` is missing. */
+/** Finds the process that listens on a port. Returns null if it is not this user's, or if `lsof` is missing. */
 export function findBsdPortHolder(host: string, port: number) {
   const listeners = runTool("lsof", ["-nP", `-iTCP:${port}`, "-sTCP:LISTEN", "-Fpn"]).split(/^(?=p)/m);
   const isThere = (fields: string) => ["*", host].some((address) => fields.includes(`\nn${address}:${port}\n`));
@@ -17,12 +17,12 @@ export function findBsdPortHolder(host: string, port: number) {
   return listBsdProcesses().find((each) => each.pid === pid) ?? null;
 }
 
-/** Returns null if `vm_stat` does not tell. */
+/** Returns the available memory, or null if `vm_stat` does not report it. */
 export function readBsdAvailableBytes(): number | null {
   return parseVmStat(runTool("vm_stat", []));
 }
 
-/** macOS keeps few pages free. It gives inactive and speculative ones away without ending a process. */
+/** Counts inactive and speculative pages as available, because macOS keeps few pages free and can reclaim these. */
 export function parseVmStat(text: string): number | null {
   const pageBytes = /page size of (\d+) bytes/.exec(text)?.[1];
   if (pageBytes === undefined) return null;

@@ -1,4 +1,4 @@
-/** Asks `ps` about a process, where there is no /proc. Source: ps(1) of macOS. */
+/** Reads process information with `ps` on systems without /proc. Source: ps(1) of macOS. */
 import { spawnSync } from "node:child_process";
 import type { ProcessInfo } from "./process-info.ts";
 
@@ -18,13 +18,12 @@ export const bsdProcessInfo: ProcessInfo = {
 };
 
 /**
- * `ps` writes the start time in the terminal's language and time zone, and another terminal must
- * read the same identity.
+ * Runs `ps` with a fixed locale and time zone, so that start times, which identify processes, match across terminals.
  */
 export function runPs(args: readonly string[]): string {
   const env = { PATH: "/bin:/usr/bin", LC_ALL: "C", TZ: "UTC" };
   const { stdout, error } = spawnSync("ps", args, { encoding: "utf8", env, maxBuffer: outputBytesMax });
-  // A process may still run although `ps` could not be started.
+  // Throw, because a failure to run `ps` does not mean that the process has exited.
   if (error !== undefined) throw error;
   return stdout;
 }

@@ -1,5 +1,5 @@
 /**
- * Asks conda's library rattler for the address of conda-forge. The build replaces this file with the answer
+ * Asks conda's library rattler for the address of conda-forge. The build replaces this file with the result
  * (scripts/bundled-packages.ts), so the built program neither carries nor runs the library.
  */
 import { createRequire } from "node:module";
@@ -7,7 +7,7 @@ import { must } from "../../platform/base/index.ts";
 
 let channel: Promise<string> | undefined;
 
-/** Returns the URL without a slash at the end. It sends nothing. */
+/** Returns the channel's URL without a trailing slash. Makes no network request. */
 export function findDefaultChannel(): Promise<string> {
   channel ??= askRattler();
   return channel;

@@ -6,7 +6,7 @@ import { getRawAsset } from "node:sea";
 
 export type EmbeddedGroup = "program" | "source-maps" | "package" | "docs";
 
-/** Few processes read these, so scripts/binary.ts compresses them. */
+/** Groups that few processes read, which scripts/binary.ts therefore compresses. */
 const compressedGroups: readonly EmbeddedGroup[] = ["source-maps", "docs"];
 
 export function readEmbeddedFiles(group: EmbeddedGroup): ReadonlyMap<string, Buffer> {

@@ -5,7 +5,7 @@ import { toSlashes } from "../../platform/base/paths.ts";
 import { logLevels } from "../log.ts";
 import type { LogLevel } from "../runtime.ts";
 
-/** A child notices the end of its parent by its message channel, or by a pipe that the parent holds open. */
+/** How a child detects its parent's exit: by its message channel, or by a pipe that the parent holds open. */
 export type Lifeline = "channel" | "pipe" | "none";
 
 export interface RuntimeEnvironment {
@@ -25,26 +25,22 @@ export interface RuntimeEnvironment {
    */
   readonly allowList: string | null;
   /**
-   * Everything else, for children; without the secrets of this program, such as `STORM_LAB_SSH_PASSWORD`.
-   * Windows ignores the case of names, and writes `Path`. There, they are in capitals, and HOME is set.
+   * The variables that child processes inherit, without secrets such as `STORM_LAB_SSH_PASSWORD`. On Windows, where
+   * names are case-insensitive, they are upper-cased and HOME is added.
    */
   readonly inherited: Readonly<Record<string, string>>;
 }
 
-/**
- * Makes the executable run a file as `node FILE` does, in its children too:
- * to them it is what `process.execPath` names.
- */
+/** Makes the executable behave like `node FILE`. Children inherit it, because they use `process.execPath` as Node. */
 export const asNodeVariable = "STORM_LAB_AS_NODE";
 /**
- * An environment for processes of this program.
- * glibc gives each thread a heap of its own, which never shrinks; a process of Node has one busy thread.
- * Measured on the workers of a word count: a fifth less memory, and a little faster.
+ * Limits glibc to one malloc arena, because per-thread arenas never shrink and Node has only one busy thread. Measured
+ * on the workers of a word count: a fifth less memory, and a little faster.
  */
 export const oneArena = { MALLOC_ARENA_MAX: "1" } as const;
 export const allowListVariable = "STORM_LAB_ALLOW_LIST";
 export const lifelineVariable = "STORM_LAB_LIFELINE";
-/** The pipe's descriptor follows the three standard ones. */
+/** The lifeline pipe's file descriptor, after stdin, stdout and stderr. */
 export const lifelineDescriptor = 3;
 
 export function readEnvironment(env: Readonly<NodeJS.ProcessEnv> = process.env): RuntimeEnvironment {

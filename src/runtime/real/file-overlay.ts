@@ -1,7 +1,7 @@
 /**
  * A copy-on-write overlay of this machine's files, kept in a folder, so that several processes can share it.
- * `files/PATH` is the copy of PATH. An empty file `hidden/DIGEST` says that the original no longer counts,
- * so a removed copy is a removed file.
+ * `files/PATH` is the copy of PATH. An empty file `hidden/DIGEST` hides the original, so that deleting the copy deletes
+ * the file from the overlay.
  */
 import { createHash } from "node:crypto";
 import fs from "node:fs";
@@ -11,12 +11,12 @@ import { dirname, join } from "../../platform/base/paths.ts";
 export class FileOverlay {
   readonly folder: string;
 
-  /** The folder is made with the first change. */
+  /** `folder` is created on the first write. */
   constructor(folder: string) {
     this.folder = folder;
   }
 
-  /** False for the overlay's own files, and for devices. */
+  /** Returns whether the overlay applies to `path`. It does not apply to its own files or to devices. */
   covers(path: string): boolean {
     return !`${path}/`.startsWith(`${this.folder}/`) && !/^\/(dev(?!\/shm)|proc|sys|\/\.)\//.test(path);
   }
@@ -32,8 +32,8 @@ export class FileOverlay {
   }
 
   /**
-   * Returns the path at which the file may be changed. `isDeep`: a folder is copied with all that it holds,
-   * to be moved or removed.
+   * Copies a file into the overlay and returns the writable path. `isDeep` copies a folder recursively, for moves and
+   * removals.
    */
   copyUp(path: string, isDeep = false): string {
     const copy = this.toCopy(path);
@@ -43,7 +43,7 @@ export class FileOverlay {
     if (stat.isDirectory()) {
       fs.mkdirSync(copy, { recursive: true });
       if (!isDeep) return copy;
-      // A link may lead in a circle.
+      // Do not follow symbolic links, which may form a cycle.
       for (const name of fs.lstatSync(path).isDirectory() ? fs.readdirSync(path) : [])
         this.copyUp(join(path, name), true);
     } else if (stat.isFile() && !fs.existsSync(copy)) fs.copyFileSync(path, copy);
@@ -51,7 +51,7 @@ export class FileOverlay {
     return copy;
   }
 
-  /** Begins with the changes of another overlay. */
+  /** Initializes this overlay with the changes of the overlay in `folder`. */
   inherit(folder: string): void {
     if (fs.existsSync(folder)) fs.cpSync(folder, this.folder, { recursive: true });
   }

@@ -20,10 +20,10 @@ const flags: Readonly<Record<OpenMode, string>> = {
   append: "a+",
 };
 
-/** Each says that the path leads to no file. */
+/** The error codes which mean that no file exists at a path. */
 const noFileCodes = ["ENOENT", "ENOTDIR", "ELOOP", "ENAMETOOLONG"];
 
-/** On Windows, `adaptToWindows` tries again, too. */
+/** Fewer retries on Windows, where `adaptToWindows` also retries. */
 const maxRetries = isWindows ? 1 : 10;
 
 /** The umask decides who can read new files. */
@@ -126,7 +126,7 @@ class RealFileHandle implements FileHandle {
     await call<void>(this.#path, (done) => action(descriptor, done));
   }
 
-  /** The system may have given the number of a closed descriptor to another file. */
+  /** Returns the descriptor, or throws after `close`, because the system may have reused its number. */
   #open(): number {
     if (this.#descriptor < 0) throw new FsError("EBADF", this.#path, `EBADF: ${this.#path} is closed`);
     return this.#descriptor;
@@ -134,14 +134,14 @@ class RealFileHandle implements FileHandle {
 }
 
 /**
- * `fs.rm` needs three turns of the thread pool for a file, and each heartbeat removes two files.
- * So `fs.unlink` is tried first.
+ * `fs.rm` needs three round trips to the thread pool for a file, and each heartbeat removes two files. So `fs.unlink`
+ * is tried first.
  */
 function remove(path: string): Promise<void> {
   return call(path, (done) =>
     fs.unlink(path, (error) => {
       if (error === null) done(null);
-      // A process that is about to end may still write into the folder; removing it is then tried again.
+      // Retry, because an exiting process may still be writing into the folder.
       else fs.rm(path, { recursive: true, force: true, maxRetries }, done);
     }),
   );

@@ -1,4 +1,4 @@
-/** What a process needs to run other people's code in a simulated world. Other processes do not load it. */
+/** Support for running user code in the simulator. Only processes that do so load this file. */
 export { FileOverlay } from "./file-overlay.ts";
 export { type OutsideAccess, observeOutsideAccess } from "./outside-access.ts";
 export { type FileListener, RedirectedFiles, redirectFiles } from "./redirected-files.ts";

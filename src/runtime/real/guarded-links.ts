@@ -1,15 +1,17 @@
 /**
- * Other machines can reach these links, so a `LinkDoor` stands before each: it bounds what a connection may send.
- * ZeroMQ itself listens on loopback behind the proxy. Links on loopback need no proxy.
+ * Puts a proxy in front of each ZeroMQ link that other machines can reach, to limit what a connection may send. ZeroMQ
+ * itself listens on loopback behind the proxy. Links on loopback need no proxy.
  */
 import { isLoopback, loopbackAddress, parseAddress } from "../addresses.ts";
 import type { Links, PullLink, ReplyLink, RequestHandler } from "../runtime.ts";
 import { type LinkProxyOptions, openLinkProxy, type ProxyUpstream } from "./link-proxy.ts";
 import { openReroutedLink } from "./rerouted-link.ts";
 
-/** The transport bounds each part of a message to the same size: the codec's largest tuple and its frame fit twice. */
+/**
+ * The maximum message size: twice the codec's largest tuple. The transport has the same limit for each message part.
+ */
 const frameBytesMax = 512 * 1024 * 1024;
-/** A question's message holds this many bytes beside the question itself. */
+/** The allowance for a request's envelope, in addition to its payload. */
 const envelopeBytes = 1024;
 const behindAddress = `tcp://${loopbackAddress}:0`;
 
@@ -56,7 +58,7 @@ async function openProxy(
   }
 }
 
-/** Returns null when only this machine can reach the address. */
+/** Returns the host of an externally reachable address, or null for a local-only address. */
 function openHost(address: string): string | null {
   if (!address.startsWith("tcp://")) return null;
   const parsed = parseAddress(address);
@@ -68,8 +70,7 @@ function getPort({ address }: { readonly address: string }): number {
 }
 
 /**
- * ZeroMQ does not tell who asks, so each asker's address gets a link of its own.
- * Questions are still answered one after the other.
+ * Keeps one link per client address, because ZeroMQ does not report a request's source. Requests are still serialized.
  */
 class ReplyLinkPool {
   readonly #links: Links;

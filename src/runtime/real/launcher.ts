@@ -1,4 +1,7 @@
-/** The single executable is a script that starts an unpacked program. This is what the script tells the program. */
+/**
+ * The single executable is a script that starts an unpacked program. This file reads the values that the script passes
+ * to it.
+ */
 import { realpathSync } from "node:fs";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 
@@ -7,7 +10,7 @@ interface Launch {
   readonly folder: string;
 }
 
-/** Threads inherit the data of this key. */
+/** The key of the environment data that worker threads inherit. */
 const key = "storm-lab launch";
 
 /**

@@ -1,6 +1,6 @@
 /**
- * The proxy listens where other machines reach a ZeroMQ link.
- * It counts what comes, passes it on to loopback, and closes connections whose messages grow too long.
+ * A proxy in front of a ZeroMQ link. It forwards connections to loopback, and closes those that send oversized
+ * messages.
  */
 
 import { loopbackAddress, normalizeAddress } from "../addresses.ts";
@@ -9,18 +9,18 @@ import type { Log, Net, Socket, Timer } from "../runtime.ts";
 import { realTimers } from "./time.ts";
 import { ZeromqMeter } from "./zeromq-meter.ts";
 
-/** Where the connections of one address are passed on to. */
+/** The destination for the connections from one client address. */
 export interface ProxyUpstream {
   /** A port on loopback. */
   readonly port: number;
-  /** Called when one of its connections has closed. */
+  /** Called when a connection to this upstream closes. */
   onClose(): void;
 }
 
 export interface LinkProxyOptions {
   readonly net: Net;
   readonly log: Log;
-  /** The most bytes that one message may have, all its parts together. */
+  /** The maximum size of a message, including all its parts. */
   readonly messageBytesMax: number;
   readonly enter: (from: string) => Promise<ProxyUpstream>;
 }
@@ -30,7 +30,7 @@ const heldBytesMax = 64 * 1024 * 1024;
 const connectionsMax = 1000;
 const checkIntervalMs = 60_000;
 const connectTimeoutMs = 5000;
-/** ZeroMQ's answers that are on their way get this long after it has closed a connection. */
+/** How long pending responses may take to flush after ZeroMQ has closed a connection. */
 const lingerMs = 1000;
 
 /** Rejects with `NetError`. */
@@ -47,12 +47,12 @@ export async function openLinkProxy(host: string, port: number, options: LinkPro
 }
 
 class ProxyConnection extends TableConnection {
-  /** The connection that has been silent longest makes room for another. */
+  /** Always idle, so that the least recently active connection can be evicted when the table is full. */
   readonly isIdle = true;
   readonly #meter: ZeromqMeter;
-  /** ZeroMQ's side. */
+  /** The connection to ZeroMQ. */
   #inner: Socket | null = null;
-  /** Runs once ZeroMQ has closed its side. */
+  /** The linger timer, started when ZeroMQ closes its side. */
   #lingering: Timer | null = null;
 
   constructor(table: ConnectionTable, outer: Socket, options: LinkProxyOptions) {
@@ -85,14 +85,14 @@ class ProxyConnection extends TableConnection {
     this.#inner?.resume();
   }
 
-  /** What it has sent is still passed on. */
+  /** Does nothing, so that data that the client already sent is still forwarded. */
   protected override onClientGone(): void {}
 
   protected onClientEnd(): void {
     this.#inner?.end();
   }
 
-  /** Complete messages are still passed on. */
+  /** Closes the connection to ZeroMQ. Complete messages are still forwarded. */
   protected onClose(): void {
     this.#lingering?.cancel();
     this.#inner?.end();

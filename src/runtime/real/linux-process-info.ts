@@ -1,4 +1,4 @@
-/** Reads what Linux tells about a process. Source: proc(5), `/proc/pid/stat` and `/proc/pid/status`. */
+/** Reads process information on Linux. Source: proc(5), `/proc/pid/stat` and `/proc/pid/status`. */
 import { readFileSync } from "node:fs";
 import { FsError } from "../runtime.ts";
 import { toShortageError } from "../shortage.ts";
@@ -14,10 +14,7 @@ export const linuxProcessInfo: ProcessInfo = {
 
 let boot: string | undefined;
 
-/**
- * Field 22 is the start time in clock ticks since boot.
- * The system reuses ids, but not an id together with the boot and that time.
- */
+/** Identifies a process by the boot id and its start time (field 22), which stay unique when a pid is reused. */
 function readIdentity(pid: number): string | null {
   const startTicks = readStatFields(pid)?.[22 - firstField];
   if (startTicks === undefined) return null;
@@ -25,7 +22,7 @@ function readIdentity(pid: number): string | null {
   return `${boot}:${startTicks}`;
 }
 
-/** Fields 14 and 15 are the clock ticks that it took in user and in kernel mode. */
+/** Fields 14 and 15 are the process's user and kernel time in clock ticks. */
 function readCpuMs(pid: number): number | null {
   const fields = readStatFields(pid);
   if (fields === null) return null;
@@ -44,21 +41,18 @@ const firstField = 3;
 const msPerTick = 10;
 
 /**
- * Returns the fields from the third, the state, on.
- * The second is the name in brackets, which may itself hold spaces and brackets. Null: the process does not run.
+ * Returns the fields from the third (the state) onwards, or null if the process is not running. The second field is the
+ * name in parentheses, which may itself contain spaces and parentheses.
  */
 function readStatFields(pid: number): string[] | null {
   const stat = readProcFile(pid, "stat");
   if (stat === null) return null;
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-  // A zombie has ended; its parent has not asked for its exit code yet.
+  // A zombie has exited, and is only waiting to be reaped.
   return fields[0] === "Z" || fields[0] === "X" ? null : fields;
 }
 
-/**
- * Null when there is no such process. Throws `FsError` when this process can open no more files:
- * the other one may still run.
- */
+/** Returns null if the process does not exist. Throws `FsError` when out of file descriptors, which proves nothing. */
 function readProcFile(pid: number, file: "stat" | "status"): string | null {
   const path = `/proc/${pid}/${file}`;
   try {

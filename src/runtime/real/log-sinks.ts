@@ -1,12 +1,12 @@
-/** The sinks write a real process's log. */
+/** Log sinks for real processes. */
 
 import { formatJsonLine, formatPlainLine, type LogSink } from "../log.ts";
 
 const guarded = new Set<NodeJS.WriteStream>();
 
 /**
- * One line each to this process's own output. Pipes and files take them before the call returns. A reader that has
- * gone does not end the process: its lines are lost.
+ * Creates a sink for stdout or stderr. Writes to pipes and files are synchronous. If the reader has closed the pipe,
+ * lines are dropped and the process keeps running.
  */
 export function createOutputSink(stream: "stdout" | "stderr", format: "plain" | "json"): LogSink {
   const text = format === "json" ? formatJsonLine : formatPlainLine;

@@ -1,5 +1,5 @@
 /**
- * Asks the operating system what the Runtime does not offer: limits, free space, and the processes of other programs.
+ * Provides system information that is not part of the Runtime: limits, free space, and the processes of other programs.
  */
 
 import { lookup } from "node:dns/promises";
@@ -13,7 +13,7 @@ import { findBsdPortHolder, listBsdProcesses, readBsdAvailableBytes } from "./bs
 import { platform } from "./platform.ts";
 import { parseTcpTable, tcpTableFiles } from "./tcp-table.ts";
 
-/** The doctor's `LocalMachine` describes each member. */
+/** Implements the doctor's `LocalMachine`, where the members are documented. */
 export const thisMachine = {
   hasAddress: (address: string) => listOwnAddresses().has(address),
   resolveAddress: (name: string) =>
@@ -31,7 +31,7 @@ export const thisMachine = {
   listProcesses: () => (platform === "darwin" ? listBsdProcesses() : processIds().map(describeProcess)),
 };
 
-/** No network has this address (RFC 5737), so only the default route leads there. */
+/** A documentation address (RFC 5737), which only the default route matches. */
 const outsideAddress = "203.0.113.1";
 
 /** Returns this machine's IPv4 address on its default route. Returns null if it has none. */
@@ -71,14 +71,14 @@ function findExistingAncestor(path: string): string {
   return existsSync(path) || path === dirname(path) ? path : findExistingAncestor(dirname(path));
 }
 
-/** Only Linux is asked. Under Wine, Node's report blocks the process for seconds. */
+/** Returns the glibc version on Linux only, because under Wine, Node's diagnostic report blocks for seconds. */
 function getGlibcVersion(): string | null {
   if (platform !== "linux") return null;
   const { header } = process.report.getReport() as { header: { glibcVersionRuntime?: string } };
   return header.glibcVersionRuntime ?? null;
 }
 
-/** Returns the memory that the system can give without ending other processes. Source: proc(5), MemAvailable. */
+/** Returns the memory that the system can provide without killing other processes. Source: proc(5), MemAvailable. */
 function readAvailableBytes(): number {
   if (platform === "darwin") return readBsdAvailableBytes() ?? freemem();
   const kilobytes = /^MemAvailable:\s+(\d+) kB$/m.exec(readTextOrEmpty("/proc/meminfo"))?.[1];
@@ -93,7 +93,7 @@ export function openFilesMax(): number | null {
 
 const adminTimeoutMs = 1000;
 
-/** Source: ZooKeeper's JettyAdminServer. /commands lists its commands. */
+/** Detects ZooKeeper's AdminServer by its /commands page. Source: JettyAdminServer. */
 async function isAdminServer(host: string, port: number): Promise<boolean> {
   try {
     const answer = await fetch(`http://${host}:${port}/commands`, { signal: AbortSignal.timeout(adminTimeoutMs) });
@@ -104,8 +104,8 @@ async function isAdminServer(host: string, port: number): Promise<boolean> {
 }
 
 /**
- * Which process listens there; `0.0.0.0`: on any address. Processes of other users are not seen.
- * Source: proc(5): /proc/net/tcp names a socket's inode, /proc/PID/fd whose it is.
+ * Finds this user's process that listens on a port; the host `0.0.0.0` matches any address. /proc/net/tcp gives the
+ * socket's inode, and /proc/PID/fd its owner. Source: proc(5).
  */
 export function findPortHolder(host: string, port: number): { readonly pid: number; readonly command: string } | null {
   if (platform === "darwin") return findBsdPortHolder(host, port);

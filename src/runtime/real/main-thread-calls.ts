@@ -1,18 +1,15 @@
-/**
- * Notices calls that Node refuses in a further thread, or that have no effect there.
- * Source: class Worker in Node 24's documentation.
- */
+/** Detects calls that fail or have no effect in a worker thread. Source: class Worker in Node 24's documentation. */
 import { readFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { basename } from "../../platform/base/paths.ts";
 import type { MainThreadCallListener } from "../threads.ts";
 
 const refused = ["chdir", "umask", "setuid", "seteuid", "setgid", "setegid", "setgroups", "initgroups"] as const;
-/** A further thread gets no signals, and is ended without its exit events. */
+/** Process events that a worker thread never receives. */
 const undelivered = /^(SIG[A-Z0-9]+|exit|beforeExit)$/;
 /**
- * An addon that names one of these can be loaded in each thread.
- * Source: "Context-aware addons" in Node 24's documentation.
+ * An addon that contains one of these symbols can be loaded in any thread. Source: "Context-aware addons" in Node 24's
+ * documentation.
  */
 const contextAwareSymbols = ["napi_register_module_v", "napi_module_register", "node_register_module_v"];
 
@@ -20,7 +17,7 @@ const listeners = new Set<MainThreadCallListener>();
 let isInstalled = false;
 
 export function watchMainThreadCalls(listener: MainThreadCallListener): () => void {
-  // The wrappers stay, since a package may have wrapped them again.
+  // The wrappers are never removed, because a package may have wrapped them in turn.
   if (!isInstalled) install();
   isInstalled = true;
   listeners.add(listener);

@@ -28,8 +28,8 @@ export function collectGarbage(): void {
 }
 
 /**
- * V8 tells only the sum of both generations, but a process ends when the old one is full.
- * A flag overrides a thread's own limit.
+ * Finds the old generation's limit, which is what crashes a process. V8 reports only the total for both generations. A
+ * command-line flag overrides a thread's own limit.
  */
 function findOldGenerationBytes(): number | null {
   const flags = [process.env.NODE_OPTIONS ?? "", ...process.execArgv].join(" ");

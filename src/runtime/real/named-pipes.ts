@@ -1,6 +1,6 @@
 /**
- * Named pipes carry a child's standard input and output. Node itself gives a child sockets; over those,
- * a component that waits for an answer after each word is a third slower (docs/design/multilang.md).
+ * Named pipes carry a child's standard input and output. Node itself gives a child sockets; over those, a component
+ * that waits for a response after each word is a third slower (docs/design/multilang.md).
  */
 import { execFile } from "node:child_process";
 import { closeSync, constants, openSync } from "node:fs";
@@ -11,9 +11,9 @@ import { promisify } from "node:util";
 import { join } from "../../platform/base/paths.ts";
 import { platform } from "./platform.ts";
 
-/** The descriptors of both pipes. Whoever opened them closes them. */
+/** The file descriptors of both pipes. The caller must close them. */
 export interface NamedPipes {
-  /** This process reads here what the child writes. */
+  /** The descriptor from which this process reads the child's output. */
   readonly input: number;
   readonly output: number;
   readonly childInput: number;
@@ -38,8 +38,8 @@ export async function openNamedPipes(): Promise<NamedPipes | null> {
     const fromChild = join(directory, "from");
     await promisify(execFile)("mkfifo", [toChild, fromChild]);
     const { O_RDONLY, O_WRONLY, O_NONBLOCK } = constants;
-    // Opening a pipe for reading alone waits for the other side unless it may not block.
-    // The child's own descriptors have to block.
+    // A blocking open waits for the other end, so open a temporary non-blocking reader first. The child's own
+    // descriptors must be blocking.
     const opener = open(toChild, O_RDONLY | O_NONBLOCK);
     const output = open(toChild, O_WRONLY | O_NONBLOCK);
     const childInput = open(toChild, O_RDONLY);

@@ -25,7 +25,7 @@ async function listen(options: ListenOptions, onConnection: (socket: Socket) => 
   const watch = watchAddresses(async (snapshot) => {
     if (!(await snapshot.isRemoved(listener.host))) return;
     for (const host of await snapshot.resolve(name)) {
-      // The name may still lead to the old address. The next check tries again.
+      // The name may still resolve to the old address. The next check tries again.
       const next = await bind({ ...options, host, port: listener.port }, onConnection).catch(() => null);
       if (next === null) continue;
       const stale = isClosed ? next : listener;
@@ -59,7 +59,7 @@ function bind(options: ListenOptions, onConnection: (socket: Socket) => void): P
         return;
       }
       server.removeAllListeners("error");
-      // When an accept fails because descriptors are short, Node tries again with the next connection.
+      // When an accept fails for lack of file descriptors, Node tries again with the next connection.
       server.on("error", () => {});
       if (options.isBackground === true) server.unref();
       resolve({ host: address.address, port: address.port, close: () => closeServer(server) });
@@ -67,7 +67,7 @@ function bind(options: ListenOptions, onConnection: (socket: Socket) => void): P
   });
 }
 
-/** The port is free in the next turn; Node's own callback would wait for every established socket. */
+/** Closes a listener and resolves on the next event loop turn. Node's callback would wait for all open connections. */
 function closeServer(server: net.Server): Promise<void> {
   if (server.listening) server.close();
   return new Promise((resolve) => {
@@ -106,7 +106,7 @@ class RealSocket implements Socket {
   #error: NetError | undefined;
   #endWatch: (() => void) | null = null;
 
-  /** `host` is the name that was called. An accepted socket has none. */
+  /** `host` is the name that an outgoing socket connected to. It is absent for an accepted socket. */
   constructor(socket: net.Socket, host?: string) {
     this.#socket = socket;
     this.localAddress = socket.localAddress ?? "";
@@ -130,7 +130,7 @@ class RealSocket implements Socket {
     const socket = this.#socket;
     socket.on("drain", () => handlers.drain?.());
     const onEnd = () => (handlers.end === undefined ? socket.end() : handlers.end());
-    // The peer may have left while its address was checked.
+    // The peer may have disconnected while its address was being checked.
     if (socket.readableEnded && !socket.closed) setImmediate(onEnd);
     else socket.on("end", onEnd);
     socket.on("data", (bytes: Uint8Array) => handlers.data(bytes));
@@ -161,7 +161,7 @@ class RealSocket implements Socket {
     this.#socket.destroy();
   }
 
-  /** A peer that still sends has not moved, whatever its name says now: some names lead to several machines in turn. */
+  /** Closes the socket when an address changes, unless the peer is still sending, as with round-robin DNS. */
   #closeOnNewAddress(host: string | undefined): void {
     const { localAddress, remoteAddress } = this;
     const socket = this.#socket;
@@ -187,7 +187,7 @@ class RealSocket implements Socket {
   }
 }
 
-/** These codes mean the same as one that the Runtime names. */
+/** Maps system error codes to the equivalent codes that the Runtime uses. */
 const sameCode: Readonly<Record<string, string>> = { EAI_AGAIN: "ENOTFOUND", ENETUNREACH: "EHOSTUNREACH" };
 
 /**

@@ -1,18 +1,18 @@
-/** Cuts a program's output into lines. */
+/** Splits a program's output into lines. */
 
 import type { Readable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 
-/** A longer line is handed on in pieces, so that a child without line ends cannot fill the memory. */
+/** Longer lines are delivered in pieces, so that output without newlines cannot exhaust memory. */
 const defaultLongestLine = 1 << 20;
 
 export interface LineSplitter {
   write(bytes: Uint8Array | string): void;
-  /** Gives the last line, which needs no end. */
+  /** Flushes the last line, even if it has no newline. */
   end(): void;
 }
 
-/** Calls back with each line, without its end. */
+/** Calls back with each line, without its newline. */
 export function createLineSplitter(onLine: (line: string) => void, longestLine = defaultLongestLine): LineSplitter {
   const decoder = new StringDecoder("utf8");
   let rest = "";
@@ -39,6 +39,6 @@ export function readLines(stream: Readable, onLine: (line: string) => void): voi
   const cutter = createLineSplitter(onLine);
   stream.on("data", (bytes: Buffer) => cutter.write(bytes));
   stream.on("end", () => cutter.end());
-  // A pipe that breaks has ended; the child's exit says why.
+  // Treat a broken pipe as the end of the output. The child's exit status gives the reason.
   stream.on("error", () => {});
 }

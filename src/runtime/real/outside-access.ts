@@ -1,4 +1,4 @@
-/** Notices when code in this process reaches outside of it: a socket, a database, a child process or a thread. */
+/** Detects when code in this process uses an external resource: a socket, a database, a child process or a thread. */
 import childProcess from "node:child_process";
 import dgram from "node:dgram";
 
@@ -20,12 +20,12 @@ export interface OutsideAccess {
 type Describe = (this: unknown, ...args: unknown[]) => OutsideAccess | null;
 
 const programStarts = ["spawn", "spawnSync", "exec", "execSync", "execFile", "execFileSync", "fork"];
-/** Native addons pass by Node's modules, so only their names tell what they do. */
+/** Native addons bypass Node's modules, so those that do I/O are recognized by name. */
 const outsideAddon = /sqlite|level|lmdb|rocks|duckdb|kafka|zeromq|oracle|odbc|libpq|couchbase/i;
 
-/** Calls `onAccess` before each such call, as long as the process lives. If it throws, the call is not made. */
+/** Calls `onAccess` before each external access, for the life of the process. If it throws, the call is not made. */
 export function observeOutsideAccess(onAccess: (access: OutsideAccess) => void): void {
-  /** Node's functions call each other. Only the outermost counts. */
+  /** The call depth. Node's functions call each other, and only the outermost call is reported. */
   let depth = 0;
   const observe = (owner: object, name: string, describe: Describe): void => {
     const call = (self: unknown, args: unknown[], real: () => unknown): unknown => {

@@ -1,4 +1,4 @@
-/** Reads the name of an npm package at once, for Node's module hooks, which cannot wait. */
+/** Reads an npm package's name synchronously, as Node's module hooks require. */
 import { readFileSync } from "node:fs";
 
 /** Returns undefined if the folder has no package.json that can be read, or that has no name. */

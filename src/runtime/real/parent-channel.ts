@@ -1,12 +1,10 @@
 /**
- * Connects a child process to its parent: a channel for messages, and a lifeline.
+ * Connects a child process to its parent with a message channel, and makes it exit when the parent does.
  *
- * A child that is not detached must end with its parent, even when the parent dies by kill -9 and can tell nobody.
- * The kernel closes everything that a dead process held open. So the child watches its message channel to the parent,
- * or a pipe if it has none. When that closes, the child kills itself, and its own children notice the same way.
- * This needs a running event loop; watchdogs.ts covers code that never returns.
- * Another program than storm-lab does not watch. It is killed when its parent ends in good order,
- * and after a kill -9 it sees the end of its input.
+ * A non-detached child must exit even if its parent is killed with SIGKILL. The kernel then closes the parent's
+ * descriptors, so the child watches its message channel (or a pipe) and kills itself when that closes. This needs a
+ * running event loop; watchdogs.ts covers blocked code. Programs other than storm-lab are killed on a graceful exit,
+ * and otherwise see end-of-file on stdin.
  */
 
 import net from "node:net";
@@ -16,7 +14,7 @@ import { type Lifeline, lifelineDescriptor } from "./environment.ts";
 
 const messagesBeforeHandler = 10_000;
 
-/** Called once a process, as early as possible. */
+/** Makes this process exit with its parent. Call it once, as early as possible. */
 export function watchParent(lifeline: Lifeline): void {
   const die = (): void => {
     process.kill(process.pid, "SIGKILL");
@@ -33,7 +31,7 @@ export function watchParent(lifeline: Lifeline): void {
   }
 }
 
-/** `null` without a channel. */
+/** Returns the message channel to the parent, or null if there is none. */
 export function openParentChannel(): ParentChannel | null {
   if (process.send === undefined) return null;
   const early = new BoundedQueue<unknown>(messagesBeforeHandler);
@@ -45,7 +43,7 @@ export function openParentChannel(): ParentChannel | null {
   process.channel?.unref();
   return {
     send: (message) => {
-      // The parent may go at any time; what it no longer hears is no error.
+      // Ignore send errors, because the parent may exit at any time.
       if (process.connected) process.send?.(message, undefined, undefined, () => {});
     },
     onMessage: (next) => {

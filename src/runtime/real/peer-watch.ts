@@ -1,7 +1,6 @@
 /**
- * Notices that the peer of a paused socket has left. The end of a stream stands behind its unread bytes,
- * so Node does not report it, but the kernel's table of connections shows it. Source: proc(5), /proc/net/tcp.
- * Only Linux has it; elsewhere the end is seen when the socket reads again.
+ * Detects that the peer of a paused socket has disconnected. Node reports this only after all buffered data is read,
+ * but /proc/net/tcp shows it immediately; see proc(5). On other systems, it is detected when reading resumes.
  */
 import { readlinkSync } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -9,13 +8,10 @@ import type net from "node:net";
 import { tcpTableFiles } from "./tcp-table.ts";
 
 const pollMs = 1000;
-/**
- * The state of a connection that both sides use, and the inode of its socket.
- * `parseTcpTable` would decode every address each second.
- */
+/** Captures the inodes of established connections. This runs every second, and is cheaper than `parseTcpTable`. */
 const established = /^\s*\d+: \S+ \S+ 01 (?:\S+ +){5}(\d+)/gm;
 
-/** Paused sockets by their inode, and what to call once when the peer has left. */
+/** The disconnect callbacks of paused sockets, by inode. */
 const watched = new Map<string, () => void>();
 let pollTimer: NodeJS.Timeout | null = null;
 

@@ -16,7 +16,7 @@ export class RealPipe implements Pipe {
     this.#output = output;
     // Somebody may replace `write` of standard output to catch what `console` prints. This pipe keeps the original.
     this.#write = output.write.bind(output);
-    // Writing to a side that has closed is no error; `end` and `close` tell that it has closed.
+    // Ignore errors from writing to a closed peer. The `end` and `close` events report the disconnect.
     for (const stream of [input, output]) {
       stream.on("error", () => {});
       stream.once("close", () => this.#onClose());

@@ -1,10 +1,10 @@
-/** Reads what the system tells about a process. Each system has its own source. */
+/** Reads information about a process, using the implementation for the current platform. */
 import { bsdProcessInfo } from "./bsd-process-info.ts";
 import { linuxProcessInfo } from "./linux-process-info.ts";
 import { platform } from "./platform.ts";
 import { isSuspended, readProcess } from "./windows/kernel.ts";
 
-/** `Processes` describes each member. The id is a positive integer here. */
+/** The members are documented in `Processes`. Here the pid is always a positive integer. */
 export interface ProcessInfo {
   getIdentity(pid: number): string | null;
   getCpuMs(pid: number): number | null;

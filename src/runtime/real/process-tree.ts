@@ -26,7 +26,7 @@ function listParents(): (readonly [pid: number, parent: number])[] {
       const stat = readFileSync(`/proc/${name}/stat`, "latin1");
       return [[Number(name), Number(stat.slice(stat.lastIndexOf(")") + 2).split(" ")[1])] as const];
     } catch {
-      // It has ended meanwhile.
+      // The process has exited in the meantime.
       return [];
     }
   });

@@ -1,4 +1,4 @@
-/** Starts and signals processes by Node. */
+/** Implements `Processes` with Node's child processes and signals. */
 
 import { type ChildProcess, type StdioOptions, spawn as spawnByNode } from "node:child_process";
 import fs from "node:fs";
@@ -17,10 +17,7 @@ import { isSingleFile } from "./self-command.ts";
 import { chooseSpawn } from "./windows/batch-files.ts";
 import { handleWindowsExit, raiseOnWindows, signalOnWindows, stopFileEnvironment } from "./windows/signals.ts";
 
-/**
- * A child's last output may still be in its pipe when the child has ended; grandchildren can hold the pipe open.
- * Reading goes on this long.
- */
+/** How long output is still read after a child exits. It is bounded because grandchildren can hold the pipe open. */
 const lastOutputMs = 1000;
 const messagesBeforeHandler = 10_000;
 
@@ -55,7 +52,7 @@ export function raiseSignal(signal: NodeJS.Signals): void {
   else process.kill(process.pid, signal);
 }
 
-/** Children that must not outlive this process; killed when it ends in order. */
+/** Children that must not outlive this process. They are killed when it exits normally. */
 const dependants = new Set<ChildProcess>();
 let killsDependants = false;
 
@@ -88,7 +85,7 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
   } catch (error) {
     throw spawnError(spawnOptions.program, getErrorCode(error), error);
   }
-  // Another program has no lifeline, but its input ends when this process ends.
+  // Other programs do not watch their parent, but they see end-of-file on stdin when this process exits.
   const talks = spawnOptions.output === "talk" || !(isSelf || spawnOptions.detached === true);
   const ownInput = talks ? "pipe" : "ignore";
   const input = spawnOptions.output === "terminal" ? "inherit" : ownInput;
@@ -102,8 +99,8 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
   const child = spawnProcess(executable, [...prefix, ...spawnOptions.args], {
     ...(spawnOptions.cwd === undefined ? {} : { cwd: spawnOptions.cwd }),
     env: isSelf && isSingleFile() ? protectVariables(env) : env,
-    // Ctrl-C reaches every process of the terminal's group.
-    // A child that talks is kept out of it, so that this process can end it in good order.
+    // Ctrl-C signals the whole process group. Put a `talk` child in its own group, so that it can be stopped
+    // gracefully.
     detached: spawnOptions.detached === true || (spawnOptions.output === "talk" && spawnOptions.inSession !== true),
     serialization: "advanced",
     // A child of a daemon would open a console window.
@@ -119,7 +116,7 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
     });
     child.once("spawn", () => {
       child.removeAllListeners("error");
-      // The message or signal came too late; the exit status says the rest.
+      // Errors from messaging or signalling an exited child are ignored. Its exit status is reported anyway.
       child.on("error", () => {});
       if (spawnOptions.detached !== true) keepWithParent(child);
       else child.unref();
@@ -129,15 +126,15 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
 }
 
 /**
- * Lowers the child's priority. Each write of this process wakes the child, which would often take the processor
- * while other children still wait for their answers. The kernel compares only processes of one session.
- * A greater difference costs the child more than it helps (docs/design/multilang.md).
+ * Lowers the child's priority. Each write of this process wakes the child, which would often take the processor while
+ * other children still wait for their responses. The kernel compares only processes of one session. A greater
+ * difference costs the child more than it helps (docs/design/multilang.md).
  */
 function lowerPriority(pid: number): void {
   try {
     os.setPriority(pid, Math.min(os.getPriority() + 2, os.constants.priority.PRIORITY_LOW));
   } catch {
-    // It has ended already.
+    // The child has already exited.
   }
 }
 
@@ -169,7 +166,7 @@ function buildSelfCommand(
   const limit = heapMbMax === undefined ? [] : [`--max-old-space-size=${heapMbMax}`];
   const inspector = inspectorPort === undefined ? [] : [`--inspect-wait=127.0.0.1:${inspectorPort}`];
   const flags = [...heapFlags[heap], ...limit, ...inspector];
-  // The executable reads its own arguments first; the flags for the Node inside it have to come in one argument.
+  // The single executable parses its own arguments first, so Node's flags must be passed in one option.
   return isSingleFile() ? [executable, `--node-options=${flags.join(" ")}`] : [executable, ...flags, ...prefix];
 }
 
@@ -232,7 +229,7 @@ class RealChild implements Child {
   }
 
   signal(signal: Signal): void {
-    // Windows does not reuse the id before Node has seen the child's end.
+    // Windows does not reuse the pid until Node has observed the child's exit.
     if (!isWindows) this.#child.kill(signal);
     else if (this.#child.exitCode === null && this.#child.signalCode === null) signalOnWindows(this.pid, signal);
   }
@@ -272,7 +269,7 @@ function exitWithOutput(child: ChildProcess, stdout: Readable | null): Promise<E
   });
 }
 
-/** Whether the process exists; signal 0 only asks. */
+/** Sends a signal, and returns whether the process exists. Signal 0 only tests for existence. */
 function sendSignal(pid: number, signal: Signal | 0): boolean {
   try {
     process.kill(pid, signal);

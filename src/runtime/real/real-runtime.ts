@@ -1,4 +1,4 @@
-/** The real Runtime is made of Node. */
+/** Implements the Runtime with Node's APIs. */
 
 import { isMainThread } from "node:worker_threads";
 import { defineError, isWindows } from "../../platform/base/index.ts";
@@ -56,8 +56,8 @@ export interface RealRuntimeOptions {
 let isParentWatched = false;
 
 /**
- * The first Runtime of a process watches the parent, if the process must end with it, and has the channel to it.
- * User code may make more of them, for its clients.
+ * Creates a Runtime. Only the first in a process watches the parent and owns the channel to it. User code may create
+ * more for its clients.
  */
 export function createRealRuntime(options: RealRuntimeOptions): Runtime {
   const { allowList } = options;

@@ -1,4 +1,4 @@
-/** Leads the calls of `node:fs` and `node:sqlite` into an overlay, and tells a listener what they open and write. */
+/** Redirects `node:fs` and `node:sqlite` calls to an overlay, and reports opens and writes to a listener. */
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { fileURLToPath } from "node:url";
@@ -7,20 +7,20 @@ import type { FileOverlay } from "./file-overlay.ts";
 import { loadSqliteQuietly } from "./sqlite-connection.ts";
 
 export interface FileListener {
-  /** `replace` empties the file, and `move` puts another one in its place. */
+  /** Called when a file is opened. `replace` truncates the file, and `move` renames another file over it. */
   onOpen(path: string, mode: "read" | "append" | "replace" | "move"): void;
   /**
-   * Comes before each change. `path` is null if nothing is written.
-   * False means that the code is being killed, and changes nothing.
+   * Called before each change, with a null `path` if no data is written. Returning false blocks the change of killed
+   * code.
    */
   onChange(path: string | null): boolean;
 }
 
 type Call = (...args: unknown[]) => unknown;
-/** `write` and `append` open and write at once. `remove` and `move` take a folder with its content. */
+/** How a call uses a path. `write` and `append` open and write in one call. `remove` and `move` are recursive. */
 type Use = "look" | "read" | "open" | "write" | "append" | "truncate" | "change" | "remove" | "move" | "descriptor";
 
-/** What each function does with its first arguments. */
+/** How each `fs` function uses its leading path arguments. */
 const uses: readonly (readonly [names: string, ...uses: Use[]])[] = [
   ["access exists stat lstat opendir", "look"],
   ["readFile", "read"],
@@ -34,7 +34,7 @@ const uses: readonly (readonly [names: string, ...uses: Use[]])[] = [
   ["copyFile cp", "look", "move"],
   ["write writev ftruncate", "descriptor"],
 ];
-/** The length of the random end of a name that `mkdtemp` makes. */
+/** The length of the random suffix that `mkdtemp` appends. */
 const randomLetters = 6;
 
 /** The files of one process, real or simulated. */
@@ -58,13 +58,10 @@ export class RedirectedFiles {
   }
 }
 
-/** Node's functions call each other, and the overlay calls them, too. Only the outermost call counts. */
+/** True during a redirected call, so that nested calls by Node or by the overlay are not redirected again. */
 let isInside = false;
 
-/**
- * Lasts as long as the process. `find` returns the files of the code that runs now, or undefined to
- * leave its calls alone.
- */
+/** Installs the redirection permanently. `find` returns the calling code's files, or undefined to skip redirection. */
 export function redirectFiles(find: () => RedirectedFiles | undefined): void {
   const patch = (
     owner: object,
@@ -99,7 +96,7 @@ export function redirectFiles(find: () => RedirectedFiles | undefined): void {
   }
   for (const name of ["close", "closeSync"])
     patch(fs, name, (files, real, args) => {
-      // The owner closes the files of killed code, and their numbers may then belong to others.
+      // Killed code must not use its descriptors, because they are closed for it and their numbers may be reused.
       if (files.opened.has(args[0]) && !files.listener.onChange(null)) return undefined;
       files.opened.delete(args[0]);
       return real(...args);
@@ -137,7 +134,7 @@ function callNow(files: RedirectedFiles, own: readonly Use[], real: Call, args: 
   return call.keep(real(...call.args));
 }
 
-/** A write that its caller does not wait for comes after the caller's next steps, as it does on a disk. */
+/** Defers an asynchronous write, so that it happens after the caller's next statements, as with a real disk. */
 async function callLater(files: RedirectedFiles, own: readonly Use[], real: Call, args: unknown[]): Promise<unknown> {
   const call = planCall(files, own, args);
   await Promise.resolve();
@@ -147,7 +144,7 @@ async function callLater(files: RedirectedFiles, own: readonly Use[], real: Call
 function callBack(files: RedirectedFiles, own: readonly Use[], real: Call, args: unknown[]): void {
   const callback = args.at(-1);
   const call = planCall(files, own, args);
-  // Node refuses such a call.
+  // Let Node throw its own error for the missing callback.
   if (typeof callback !== "function") return void real(...call.args);
   const onResult: Call = (error, result, ...rest) => callback(error, error ? result : call.keep(result), ...rest);
   queueMicrotask(() => {
@@ -209,7 +206,7 @@ function listFolder(files: RedirectedFiles, [folder, options]: readonly unknown[
 }
 
 function makeTemporaryFolder(files: RedirectedFiles, [prefix]: readonly unknown[]): string {
-  // The further letter keeps a slash at the end of the prefix.
+  // The extra letter preserves a trailing slash in the prefix.
   const path = toPath(files, `${prefix}x`);
   const made = fs.mkdtempSync(path === null ? String(prefix) : files.overlay.copyUp(path).slice(0, -1));
   return `${prefix}${made.slice(-randomLetters)}`;

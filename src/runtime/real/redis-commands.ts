@@ -1,13 +1,10 @@
-/**
- * The exchanges with Redis that take more than one command, and what its error replies mean.
- * They need Redis 6.0, and no scripts.
- */
+/** Multi-command Redis operations, and the classification of error replies. Requires Redis 6.0, and uses no scripts. */
 
 import type { ScanPage, Statement } from "../runtime.ts";
 
-/** One SCAN looks at about so many keys, which takes Redis a few milliseconds. */
+/** The approximate number of keys per SCAN call, which takes Redis a few milliseconds. */
 const scanPageKeys = 2000;
-/** Redis 6 takes at most 1,048,576 arguments in one command. */
+/** The number of keys per command. Redis 6 accepts at most 1,048,576 arguments. */
 const commandKeysMax = 10_000;
 
 /** The outcome of one command of a transaction that Redis has executed. */
@@ -32,12 +29,12 @@ export function executeTransaction(redis: Redis, commands: readonly Statement[])
   for (const [name, ...args] of commands)
     transaction.call(name, ...args.map((arg) => (arg instanceof Uint8Array ? Buffer.from(arg) : String(arg))));
   return transaction.exec().catch((error: unknown) => {
-    // Redis itself only says EXECABORT. ioredis 6.2 keeps the command's own error beside that.
+    // Redis itself reports only EXECABORT. ioredis 6.2 keeps the command's own error beside that.
     throw (error as { readonly previousErrors?: readonly unknown[] }).previousErrors?.[0] ?? error;
   });
 }
 
-/** Undefined removes a key. A command for each key would cost the client more than the values do. */
+/** Batches the changes into few commands, because per-key commands are slow in the client. Undefined deletes a key. */
 export function toWriteCommands(changes: ReadonlyMap<string, string | undefined>): Statement[] {
   const commands: Statement[] = [];
   const open = new Map<string, [string, ...string[]]>();
@@ -68,7 +65,7 @@ export async function watchValues(redis: Redis, expected: ReadonlyMap<string, st
   return false;
 }
 
-/** Makes Redis discard every transaction that watches `key`. The key does not stay, and no other client sees it. */
+/** Makes Redis discard every transaction that watches `key`. The key is deleted again, and no other client sees it. */
 export async function invalidateWatches(redis: Redis, key: string): Promise<void> {
   await executeTransaction(redis, [
     ["SET", key, ""],
@@ -81,7 +78,7 @@ export async function invalidateWatches(redis: Redis, key: string): Promise<void
  */
 export async function scanPrefix(redis: Redis, prefix: string, onPage: () => void): Promise<Map<string, string>> {
   const pattern = toPattern(prefix);
-  // SCAN may name a key twice.
+  // SCAN may return a key twice.
   const found = new Set<string>();
   let cursor = "0";
   do {
@@ -113,14 +110,14 @@ function toPattern(prefix: string): string {
   return `${prefix.replace(/[\\*?[\]]/g, "\\$&")}*`;
 }
 
-/** MGET has no value for a key of another type. */
+/** Pairs keys with their values. MGET returns null for a key that is not a string. */
 function toTexts(keys: readonly string[], values: readonly (string | null)[]): Map<string, string> {
   return new Map(keys.flatMap((key, index) => (typeof values[index] === "string" ? [[key, values[index]]] : [])));
 }
 
 /**
- * Returns the server's policy if it may evict keys that never expire.
- * Returns null if it does not, or the user lacks the right to ask.
+ * Returns the server's policy if it may evict keys that never expire. Returns null if it does not, or the user lacks
+ * permission to check.
  */
 export async function readEvictionPolicy(redis: Redis): Promise<string | null> {
   const memory = await redis.info("memory").catch((error: unknown) => {
@@ -130,7 +127,7 @@ export async function readEvictionPolicy(redis: Redis): Promise<string | null> {
   return /^maxmemory:[1-9]/m.test(memory) ? (/^maxmemory_policy:(allkeys\S*)/m.exec(memory)?.[1] ?? null) : null;
 }
 
-/** True when the server answered with an error. */
+/** Returns true for an error reply from the server, as opposed to a connection error. */
 export function isErrorReply(error: unknown): error is Error {
   return error instanceof Error && error.name === "ReplyError";
 }
@@ -140,12 +137,12 @@ export function isReplicaReply(error: unknown): boolean {
   return isErrorReply(error) && /\b(READONLY|MASTERDOWN)\b|read-only replica/.test(error.message);
 }
 
-/** True when the server has executed nothing, but the same address may do so soon. */
+/** Returns true if the server executed nothing, and a retry may succeed. */
 export function isTemporaryReply(error: unknown): boolean {
   return isReplicaReply(error) || (isErrorReply(error) && /^(LOADING|BUSY) /.test(error.message));
 }
 
-/** Knows the commands with which results are read. Any other counts as a write. */
+/** Recognizes the read commands used to fetch results. All other commands are treated as writes. */
 export function isReadCommand([name]: Statement): boolean {
   return /^(INFO|SELECT|TYPE|[HS]?SCAN|(GET|L|ZREV)RANGE|PFCOUNT|[XLH]LEN|[SZ]CARD|MEMORY)$/.test(name);
 }

@@ -1,6 +1,4 @@
-/**
- * Keeps keys and values in Redis, by the package ioredis. The package connects; this file decides when and how often.
- */
+/** A key-value database in Redis, using ioredis. This file, not ioredis, controls reconnection and retries. */
 
 import { randomUUID } from "node:crypto";
 import { Redis } from "ioredis";
@@ -38,18 +36,21 @@ const reconnectMs = 100;
 /** One try of a request, on one connection. */
 interface Attempt {
   readonly redis: Redis;
-  /** Gives the attempt its full time again, because it makes progress. */
+  /** Resets the attempt's timeout after it has made progress. */
   restartTimeout(): void;
 }
 
 export class RedisDatabase implements Database {
   readonly #address: RedisAddress;
   #connection: Redis | null = null;
-  /** The key that a transaction without a response watches. That transaction may still be on its way to the server. */
+  /** The fence key watched by a transaction that got no response, and that may still reach the server. */
   #openFence: string | null = null;
-  /** True means that the server has shown that this user may use a fence. */
+  /** True once the server has confirmed that this user may use fence keys. */
   #isFenceAllowed = false;
-  /** The server's policy if it may evict keys that never expire. Null means that it does not, or does not say. */
+  /**
+   * The server's policy if it may evict keys that never expire. Null means that it does not, or that the policy is
+   * unknown.
+   */
   #evictionPolicy: string | null = null;
 
   private constructor(address: RedisAddress) {
@@ -108,10 +109,10 @@ export class RedisDatabase implements Database {
     expected: ReadonlyMap<string, string | undefined>,
   ): Promise<readonly unknown[] | null> {
     const results = await this.#request(async ({ redis }) => {
-      // What only reads can be repeated, so it needs no fence.
+      // Read-only commands are safe to retry, so they need no fence.
       if (expected.size === 0 && commands.length > 0 && commands.every(isReadCommand))
         return executeTransaction(redis, commands);
-      // The fence begins like a key of the user, so that it matches the user's key patterns.
+      // Prefix the fence with one of the user's keys, so that it matches the user's ACL key patterns.
       const fence = `${commands[0]?.[1] ?? [...expected.keys()][0] ?? ""}:fence:${randomUUID()}`;
       await this.#watchFence(redis, fence);
       if (!(await watchValues(redis, expected))) return null;
@@ -132,13 +133,17 @@ export class RedisDatabase implements Database {
     return results.map(([, reply]) => reply);
   }
 
-  /** Only states scan and write. A sink runs its own statements, and may fill a cache. */
+  /**
+   * Throws if the server may evict keys. This applies only to states, because a sink may deliberately write to a cache.
+   */
   #refuseEviction(): void {
     const { allowsEviction, shown } = this.#address;
     if (this.#evictionPolicy !== null && !allowsEviction) throw databaseEvictsError(shown, this.#evictionPolicy);
   }
 
-  /** A user who lacks a right for the fence learns it at the first write, not at the first lost connection. */
+  /**
+   * Watches the fence. Permissions are checked on the first write, so that a problem shows before a connection is lost.
+   */
   async #watchFence(redis: Redis, fence: string): Promise<void> {
     try {
       if (!this.#isFenceAllowed) await invalidateWatches(redis, fence);
@@ -151,8 +156,7 @@ export class RedisDatabase implements Database {
   }
 
   /**
-   * Repeats `operation` on new connections while there is time.
-   * A refusal ends that, and so does a StormLabError of `operation`.
+   * Retries `operation` on new connections until the timeout. Stops if Redis rejects it, or it throws a StormLabError.
    */
   async #request<T>(operation: (attempt: Attempt) => Promise<T>): Promise<T> {
     const { shown } = this.#address;
@@ -167,7 +171,7 @@ export class RedisDatabase implements Database {
         // After a failover, a new connection to the same name may reach the new master.
         this.#disconnect();
         if (isStormLabError(error)) throw error;
-        // An attempt that our own timeout has ended says less than the one before.
+        // Keep the previous error if this attempt was only cut off by our own timeout.
         if (reason === undefined || realClock.monotonicMs() < endMs - reconnectMs) reason = error;
       }
       await pause(realTimers, reconnectMs);
@@ -175,7 +179,7 @@ export class RedisDatabase implements Database {
     throw isReplicaReply(reason) ? databaseIsReplicaError(shown, reason) : databaseUnreachableError(shown, reason);
   }
 
-  /** Ends the connection, and with it every open call, at `endMs`. */
+  /** Runs one attempt. At `endMs`, the connection is closed, which fails all pending calls. */
   async #attempt<T>(operation: (attempt: Attempt) => Promise<T>, endMs: number): Promise<T> {
     const isNew = this.#connection?.status !== "ready";
     const redis = isNew || this.#connection === null ? this.#createConnection() : this.#connection;
@@ -186,7 +190,7 @@ export class RedisDatabase implements Database {
     };
     try {
       if (isNew) await this.#connect(redis);
-      // A transaction that was given up must not arrive after newer requests.
+      // An abandoned transaction must not be executed after newer requests.
       if (this.#openFence !== null) await invalidateWatches(redis, this.#openFence);
       this.#openFence = null;
       return await operation({ redis, restartTimeout });
@@ -196,7 +200,7 @@ export class RedisDatabase implements Database {
   }
 
   async #connect(redis: Redis): Promise<void> {
-    // Keeps the system's error; ioredis itself only says that the connection is closed.
+    // Keeps the system's error; ioredis itself reports only that the connection is closed.
     let failure: unknown;
     redis.on("error", (error) => {
       failure = error;
@@ -212,7 +216,9 @@ export class RedisDatabase implements Database {
     }
   }
 
-  /** Redis before 6.0 has no users, so it refuses AUTH with one. ioredis then goes on without a login. */
+  /**
+   * Selects the database. Redis before 6.0 rejects AUTH with a user name, and ioredis then continues unauthenticated.
+   */
   async #select(redis: Redis): Promise<void> {
     const { index, password } = this.#address;
     try {
@@ -238,8 +244,8 @@ export class RedisDatabase implements Database {
       ...(password === undefined ? {} : { password }),
       lazyConnect: true,
       enableOfflineQueue: false,
-      // That check needs INFO, which a user with -@dangerous may not send.
-      // A server that still loads says so in its reply.
+      // The ready check needs INFO, which -@dangerous forbids. A server that is still loading reports that in its
+      // replies.
       enableReadyCheck: false,
       retryStrategy: null,
       disableClientInfo: true,

@@ -4,7 +4,7 @@
 import { parseAddress } from "../addresses.ts";
 import type { Links, Log, Net, PushLink } from "../runtime.ts";
 
-/** Opens a link to `address`. Frames that are on their way at a change are lost, as when the peer dies. */
+/** Opens a link to `address`. Frames that are in flight during an address change are lost, as when the peer dies. */
 export function openReroutedLink(links: Pick<Links, "push">, address: string, net: Net, log: Log): PushLink {
   let link = links.push(address);
   const target = /^tcp:\/\/.+:\d+$/.test(address) ? parseAddress(address) : null;

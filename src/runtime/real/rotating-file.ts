@@ -1,6 +1,6 @@
 /**
- * A log file of bounded size. A full file becomes `name.1`, the one before it `name.2`, and so on; the oldest
- * is removed. The kernel has a line when `write` returns, so the line stays even if the process dies at once.
+ * A log file of bounded size. A full file becomes `name.1`, the one before it `name.2`, and so on; the oldest is
+ * removed. Writes are synchronous, so no line is lost if the process crashes.
  */
 import fs from "node:fs";
 import { dirname } from "../../platform/base/paths.ts";
@@ -14,10 +14,7 @@ export interface RotatingFileOptions {
 }
 
 export interface RotatingFile {
-  /**
-   * Writes a line, given without its end.
-   * Lines that a full disk refuses are lost; the next line that fits says how many.
-   */
+  /** Appends a line and a newline. Lines are dropped while the disk is full, and their count is logged afterwards. */
   write(line: string): void;
   close(): void;
 }

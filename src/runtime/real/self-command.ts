@@ -1,7 +1,4 @@
-/**
- * storm-lab is either a package that Node runs or one executable that carries everything.
- * Code that starts storm-lab again, or reads its files, asks here.
- */
+/** Locates storm-lab's own command and files, whether it runs as an npm package or as a single executable. */
 
 import { isSea } from "node:sea";
 import { basename, dirname, join, resolve, toSlashes } from "../../platform/base/paths.ts";
@@ -14,19 +11,19 @@ export function isSingleFile(): boolean {
   return isSea();
 }
 
-/** The words that start this program again: the executable, or Node and the launcher. */
+/** Returns the command that starts this program again: the executable, or Node and the launcher. */
 export function getSelfCommand(): string[] {
   const node = toSlashes(process.execPath);
   return isSea() ? [node] : [node, join(getPackageFolder(), "bin", "storm-lab.mjs")];
 }
 
-/** The package's files that are read by path: labs, the web page, package.json. Absolute. Throws SL-PACKAGE-UNPACK. */
+/** Returns the absolute folder that contains the labs, the web page and package.json. Throws SL-PACKAGE-UNPACK. */
 export function getPackageFolder(): string {
   folder ??= isSea() ? ensureUnpackedPackage() : findInstalledPackage(import.meta.dirname);
   return folder;
 }
 
-/** In the bundle, this file is in dist/ itself. */
+/** Finds the package root from this file's folder, which in the built program is dist/. */
 function findInstalledPackage(here: string): string {
   return basename(here) === "dist" ? dirname(here) : resolve(here, "../../..");
 }

@@ -1,13 +1,12 @@
 /**
- * Lets every promise settle between two events of the simulated world, without a trip through the event loop.
+ * Lets all promises settle between two simulated events, without a full event loop iteration.
  *
- * After each macrotask Node empties two queues in turns: all ticks, then all microtasks, until both are empty.
- * A tick that is planned *from within a microtask* therefore runs when the microtask queue is empty, with everything
- * that was added on the way. A macrotask would wait for the same, but cost far more. Code that itself plans ticks or
- * macrotasks is not waited for. Simulated code has neither, since its timers, sockets and files belong to the world.
+ * After each macrotask, Node alternately drains the tick queue and the microtask queue. A tick scheduled *from within a
+ * microtask* therefore runs only once all microtasks have run, which is much cheaper than waiting for a macrotask. This
+ * does not wait for other ticks or macrotasks, but simulated code schedules neither.
  */
 
-/** Real macrotasks between so many drains keep signals, the test runner's deadlines and rejection reports alive. */
+/** Yield to the real event loop this often, so that signals, test timeouts and rejection reports still work. */
 const drainsPerMacrotask = 1024;
 
 const settled = Promise.resolve();

@@ -13,7 +13,7 @@ export function setShortageLog(to: Log): void {
   log = to;
 }
 
-/** Every system error passes through here. */
+/** Logs the error if it indicates a resource shortage, and returns it. Called for every system error. */
 export function reportShortage<E extends Error>(error: E): E {
   const shortage = log === null ? null : toShortageError(error);
   if (shortage === null) return error;

@@ -2,7 +2,7 @@
 import { BlockList, isIPv4, isIPv6 } from "node:net";
 import { normalizeAddress } from "../addresses.ts";
 
-/** Returns a function that tells whether an address belongs to the network. Returns null if the text names none. */
+/** Returns a function that tells whether an address belongs to the network. Returns null if the text is invalid. */
 export function parseSubnet(text: string): ((address: string) => boolean) | null {
   const [, address = "", bits] = /^([^/%]+)(?:\/(\d{1,3}))?$/.exec(normalizeAddress(text)) ?? [];
   const family = isIPv4(address) ? "ipv4" : "ipv6";

@@ -1,4 +1,4 @@
-/** Threads by Node's worker_threads. */
+/** Implements threads with Node's worker_threads. */
 import { availableParallelism } from "node:os";
 import { getAsset } from "node:sea";
 import { parentPort, SHARE_ENV, Worker, type WorkerOptions } from "node:worker_threads";

@@ -8,7 +8,7 @@ export const realClock: Clock = {
   monotonicMs: () => performance.now(),
 };
 
-/** Node calls back at once when a delay does not fit into 31 bits: longer ones take several. */
+/** Node fires immediately if a delay exceeds 31 bits, so longer delays are split into several timeouts. */
 const longestDelayMs = 0x7fff_ffff;
 
 export const realTimers: Timers = {
@@ -20,7 +20,7 @@ export const realTimers: Timers = {
   },
 };
 
-/** Timers that Node woke too early; its event loop's clock is coarse. They wait here for their time. */
+/** Timers that Node fired too early because of its coarse clock, and that are waiting to become due. */
 const early = new Set<RealTimer>();
 
 class RealTimer implements Timer {
@@ -49,10 +49,7 @@ class RealTimer implements Timer {
     return setTimeout(this.#onTimeout, Math.min(Math.ceil(delayMs), longestDelayMs));
   }
 
-  /**
-   * A callback never runs before its time on the monotonic clock, nor before one that was due
-   * earlier and woken too soon.
-   */
+  /** Ensures that a callback never runs early by the monotonic clock, or ahead of a timer that was due before it. */
   readonly #onTimeout = (): void => {
     const nowMs = performance.now();
     if (nowMs < this.#dueMs) {
@@ -61,7 +58,7 @@ class RealTimer implements Timer {
       return;
     }
     for (const timer of early) if (timer !== this && timer.#dueMs <= this.#dueMs) timer.#run(nowMs);
-    // One of them may have cancelled this one.
+    // An earlier timer's callback may have cancelled this timer.
     if (this.#handle !== null) this.#run(nowMs);
   };
 

@@ -1,11 +1,11 @@
 /**
- * Shows an error of storm-lab that ends a user's own program.
- * Node would print the whole object, and a line of the bundle.
+ * Prints an uncaught storm-lab error in a user's program readably. Node would dump the object and a line of bundled
+ * code.
  */
 import { writeSync } from "node:fs";
 import { isStormLabError } from "../../platform/base/index.ts";
 
-/** It does nothing in a program that handles uncaught errors itself, and nothing for other errors. */
+/** Installs the handler. It ignores other errors, and programs that handle uncaught errors themselves. */
 export function showUncaughtErrors(): void {
   process.on("uncaughtExceptionMonitor", (error) => {
     const isHandled = process.listenerCount("uncaughtException") > 0 || process.hasUncaughtExceptionCaptureCallback();

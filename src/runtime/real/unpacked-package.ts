@@ -1,6 +1,6 @@
 /**
- * The executable loads its own code from itself, but labs are files that students read, copy and run.
- * These files are unpacked when first needed, once for each user and build.
+ * Unpacks the files that the single executable must provide on disk, such as the labs. This happens on first use, once
+ * per user and build.
  */
 
 import { createHash } from "node:crypto";
@@ -10,7 +10,7 @@ import { defineError, exitCodes, getErrorMessage, verbatim } from "../../platfor
 import { dirname, join } from "../../platform/base/paths.ts";
 import { readEmbeddedFiles } from "./embedded-files.ts";
 
-/** Returns the folder. Throws SL-PACKAGE-UNPACK. */
+/** Unpacks the files if necessary, and returns their folder. Throws SL-PACKAGE-UNPACK. */
 export function ensureUnpackedPackage(): string {
   const files = readEmbeddedFiles("package");
   const digest = createHash("sha256");
@@ -35,10 +35,7 @@ function listCacheFolders(): string[] {
   ];
 }
 
-/**
- * The folder's name is a hash of its content, and the folder gets this name only when it is complete.
- * So an existing folder is right.
- */
+/** Unpacks atomically into a folder named after the content's hash, so an existing folder can be reused. */
 function unpackInto(home: string, name: string, files: ReadonlyMap<string, Uint8Array>): string {
   mkdirSync(home, { recursive: true, mode: 0o700 });
   const { uid, mode } = lstatSync(home);
@@ -55,7 +52,7 @@ function unpackInto(home: string, name: string, files: ReadonlyMap<string, Uint8
     renameSync(aside, folder);
   } catch (error) {
     rmSync(aside, { recursive: true, force: true });
-    // Another process was faster.
+    // The rename may fail because another process has unpacked the files first.
     if (!isFolder(folder)) throw error;
   }
   return folder;

@@ -1,15 +1,15 @@
 /**
- * V8 rejects all cached bytecode, Node's own included, once one of most flags differs from its default.
- * So such flags are set after the program has loaded, and not on the command line.
+ * Sets V8 flags after the program has loaded. On the command line, most flags would invalidate all cached bytecode,
+ * including Node's own.
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { isMainThread } from "node:worker_threads";
 
-/** Does nothing in a further thread, since flags belong to the whole process. */
+/** Sets a flag. Does nothing in a worker thread, because flags apply to the whole process. */
 export function setV8Flag(flag: string): void {
   if (!isMainThread) return;
-  // The code cache of dist/ saves itself now.
+  // Tell the code cache of dist/ to save itself before the flag changes.
   (process as NodeJS.EventEmitter).emit("storm-lab:v8-flag");
   setFlagsFromString(flag);
 }

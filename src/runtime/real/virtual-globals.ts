@@ -1,7 +1,7 @@
 /**
- * Gives other people's code the time and the chance of a simulated process: its timers, `Date`, `performance.now`,
- * `process.hrtime.bigint` and `Math.random`. That holds within `run`, and for all that such code leaves behind.
- * Other code keeps Node's.
+ * Gives user code the virtual time and seeded randomness of a simulated process: timers, `Date`, `performance.now`,
+ * `process.hrtime.bigint` and `Math.random`. This applies inside `run` and to callbacks scheduled from there. All other
+ * code uses Node's globals.
  */
 import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
 import { syncBuiltinESMExports } from "node:module";
@@ -12,7 +12,7 @@ import type { Clock, Random, Timer, Timers } from "../runtime.ts";
 
 type Callback = (...args: unknown[]) => void;
 
-/** A loop that watches the clock sees one more millisecond after this many looks. So it ends soon. */
+/** The clock advances by a millisecond after this many reads, so that busy-wait loops terminate. */
 const readsPerMs = 10;
 
 const current = new AsyncLocalStorage<VirtualGlobals>();
@@ -40,8 +40,8 @@ export class VirtualGlobals {
   }
 
   /**
-   * Starts all waiting timers anew on `timers`. A module is loaded in real time, and its timers then go on in the
-   * simulated world. `claim` gets the error of a callback, and returns true if it has handled it.
+   * Reschedules all pending timers on `timers`, so that timers started while a module loaded continue in the
+   * simulation. `claim` receives a callback's error, and returns true if it handled the error.
    */
   moveTimers(timers: Timers, claim: (thrown: unknown) => boolean = () => false): void {
     this.#claim = claim;
@@ -50,7 +50,7 @@ export class VirtualGlobals {
   }
 
   readNowMs(): number {
-    // A real clock asks the very functions that are replaced here.
+    // Leave the virtual context, because a real clock calls the very functions that are replaced here.
     return current.exit(() => this.#clock.nowMs()) + Math.floor(++this.#reads / readsPerMs);
   }
 
@@ -58,7 +58,7 @@ export class VirtualGlobals {
     return current.exit(() => this.#clock.monotonicMs()) + ++this.#reads / readsPerMs;
   }
 
-  /** Moves the clock of this code on, as if it had slept. */
+  /** Advances this code's clock as if it had slept. */
   skip(delayMs: number): "timed-out" {
     this.#reads += delayMs * readsPerMs;
     return "timed-out";
@@ -90,7 +90,7 @@ export class VirtualGlobals {
   }
 }
 
-/** Has the methods of Node's `Timeout`. */
+/** A stand-in for Node's `Timeout`, with the same methods. */
 class VirtualTimer {
   readonly #arm: () => Timer;
   readonly #onClose: () => void;

@@ -1,7 +1,4 @@
-/**
- * Reports changes of a file that may come, go and be replaced.
- * It watches the folder, since the file itself may not be there.
- */
+/** Watches a file that may be created, deleted or replaced, by watching its folder. */
 import { watch } from "node:fs";
 import { basename, dirname } from "../../platform/base/paths.ts";
 
@@ -12,7 +9,7 @@ export function watchFile(file: string, changed: () => void): { close(): void } 
     const watcher = watch(dirname(file), { persistent: false }, (_event, of) => {
       if (of === null || of === name) changed();
     });
-    // The watcher ends with its folder. Callers check the file from time to time as well.
+    // The watcher fails if its folder is deleted. Callers also poll the file.
     watcher.on("error", () => watcher.close());
     return watcher;
   } catch {

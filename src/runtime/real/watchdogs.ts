@@ -1,30 +1,28 @@
-/** Watchdogs still work while user code never returns, and so blocks an event loop. */
+/** Watchdogs that keep working while user code blocks the event loop. */
 import { closeSync } from "node:fs";
 import { createRequire } from "node:module";
 import { isMainThread, Worker, workerData } from "node:worker_threads";
 
-/** A thread needs little memory; Node's default limits are those of a whole program. */
+/** Small heap limits for a watchdog thread, since Node's defaults are meant for a whole program. */
 const limits = { maxYoungGenerationSizeMb: 1, maxOldGenerationSizeMb: 8, stackSizeMb: 1 };
 const checkMs = 250;
-/** An event loop that runs ends the count before it reaches this number. */
+/** The number of missed checks after which an event loop counts as blocked. */
 const blockedChecksMin = 3;
 const blockedKey = "storm-lab.blocked";
 const callBlocked = { expression: `globalThis[Symbol.for("${blockedKey}")]?.()` };
 
-/**
- * Ends this process when its parent has died. POSIX gives such a process another parent.
- * Call it once in a process, before user code runs.
- */
+/** Exits this process when its parent dies, which shows as a new parent pid. Call it once, before user code runs. */
 export function startParentWatchdog(): void {
   startThread(`if (process.ppid !== data) process.kill(process.pid, "SIGKILL");`, process.ppid);
 }
 
 /**
- * Calls `blocked` four times a second while this thread's event loop is blocked, with the seconds so far.
- * V8's inspector calls it in the middle of the code that blocks, so `blocked` sees that code's stack and must not wait
- * for anything. No port is opened. Time in which the process is stopped does not count. Call it once in a thread.
- * A small thread watches the first one, and the first one watches the others.
- * While a debugger's port is open, the code may stand at a breakpoint, and `paused` is called in place of `blocked`.
+ * Calls `blocked` four times a second while this thread's event loop is blocked, with the elapsed seconds, not counting
+ * time in which the process was stopped. Call it once per thread.
+ *
+ * V8's inspector (without a port) interrupts the blocking code, so `blocked` sees that code's stack and must be
+ * synchronous. A helper thread watches the main thread, which watches the others. While a debugger port is open,
+ * `paused` is called instead, because the code may be at a breakpoint.
  */
 export function startLoopWatchdog(blocked: (secs: number) => void, paused?: () => void): void {
   const pulse = isMainThread ? createPulse() : (workerData as { pulse: Int32Array }).pulse;
@@ -38,7 +36,7 @@ export function startLoopWatchdog(blocked: (secs: number) => void, paused?: () =
   });
   Atomics.store(pulse, 1, 0);
   if (!isMainThread) return;
-  // A process that ends during such a call would print that it waits for a debugger.
+  // A process that exits during an inspector call would otherwise print that it is waiting for a debugger.
   process.on("exit", () => {
     if (Atomics.load(pulse, 1) === 1 || performance.now() - calledMs < checkMs) closeSync(process.stderr.fd);
   });
@@ -51,7 +49,7 @@ export function startLoopWatchdog(blocked: (secs: number) => void, paused?: () =
   startThread(checkScript, pulse);
 }
 
-/** Like `startLoopWatchdog`, but counts this thread's processor time, so a busy machine does not lengthen a call. */
+/** Like `startLoopWatchdog`, but counts this thread's processor time, so a busy machine does not cause false alarms. */
 export function startCpuWatchdog(blocked: (cpuSecs: number) => void): void {
   let last = { secs: Infinity, cpuSecs: 0 };
   let startSecs = 0;
@@ -60,15 +58,14 @@ export function startCpuWatchdog(blocked: (cpuSecs: number) => void): void {
     const cpuSecs = (user + system) / 1e6;
     const isNew = secs <= last.secs;
     if (isNew) startSecs = cpuSecs;
-    // A time that has not grown would look like the beginning of another call.
+    // Skip an unchanged time, which the callback would mistake for the start of a new blocking call.
     if (isNew || cpuSecs > last.cpuSecs) blocked(cpuSecs - startSecs);
     last = { secs, cpuSecs };
   });
 }
 
 /**
- * The first number counts the looks since the event loop has run.
- * The second one is 1 while a call is on its way, or nobody takes it.
+ * Creates two shared counters: checks since the event loop last ran, and 1 while a call is pending or has no handler.
  */
 export function createPulse(): Int32Array {
   return new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT)).fill(1, 1);
@@ -93,8 +90,8 @@ export function watchThread(threadId: number, pulse: Int32Array): () => void {
 }
 
 /**
- * Lets a debugger attach at this port of loopback. It blocks this thread until one has.
- * Returns false at once if the port is taken: Node then prints a line, but throws nothing.
+ * Blocks this thread until a debugger attaches at this loopback port. Returns false immediately if the port is in use,
+ * in which case Node prints a message but does not throw.
  */
 export function waitForInspector(port: number): boolean {
   const inspector = loadInspector();
@@ -106,7 +103,7 @@ function loadInspector(): typeof import("node:inspector") {
   return createRequire(import.meta.url)("node:inspector");
 }
 
-/** `look` is code as a text, so it starts wherever the program lies, and loads nothing else. It can read `data`. */
+/** Starts a thread from source text, so that it needs no files. The script can read `data`. */
 function startThread(script: string, data: unknown): void {
   const code = `const data = require("node:worker_threads").workerData; setInterval(() => { ${script} }, ${checkMs});`;
   const thread = new Worker(code, { eval: true, workerData: data, execArgv: [], env: {}, resourceLimits: limits });

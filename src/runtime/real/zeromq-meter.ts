@@ -1,7 +1,6 @@
 /**
- * Measures what a peer sends over ZeroMQ's protocol, and reports a message that grows too long, all its parts together.
- * ZeroMQ's own bound, ZMQ_MAXMSGSIZE, holds for each part alone. This code is pure.
- * Source: ZMTP 3.1 (rfc.zeromq.org/spec/37), "Framing".
+ * Enforces a limit on the total size of a multipart ZeroMQ message. ZMQ_MAXMSGSIZE limits only each part. This code is
+ * pure. Source: ZMTP 3.1 (rfc.zeromq.org/spec/37), "Framing".
  */
 
 const greetingBytes = 64;
@@ -12,12 +11,12 @@ const versionMin = 3;
 const more = 1;
 const long = 2;
 const command = 4;
-/** ZeroMQ keeps this many bytes for each part beside its content: `zmq_msg_t`. */
+/** ZeroMQ's memory overhead per message part: the size of `zmq_msg_t`. */
 const partBytes = 64;
 
 export class ZeromqMeter {
   readonly #maxBytes: number;
-  /** The bytes of the message that has not ended. */
+  /** The size of the current incomplete message. */
   heldBytes = 0;
   #greeted = 0;
   /** The first byte and the length of the current frame, as far as they have arrived. */
@@ -31,7 +30,7 @@ export class ZeromqMeter {
     this.#maxBytes = maxBytes;
   }
 
-  /** Returns null while all is well. Otherwise returns what is wrong, in words that follow "it". */
+  /** Consumes bytes. Returns null, or a description of the violation that completes a sentence starting with "it". */
   take(bytes: Uint8Array): string | null {
     let at = 0;
     for (; at < bytes.length && this.#greeted < greetingBytes; at++, this.#greeted++)

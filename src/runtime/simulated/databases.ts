@@ -8,7 +8,7 @@ import type { SimulatedProcess } from "./process.ts";
 import { SimulatedRedisDatabase } from "./redis-database.ts";
 import { SimulatedSqliteDatabase } from "./sqlite-database.ts";
 
-/** `files`, `links` and `clock` are those of the process. */
+/** `files`, `links` and `clock` belong to the simulated process. */
 export function createSimulatedDatabases(
   process: SimulatedProcess,
   files: SimulatedFileSystem,
@@ -22,7 +22,7 @@ export function createSimulatedDatabases(
     await database.get([]);
     return database;
   };
-  /** A process can die when everything is written but before it learns of it. */
+  /** Lets the process die after a write has completed, but before the write is acknowledged. */
   const acknowledge = async <T>(written: Promise<T>): Promise<T> => {
     const result = await written;
     return process.beginCall() ? result : new Promise(() => {});

@@ -1,19 +1,19 @@
 /**
- * A file on a simulated disk: the bytes that processes see, and what it takes to go back to the bytes on
- * stable storage. Pages that were never written take no memory, so preallocated files are cheap.
+ * A file on a simulated disk: the bytes that processes see, and an undo log of the changes that are not yet synced.
+ * Pages that were never written take no memory, so preallocated files are cheap.
  */
 
 import type { SeededRandom } from "../random.ts";
 
 const pageBytes = 4096;
-/** The unit that a disk writes whole or not at all. */
+/** The unit that a disk writes atomically. */
 const sectorBytes = 512;
 
 /** A write or truncation since the last sync, with what it replaced. */
 interface Change {
   readonly number: number;
   readonly position: number;
-  /** What was there, within the old size. */
+  /** The overwritten bytes, up to the old file size. */
   readonly before: Uint8Array;
   readonly sizeBefore: number;
   /** What was written; `null` for a truncation to `position`. */
@@ -23,7 +23,7 @@ interface Change {
 export class DiskFile {
   readonly inode: string;
   size = 0;
-  /** Where it leads, if it is a symbolic link. */
+  /** The link target, if this file is a symbolic link. */
   target: string | null = null;
   modifiedMs: number;
   readonly #pages = new Map<number, Uint8Array>();
@@ -39,7 +39,7 @@ export class DiskFile {
     return this.#pages.size * pageBytes;
   }
 
-  /** Names the changes made so far, for `markSynced`. */
+  /** The number of changes so far, to be passed to `markSynced`. */
   get changes(): number {
     return this.#changes;
   }
@@ -77,7 +77,7 @@ export class DiskFile {
     this.#unsynced = first < 0 ? [] : this.#unsynced.slice(first);
   }
 
-  /** The power fails: chance decides which unsynced changes survive. */
+  /** Simulates a power failure, which unsynced changes survive at random. */
   powerOff(random: SeededRandom, keepsUnsynced: boolean): void {
     const changes = this.#unsynced;
     this.#unsynced = [];
@@ -112,7 +112,7 @@ export class DiskFile {
     }
   }
 
-  /** The first `count` bytes of a write, or a truncation. */
+  /** Applies the first `count` bytes of a write, or a truncation. */
   #apply(change: Change, count: number): void {
     if (change.after === null) this.#resize(change.position);
     else if (count > 0) {
@@ -142,7 +142,7 @@ export class DiskFile {
     }
   }
 
-  /** Sets the size; what lies behind a smaller one reads as zero when the file grows again. */
+  /** Sets the file size. Truncated bytes read as zeros if the file grows again. */
   #resize(size: number): void {
     if (size < this.size) {
       const last = Math.floor(size / pageBytes);

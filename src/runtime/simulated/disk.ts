@@ -1,6 +1,6 @@
 /**
- * A host's disk holds folders and files as processes see them, and knows what a power failure leaves of them.
- * In POSIX, a name is durable only when its folder was synced, even if the file's bytes were synced.
+ * A host's disk stores simulated folders and files, and tracks which of them survive a power failure. In POSIX, a name
+ * is durable only when its folder was synced, even if the file's bytes were synced.
  */
 
 import type { SeededRandom } from "../random.ts";
@@ -23,7 +23,7 @@ export class DiskDirectory {
 
 export type DiskNode = DiskFile | DiskDirectory;
 
-/** One name set or removed (`node` null) since its folder was synced. Those of a rename share a group. */
+/** An unsynced folder entry that was set, or removed if `node` is null. A rename's two changes share a group. */
 interface EntryChange {
   readonly group: number;
   readonly directory: DiskDirectory;
@@ -31,12 +31,12 @@ interface EntryChange {
   readonly node: DiskNode | null;
 }
 
-/** Linux follows so many links in one path. */
+/** The maximum number of symbolic links in one path, as on Linux. */
 const linksMax = 40;
 
 export class Disk {
   readonly root: DiskDirectory;
-  /** Tests may change it at any time. */
+  /** The disk's behavior, which tests may change at any time. */
   profile: DiskProfile;
   readonly #random: SeededRandom;
   readonly #nowMs: () => number;
@@ -53,7 +53,7 @@ export class Disk {
     this.root = new DiskDirectory(this.#takeInode(), nowMs());
   }
 
-  /** `followsLast` false: a link at the end of the path is returned itself. */
+  /** Looks up a path. If `followsLast` is false, a symbolic link at its end is not followed. */
   find(path: string, followsLast = true): DiskNode | undefined {
     return this.#walk(splitPath(path), followsLast);
   }
@@ -63,7 +63,7 @@ export class Disk {
     return this.#walk(names, true) === undefined ? null : `/${names.join("/")}`;
   }
 
-  /** Replaces the links in `names` by what they lead to. */
+  /** Walks the path segments in `names`, replacing symbolic links with their targets. */
   #walk(names: string[], followsLast: boolean, links = 0): DiskNode | undefined {
     let node: DiskNode | undefined = this.root;
     for (const [index, name] of names.entries()) {
@@ -102,7 +102,7 @@ export class Disk {
     return file;
   }
 
-  /** Makes the folder and its parents. */
+  /** Creates the folder and its parents. */
   makeDirectory(path: string): void {
     let directory = this.root;
     const names = splitPath(path);
@@ -133,7 +133,7 @@ export class Disk {
     if (this.find(path, false) !== undefined) this.#unlink(path, ++this.#groups);
   }
 
-  /** The names in this folder are durable, with the other halves of their renames. */
+  /** Makes this folder's entries durable, including the other half of each rename. */
   syncDirectory(path: string): void {
     const directory = this.getDirectory(path);
     const groups = new Set<number>();
@@ -156,7 +156,7 @@ export class Disk {
     return sum;
   }
 
-  /** Appends the output of a process that was sent to a file. The line is lost when the file cannot be made. */
+  /** Appends a line of a process's redirected output. The line is dropped if the file cannot be created. */
   appendLine(path: string, line: string): void {
     const found = this.find(path);
     if (found instanceof DiskDirectory || this.full) return;
@@ -171,7 +171,7 @@ export class Disk {
     file.modifiedMs = this.#nowMs();
   }
 
-  /** What was not synced is lost, whole or in part; names that were not synced survive up to a point in their order. */
+  /** Simulates a power failure: unsynced data may be lost, and only a prefix of the unsynced entry changes survives. */
   powerOff(): void {
     const { keepsUnsynced } = this.profile;
     const surviving = keepsUnsynced && this.#groups > 0 ? this.#random.below(this.#unsynced.length + 1) : 0;
@@ -195,7 +195,7 @@ export class Disk {
     }
   }
 
-  /** Moves changes to stable storage. Older ones of the same name that were left behind no longer matter. */
+  /** Makes the selected changes durable, and discards older pending changes to the same names. */
   #persist(belongs: (change: EntryChange) => boolean): void {
     const rest: EntryChange[] = [];
     for (const change of this.#unsynced) {
@@ -250,7 +250,7 @@ export function fsError(code: string, path: string): FsError {
   return new FsError(code, path, `${code}: ${path}`);
 }
 
-/** Absolute, without `.`, `..` and doubled slashes. */
+/** Returns an absolute path without `.`, `..` and doubled slashes. */
 function normalizePath(path: string): string {
   return `/${splitPath(path).join("/")}`;
 }

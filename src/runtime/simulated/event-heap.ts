@@ -1,11 +1,11 @@
-/** A heap of future events, soonest first. Events at the same time happen in the order in which they were planned. */
+/** A heap of future events, soonest first. Events at the same time happen in the order in which they were scheduled. */
 
 export interface SimulatedEvent {
   readonly timeUs: number;
   readonly sequence: number;
-  /** Whether it runs a process's code, after which every promise has to settle before the next event. */
+  /** Whether the event runs a process's code, after which every promise has to settle before the next event. */
   readonly turn: boolean;
-  /** `null` once cancelled or run. */
+  /** The event's action, or null once it has run or been cancelled. */
   run: (() => void) | null;
 }
 

@@ -118,8 +118,8 @@ export class SimulatedFileSystem implements FileSystem {
   }
 
   /**
-   * `action` runs when the disk gets to it; its result reaches the process in a turn. When the process dies before,
-   * chance decides whether the call was done, done in part (`share`), or never began; a power failure undoes it.
+   * Runs `action` after the disk's delay, and delivers the result in a later turn. If the process dies first, the call
+   * randomly completes, completes in part (`share`), or never starts. A power failure undoes it.
    */
   operate<T>(
     latency: "readMs" | "writeMs" | "syncMs",

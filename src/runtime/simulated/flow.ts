@@ -1,6 +1,6 @@
 /**
- * One direction of a connection. Everything arrives in order and once.
- * After a loss or a cut it arrives later, since TCP sends again (RFC 6298: the timeout doubles), or the flow dies.
+ * One direction of a simulated connection, with ordered, exactly-once delivery. After packet loss or a partition, data
+ * is retransmitted with exponential backoff (RFC 6298) until the connection times out.
  */
 
 import { assert, BoundedQueue } from "../../platform/base/index.ts";
@@ -9,7 +9,7 @@ import type { Network } from "./network.ts";
 
 export type FlowDeath = "ETIMEDOUT" | "ECONNRESET";
 
-/** The window bounds what is on the way; this only bounds a flow of empty items. */
+/** The TCP window limits the bytes in flight, so this limit matters only for empty items. */
 const inFlightMax = 1 << 20;
 
 export class Flow<T> {
@@ -20,7 +20,7 @@ export class Flow<T> {
   readonly #die: (how: FlowDeath) => void;
   readonly #items = new BoundedQueue<T>(inFlightMax);
   #lastArrivalUs = 0;
-  /** Arrivals that were planned before a stall belong to an older epoch and do not count. */
+  /** Incremented on a stall, to invalidate the arrivals that were scheduled before it. */
   #epoch = 0;
   #stalled = false;
   #stalledSinceUs = 0;
@@ -54,7 +54,7 @@ export class Flow<T> {
     if (!this.#stalled) this.#plan(atUs);
   }
 
-  /** Closes the flow; what is on the way is lost. */
+  /** Closes the flow, and drops the items in flight. */
   close(): void {
     this.#closed = true;
     this.#epoch++;

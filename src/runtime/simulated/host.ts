@@ -9,7 +9,7 @@ import type { SimulatedProcess } from "./process.ts";
 /** The owner of a TCP port: a listener of sockets, or a link that pulls. */
 export interface PortOwner {
   readonly process: SimulatedProcess;
-  /** `null`: every address of the host. */
+  /** The bound address, or null for all of the host's addresses. */
   readonly boundAddress: string | null;
 }
 
@@ -25,9 +25,9 @@ export class SimulatedHost {
   /** Added to the wall clock, ms. */
   skewMs = 0;
   up = true;
-  /** The cores that its processes are told of. */
+  /** The number of cores reported to the host's processes. */
   cores = 1;
-  /** The monotonic clock's zero, before the world's own: no two machines agree on it. */
+  /** The origin of this host's monotonic clock. It differs between hosts, as on real machines. */
   readonly bootUs: number;
   readonly ports = new Map<number, PortOwner[]>();
   /** Unix sockets by path, for links. */
@@ -48,12 +48,12 @@ export class SimulatedHost {
     this.#nextPort = firstEphemeralPort + this.random.below(lastEphemeralPort - firstEphemeralPort);
   }
 
-  /** Addresses that mean this host when said on this host. */
+  /** Returns true if `address`, when used on this host, refers to this host. */
   isOwn(address: string): boolean {
     return isLoopback(address) || address === this.name || address === this.address;
   }
 
-  /** A port that nobody listens on. */
+  /** Returns a port that has no listener. */
   allocateEphemeralPort(): number {
     do {
       this.#nextPort = this.#nextPort >= lastEphemeralPort ? firstEphemeralPort : this.#nextPort + 1;
@@ -61,7 +61,7 @@ export class SimulatedHost {
     return this.#nextPort;
   }
 
-  /** False when the port is taken on one of the addresses. */
+  /** Binds a port. Returns false if it is already in use on an overlapping address. */
   bind(port: number, owner: PortOwner): boolean {
     const owners = this.ports.get(port) ?? [];
     for (const other of owners) {

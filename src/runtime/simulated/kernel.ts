@@ -1,6 +1,6 @@
 /**
- * The kernel holds what all parts of the simulated world share: time, chance, the trace, the network's state,
- * hosts and processes.
+ * The kernel holds what all parts of the simulated world share: time, randomness, the trace, the network's state, hosts
+ * and processes.
  */
 
 import type { LogLine } from "../log.ts";
@@ -67,7 +67,7 @@ export class Kernel {
   readonly network: Network;
   readonly hosts = new Map<string, SimulatedHost>();
   readonly programs = new Map<string, Program>();
-  /** The living, by pid. */
+  /** The running processes, by pid. */
   readonly processes = new Map<number, SimulatedProcess>();
   /** Each function wakes a thread that waits for shared memory, if its cell has changed. */
   readonly sleepers = new Set<(index: number) => void>();
@@ -85,7 +85,7 @@ export class Kernel {
     this.network = new Network(this.scheduler, this.createRandom("network"), options.profile.network);
   }
 
-  /** An independent sequence of the world's seed. */
+  /** Returns an independent random sequence derived from the world's seed. */
   createRandom(stream: string): SeededRandom {
     return new SeededRandom(this.seed, stream);
   }
@@ -104,7 +104,7 @@ export class Kernel {
     return this.hosts.get(nameOrAddress) ?? this.#hostsByAddress.get(nameOrAddress);
   }
 
-  /** A trace entry and, when asked for, a line of the timeline. */
+  /** Adds a trace entry, and a timeline line if the timeline is enabled. */
   record(
     who: { readonly id: number; readonly label: string } | null,
     what: number,

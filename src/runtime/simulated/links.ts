@@ -1,6 +1,6 @@
 /**
- * Message links of the simulated world, modelled on ZeroMQ's PUSH and PULL.
- * Each end has a queue with a high-water mark. A broken connection comes back by itself, and the frames on it are lost.
+ * Message links of the simulated world, modelled on ZeroMQ's PUSH and PULL. Each end has a queue with a high-water
+ * mark. A broken connection reconnects automatically, and the frames on it are lost.
  */
 
 import { parseAddress } from "../addresses.ts";
@@ -21,7 +21,7 @@ import { bindPull } from "./pull-link.ts";
 import { SimulatedPushLink } from "./push-link.ts";
 import { bindReply, SimulatedRequestLink } from "./request-links.ts";
 
-/** How long a look into the process's own kernel takes. */
+/** The duration of a system call. */
 const systemCallUs = 20;
 
 export class SimulatedLinks implements Links {
@@ -30,7 +30,6 @@ export class SimulatedLinks implements Links {
   readonly #net: Net;
   readonly #timers: Timers;
 
-  /** `net`, `timers`: the process's own. */
   constructor(kernel: Kernel, process: SimulatedProcess, net: Net, timers: Timers) {
     this.#kernel = kernel;
     this.#process = process;

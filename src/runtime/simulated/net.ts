@@ -8,9 +8,9 @@ import type { Kernel } from "./kernel.ts";
 import type { OwnedResource, SimulatedProcess } from "./process.ts";
 import { SimulatedSocket } from "./socket.ts";
 
-/** First repetition of an unanswered SYN; doubles (RFC 6298 §2.1). */
+/** The delay before the first SYN retransmission, which then doubles (RFC 6298 §2.1). */
 const synRetryUs = 1_000_000;
-/** How long a look into the process's own kernel takes. */
+/** The duration of a system call. */
 const systemCallUs = 20;
 
 export class SimulatedNet implements Net {
@@ -38,7 +38,7 @@ export class SimulatedNet implements Net {
     });
   }
 
-  /** Answers in a later turn. A process that is dead by then never gets the answer. */
+  /** Settles the promise in a later turn, or never if the process has died by then. */
   #defer<T>(begin: (resolve: (value: T) => void, reject: (error: NetError) => void) => void): Promise<T> {
     return new Promise((resolve, reject) => {
       const process = this.#process;
@@ -57,7 +57,7 @@ export class SimulatedNet implements Net {
 
 interface Target {
   readonly host: SimulatedHost;
-  /** The loopback's address or the host's. */
+  /** Either the loopback address or the host's address. */
   readonly address: string;
 }
 
@@ -91,7 +91,7 @@ class SimulatedListener implements Listener, PortOwner, OwnedResource {
     this.#onConnection = onConnection;
   }
 
-  /** The kernel has made a connection; the process takes it when it has its turn. */
+  /** Delivers an established connection to the listening process in its next turn. */
   accept(socket: SimulatedSocket): void {
     this.process.dispatch(() => {
       if (this.#closed) return socket.destroy();
@@ -202,7 +202,7 @@ class Handshake {
     this.#retryUs *= 2;
   }
 
-  /** At the other host; its answer may be lost too. */
+  /** Handles the SYN's arrival at the server's host. The reply may be lost too. */
   #onSyn(): void {
     if (this.#done) return;
     const { network, scheduler } = this.#kernel;

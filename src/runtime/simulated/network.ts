@@ -1,4 +1,4 @@
-/** The network knows which host reaches which, and how long that takes. Sockets and links share it. */
+/** Models reachability and latency between simulated hosts, for both sockets and links. */
 
 import type { SeededRandom } from "../random.ts";
 import type { SimulatedHost } from "./host.ts";
@@ -9,9 +9,9 @@ export class Network {
   readonly scheduler: Scheduler;
   readonly random: SeededRandom;
   profile: NetworkProfile;
-  /** Hears of everything that has arrived over a connection. */
+  /** Called for every delivery over a connection. */
   watch: ((from: SimulatedHost, to: SimulatedHost) => void) | null = null;
-  /** Ordered pairs of hosts that nothing passes between. */
+  /** The ordered pairs of hosts between which traffic is blocked. */
   readonly #blocked = new Set<number>();
 
   constructor(scheduler: Scheduler, random: SeededRandom, profile: NetworkProfile) {
@@ -32,13 +32,13 @@ export class Network {
     this.#blocked.clear();
   }
 
-  /** Whether what leaves `from` now gets to `to`. */
+  /** Returns whether a packet sent by `from` now would reach `to`. */
   canReach(from: SimulatedHost, to: SimulatedHost): boolean {
     if (from === to) return from.up;
     return from.up && to.up && (this.#blocked.size === 0 || !this.#blocked.has(toPairKey(from, to)));
   }
 
-  /** Whether a segment is lost by chance. */
+  /** Decides randomly whether a segment is lost. */
   shouldDrop(from: SimulatedHost, to: SimulatedHost): boolean {
     return from !== to && this.profile.loss > 0 && this.random.chance(this.profile.loss);
   }
@@ -49,7 +49,7 @@ export class Network {
     return random.between(range.min, range.max) * 1000;
   }
 
-  /** Something that is sent once and never again, such as a reset. */
+  /** Sends a packet that is never retransmitted, such as a reset. */
   sendOnce(from: SimulatedHost, to: SimulatedHost, arrive: () => void): void {
     const { scheduler } = this;
     if (!this.canReach(from, to) || this.shouldDrop(from, to)) return;

@@ -1,4 +1,4 @@
-/** The Runtime that a simulated process is given, and how such a process begins. */
+/** Starts a simulated process and builds its Runtime. */
 
 import { createLog, formatPlainLine } from "../log.ts";
 import { hashText } from "../random.ts";
@@ -123,7 +123,7 @@ function createSimulatedTimer(
   if (Number.isNaN(delayMs)) throw new RangeError("a timer's delay is a number of milliseconds");
   const periodUs = Math.max(0, delayMs * 1000);
   let dueUs = process.nowUs + periodUs;
-  /** `null` while its turn waits, and when it is over. */
+  /** Null while the callback is queued in the process, and after the timer has finished. */
   let event: SimulatedEvent | null = null;
   let cancelled = !process.beginCall();
   const plan = (): void => {

@@ -13,12 +13,12 @@ import { traced } from "./trace.ts";
 
 export type EndKind = "exit" | "kill" | "power off";
 
-/** What a process holds and the world takes back at its end: sockets, links, files, children. */
+/** A resource that is released when its process exits: a socket, link, file or child process. */
 export interface OwnedResource {
   onOwnerEnd(how: EndKind): void;
 }
 
-/** Turns that wait for a busy or stopped process; more is a flood that real memory would not hold either. */
+/** The maximum number of queued turns. A real process with more would run out of memory. */
 const waitingTurns = 1 << 20;
 
 export class SimulatedProcess {
@@ -36,13 +36,13 @@ export class SimulatedProcess {
   readonly random: SeededRandom;
   readonly exited: Promise<ExitStatus>;
   readonly signalHandlers = new Map<Signal, () => void>();
-  /** The further threads of this process. Each takes its turns like a process, and can be stopped or killed alone. */
+  /** The worker threads of this process. Each is scheduled like a process, and can be stopped or killed alone. */
   readonly threads: SimulatedProcess[] = [];
   /** Set once by the world, before the first turn. */
   runtime!: Runtime;
   /** Calls made through the Runtime so far. */
   operations = 0;
-  /** `null` while it lives. */
+  /** The exit status, or null while the process is running. */
   status: ExitStatus | null = null;
   readonly #kernel: Kernel;
   readonly #holdings = new Set<OwnedResource>();
@@ -90,7 +90,7 @@ export class SimulatedProcess {
     return this.#stopped;
   }
 
-  /** The process's own present: ahead of the world's by what its current turn has cost. */
+  /** The process's local time: the world's time plus the cost of the current turn so far. */
   get nowUs(): number {
     return Math.max(this.#kernel.scheduler.nowUs, this.#busyUntilUs);
   }
@@ -98,7 +98,7 @@ export class SimulatedProcess {
   /** Every call through the Runtime passes here. Returns false if the process is dead, so the call must do nothing. */
   beginCall(): boolean {
     if (this.status !== null) {
-      // A loop that watches the clock must end even in a process that died within it.
+      // Advance time even for a dead process, so that a busy-wait loop in which it died terminates.
       this.#busyUntilUs = this.nowUs + this.#kernel.profile.cpu.callUs;
       return false;
     }
@@ -110,17 +110,17 @@ export class SimulatedProcess {
     return true;
   }
 
-  /** Kills it at its `count`-th call from now; that call and all later ones do nothing. */
+  /** Kills the process at its `count`-th Runtime call from now; that call and all later ones do nothing. */
   dieAtOperation(count: number): void {
     this.#dieAtOperation = this.operations + count;
   }
 
-  /** Throws EMFILE as often as `openFailures` says. */
+  /** Throws EMFILE with the probability `openFailures`. */
   acquireFile(path: string): void {
     if (this.openFailures > 0 && this.random.chance(this.openFailures)) throw fsError("EMFILE", path);
   }
 
-  /** Runs in a turn of this process, after those that wait already; never if it dies before. */
+  /** Queues `callback` as a turn of this process. It never runs if the process dies first. */
   dispatch(callback: () => void): void {
     if (this.status !== null) return;
     if (!this.#waiting.push(callback)) {
@@ -149,7 +149,7 @@ export class SimulatedProcess {
     for (const thread of this.threads) thread.resume();
   }
 
-  /** An error that no process code caught. */
+  /** Handles an uncaught error of the process. */
   crash(error: unknown): void {
     if (this.status !== null) return;
     const { scheduler, uncaught } = this.#kernel;

@@ -7,7 +7,7 @@ import type { Kernel, Program, StartProcess } from "./kernel.ts";
 import type { EndKind, OwnedResource, SimulatedProcess } from "./process.ts";
 import { type Addresses, SimulatedSocket } from "./socket.ts";
 
-/** How long a message, a line or the word of an end takes between parent and child, µs. */
+/** The latency of a message, output line or exit notification between parent and child, in µs. */
 const pipeUs = 50;
 /** How long the start of a process takes, µs. */
 const startUs = 20_000;
@@ -74,7 +74,7 @@ export class SimulatedProcesses implements Processes {
     return this.#find(pid) === undefined ? null : `simulated:${pid}`;
   }
 
-  /** The simulated world does not add up the time of turns. */
+  /** The simulator does not measure CPU time. */
   getCpuMs(): null {
     return null;
   }
@@ -148,7 +148,7 @@ class ChannelEnd implements ParentChannel {
     this.#kernel.scheduler.at(this.#process.nowUs + pipeUs, () => other.receive(copy));
   }
 
-  /** From the other end. */
+  /** Receives a message from the other end. */
   receive(message: unknown): void {
     this.#process.dispatch(() => this.#deliver(message));
   }
@@ -158,7 +158,7 @@ class ChannelEnd implements ParentChannel {
     for (let early = this.#early.shift(); early !== undefined; early = this.#early.shift()) handler(early);
   }
 
-  /** The other process has ended. */
+  /** Called when the other process has exited. */
   onClose(): void {
     this.#closed = true;
   }
@@ -169,7 +169,7 @@ class ChannelEnd implements ParentChannel {
   }
 }
 
-/** Standard input and output are no connection, so they have no addresses. */
+/** Placeholder addresses for stdin and stdout, which are not a network connection. */
 const noAddresses: Addresses = { localAddress: "", localPort: 0, remoteAddress: "", remotePort: 0 };
 
 export class SimulatedChild implements Child, OwnedResource {
@@ -227,7 +227,7 @@ export class SimulatedChild implements Child, OwnedResource {
     this.#onOutput = handler;
   }
 
-  /** The parent has ended. */
+  /** Called when the parent has exited. */
   onOwnerEnd(how: EndKind): void {
     this.#childEnd?.onClose();
     if (this.#process.detached || how === "power off") return;

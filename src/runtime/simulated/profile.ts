@@ -1,4 +1,4 @@
-/** These numbers describe the simulated machines and the network between them. Each can be set for each world. */
+/** The configurable parameters of the simulated machines and network. */
 
 export interface Range {
   readonly min: number;
@@ -8,16 +8,16 @@ export interface Range {
 export interface CpuProfile {
   /** What one turn (one callback and the promises it settles) costs, µs. */
   readonly turnUs: Range;
-  /** What one call through the Runtime costs, the reading of a clock included, µs: loops that watch the clock end. */
+  /** The cost of one Runtime call in µs. Reading a clock counts too, so that busy-wait loops terminate. */
   readonly callUs: number;
   /** How long `soon` takes, µs. */
   readonly soonUs: Range;
 }
 
 export interface NetworkProfile {
-  /** One way between two hosts, ms. */
+  /** The one-way latency between two hosts, in ms. */
   readonly delayMs: Range;
-  /** One way within a host, ms. */
+  /** The one-way latency within a host, in ms. */
   readonly loopbackMs: Range;
   /** Chance that a segment between two hosts is lost and has to be sent again after `retransmitMs`. */
   readonly loss: number;
@@ -28,7 +28,7 @@ export interface NetworkProfile {
   readonly unacknowledgedMs: number;
   /** Chance that a connection cut by a partition is gone when the partition heals, as behind a stateful firewall. */
   readonly lostByPartition: number;
-  /** Bytes on the way and unread before the sender has to buffer (both kernels' buffers). */
+  /** How many bytes may be in flight or unread before the sender must buffer. It models both kernels' buffers. */
   readonly windowBytes: number;
   /** Chance that a segment arrives in two pieces, and that bytes written in one turn arrive as one. */
   readonly split: number;
@@ -38,9 +38,9 @@ export interface NetworkProfile {
 }
 
 export interface LinkProfile {
-  /** Frames waiting at the pusher, and at the puller: ZeroMQ's SNDHWM and RCVHWM, as small as transport sets them. */
+  /** The queue limit in frames at each end: ZeroMQ's SNDHWM and RCVHWM, with the value that the transport uses. */
   readonly highWaterMark: number;
-  /** Bytes between the two queues. */
+  /** How many bytes may be in flight between the two queues. */
   readonly windowBytes: number;
   /** ZeroMQ's reconnect interval. */
   readonly reconnectMs: number;
@@ -50,12 +50,12 @@ export interface DiskProfile {
   readonly readMs: Range;
   readonly writeMs: Range;
   readonly syncMs: Range;
-  /** Pages of 4 KiB times 4,096: writes beyond fail with ENOSPC. */
+  /** The disk's capacity, which is used in 4 KiB pages. Writes beyond it fail with ENOSPC. */
   readonly capacityBytes: number;
   /** Chance that a read fails with EIO. */
   readonly readError: number;
   /**
-   * After a power failure, unsynced data is kept, lost, cut after a prefix, or kept in random sectors of 512
+   * If true, after a power failure unsynced data is kept, lost, cut after a prefix, or kept in random sectors of 512
    * bytes, with equal chance.
    */
   readonly keepsUnsynced: boolean;
@@ -70,7 +70,7 @@ export interface Profile {
 
 export type ProfileOptions = { readonly [Part in keyof Profile]?: Partial<Profile[Part]> };
 
-/** A machine room: sub-millisecond network, no loss, an SSD. */
+/** A data center: sub-millisecond network, no loss, an SSD. */
 export const dataCenterProfile: Profile = {
   cpu: { turnUs: { min: 1, max: 4 }, callUs: 0.1, soonUs: { min: 1, max: 6 } },
   network: {

@@ -9,7 +9,7 @@ import type { EndKind, OwnedResource, SimulatedProcess } from "./process.ts";
 import type { SimulatedPushLink } from "./push-link.ts";
 import { hashBytes, traced } from "./trace.ts";
 
-/** The pushers' windows bound what comes; this only bounds their sum. */
+/** A limit on the total of queued frames. Each pusher is already limited by its own window. */
 const waitingFrames = 1 << 20;
 
 export class SimulatedPullLink implements PullLink, PortOwner, OwnedResource {
@@ -116,7 +116,7 @@ export class SimulatedPullLink implements PullLink, PortOwner, OwnedResource {
   }
 }
 
-/** Takes the address, or says why not. */
+/** Binds a pull link to the address, or returns the error. */
 export function bindPull(
   kernel: Kernel,
   process: SimulatedProcess,

@@ -20,7 +20,7 @@ export class SimulatedPushLink implements PushLink, OwnedResource {
   readonly #queue: BoundedQueue<Uint8Array>;
   #flow: Flow<Uint8Array> | null = null;
   #puller: SimulatedPullLink | null = null;
-  /** On the way to the puller or waiting there. */
+  /** The number of frames in flight or queued at the puller. */
   #unreadFrames = 0;
   #unreadBytes = 0;
   #waiting: (() => void) | null = null;
@@ -80,7 +80,7 @@ export class SimulatedPushLink implements PushLink, OwnedResource {
     this.#puller?.detach(this);
   }
 
-  /** The puller's process has taken a frame. */
+  /** Called when the puller's process has consumed a frame. */
   onRead(puller: SimulatedPullLink, bytes: number): void {
     if (puller !== this.#puller) return;
     this.#unreadFrames--;
@@ -93,7 +93,7 @@ export class SimulatedPushLink implements PushLink, OwnedResource {
     scheduler.at(scheduler.nowUs + network.drawDelayUs(puller.process.host, this.process.host), () => this.#pump());
   }
 
-  /** The puller has gone, and word of it has come. */
+  /** Called when the notification of the puller's disconnect arrives. */
   onDisconnect(puller: SimulatedPullLink): void {
     if (puller !== this.#puller) return;
     this.#flow?.close();
@@ -101,10 +101,7 @@ export class SimulatedPushLink implements PushLink, OwnedResource {
     this.#dialLater();
   }
 
-  /**
-   * The word that a puller has gone may be lost.
-   * TCP asks again while its window is full, and so hears of it (RFC 9293, 3.8.6.1).
-   */
+  /** Models TCP's zero-window probe, which detects a dead puller even if its reset was lost (RFC 9293, 3.8.6.1). */
   probeIfStuck(): void {
     const puller = this.#puller;
     if (this.#queue.size === 0 || puller?.closed !== true || this.#isProbing) return;
@@ -120,7 +117,7 @@ export class SimulatedPushLink implements PushLink, OwnedResource {
     });
   }
 
-  /** What is on the way goes on. */
+  /** Disconnects from the puller. Frames in flight are not cancelled. */
   #detachPuller(): void {
     this.#flow = null;
     this.#puller?.detach(this);

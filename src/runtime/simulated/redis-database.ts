@@ -1,7 +1,7 @@
 /**
- * Redis for the simulated world:
- * a program that runs on one of the hosts, and the client that asks it over the simulated network.
- * It keeps its data like a real Redis with `appendfsync always`: what it has confirmed is still there after a crash.
+ * Redis for the simulated world: a program that runs on one of the hosts, and the client that calls it over the
+ * simulated network. It keeps its data like a real Redis with `appendfsync always`: what it has confirmed is still
+ * there after a crash.
  */
 
 import type { RedisAddress } from "../databases/address.ts";
@@ -9,7 +9,7 @@ import { databaseRefusedError, databaseTimeoutMs, databaseUnreachableError } fro
 import type { Clock, Database, Links, RequestLink, ScanPage, Statement } from "../runtime.ts";
 import type { Program } from "./kernel.ts";
 
-/** Null is what JSON has for undefined. */
+/** Key-value pairs as sent in JSON, where null represents undefined. */
 type Entries = readonly (readonly [key: string, value: string | null])[];
 
 type RedisRequest =
@@ -21,7 +21,7 @@ type Reply = { readonly value: unknown } | { readonly refused: string };
 
 const defaultPort = "6379";
 const maxBytes = 64 * 1024 * 1024;
-/** A question that changes nothing is asked again after this time: the server may have died. */
+/** A read-only request is retried after this time, in case the server has died. */
 const retryMs = 1000;
 
 /**
@@ -92,7 +92,7 @@ export class SimulatedRedisDatabase implements Database {
     return this.#link.close();
   }
 
-  /** `timeoutMs` bounds one try. More tries follow while there is time. */
+  /** Sends a request, and retries until the overall timeout. `timeoutMs` limits each attempt. */
   async #request(question: RedisRequest, timeoutMs: number): Promise<unknown> {
     const endMs = this.#clock.monotonicMs() + databaseTimeoutMs;
     do {

@@ -1,6 +1,6 @@
 /**
- * Questions and answers of the simulated world, like ZeroMQ's REQ and REP. Each travels as its length and its bytes
- * over a simulated TCP connection, so partitions, delays and deaths act on them as on any connection.
+ * Simulated request and reply links, like ZeroMQ's REQ and REP. Messages are length-prefixed frames on a simulated TCP
+ * connection, so partitions, delays and crashes affect them too.
  */
 import { FrameDecoder } from "../../platform/base/index.ts";
 import { parseAddress } from "../addresses.ts";
@@ -85,10 +85,7 @@ export class SimulatedRequestLink implements RequestLink {
     this.#end(null);
   }
 
-  /**
-   * Ends the question with its answer, or with none. Without an answer the connection is closed too,
-   * so that a late answer is lost with it.
-   */
+  /** Completes the pending request. Without a response, it also closes the connection to discard a late response. */
   #end(answer: Uint8Array | null): void {
     const waiting = this.#waiting;
     this.#waiting = null;

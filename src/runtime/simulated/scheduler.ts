@@ -1,33 +1,33 @@
 /**
- * The scheduler makes virtual time pass. It knows two kinds of events. The world's own events (a segment arrives,
- * a disk answers) run no process code. After a turn of a process, every promise settles before anything else happens.
+ * Advances virtual time. There are two kinds of events. World events (a segment arrives, a disk operation completes)
+ * run no process code. A turn runs one callback of a process, and then lets all promises settle.
  */
 
 import { defineError } from "../../platform/base/index.ts";
 import { repeatSettled } from "../real/settle.ts";
 import { EventHeap, type SimulatedEvent } from "./event-heap.ts";
 
-/** So many events in the same microsecond mean a loop that will not end. */
+/** This many events in one microsecond indicate an infinite loop. */
 const eventsAtOneTime = 1_000_000;
 
 export class Scheduler {
-  /** Microseconds since the world began; fractions count. */
+  /** Fractional microseconds since the simulation began. */
   nowUs = 0;
   /** Events that happened so far. */
   events = 0;
-  /** Asked between two turns. While its promise is pending, the world stands still. */
+  /** Called between turns. The simulation is paused while the returned promise is pending. */
   hold: (() => Promise<void> | null) | null = null;
   readonly #heap = new EventHeap();
   #running = false;
   #atOneTime = 0;
   #failure: Error | null = null;
 
-  /** An event of the world itself: must not run process code. */
+  /** Schedules a world event, which must not run process code. */
   at(timeUs: number, run: () => void): SimulatedEvent {
     return this.#heap.add(Math.max(timeUs, this.nowUs), false, run);
   }
 
-  /** A turn of a process. */
+  /** Schedules a turn of a process. */
   turnAt(timeUs: number, run: () => void): SimulatedEvent {
     return this.#heap.add(Math.max(timeUs, this.nowUs), true, run);
   }
@@ -42,8 +42,8 @@ export class Scheduler {
   }
 
   /**
-   * Lets time go on until `done` says so or the next event is after `untilUs`. Rejects with what was given to `fail`.
-   * `done` is asked after each turn, when every promise has settled.
+   * Runs events until `done` returns true or the next event is after `untilUs`. `done` is called after each turn, once
+   * all promises have settled. Rejects with the error passed to `fail`.
    */
   run(untilUs: number, done: () => boolean): Promise<void> {
     if (this.#running) throw alreadyRunningError();
@@ -71,7 +71,7 @@ export class Scheduler {
     });
   }
 
-  /** Events up to and including the next turn; false when there is none before `untilUs`. */
+  /** Runs events up to and including the next turn. Returns false if there is no turn before `untilUs`. */
   #advance(untilUs: number): boolean {
     for (;;) {
       const next = this.#heap.peek();

@@ -14,11 +14,11 @@ export interface Addresses {
   readonly remotePort: number;
 }
 
-/** Above it `write` says false; Node's mark for sockets. */
+/** The buffer size above which `write` returns false, as for Node's sockets. */
 const highWaterMarkBytes = 64 * 1024;
-/** The most that one `data` call brings; Node's read buffer. */
+/** The maximum size of one `data` event, which matches Node's read buffer. */
 const readBytes = 64 * 1024;
-/** Segments and writes that wait at one end; the windows bound their bytes. */
+/** The maximum number of queued segments or writes at one end. The window limits their size. */
 const waitingItems = 1 << 20;
 
 /** `null` is the end of the stream. */
@@ -37,7 +37,7 @@ export class SimulatedSocket implements Socket, OwnedResource {
   /** The process has been given this socket. */
   #opened = false;
   readonly #out = new BoundedQueue<Uint8Array>(waitingItems);
-  /** Bytes of the first that waits which have been sent already. */
+  /** How many bytes of the first queued write have already been sent. */
   #sentOfFirst = 0;
   #bufferedBytes = 0;
   /** Sent, and not yet read by the peer's process. */
@@ -61,7 +61,7 @@ export class SimulatedSocket implements Socket, OwnedResource {
     process.hold(this);
   }
 
-  /** Two ends that have not been given to their processes. */
+  /** Creates both ends of a connection, without handing them to their processes yet. */
   static pair(kernel: Kernel, client: SimulatedProcess, server: SimulatedProcess, addresses: Addresses) {
     const dialled = new SimulatedSocket(kernel, client, addresses);
     const accepted = new SimulatedSocket(kernel, server, {
@@ -140,7 +140,7 @@ export class SimulatedSocket implements Socket, OwnedResource {
       );
   }
 
-  /** The other side says that this connection does not exist. */
+  /** Handles a connection reset. */
   reset(code: string): void {
     if (this.#closed) return;
     this.#kernel.record(this.process, traced.reset, this.localPort, () => `${this.#route()} closed: ${code}`);
@@ -159,7 +159,7 @@ export class SimulatedSocket implements Socket, OwnedResource {
     );
   }
 
-  /** Hands to the network what its window lets through. */
+  /** Sends as much queued data as the window allows. */
   #pump(): void {
     const { profile, random } = this.#kernel.network;
     for (let bytes = this.#out.peek(); bytes !== undefined; bytes = this.#out.peek()) {
@@ -274,7 +274,7 @@ export class SimulatedSocket implements Socket, OwnedResource {
     return bytes;
   }
 
-  /** The peer's process has taken bytes: the window opens once word of it is back. */
+  /** Called when the peer's process has read bytes. The window reopens when the acknowledgement arrives. */
   #onRead(count: number): void {
     this.#unreadBytes -= count;
     if (!this.#closed && this.#out.size > 0) this.#acknowledgeLater();

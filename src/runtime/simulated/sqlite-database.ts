@@ -12,10 +12,10 @@ import type { Disk } from "./disk.ts";
 import { DiskFile } from "./disk-file.ts";
 import type { SimulatedFileSystem } from "./file-system.ts";
 
-/** Each file has its connection: a database is removed with its file, and moves with it. */
+/** Connections are keyed by file object, so that a database is deleted and renamed along with its file. */
 const connectionByFile = new WeakMap<DiskFile, SqliteConnection>();
 
-/** How every file of SQLite begins. */
+/** The header of every SQLite file. */
 const firstBytes = new TextEncoder().encode("SQLite format 3\0");
 
 export class SimulatedSqliteDatabase implements Database {
@@ -86,7 +86,7 @@ export class SimulatedSqliteDatabase implements Database {
   }
 }
 
-/** Changes everything or nothing, even when the process dies meanwhile. */
+/** Applies a change atomically, even if the process dies during the call. */
 async function change<T>(
   address: SqliteAddress,
   files: SimulatedFileSystem,
@@ -105,7 +105,7 @@ async function change<T>(
   throw databaseRefusedError(address.shown, outcome?.error);
 }
 
-/** The file, its folder and their names are durable at once. */
+/** Creates the file and its folder if necessary, and makes them durable immediately. */
 function ensureFile(disk: Disk, path: string): DiskFile {
   disk.makeDirectory(posix.dirname(path));
   const file = disk.find(path) ?? disk.createFile(path);

@@ -36,8 +36,7 @@ export function createSimulatedThreads(kernel: Kernel, process: SimulatedProcess
     },
     wait: (cells, index, seen, woken) => {
       if (!process.beginCall()) return;
-      // A copy of a SharedArrayBuffer does not tell which memory it is.
-      // So a cell that has changed counts as the notified one.
+      // Clones of a SharedArrayBuffer cannot be compared for identity, so treat any changed cell as the notified cell.
       const onNotify = (notified: number): void => {
         if (process.alive && (notified !== index || cells[index] === seen)) return;
         kernel.sleepers.delete(onNotify);

@@ -6,7 +6,7 @@
 import { foldNumber } from "../random.ts";
 
 export class Trace {
-  /** Everything that was noted so far. */
+  /** The number of entries recorded so far. */
   count = 0;
   readonly #timeline: ((line: string) => void) | undefined;
   #low = 0x811c9dc5;
@@ -16,7 +16,7 @@ export class Trace {
     this.#timeline = timeline;
   }
 
-  /** Whether lines are wanted: callers build a line only then. */
+  /** Whether the timeline is enabled. Callers format a line only if it is. */
   get readable(): boolean {
     return this.#timeline !== undefined;
   }
@@ -31,13 +31,13 @@ export class Trace {
     this.#timeline?.(`${(timeUs / 1000).toFixed(3).padStart(14)} ms  ${who.padEnd(16)} ${text}`);
   }
 
-  /** 16 hexadecimal digits. */
+  /** The hash of all entries, as 16 hexadecimal digits. */
   get hash(): string {
     return toHex(this.#low) + toHex(this.#high);
   }
 }
 
-/** What a trace entry is about. */
+/** The kinds of trace entries. */
 export const traced = {
   turn: 1,
   start: 2,

@@ -17,24 +17,24 @@ import { traced } from "./trace.ts";
 export interface WorldOptions {
   /** Any integer up to 2⁵³. */
   readonly seed: number;
-  /** What differs from `dataCenterProfile`. */
+  /** Overrides for `dataCenterProfile`. */
   readonly profile?: ProfileOptions;
   /** Wall clock at the beginning. Default 2026-01-01T00:00:00Z. */
   readonly startMs?: number;
-  /** What an error does that no process code caught. Default `fail the run`. */
+  /** How an uncaught error in a process is handled. Default: `fail the run`. */
   readonly uncaught?: UncaughtPolicy;
   /** Gets a readable line for everything that happens. */
   readonly timeline?: (line: string) => void;
   /** Gets the log of every process. */
   readonly log?: (line: LogLine, process: SimulatedProcess) => void;
-  /** Default `info`. */
+  /** The minimum level passed to `log`. Default: `info`. */
   readonly logLevel?: LogLevel;
 }
 
 export interface StartOptions {
-  /** The host is made when it is first named. */
+  /** The host's name. A host is created on first use. */
   readonly host: string;
-  /** In logs, and the timeline. Default: the program's name. */
+  /** The process's name in logs and in the timeline. Default: the program's name. */
   readonly name?: string;
   /**
    * A registered program's name, or the program itself; without either the process is driven by hand through `runtime`.
@@ -42,14 +42,14 @@ export interface StartOptions {
   readonly program?: string | Program;
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** Default `/`. */
+  /** The working directory. Default: `/`. */
   readonly cwd?: string;
 }
 
 export interface WaitOptions {
-  /** How long at most, in virtual milliseconds from now. Default 60,000. */
+  /** The timeout in virtual milliseconds. Default: 60,000. */
   readonly deadlineMs?: number;
-  /** What is waited for, in words, for the error. */
+  /** A description of the awaited condition, for the timeout error. */
   readonly what: string;
 }
 
@@ -78,12 +78,12 @@ export class SimulatedWorld {
     return this.#kernel.scheduler.nowUs / 1000;
   }
 
-  /** `hash`: 16 hexadecimal digits over everything that happened; `events`: how much that was. */
+  /** A hash of all events so far, as 16 hexadecimal digits, and the number of events. */
   get trace(): { readonly hash: string; readonly events: number } {
     return { hash: this.#kernel.trace.hash, events: this.#kernel.scheduler.events };
   }
 
-  /** The living. */
+  /** The running processes. */
   get processes(): readonly SimulatedProcess[] {
     return [...this.#kernel.processes.values()];
   }
@@ -93,7 +93,7 @@ export class SimulatedWorld {
     this.#kernel.programs.set(name, program);
   }
 
-  /** Returns the host; makes it when it is first named. */
+  /** Returns the host with this name, creating it on first use. */
   host(name: string): SimulatedHost {
     const known = this.#kernel.hosts.get(name);
     if (known !== undefined) return known;
@@ -121,37 +121,37 @@ export class SimulatedWorld {
     });
   }
 
-  /** Kills the process like SIGKILL, between two turns. What it had handed to its kernel still goes out. */
+  /** Kills the process like SIGKILL, between two turns. Data already passed to its kernel is still sent. */
   kill(pid: number): void {
     this.#recordFault("kill", pid, () => `kill ${pid}`);
     this.#kernel.processes.get(pid)?.end("kill", { code: null, signal: "SIGKILL" });
   }
 
-  /** Kills it when it makes its `count`-th call to its Runtime from now. */
+  /** Kills the process when it makes its `count`-th call to its Runtime from now. */
   killAtOperation(pid: number, count: number): void {
     this.#kernel.processes.get(pid)?.dieAtOperation(count);
   }
 
-  /** Lets the process fail to open a file so often, 0 … 1, as if too many were open. */
+  /** Makes a fraction `share` (0 to 1) of the process's file opens fail with EMFILE. */
   failToOpen(pid: number, share: number): void {
     this.#recordFault("open files", pid, () => `${pid} fails to open files: ${share}`);
     const target = this.#kernel.processes.get(pid);
     if (target !== undefined) target.openFailures = share;
   }
 
-  /** Stops the process like SIGSTOP; time goes on without it. */
+  /** Pauses the process like SIGSTOP, while time keeps passing. */
   pause(pid: number): void {
     this.#recordFault("pause", pid, () => `pause ${pid}`);
     this.#kernel.processes.get(pid)?.stop();
   }
 
-  /** Continues the process like SIGCONT. Everything that was due meanwhile comes now, late and in order. */
+  /** Resumes the process like SIGCONT. Events that became due in the meantime are delivered in order. */
   resume(pid: number): void {
     this.#recordFault("resume", pid, () => `resume ${pid}`);
     this.#kernel.processes.get(pid)?.resume();
   }
 
-  /** The power fails: every process of the host is gone without a word, its disk keeps what was synced. */
+  /** Simulates a power failure: the host's processes vanish without notifying peers, and unsynced data may be lost. */
   powerOff(name: string): void {
     const host = this.host(name);
     this.#recordFault("power off", host.index, () => `power off ${name}`);
@@ -162,7 +162,7 @@ export class SimulatedWorld {
     host.disk.powerOff();
   }
 
-  /** The host is reachable again; nothing runs on it. */
+  /** Powers the host on again, without starting any process. */
   powerOn(name: string): void {
     this.#recordFault("power on", 0, () => `power on ${name}`);
     this.host(name).up = true;
@@ -174,7 +174,7 @@ export class SimulatedWorld {
     this.powerOn(name);
   }
 
-  /** Cuts the groups of hosts from each other, or only what goes from the first to the second. */
+  /** Partitions two groups of hosts, optionally only in the direction from the first to the second. */
   partition(from: readonly string[], to: readonly string[], options: { readonly oneWay?: boolean } = {}): void {
     this.#recordFault(
       "partition",
@@ -187,7 +187,7 @@ export class SimulatedWorld {
     });
   }
 
-  /** Joins the groups again; without groups, everything. */
+  /** Heals the partition between two groups, or all partitions if no groups are given. */
   heal(from?: readonly string[], to?: readonly string[]): void {
     this.#recordFault("heal", 0, () => `heal ${from ?? "all"} ${to ?? ""}`);
     const { network } = this.#kernel;
@@ -223,24 +223,22 @@ export class SimulatedWorld {
     this.host(name).skewMs = skewMs;
   }
 
-  /** Returns true if what leaves the first host now gets to the second. */
+  /** Returns whether a packet sent by host `from` now would reach host `to`. */
   canReach(from: string, to: string): boolean {
     return this.#kernel.network.canReach(this.host(from), this.host(to));
   }
 
-  /** Tells of everything that arrives over a connection from now on. */
+  /** Calls `arrived` for every future delivery over a connection. */
   watchNetwork(arrived: (from: string, to: string) => void): void {
     this.#kernel.network.watch = (from, to) => arrived(from.name, to.name);
   }
 
-  /**
-   * Asks `hold` between two turns, and stands still while its promise is pending. The run is the same as without it.
-   */
+  /** Calls `hold` between turns, and pauses while its promise is pending. This does not affect the outcome. */
   holdBy(hold: () => Promise<void> | null): void {
     this.#kernel.scheduler.hold = hold;
   }
 
-  /** Calls back at this virtual time, outside of every process: for faults. */
+  /** Calls `callback` at this virtual time, outside any process. Use it to inject faults. */
   at(timeMs: number, callback: () => void): void {
     this.#kernel.scheduler.turnAt(timeMs * 1000, callback);
   }
@@ -251,7 +249,7 @@ export class SimulatedWorld {
     return this.#kernel.scheduler.run(untilMs * 1000, () => false);
   }
 
-  /** Runs until the condition holds, which is asked after each turn of a process; rejects with `SL-SIM-DEADLINE`. */
+  /** Runs until the condition holds, which is checked after each turn of a process; rejects with `SL-SIM-DEADLINE`. */
   async until(condition: () => boolean, options: WaitOptions): Promise<void> {
     const deadlineMs = this.nowMs + (options.deadlineMs ?? defaultDeadlineMs);
     let holds = false;

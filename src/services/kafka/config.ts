@@ -1,4 +1,4 @@
-/** Makes the files of Kafka and of a ZooKeeper for it. This code is pure. */
+/** Generates the configuration files of Kafka and its ZooKeeper. This code is pure. */
 import { serviceHost, zooKeeperPort } from "../endpoint.ts";
 import { kafkaPort } from "./port.ts";
 

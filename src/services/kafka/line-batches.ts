@@ -1,11 +1,11 @@
-/** Cuts lines into the batches in which they go to Kafka. This code is pure. */
+/** Splits lines into batches for sending to Kafka. This code is pure. */
 
-/** Kafka refuses a batch above 1 MB. A character has at most three bytes, and a record about ten of its own. */
+/** Keeps a batch under Kafka's 1 MB limit, at up to three bytes per character and about ten of overhead per record. */
 const batchCharsMax = 200_000;
 const batchLinesMax = 2000;
 const batchesPerSecond = 20;
 
-/** Leaves out empty lines. `rate`: lines a second; null means no limit. */
+/** Yields batches without empty lines. `rate` is in lines per second, or null for no limit. */
 export function* splitIntoBatches(lines: readonly string[], rate: number | null): Generator<string[]> {
   const linesMax = Math.min(batchLinesMax, Math.ceil((rate ?? Infinity) / batchesPerSecond));
   let batch: string[] = [];

@@ -1,2 +1,2 @@
-/** Kafka's usual port. The published package needs it, and nothing else of the definition. */
+/** Kafka's default port, in its own file so that the published package need not load the service definition. */
 export const kafkaPort = 9092;

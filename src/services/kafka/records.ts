@@ -17,12 +17,12 @@ import {
 } from "./client/index.ts";
 import { splitIntoBatches } from "./line-batches.ts";
 
-/** Lines in the groups in which they come. */
+/** Input lines, in the batches in which they arrive. */
 export type Lines = AsyncIterable<readonly string[]> | Iterable<readonly string[]>;
 
 export interface SendOptions {
   readonly topic: string;
-  /** Lines a second. Null means as fast as Kafka takes them. */
+  /** Lines per second, or null for no limit. */
   readonly rate: number | null;
   readonly signal: AbortSignal;
 }
@@ -36,7 +36,7 @@ export interface TopicRecord {
 
 export interface ReadOptions {
   readonly topic: string;
-  /** True means that it waits for new records until the signal is aborted. */
+  /** Whether to keep waiting for new records until the signal is aborted. */
   readonly follow: boolean;
   readonly signal: AbortSignal;
 }
@@ -70,7 +70,7 @@ export async function sendLines(
         });
         sent += batch.length;
         if (rate === null) continue;
-        // After a slow answer of Kafka, the lines do not catch up in a burst.
+        // After a slow response, do not catch up in a burst.
         dueMs = Math.max(dueMs + (1000 * batch.length) / rate, clock.monotonicMs());
         await pause(timers, dueMs - clock.monotonicMs(), signal);
       }
@@ -81,9 +81,7 @@ export async function sendLines(
   }
 }
 
-/**
- * Reports the records from the first one on. It commits no offset, so no spout misses a record. Throws SL-KAFKA-AWAY.
- */
+/** Reads a topic from the beginning. It commits no offset, so no spout misses a record. Throws SL-KAFKA-AWAY. */
 export function readRecords(
   endpoint: Endpoint,
   { topic, follow, signal }: ReadOptions,
@@ -124,7 +122,7 @@ export async function summarizeTopics(endpoint: Endpoint, topics: readonly strin
   }));
 }
 
-/** Returns each partition with the offset of its first record, and that of the next new one. */
+/** Returns each partition with its earliest and latest offsets. */
 async function listRanges(reader: KafkaReader) {
   const partitions = await reader.listPartitions();
   const earliest = await reader.listOffsets("earliest", partitions);

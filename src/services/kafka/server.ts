@@ -1,4 +1,4 @@
-/** Starts a broker of Kafka, and asks whether one serves. */
+/** Starts a Kafka broker, and checks whether it is ready. */
 import { must } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { listFolderIfExists, type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.ts";
@@ -20,11 +20,11 @@ import { kafkaConfigName } from "./config.ts";
 import { listTopics } from "./topics.ts";
 import { removeAbandonedZnodes, removeDeadBroker } from "./znodes.ts";
 
-/** Source: "Java Version" in the documentation of Kafka 3.9. */
+/** The minimum Java version. Source: "Java Version" in the documentation of Kafka 3.9. */
 const kafkaJavaMin = 8;
 /** All daemons start at once, so ZooKeeper may still elect its leader. */
 const zooKeeperTimeoutMs = 120_000;
-/** A machine runs one broker at a time, since its port is fixed. */
+/** A fixed name is safe, because the fixed port allows only one broker per machine. */
 const classListName = "classes.list";
 
 export const kafkaServer: ServerDriver = {
@@ -71,8 +71,8 @@ async function removeStaleZnodes(runtime: Runtime, { zooKeeper, signal }: Server
 }
 
 /**
- * For a moment after its start, a broker calls existing topics unknown. Their partitions have folders such as
- * `lines-0`. The client hides Kafka's own topics, such as `__consumer_offsets`.
+ * Also checks the topics on disk (folders such as `lines-0`), because a newly started broker briefly reports them as
+ * unknown. Internal topics such as `__consumer_offsets` are skipped, because the client hides them.
  */
 async function isServing(runtime: Runtime, endpoint: Endpoint, folder?: string): Promise<boolean> {
   if (!(await isListening(runtime, endpoint))) return false;

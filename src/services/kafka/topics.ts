@@ -49,7 +49,7 @@ export function createTopics(runtime: Runtime, endpoint: Endpoint, topics: reado
   });
 }
 
-/** A broker that has just started would name no topics, so it gets a moment. */
+/** Calls `use` with an admin client, after briefly waiting for a newly started broker, which would list no topics. */
 async function withAdmin<T>(runtime: Runtime, endpoint: Endpoint, use: (admin: KafkaAdmin) => Promise<T>): Promise<T> {
   const address = formatEndpoint(endpoint);
   if (!(await isListening(runtime, endpoint)))

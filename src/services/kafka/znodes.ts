@@ -1,15 +1,15 @@
-/** Looks after Kafka's znodes. They and the broker's folder belong together: neither may outlive the other. */
+/** Manages Kafka's znodes, which must be created and deleted together with the broker's data folder. */
 import { isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { listSubtree, type ZooKeeperClient } from "../../zookeeper/index.ts";
 import { otherKafkaError } from "../errors.ts";
 import { getServiceAddress } from "../index.ts";
 
-/** A run writes its process into the data of this znode. Kafka itself leaves it empty. */
+/** The znode in which a run records its process as the owner. Kafka itself leaves it empty. */
 const markedPath = "/brokers";
 const brokerPath = "/brokers/ids/0";
 
-/** Source: ZkData.scala of Kafka 3.9. The marked one is removed last. */
+/** Kafka's top-level znodes, with `markedPath` to be removed last. Source: ZkData.scala of Kafka 3.9. */
 const kafkaPaths = [
   ...["/admin", "/cluster", "/config", "/consumers", "/controller", "/controller_epoch", "/feature"],
   ...["/isr_change_notification", "/latest_producer_id_block", "/log_dir_event_notification", markedPath],
@@ -27,7 +27,7 @@ export async function claimKafkaZnodes(client: ZooKeeperClient, runtime: Runtime
   await client.create(markedPath, Buffer.from(`storm-lab ${processes.pid} ${processes.getIdentity(processes.pid)}`));
 }
 
-/** Removes what a run has left that was killed. */
+/** Removes the znodes left behind by a run that was killed. */
 export async function removeAbandonedZnodes(client: ZooKeeperClient, { processes }: Runtime): Promise<void> {
   const mark = (await client.getData(markedPath))?.data?.toString() ?? "";
   const [, pid, identity] = /^storm-lab (\d+) (\S+)$/.exec(mark) ?? [];
@@ -46,8 +46,8 @@ export async function removeKafkaZnodes(client: ZooKeeperClient): Promise<void> 
 }
 
 /**
- * Removes the znodes of a broker at our address, whose port is free.
- * After `kill -9` they would stay until its session expires, and a new broker ends when it finds them.
+ * Removes the znodes of a dead broker at our address. After `kill -9` they remain until its session expires, and a new
+ * broker exits if it finds them.
  */
 export async function removeDeadBroker(client: ZooKeeperClient): Promise<void> {
   const read = async (path: string) => (await client.getData(path))?.data?.toString() ?? "";

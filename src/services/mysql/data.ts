@@ -24,15 +24,17 @@ export async function findDataServer(runtime: Runtime, folder: string): Promise<
   return program;
 }
 
-/** Makes `data` in this folder ready for a start. No server may run on it. Throws SL-SERVICE-START. */
+/** Prepares the `data` subfolder for a start. No server may be using it. Throws SL-SERVICE-START. */
 export async function prepareMysqlData(runtime: Runtime, program: string, options: ServerOptions): Promise<void> {
   const { folder } = options;
   if ((await runtime.fs.stat(`${folder}/data`)) === null) await createData(runtime, program, options);
-  // A killed MySQL leaves its process id there. It would not start while any process has that id, as after a reboot.
+  // A killed MySQL leaves its pid in this lock file, and refuses to start if another process has reused that pid.
   await runtime.fs.remove(`${folder}/data/${mysqlSocketName}.lock`);
 }
 
-/** InnoDB's new files survive `kill -9` only after one orderly end, so the server makes them in a run of its own. */
+/**
+ * Initializes the data in a separate server run, because InnoDB's files are crash-safe only after one clean shutdown.
+ */
 async function createData(
   { clock, fs, processes, timers }: Runtime,
   program: string,

@@ -1,7 +1,7 @@
 /** Defines the service MySQL. */
 import type { ServiceDefinition } from "../service-definition.ts";
 
-/** Debian's packages `-core` start no server of their own. */
+/** Debian's `-core` packages, which do not start a system service. */
 const debs = "mariadb-server-core mariadb-client-core";
 
 export const mysql: ServiceDefinition = {
@@ -18,7 +18,7 @@ export const mysql: ServiceDefinition = {
     servers: ["mariadbd", "mysqld"],
     clients: ["mariadb", "mysql"],
     needsClient: true,
-    // Of MySQL, only the pinned version counts. MySQL 8 would accept no connection with storm-lab's options.
+    // Accept only MariaDB or the pinned MySQL, because MySQL 8 refuses connections with storm-lab's options.
     isUsable: (path) => /\/mariadb[^/]*$|\/packages\/mysql-5\.7\./.test(path),
     packageSet: "mysql",
     packages: { winget: "MariaDB.Server", "apt-get": debs, dnf: "mariadb-server", brew: "mariadb", debs },

@@ -1,10 +1,10 @@
-/** Makes the statements that the server runs at each start, so that existing data get them too. */
+/** Builds the statements that the server runs at every start, so that they also apply to existing data. */
 import { dirname } from "../../platform/base/paths.ts";
 import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
 import { defaultCollation } from "./collations.ts";
 import { isMariaDb } from "./server-args.ts";
 
-/** A release that lacks this mode refuses it as an argument, and does not start. Here the error can be ignored. */
+/** Sets the mode in SQL, where errors can be ignored. As an argument, it would stop older releases from starting. */
 const numberAllCollations = `BEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END;
   SET GLOBAL old_mode = CONCAT(@@old_mode, ',NO_NULL_COLLATION_IDS'); END`;
 
@@ -16,7 +16,7 @@ export async function buildInitSql(fs: FileSystem, program: string): Promise<str
     // DROP FUNCTION also looks among the native functions.
     `CREATE TABLE IF NOT EXISTS mysql.func (name CHAR(64) PRIMARY KEY, ret TINYINT NOT NULL, dl CHAR(128) NOT NULL,
       type ENUM('function', 'aggregate') NOT NULL) ENGINE = MyISAM COLLATE = utf8_bin`,
-    // As an argument it would change the greeting, in which old versions of Connector/J then recognize no utf8mb4.
+    // As an argument, this would change the handshake, and old Connector/J versions would no longer detect utf8mb4.
     `SET GLOBAL collation_server = ${defaultCollation}`,
     // Connector/J 5.1.27 cannot connect if SHOW COLLATION has a row without an id.
     ...(isMariaDb(program) ? [numberAllCollations] : []),
@@ -41,8 +41,9 @@ async function readRoutinesTable(fs: FileSystem, program: string): Promise<strin
 }
 
 /**
- * The pinned MySQL has no script, nor has a MariaDB that was copied into an image. They check each column's type.
- * Source: "mysql.proc Table" in the documentation of MariaDB. MariaDB runs a comment `M!VERSION` from that version on.
+ * Defines mysql.proc for servers without an installation script: the pinned MySQL, and a MariaDB copied into an image.
+ * Both validate each column's type. Source: "mysql.proc Table" in the documentation of MariaDB. MariaDB runs a comment
+ * `M!VERSION` from that version on.
  */
 function formatRoutinesTable(isMariaDb: boolean): string {
   const modes = `REAL_AS_FLOAT PIPES_AS_CONCAT ANSI_QUOTES IGNORE_SPACE

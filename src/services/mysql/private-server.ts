@@ -1,6 +1,6 @@
 /**
- * A MySQL that belongs to one check of a Java program. Its JDBC driver reaches no other, and each run begins with what
- * the .sql files and `main` have written.
+ * An isolated MySQL for one check of a Java program. The program's JDBC driver can reach no other server, and each run
+ * starts from the data that the .sql files and `main` wrote.
  */
 
 import type { Runtime, Scope } from "../../runtime/index.ts";
@@ -15,16 +15,16 @@ import { type MysqlQuery, quoteMysqlName, readMysqlTables } from "./tables.ts";
 export interface PrivateMysqlOptions {
   readonly folder: string;
   readonly signal: AbortSignal;
-  /** Those that the program names. */
+  /** The databases that the program refers to. */
   readonly databases: readonly string[];
   readonly files: readonly SqlFile[];
 }
 
 /** This database keeps a copy of each table. */
 const copies = "storm_lab_copies";
-/** The agent reads the statements on their way. Many programs open a connection for each tuple, and close none. */
+/** TLS is off so that the Java agent can read statements. Many programs also leak one connection per tuple. */
 const args = ["--skip-ssl", "--max-connections=2000", "--innodb-file-per-table=0"];
-/** The rows are then copied as they are, in any order of the tables. */
+/** Disables checks so that rows are copied unchanged, in any table order. */
 const withoutChecks = "SET foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO';";
 
 export class PrivateMysql {
@@ -32,7 +32,7 @@ export class PrivateMysql {
   /** Each loaded file, with the message of its first failed statement. */
   readonly loaded: { readonly path: string; readonly error: string | undefined }[] = [];
   readonly #query: MysqlQuery;
-  /** The quoted name of each copy, by that of its table. */
+  /** Maps each table's quoted name to the quoted name of its copy. */
   readonly #saved = new Map<string, string>();
   /** The statements that create the saved triggers, procedures and functions. */
   readonly #savedPrograms: string[] = [];
@@ -42,7 +42,7 @@ export class PrivateMysql {
     this.#query = createMysqlQuery(runtime, endpoint);
   }
 
-  /** The server ends with `scope`. Throws SL-SERVICE-MISSING, SL-SERVICE-START and SL-SERVICE-SQL. */
+  /** Starts a server owned by `scope`. Throws SL-SERVICE-MISSING, SL-SERVICE-START and SL-SERVICE-SQL. */
   static async start(runtime: Runtime, scope: Scope, options: PrivateMysqlOptions): Promise<PrivateMysql> {
     const { folder, signal, databases, files } = options;
     const endpoint = await startPrivateServer(runtime, scope, {
@@ -60,7 +60,7 @@ export class PrivateMysql {
     return mysql;
   }
 
-  /** Call it after `main`. */
+  /** Takes a snapshot of the data. Call it after the program's `main`. */
   async save(): Promise<void> {
     for (const { database, target } of await this.#listPrograms())
       for (const [, mode, create] of await this.#query(`SHOW CREATE ${target}`))
@@ -70,9 +70,9 @@ export class PrivateMysql {
     await this.#query([withoutChecks, ...[...this.#saved].map(([table, copy]) => formatCopy(table, copy))].join("\n"));
   }
 
-  /** Call it before each run. */
+  /** Restores the snapshot. Call it before each run. */
   async restore(): Promise<void> {
-    // A trigger would fire for the restored rows, and a bolt could not create its procedure again.
+    // Drop stored programs first, or triggers would fire for restored rows and a bolt could not recreate its procedure.
     for (const { target } of await this.#listPrograms()) await this.#query(`DROP ${target}`);
     const drops = (await this.#listTables())
       .filter((table) => !this.#saved.has(table))

@@ -18,7 +18,7 @@ const queryError = defineError({
   }),
 });
 
-/** True means that the server itself has answered with this error, for example about a password. */
+/** Returns true if the error came from the server, such as for a wrong password, and not from the connection. */
 export function isMysqlRefusal(error: unknown): boolean {
   return queryError.is(error) && (error.cause as { readonly sqlMessage?: string }).sqlMessage !== undefined;
 }

@@ -1,4 +1,4 @@
-/** Lets MySQL count and order one table or view. Types and keys decide its order; the names of columns never do. */
+/** Reads one table or view, counted and sorted by MySQL. The order depends on column types and keys, never on names. */
 import { type ResultTable, type RowOrder, shortenCell } from "../tables/result-table.ts";
 import type { ReadLimits, StoredColumn } from "../tables/table.ts";
 import { formatCells, type MysqlQuery, type Outline, quoteMysqlName } from "./tables.ts";
@@ -9,7 +9,7 @@ interface Axes {
   readonly time: StoredColumn | undefined;
 }
 
-/** Throws what `query` throws. */
+/** Reads a table for display. Errors from `query` are passed on. */
 export async function readResultTable(
   query: MysqlQuery,
   outline: Outline,
@@ -47,7 +47,7 @@ export async function readResultTable(
   return finish(last.toReversed(), { kind: "newest" });
 }
 
-/** Returns null unless there is one number, at most one key, and at most one time. A serial number does not count. */
+/** Selects chart axes. Requires one numeric column (excluding serial ids), at most one key, and at most one time. */
 function findAxes(columns: readonly StoredColumn[]): Axes | null {
   const {
     number: [value, ...moreValues] = [],

@@ -7,7 +7,7 @@ import { createMysqlQuery, isMysqlRefusal } from "./query.ts";
 import { readResultTable } from "./result-table.ts";
 import { listOutlines, type MysqlQuery } from "./tables.ts";
 
-/** The server ends a slow statement before the client gives up, so that none keeps running. */
+/** A server-side timeout, shorter than the client's, so that no abandoned statement keeps running. */
 const statementMsMax = 4000;
 
 const example = "CREATE VIEW chart AS SELECT word, MAX(n) AS n FROM counts GROUP BY word;";
@@ -21,7 +21,7 @@ const noDatabaseNote = {
   zh: "只有 topology 的地址里写了数据库（例如 mysql://localhost/shop），才会读取你自己的 MySQL。",
 };
 
-/** Views come first. A table that the server refuses is named in a note, and the others are still read. */
+/** Reads views, then tables. An unreadable table is reported in a note, and the others are still read. */
 export const readMysqlResults: ReadResults = async (runtime, endpoint, { databases, limits, isExternal }) => {
   if (isExternal && databases.length === 0) return { tables: [], notes: [noDatabaseNote], isTruncated: false };
   const query = restrictQuery(createMysqlQuery(runtime, endpoint), stretchTimeout(runtime.timers, statementMsMax));
@@ -45,10 +45,7 @@ export const readMysqlResults: ReadResults = async (runtime, endpoint, { databas
   return { tables, notes, isTruncated: wanted.length > limits.tables };
 };
 
-/**
- * The statements of a call see one snapshot, and a function in a view cannot write.
- * A server skips the comments that are meant for the other product, or for a later version.
- */
+/** Wraps `query` in a read-only snapshot with a timeout. Each server skips the versioned comments not meant for it. */
 function restrictQuery(query: MysqlQuery, limitMs: number): MysqlQuery {
   const limit = `/*M!100102 , max_statement_time = ${limitMs / 1000} */ /*!50708 , max_execution_time = ${limitMs} */`;
   return (sql) => query(`SET autocommit = 0 ${limit}; START TRANSACTION /*!50605 READ ONLY */; ${sql}`);

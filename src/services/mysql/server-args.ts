@@ -1,4 +1,4 @@
-/** Makes the arguments of MariaDB's and MySQL's server. This code is pure. */
+/** Builds the command-line arguments of the MariaDB and MySQL servers. This code is pure. */
 import { basename, dirname } from "../../platform/base/paths.ts";
 import { serviceHost } from "../endpoint.ts";
 import type { ServerOptions } from "../service-definition.ts";
@@ -11,14 +11,14 @@ export const mysqlSocketName = "mysql.sock";
 const sqlMode = "STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION";
 
 const mariaDbArgs = [
-  // MariaDB 10 would greet as 5.5.5, to which Connector/J sends no milliseconds. From 5.7.20 on, the driver would ask
-  // for the variable transaction_isolation, which MariaDB 10 lacks.
+  // MariaDB 10 would report version 5.5.5, for which Connector/J sends no milliseconds. From 5.7.20 on, the driver
+  // would ask for the variable transaction_isolation, which MariaDB 10 lacks.
   "--version=5.7.19-MariaDB",
   // MySQL rounds a time that is too exact for its column. MariaDB would truncate it.
   `--sql-mode=${sqlMode},TIME_ROUND_FRACTIONAL`,
 ];
 
-/** `program`: the path of a server. */
+/** Returns true if the server executable at the path `program` is MariaDB. */
 export function isMariaDb(program: string): boolean {
   return basename(program).startsWith("mariadb");
 }
@@ -30,12 +30,11 @@ export function listMysqlArgs(program: string, { folder, port, isDurable }: Serv
     ...[`--datadir=${data}`, `--bind-address=${serviceHost}`, `--port=${port}`],
     // The path of a socket has at most 107 bytes, so it is relative to the data.
     ...[`--socket=${mysqlSocketName}`, "--pid-file=mysql.pid", "--console", `--report-host=${mysqlMark}`],
-    // The server then starts on an empty folder, and takes the user and password of any program.
-    // It opens no file of the user's for them.
+    // Lets the server start on an empty folder and accept any login, but restricts file access to the data folder.
     ...["--skip-grant-tables", `--secure-file-priv=${data}`],
     // MariaDB refuses to run as root without this, and ignores it for other users.
     "--user=root",
-    // Most programs have Chinese data, and were written on Windows, where the case of a table's name does not count.
+    // Most programs have Chinese data, and were written on Windows, where table names are case-insensitive.
     ...["--character-set-server=utf8mb4", "--lower-case-table-names=1"],
     // The server would name China's zone CST, which Connector/J before 8.0.23 takes for Chicago.
     `--default-time-zone=${formatOffset(-new Date(nowMs).getTimezoneOffset())}`,
@@ -48,18 +47,18 @@ export function listMysqlArgs(program: string, { folder, port, isDurable }: Serv
 function listPinnedMysqlArgs(home: string): string[] {
   const share = `${home}/share/mysql`;
   return [
-    // The program knows only the folders in which it was built.
+    // Override the paths that were compiled into the server.
     ...[`--basedir=${home}`, `--lc-messages-dir=${share}`, `--character-sets-dir=${share}/charsets`],
     // SHOW VARIABLES, which Connector/J before 5.1.36 sends, would need the performance schema.
     ...["--performance-schema=OFF", "--show-compatibility-56=ON"],
-    // Its notes would push the cause of a failure out of the last lines of the log.
+    // Informational messages would push the cause of a failure out of the last lines of the log.
     "--log-error-verbosity=2",
     // These are as in MariaDB, so that a statement works on both servers.
     ...["--max-allowed-packet=16M", `--sql-mode=${sqlMode}`],
   ];
 }
 
-/** Returns a time zone such as `+08:00`. MariaDB knows no offset beyond 13 hours. */
+/** Returns a time zone such as `+08:00`. MariaDB supports no offset beyond 13 hours. */
 function formatOffset(minutes: number): string {
   if (minutes > 13 * 60) return "SYSTEM";
   const parts = [Math.trunc(minutes / 60), minutes % 60].map((part) => String(Math.abs(part)).padStart(2, "0"));

@@ -1,4 +1,4 @@
-/** Starts MariaDB or MySQL, and asks whether it serves. */
+/** Starts MariaDB or MySQL, and checks whether it is ready. */
 import { isGreeting } from "../probe.ts";
 import { requireServiceProgram } from "../programs/programs.ts";
 import type { ServerDriver } from "../service-definition.ts";
@@ -8,7 +8,7 @@ import { createMysqlQuery } from "./query.ts";
 import { listMysqlArgs } from "./server-args.ts";
 import { readMysqlTables } from "./tables.ts";
 
-/** MySQL speaks first: after four bytes comes its protocol's version. */
+/** The server sends the first packet: a four-byte header, then protocol version 10 (a newline byte). */
 const greeting = { request: "", response: /^.{4}\n/s };
 
 export const mysqlServer: ServerDriver = {

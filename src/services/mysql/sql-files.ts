@@ -1,6 +1,6 @@
 /**
- * Creates databases, and loads .sql files with the client of MariaDB or MySQL.
- * It changes no server but one that storm-lab has started.
+ * Creates databases, and loads .sql files with the client of MariaDB or MySQL. It modifies only servers that storm-lab
+ * has started.
  */
 import { decodeText, verbatim } from "../../platform/base/index.ts";
 import { type Runtime, readBytesIfExists, stretchTimeout } from "../../runtime/index.ts";
@@ -29,20 +29,21 @@ export function readSqlFiles({ fs }: Runtime, paths: readonly string[]): Promise
   return Promise.all(paths.map(read));
 }
 
-/** Creates the missing ones, unless the server is not storm-lab's. Throws SL-SERVICE-QUERY. */
+/** Creates the missing databases, but only on a server that storm-lab started. Throws SL-SERVICE-QUERY. */
 export async function createDatabases(runtime: Runtime, endpoint: Endpoint, names: readonly string[]): Promise<void> {
   if (names.length > 0 && (await isOwnMysql(runtime, endpoint)))
     await createMysqlQuery(runtime, endpoint)(names.map(formatCreateDatabase).join(""));
 }
 
-/** False also if the server refuses the login. The case of the name does not count. Throws SL-SERVICE-QUERY. */
+/** Checks case-insensitively whether a database exists. Returns false if login fails. Throws SL-SERVICE-QUERY. */
 export function hasDatabase(runtime: Runtime, endpoint: Endpoint, name: string): Promise<boolean> {
   return answersWith(runtime, endpoint, "SHOW DATABASES", name.toLowerCase());
 }
 
 /**
- * Runs the file's statements, and returns the server's message for each that has failed. Those before the first USE
- * go to `database`; null means one with the file's name. Throws SL-SERVICE-SQL and SL-SERVICE-MISSING.
+ * Runs the file's statements, and returns the server's message for each that has failed. Statements before the first
+ * USE run in `database` or, if that is null, in a database named after the file. Throws SL-SERVICE-SQL and
+ * SL-SERVICE-MISSING.
  */
 export async function loadSql(
   runtime: Runtime,
@@ -79,7 +80,7 @@ async function answersWith(runtime: Runtime, endpoint: Endpoint, sql: string, va
   }
 }
 
-/** Returns the error messages. Only the client program knows a file's own commands, such as DELIMITER. */
+/** Runs SQL with the command-line client, which alone supports commands such as DELIMITER. Returns the errors. */
 async function runClient(runtime: Runtime, { host, port }: Endpoint, sql: string): Promise<string[]> {
   const { processes, timers } = runtime;
   const args = [

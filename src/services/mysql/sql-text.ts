@@ -1,4 +1,4 @@
-/** Makes the statements that go to MariaDB. This code is pure. */
+/** Adapts the user's .sql files for loading into the server. This code is pure. */
 import { basename } from "../../platform/base/paths.ts";
 import { replaceCollations } from "./collations.ts";
 import { quoteMysqlName } from "./tables.ts";
@@ -8,14 +8,14 @@ export interface SqlFile {
   readonly text: string;
 }
 
-/** mysqldump puts such a statement into a comment with a version. */
+/** Matches a statement that sets the client's encoding, which mysqldump puts in a versioned comment. */
 const otherEncoding =
   /^([ \t]*(?:\/\*!\d+ +)?SET +(?:NAMES +|CHARACTER +SET +|character_set_client *= *))(?!'?utf8)'?\w+'?(?: +COLLATE +'?\w+'?)?/gim;
 
 /** Navicat and mysqldump name the database in a comment. */
 const dumpHeader = /^(?: *Source (?:Database|Schema) *|-- Host: .* Database): ([\w-]+)/m;
 
-/** Returns the text for the client. Each line keeps its number. */
+/** Returns the SQL to pass to the client, with line numbers preserved. */
 export function prepareSql(file: SqlFile, database: string | null): string {
   const adapted = file.text
     // The databases of the program exist already.
@@ -27,8 +27,8 @@ export function prepareSql(file: SqlFile, database: string | null): string {
 }
 
 /**
- * Returns where the statements before a file's first USE go. `databases`: those that the program names, the likeliest
- * first. One of them wins if the file has its name, or is a dump of it.
+ * Chooses the database for statements before a file's first USE. `databases` are the program's databases, most likely
+ * first. A database is preferred if the file is named after it, or is a dump of it.
  */
 export function chooseDatabase({ path, text }: SqlFile, databases: readonly string[]): string {
   const ofPath = basename(path).replace(/\.sql$/i, "");
@@ -36,7 +36,7 @@ export function chooseDatabase({ path, text }: SqlFile, databases: readonly stri
   return databases.find((name) => name === ofDump || name === ofPath) ?? databases[0] ?? ofDump ?? ofPath;
 }
 
-/** Returns the databases that get the file's statements. `first`: that of `chooseDatabase`. */
+/** Returns the databases that the file writes to. `first` is the result of `chooseDatabase`. */
 export function listLoadedDatabases({ text }: SqlFile, first: string): string[] {
   const uses = [...text.matchAll(/(?:^|;)[ \t]*USE\s+`?([^\s`;]+)`?[ \t]*(?=;|$)/gim)];
   const isFirstUsed = uses.length === 0 || /\b(CREATE\s+TABLE|INSERT\s+INTO)\b/i.test(text.slice(0, uses[0]?.index));

@@ -9,17 +9,15 @@ export interface Outline extends Pick<StoredTable, "database" | "name" | "column
 }
 
 const ofUser = "table_schema NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')";
-/** A view has one more row, without a column. If its table is gone, it has only that row. */
+/** Lists all columns. Each view gets an extra row without a column, which is its only row if its table was dropped. */
 const outlinesSql = `SELECT table_schema, table_name, column_name, data_type, column_key, extra, column_default
   FROM information_schema.columns WHERE ${ofUser} ORDER BY table_schema, table_name, ordinal_position;
   SELECT table_schema, table_name FROM information_schema.views WHERE ${ofUser};`;
 
 /**
- * Returns the tables that `isWanted` accepts; by default, all. Rows come in the order of the primary key, and a long
- * table keeps its last ones. Without such a key it keeps its first ones. Throws what `query` throws.
- *
- * @example
- * await readMysqlTables(query, { tables: 20, rows: 100, cellLength: 200 }, ({ database }) => database === "shop");
+ * Rows come in the order of the primary key, and a long table keeps its last ones. Without such a key it keeps its
+ * first ones. => Rows are sorted by primary key. A long table is truncated to its last rows, or to its first rows if it
+ * has no primary key.
  */
 export async function readMysqlTables(
   query: MysqlQuery,
@@ -45,7 +43,7 @@ export async function listOutlines(query: MysqlQuery): Promise<Outline[]> {
   return [...Map.groupBy(await query(outlinesSql), (row) => JSON.stringify(row.slice(0, 2))).values()].map(toOutline);
 }
 
-/** Returns the list of a SELECT. It asks for one more character than the limit, which shows whether a cell is cut. */
+/** Returns a SELECT column list. It fetches one character more than the limit, to detect truncation. */
 export function formatCells(columns: readonly StoredColumn[], { cellLength }: ReadLimits): string {
   return columns.map(({ name }) => `LEFT(${quoteMysqlName(name)}, ${cellLength + 1})`).join(", ");
 }
@@ -72,7 +70,7 @@ function toColumnType(type: string): StoredColumn["type"] {
   return /^(date|time)/.test(type) ? "time" : "text";
 }
 
-/** It asks for a little more than the limits, which shows whether there is more. */
+/** Returns a SELECT that fetches slightly more than the limits, to detect truncation. */
 function formatSelect({ database, name, columns }: Outline, index: number, limits: ReadLimits): string {
   const cells = formatCells(columns, limits);
   const keys = columns.filter(({ isKey }) => isKey).map((column) => `${quoteMysqlName(column.name)} DESC`);

@@ -1,4 +1,4 @@
-/** Says how to install servers, with root and without, on systems that have no pinned packages. */
+/** Explains how to install the servers, with or without root, on systems that have no pinned packages. */
 import { quoteTypedArg, shellKind, verbatim } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isOnPath, type Runtime } from "../../runtime/index.ts";
@@ -12,7 +12,7 @@ const installCommands = {
   brew: "brew install",
 };
 
-/** The first one that a machine has counts. */
+/** The supported package managers, in order of preference. */
 const packageManagers = Object.keys(installCommands) as (keyof typeof installCommands)[];
 
 /** Returns the advice for this machine. It may write the script that the advice names. */
@@ -42,7 +42,7 @@ export async function describeInstall(runtime: Runtime, servers: readonly Servic
   };
 }
 
-/** conda-forge has none of the servers for Windows. */
+/** Explains how to install without root. conda-forge is no option on Windows, where it lacks these servers. */
 async function describeUserInstall(
   runtime: Runtime,
   { packages, packageSet, downloadPage }: ServicePrograms,

@@ -3,7 +3,7 @@ import { type ApacheSoftware, buildJavaProbeScript, type JavaFacts, parseJavaFac
 import { buildSearchScript, type FoundProgram, parsePrograms } from "./search.ts";
 
 export interface Inventory {
-  /** Node's name, such as `linux-x64`. */
+  /** The platform and architecture, such as `linux-x64`. */
   readonly system: string;
   readonly java: JavaFacts;
   readonly programs: readonly FoundProgram[];
@@ -11,7 +11,7 @@ export interface Inventory {
 
 const processors: Readonly<Record<string, string>> = { x86_64: "x64", aarch64: "arm64" };
 
-/** Prints what `parseInventory` reads. `labHome`: storm-lab's folder there. `software`: what the Java must run. */
+/** Returns a script for `parseInventory`. `labHome` is storm-lab's folder on the machine; Java must run `software`. */
 export function buildInventoryScript(labHome: string, software: readonly ApacheSoftware[]): string {
   return `${buildJavaProbeScript(software, labHome)}
 echo "system $(uname -sm)"

@@ -21,7 +21,7 @@ export async function listMissingServers(
     .map((set) => ({ set, path: getServerFolder(labHome, set) }));
 }
 
-/** For a run without a cluster, which has no plan. Throws SL-DOWNLOAD and SL-PACKAGE-INSTALL. */
+/** Installs missing servers for a run without a cluster. Throws SL-DOWNLOAD and SL-PACKAGE-INSTALL. */
 export async function installMissingServers(
   { runtime, labHome, onEvent }: { runtime: Runtime; labHome: string; onEvent: (event: StormInstallEvent) => void },
   services: readonly Service[],

@@ -34,7 +34,7 @@ export function findServerSet(service: Service, system: string): PackageSet | un
   return programs && findPackageSet(programs.packageSet, system);
 }
 
-/** True means that a machine with these programs needs no further ones for the service, except for Java. */
+/** Returns true if the `found` programs are sufficient for the service, apart from Java. */
 export function hasSuitableServer(found: readonly FoundProgram[], service: Service, system: string): boolean {
   const { programs } = getService(service);
   return programs === undefined || hasPrograms(found, programs, findServerSet(service, system) !== undefined);

@@ -16,7 +16,7 @@ export async function searchWindows(
   // winget adds its folder to PATH, but only for terminals that are opened later.
   const ids = allPrograms.map(({ packages }) => packages.winget);
   const ofWinget = data === undefined ? [] : await listInstalled(join(data, "Microsoft/WinGet/Packages"), ids);
-  // The installers make folders such as `MariaDB 11.4`, and leave PATH as it is.
+  // The installers create folders such as `MariaDB 11.4`, and leave PATH as it is.
   const products = allPrograms.map(({ product }) => product);
   const installed = root === undefined ? [] : await listInstalled(join(root), products);
   const packages = [...(await listSubfolders(fs, getPackagesFolder(labHome))), ...ofWinget];

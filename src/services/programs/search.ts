@@ -11,7 +11,7 @@ import { getPackagesFolder } from "./user-packages.ts";
 export interface FoundProgram {
   readonly name: string;
   readonly path: string;
-  /** The output of `--version`. Empty means that the program was not asked, or does not run. */
+  /** The output of `--version`. Empty means that the program was not run, or failed. */
   readonly version: string;
 }
 
@@ -20,8 +20,8 @@ export const allPrograms = allServices.flatMap((service) => getService(service).
 export const programNames = allPrograms.flatMap(({ servers, clients }) => [...servers, ...clients]);
 
 /**
- * Prints what `parsePrograms` reads. storm-lab installs a pinned server because the others are unsuitable, so those
- * come first. The user's other packages follow, newest first; then PATH, and the folders of the system's servers.
+ * Returns a script for `parsePrograms`. Pinned servers come first, because they are installed only if no other is
+ * suitable. Then come the user's other packages, newest first, then PATH, then the system's server folders.
  */
 export function buildSearchScript(labHome: string): string {
   const versioned = allPrograms.flatMap(({ servers, version }) => (version === undefined ? [] : servers));
@@ -55,7 +55,7 @@ export function chooseProgram(
   return usable.find((each) => isRecent(each, programs)) ?? usable[0];
 }
 
-/** True means that the service can run. `needsRecent`: an old server does not count, since a newer one is pinned. */
+/** Returns true if the service can run. `needsRecent` rejects an old server, for systems with a newer pinned server. */
 export function hasPrograms(found: readonly FoundProgram[], programs: ServicePrograms, needsRecent: boolean): boolean {
   const server = chooseProgram(found, programs, programs.servers);
   if (server === undefined || (needsRecent && !isRecent(server, programs))) return false;

@@ -1,12 +1,12 @@
-/** Lets a user without root have Redis and MySQL, each in a folder below STORM_LAB_HOME/packages. */
+/** Installs Redis and MySQL without root, each in a folder under STORM_LAB_HOME/packages. */
 
 import { quoteTypedArg } from "../../platform/base/index.ts";
 import { getLabHome, type Runtime } from "../../runtime/index.ts";
 import type { PackageSet } from "../../tools/conda/index.ts";
 
 /**
- * This serves systems without pinned servers, such as Debian on ARM64.
- * apt keeps its lists in a folder of the user's, since only root may refresh those of the system.
+ * Unpacks Debian packages on systems without pinned servers, such as Debian on ARM64. apt keeps its lists in a folder
+ * of the user's, since only root may refresh those of the system.
  */
 const unpackDebsScript = `#!/bin/sh
 # Unpacks the named packages of Debian or Ubuntu into the folder "debian" beside this file, with the libraries that the

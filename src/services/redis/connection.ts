@@ -1,4 +1,4 @@
-/** Connects to a Redis for one task. */
+/** Opens a Redis connection for the duration of a callback. */
 import type { Database, Runtime } from "../../runtime/index.ts";
 import { formatEndpoint } from "../endpoint.ts";
 import type { Endpoint } from "../service-definition.ts";

@@ -1,6 +1,6 @@
 /**
- * A Redis that belongs to one check of a Java program.
- * Jedis reaches no other, and each run begins with what `main` has written.
+ * An isolated Redis for one check of a Java program. Jedis can reach no other server, and each run starts from the data
+ * that `main` wrote.
  */
 
 import type { Database, Runtime, Scope } from "../../runtime/index.ts";
@@ -8,7 +8,7 @@ import { startPrivateServer } from "../start/private-servers.ts";
 import type { ReadLimits, StoredTables } from "../tables/table.ts";
 import { readRedisTables } from "./tables.ts";
 
-/** Programs may use Redis's usual databases. One more keeps the copy of what `main` has written. */
+/** The number of databases available to programs. One extra database stores the snapshot taken after `main`. */
 const databases = 16;
 
 const saveScript = `
@@ -39,7 +39,7 @@ export class PrivateRedis {
     this.#database = database;
   }
 
-  /** The server ends with `scope`. Throws SL-SERVICE-MISSING and SL-SERVICE-START. */
+  /** Starts a server owned by `scope`. Throws SL-SERVICE-MISSING and SL-SERVICE-START. */
   static async start(runtime: Runtime, scope: Scope, folder: string, signal: AbortSignal): Promise<PrivateRedis> {
     const args = ["--databases", `${databases + 1}`];
     const { port } = await startPrivateServer(runtime, scope, {
@@ -54,12 +54,12 @@ export class PrivateRedis {
     );
   }
 
-  /** Call it after `main`. */
+  /** Takes a snapshot of the data. Call it after the program's `main`. */
   async save(): Promise<void> {
     await this.#evaluate(saveScript);
   }
 
-  /** Call it before each run. */
+  /** Restores the snapshot. Call it before each run. */
   async restore(): Promise<void> {
     await this.#database.run([["CLIENT", "KILL", "TYPE", "normal"]]);
     await this.#evaluate(restoreScript);

@@ -3,7 +3,7 @@ import type { Database } from "../../runtime/index.ts";
 import { readRedisTables } from "./tables.ts";
 
 export interface RedisEntries {
-  /** True means that the entries are the fields of the hash at the key. False: the keys that begin with it. */
+  /** True if the entries are the fields of a hash, and false if they are the keys with the given prefix. */
   readonly isHash: boolean;
   readonly entries: readonly (readonly [name: string, value: string])[];
 }

@@ -1,4 +1,4 @@
-/** Makes tables of Redis's keys. Redis ranks only sorted sets, so hashes and single values are scanned to their end. */
+/** Builds result tables from Redis keys. Redis can rank only sorted sets, so hashes and strings are scanned in full. */
 
 import { compareText } from "../../platform/base/index.ts";
 import type { ResultsQuery } from "../service-definition.ts";
@@ -24,11 +24,14 @@ export interface Selection extends ResultsQuery {
   readonly database: string;
 }
 
-/** A group has all single values whose keys are alike up to the first colon. "Named" means named by the topology. */
+/**
+ * The result of a key scan. String keys are grouped by their prefix up to the first colon. A key is "named" if the
+ * topology refers to it.
+ */
 interface FoundKeys {
   readonly namedGroups: readonly ResultTable[];
   readonly otherGroups: readonly ResultTable[];
-  /** The keys of collections that are not named. */
+  /** The keys of collections that the topology does not refer to. */
   readonly collections: readonly string[];
   /** True means that some keys are left out. */
   readonly isTruncated: boolean;
@@ -69,7 +72,7 @@ export function startKeyScan(selection: Selection): Scan<FoundKeys> {
     const sorted = [...new Set([...collections, ...added])].sort();
     collections = sorted.slice(0, limits.tables);
     isTruncated ||= sorted.length > collections.length;
-    // A key that is not UTF-8 cannot be asked for by its decoded name.
+    // A key that is not UTF-8 cannot be fetched by its decoded name.
     isTruncated ||= names.some((name) => name.includes("\uFFFD"));
     cursor = next;
     if (cursor !== "0") return null;
@@ -112,7 +115,7 @@ function addEntry(collector: EntryCollector, key: string, text: string, { isTrid
   collector.add(key, isTrident ? text.replace(tridentValue, "$1") : text, splitAtDate(key));
 }
 
-/** The colon in a time of day ends no prefix. */
+/** Returns a key's prefix up to the first colon, ignoring a colon in a time of day. */
 function getPrefix(key: string): string {
   const prefix = /^\D[^:]*:/.exec(key)?.[0] ?? "";
   return /\d{4}[-/]\d\d?[-/]\d\d?[ T_-]\d\d?:$/.test(prefix) ? "" : prefix;
@@ -122,7 +125,7 @@ function formatTitle(name: string, { database, limits }: Selection): string {
   return `${shortenCell(name, limits.cellLength)} (Redis${database === "0" ? "" : ` ${database}`})`;
 }
 
-/** One more character shows whether a cell is cut. */
+/** Raises the cell limit by one character, to detect truncation. */
 function widen(limits: ReadLimits): ReadLimits {
   return { ...limits, cellLength: limits.cellLength + 1 };
 }

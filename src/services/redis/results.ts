@@ -8,7 +8,7 @@ import { withRedis } from "./connection.ts";
 import { readCollection, type Selection, startHashScan, startKeyScan } from "./result-scans.ts";
 import { type Key, listDatabases, readTypes, selectDatabase } from "./tables.ts";
 
-/** The scan of the keys leaves the rest of a reading to the hashes that it has found. */
+/** The fraction of a read's time budget for scanning keys. The rest is for scanning the hashes found. */
 const keyScanShare = 0.5;
 
 export const readRedisResults: ReadResults = (runtime, endpoint, query) =>
@@ -31,7 +31,7 @@ async function readDatabase(redis: Database, selection: Selection): Promise<Serv
       : readCollection(run, key, selection);
   const readAll = async (names: readonly string[], share = 1): Promise<ResultTable[]> => {
     const collections = (await readTypes(run, names)).filter(({ type }) => type !== "string");
-    // One more than is shown tells that there are more.
+    // Read one more table than is shown, to detect truncation.
     const tables = await Promise.all(collections.slice(0, limits.tables + 1).map((key) => readOne(key, share)));
     return tables.filter((table) => table !== null);
   };

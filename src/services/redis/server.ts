@@ -1,4 +1,4 @@
-/** Starts Redis, and asks whether it serves. */
+/** Starts Redis, and checks whether it is ready. */
 import { serviceHost } from "../endpoint.ts";
 import { isGreeting } from "../probe.ts";
 import { requireServiceProgram } from "../programs/programs.ts";
@@ -7,8 +7,8 @@ import { withRedis } from "./connection.ts";
 import { readRedisTables } from "./tables.ts";
 
 /**
- * Many programs send the password of their author's Redis, and a Redis without one answers with an error.
- * With these options AUTH is the command ECHO, which never fails. The server has no ECHO then.
+ * Makes Redis accept any password, because many programs hard-code one and a Redis without a password rejects AUTH.
+ * ECHO, which never fails, is renamed to AUTH, so the ECHO command is unavailable.
  */
 const anyPasswordArgs = ["--rename-command", "AUTH", "", "--rename-command", "ECHO", "AUTH"] as const;
 
@@ -20,12 +20,12 @@ export const redisServer: ServerDriver = {
     program: await redisServer.requireProgram(runtime),
     args: [
       ...["--bind", serviceHost, "--port", `${port}`, ...anyPasswordArgs, "--dir", "data"],
-      // A state that promises exactly once needs each write on disk before its answer.
+      // Exactly-once states require each write to be on disk before it is acknowledged.
       ...(isDurable ? ["--appendonly", "yes", "--appendfsync", "always"] : ["--save", ""]),
     ],
   }),
   isServing: (runtime, endpoint) => isGreeting(runtime, endpoint, greeting),
-  // Opening needs the login, but would wait ten seconds for a server that is down.
+  // Opening the database tests the login. Probe the port first, because opening waits ten seconds for a dead server.
   canLogIn: async (runtime, endpoint) =>
     (await isGreeting(runtime, endpoint, greeting)) &&
     withRedis(runtime, endpoint, async () => true).catch(() => false),

@@ -1,18 +1,18 @@
-/** Reads keys of Redis. The work of the server depends on the limits, not on how much it holds. */
+/** Reads Redis keys as tables. The load on the server depends on the limits, not on the amount of stored data. */
 import { isStormLabError } from "../../platform/base/index.ts";
 import type { Database, Statement } from "../../runtime/index.ts";
 import { limitRows, type ReadLimits, type StoredColumn, type StoredTable, type StoredTables } from "../tables/table.ts";
 
 export interface RedisSelection {
-  /** Only keys that begin with it are read. Default: all. */
+  /** Only keys that have this prefix are read. Default: all. */
   readonly prefix?: string;
-  /** Default: all keys are wanted. */
+  /** Filters the keys to read. Default: all keys. */
   readonly isWanted?: (key: string) => boolean;
   /** The numbers of the databases. Default: all. */
   readonly databases?: readonly number[];
-  /** Redis looks at about so many keys of each database. Default: ten times the limit of tables. */
+  /** The approximate number of keys to scan per database. Default: ten times the table limit. */
   readonly scannedKeysMax?: number;
-  /** The most keys that are no strings. Default: the limit of tables. */
+  /** The maximum number of non-string keys. Default: the table limit. */
   readonly collectionsMax?: number;
 }
 
@@ -95,7 +95,7 @@ async function scanKeys(run: Run, keysMax: number, selection: RedisSelection) {
   const { prefix = "", isWanted = () => true, scannedKeysMax = 10 * (keysMax + 1) } = selection;
   const pattern = `${prefix.replaceAll(/[\\*?[\]]/g, "\\$&")}*`;
   const step = Math.min(pageSize, scannedKeysMax);
-  // SCAN may name a key twice, and may stop before it comes to the key that is the prefix itself.
+  // SCAN may return duplicates, and may stop before it reaches the key that equals the prefix.
   const named = [prefix].filter((key) => key !== "" && isWanted(key));
   const first = (await readTypes(run, named)).map(({ name }) => name);
   const found = new Set(first);
@@ -139,7 +139,7 @@ export async function readKeys(
   return tables;
 }
 
-/** Redis sends the items of a collection whole, so one with large items gets fewer rows. */
+/** Lowers the row limit for collections with large items, because Redis cannot truncate an item. */
 export async function limitBytes(
   run: Run,
   keys: readonly Key[],
@@ -151,7 +151,7 @@ export async function limitBytes(
     ["MEMORY", "USAGE", name],
   ]);
   const replies = await run(commands).catch((error: unknown) => {
-    // Redis before 4.0 has no MEMORY command. Only the limit of rows holds there.
+    // Redis before 4.0 has no MEMORY command. Only the row limit applies then.
     if (isStormLabError(error, "SL-DATABASE-REFUSED")) return [];
     throw error;
   });
@@ -174,7 +174,7 @@ async function finishScan(run: Run, key: Key, first: Page, limits: ReadLimits) {
   }
 }
 
-/** Each command asks for a little more than the limit, which shows whether there is more. */
+/** Returns a command that fetches slightly more than the limit, to detect truncation. */
 function toCommand(type: RedisType, key: string, { rows, cellLength }: ReadLimits, cursor = "0"): Statement {
   if (type === "string") return ["GETRANGE", key, 0, (cellLength + 1) * bytesPerCharacterMax];
   if (type === "list") return ["LRANGE", key, 0, rows];

@@ -7,7 +7,10 @@ import { isListening } from "../probe.ts";
 import type { ServerCommand, ServerOptions } from "../service-definition.ts";
 import { isServing, prepareServer, requireServers } from "./drivers.ts";
 
-/** `planned`: the servers that will be installed. Throws SL-SERVICE-RUNS, SL-SERVICE-MISSING, SL-APACHE-JAVA. */
+/**
+ * Checks that the services can start once the `planned` servers are installed. Throws SL-SERVICE-RUNS,
+ * SL-SERVICE-MISSING, SL-APACHE-JAVA.
+ */
 export async function requireStartable(
   runtime: Runtime,
   services: readonly Service[],
@@ -20,18 +23,21 @@ export async function requireStartable(
   );
 }
 
-/** Returns the command that the daemon becomes. Throws SL-ZK-UNREACHABLE, and the errors of `requireStartable`. */
+/**
+ * Returns the command that replaces the daemon's process. Throws SL-ZK-UNREACHABLE, and the errors of
+ * `requireStartable`.
+ */
 export async function prepareServiceDaemon(
   runtime: Runtime,
   service: Service,
   options: Omit<ServerOptions, "port" | "isDurable">,
 ): Promise<ServerCommand> {
-  // The start scripts check nothing, and a broker that lives must keep its znode.
+  // Check the port here because the start scripts do not, and a running broker's znode must not be deleted.
   await requireFreePort(runtime, service);
   return prepareServer(runtime, service, { ...options, port: servicePorts[service], isDurable: true });
 }
 
-/** `folder`: the daemon's working folder. */
+/** Returns true if the service is ready with the data in its working `folder`. */
 export function isDaemonServing(runtime: Runtime, service: Service, folder: string): Promise<boolean> {
   return isServing(runtime, service, getLocalEndpoint(service), folder);
 }

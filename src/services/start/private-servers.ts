@@ -1,4 +1,4 @@
-/** Starts a Redis or a MySQL on a free port, for a caller that must not touch the data of any other. */
+/** Starts an isolated Redis or MySQL on a free port, for callers that must not touch existing data. */
 
 import { type Runtime, type Scope, tryListen } from "../../runtime/index.ts";
 import { type Endpoint, type Service, serviceHost } from "../index.ts";
@@ -7,18 +7,15 @@ import { runServer } from "./run-server.ts";
 
 export interface PrivateServerOptions {
   readonly server: Exclude<Service, "kafka">;
-  /** The absolute path of its working folder, which is made. */
+  /** The absolute path of the server's working folder, which is created. */
   readonly folder: string;
   /** Further arguments of the server. Default: none. */
   readonly args?: readonly string[];
-  /** Ends the wait for the server. */
+  /** Aborts the wait for the server. */
   readonly signal: AbortSignal;
 }
 
-/**
- * The server does not wait for the disk, and ends with `scope`.
- * Throws SL-SERVICE-MISSING and SL-SERVICE-START.
- */
+/** Starts a non-durable server owned by `scope`. Throws SL-SERVICE-MISSING and SL-SERVICE-START. */
 export async function startPrivateServer(
   runtime: Runtime,
   scope: Scope,
@@ -28,7 +25,7 @@ export async function startPrivateServer(
   const endpoint = { host: serviceHost, port };
   const command = await prepareServer(runtime, options.server, { ...options, port, isDurable: false });
   const args = [...command.args, ...(options.args ?? [])];
-  // If the server ends early, the caller's next request fails.
+  // If the server exits early, the caller's next request fails.
   await runServer(runtime, scope, { ...options, ...command, args, endpoint, onEnd: () => {} });
   return endpoint;
 }

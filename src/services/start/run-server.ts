@@ -1,6 +1,4 @@
-/**
- * Runs one server for the time of a run. It ends with this process, however that ends. Ctrl-C stops the topology first.
- */
+/** Runs one server during a topology run. It always exits with this process, but on Ctrl-C the topology stops first. */
 
 import { createLineSplitter, type Runtime, type Scope, systemFeatures, waitFor } from "../../runtime/index.ts";
 import { serviceStartError } from "../errors.ts";
@@ -11,27 +9,25 @@ import { chooseLastWords } from "./last-words.ts";
 
 export interface RunServerOptions extends ServerCommand {
   readonly server: Server;
-  /** Its working folder, which exists. */
+  /** The server's working folder, which must exist. */
   readonly folder: string;
-  /** Ends the wait for the server. */
+  /** Aborts the wait for the server. */
   readonly signal: AbortSignal;
   readonly endpoint: Endpoint;
-  /** Called if the server ends by itself after it has served. */
+  /** Called if the server exits unexpectedly after it became ready. */
   readonly onEnd: (lastWords: string) => void;
 }
 
 const startTimeoutMs = 90_000;
 const pollMs = 100;
 
-/**
- * The input of the shell ends with this process. A subshell then kills its process group, in which only the server is.
- */
+/** Kills the server's process group when stdin closes, which happens when this process exits. */
 const lifelineScript = 'exec 3<&0; (read -r _ <&3; kill -9 0) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-';
 
-/** Resolves when the server serves. The scope kills it, since its data are not kept. Throws SL-SERVICE-START. */
+/** Resolves when the server is ready. The scope kills it, as its data is disposable. Throws SL-SERVICE-START. */
 export async function runServer(runtime: Runtime, scope: Scope, options: RunServerOptions): Promise<void> {
   const { server, program, args, folder, signal, endpoint } = options;
-  // Windows itself ends the children of a process, and gives a hidden child a console of its own.
+  // Windows kills the children of an exiting process by itself, and gives a hidden child a console of its own.
   const needsLifeline = systemFeatures.hasPosixTools && program !== "storm-lab";
   const child = await runtime.processes.spawn({
     ...(needsLifeline

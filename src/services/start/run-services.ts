@@ -1,4 +1,4 @@
-/** Starts the services for one run of `local` or `dev`. They begin empty, and nothing of them stays afterwards. */
+/** Starts the services for one run of `local` or `dev`. They start empty, and are removed afterwards. */
 
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { listFolderIfExists, type Runtime, type Scope, stretchTimeout, waitFor } from "../../runtime/index.ts";
@@ -20,7 +20,7 @@ export type ServiceEvent =
   | { readonly type: "serviceStarting"; readonly service: Service }
   /** A server of this kind had the port already. The run uses it, and leaves it running. */
   | { readonly type: "serviceFound"; readonly service: Service }
-  /** A server has ended by itself during the run. */
+  /** A server exited unexpectedly during the run. */
   | { readonly type: "serviceEnded"; readonly title: string; readonly lastWords: string };
 
 export interface ServicesContext {
@@ -37,15 +37,15 @@ interface ServicesRun extends ServicesContext {
   readonly folder: string;
 }
 
-/** A server that has just opened its port gets this long to answer. */
+/** How long a server that has just opened its port may take to respond. */
 const foundTimeoutMs = 8000;
 const pollMs = 200;
 const zooKeeperTimeoutMs = 5000;
 
 /**
- * Resolves when all services serve at their addresses. They end with `scope`, which the caller also closes
- * after a failure. `signal` only ends the start. Throws SL-SERVICE-MISSING, SL-SERVICE-PORT, SL-SERVICE-START,
- * SL-SERVICE-ZOOKEEPER, SL-APACHE-JAVA, SL-DOWNLOAD and SL-PACKAGE-INSTALL.
+ * Resolves when all services are ready. They stop with `scope`, which the caller must also close after a failure.
+ * `signal` aborts only the startup. Throws SL-SERVICE-MISSING, SL-SERVICE-PORT, SL-SERVICE-START, SL-SERVICE-ZOOKEEPER,
+ * SL-APACHE-JAVA, SL-DOWNLOAD and SL-PACKAGE-INSTALL.
  */
 export async function startServices(
   context: ServicesContext,
@@ -69,7 +69,7 @@ export async function startServices(
   await removeAbandonedFolders(runtime, `${labHome}/services`);
   await runtime.fs.makeDirectory(folder, 0o700);
   scope.defer(() => runtime.fs.remove(folder));
-  // No start may still be under way when the caller closes the scope.
+  // Wait for every start to settle, so that none is still running when the caller closes the scope.
   await Promise.all(needed.map((service) => startService(run, service).catch((error: unknown) => failed.abort(error))));
   failed.signal.throwIfAborted();
 }
@@ -93,7 +93,7 @@ async function startService(run: ServicesRun, service: Service): Promise<void> {
   await finishStart(run.runtime, service, home);
 }
 
-/** Old clients look for Kafka in the ZooKeeper at port 2181. If a cluster has that port, Kafka is a guest there. */
+/** Provides a ZooKeeper at port 2181, where old clients look for Kafka. A cluster's ZooKeeper there is shared. */
 async function provideZooKeeper(run: ServicesRun): Promise<void> {
   const { runtime, scope } = run;
   if (!(await isFound(run, "zookeeper"))) {
@@ -110,7 +110,7 @@ async function provideZooKeeper(run: ServicesRun): Promise<void> {
   scope.defer(() => withClient(removeKafkaZnodes).catch((error: unknown) => runtime.log.debug(getErrorMessage(error))));
 }
 
-/** `files`: the texts of the server's files, by name. */
+/** Writes `files`, which maps names to contents, and starts the server. */
 async function startServer(
   { runtime, scope, signal, onEvent, ...run }: ServicesRun,
   server: Server,
@@ -124,7 +124,7 @@ async function startServer(
   await runServer(runtime, scope, { ...command, server, endpoint: getLocalEndpoint(server), folder, signal, onEnd });
 }
 
-/** False means that the port is free. Throws SL-SERVICE-PORT if another kind of program has it. */
+/** Returns true if the server is already running. Throws SL-SERVICE-PORT if a different program uses its port. */
 async function isFound({ runtime, signal }: ServicesRun, server: Server): Promise<boolean> {
   const wait = { what: serverTitles[server], intervalMs: pollMs, timeoutMs: foundTimeoutMs, signal };
   const state = await waitFor(runtime, wait, async () => {
@@ -135,7 +135,7 @@ async function isFound({ runtime, signal }: ServicesRun, server: Server): Promis
   return state === "serving";
 }
 
-/** A run that was killed has left its folder, which has the id of its process as its name. */
+/** Removes the folders left by killed runs. Each is named after the pid of its run. */
 async function removeAbandonedFolders({ fs, processes }: Runtime, parent: string): Promise<void> {
   for (const pid of (await listFolderIfExists(fs, parent)).map(Number))
     if (pid === processes.pid || (pid > 0 && !processes.isAlive(pid))) await fs.remove(`${parent}/${pid}`);

@@ -37,8 +37,8 @@ export class EntryCollector {
   }
 
   /**
-   * `parts`: those of the key. Each becomes a column, if all keys have as many.
-   * Redis may repeat a key while it shrinks. That key has one row, but counts again in the size and the total.
+   * Adds an entry. The key's `parts` become columns if all keys have the same number. A key that SCAN repeats, as it
+   * can while Redis shrinks its table, gets one row but counts twice in the size and the total.
    */
   add(key: string, text: string, parts: readonly string[] = [key]): void {
     const value = shortenCell(text, this.#cellLength);

@@ -1,4 +1,4 @@
-/** Reads a bounded part of what Redis and MySQL hold, as tables of texts. It changes nothing there. */
+/** Reads a limited amount of data from Redis and MySQL as tables of strings, without changing it. */
 
 export { readMysqlTables } from "../mysql/tables.ts";
 export { readRedisTables } from "../redis/tables.ts";

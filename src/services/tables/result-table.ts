@@ -10,7 +10,7 @@ export interface ResultTable {
   /** The number of rows in the store. */
   readonly size: number;
   readonly order: RowOrder;
-  /** The sum of a ranking's values. Only a store that knows that they belong together gives it. */
+  /** The sum of a ranking's values. Set only if the values are known to be meaningful to add up. */
   readonly total?: number;
 }
 

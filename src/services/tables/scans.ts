@@ -1,18 +1,20 @@
-/** Spreads long scans over several readings, and hands out only the results of complete ones. */
+/** Spreads long scans over several reads, and returns results only from completed scans. */
 import type { Database, Runtime } from "../../runtime/index.ts";
 
 /** Reads the next page. Returns the result after the last page, and null before. */
 export type Scan<T> = (database: Database) => Promise<T | null>;
 
 export interface ScanProgress {
-  /** When the oldest scan began whose result is shown meanwhile, in ms since 1970. Null means that none is shown. */
+  /** The start time, in Unix ms, of the oldest scan whose result is currently shown. Null if none is shown. */
   readonly shownFromMs: number | null;
 }
 
 export interface ScanBudget {
-  /** No scan begins a further page after this time. Each reads at least one. */
+  /** The time after which no scan starts another page. Each scan reads at least one page. */
   readonly durationMs: number;
-  /** False means that nobody has looked since the last reading. A long scan is then finished, but not repeated. */
+  /**
+   * False means that nobody has viewed the results since the last read. A long scan is then finished, but not repeated.
+   */
   readonly isWatched: boolean;
 }
 
@@ -21,12 +23,12 @@ interface Slot {
   complete?: { readonly result: unknown; readonly startMs: number; readonly isLong: boolean };
 }
 
-/** The scans of one store. They keep no connection between two readings. */
+/** The scans of one store. They keep no connection between reads. */
 export class Scans {
   readonly #runtime: Pick<Runtime, "clock" | "timers">;
   readonly #slots = new Map<string, Slot>();
   readonly #used = new Set<string>();
-  /** When the current reading began to scan. */
+  /** When the current read began to scan. */
   #startMs: number | undefined;
   #budget: ScanBudget = { durationMs: 0, isWatched: true };
 
@@ -41,7 +43,7 @@ export class Scans {
     return running.length === 0 ? undefined : { shownFromMs: starts[0] ?? null };
   }
 
-  /** Runs one reading, and forgets the scans that it has not advanced. Throws what `read` throws. */
+  /** Runs one read, and discards the scans that it did not advance. Errors from `read` are passed on. */
   async runReading<T>(budget: ScanBudget, read: () => Promise<T>): Promise<T> {
     this.#budget = budget;
     this.#startMs = undefined;
@@ -58,8 +60,8 @@ export class Scans {
   }
 
   /**
-   * Continues the scan `id`, or starts it, until `share` of the reading's time has passed.
-   * Returns the result of its last complete run, or null if there is none yet.
+   * Continues the scan `id`, or starts it, until `share` of the read's time budget has passed. Returns the result of
+   * its last complete run, or null if there is none yet.
    */
   async advance<T>(id: string, database: Database, start: () => Scan<T>, share = 1): Promise<T | null> {
     const { clock, timers } = this.#runtime;
@@ -78,7 +80,7 @@ export class Scans {
         slot.running = undefined;
       }
       if (clock.monotonicMs() >= endMs) break;
-      // SQLite answers without I/O, so the daemon would serve nobody else meanwhile.
+      // Yield to the event loop, because SQLite calls are synchronous and would block the daemon's other clients.
       await new Promise<void>((resolve) => timers.soon(resolve));
     }
     return (slot.complete?.result ?? null) as T | null;

@@ -1,26 +1,26 @@
-/** The form in which a key of Redis and a table of MySQL are read. It can be sent as JSON. */
+/** The JSON-serializable table format for Redis keys and MySQL tables. */
 
 export interface StoredColumn {
   readonly name: string;
-  /** What the database says. Redis keeps numbers and times as texts, except for scores. */
+  /** The type that the database declares. In Redis, everything except scores is text. */
   readonly type: "number" | "time" | "text";
-  /** True means that it is part of the primary key. */
+  /** Whether the column is part of the primary key. */
   readonly isKey: boolean;
-  /** True means that the database fills it by default, with a serial number or the time of day. */
+  /** Whether the database generates the column's default, as a serial number or a timestamp. */
   readonly isGenerated: boolean;
 }
 
 export interface StoredTable {
-  /** The name of a database of MySQL, or the number of one of Redis. */
+  /** The MySQL database name, or the Redis database number. */
   readonly database: string;
   /** The name of the table, or the key. */
   readonly name: string;
-  /** `table` is MySQL's. A HyperLogLog and a stream have one row, with their count. */
+  /** `table` for MySQL, or else the Redis type. A HyperLogLog or a stream has one row with its count. */
   readonly type: "table" | "string" | "hash" | "list" | "set" | "zset" | "hyperloglog" | "stream";
   readonly columns: readonly StoredColumn[];
   /** Null is SQL's NULL. */
   readonly rows: readonly (readonly (string | null)[])[];
-  /** True means that rows are missing, or the end of a cell. */
+  /** Whether any rows were omitted, or any cell was shortened. */
   readonly isTruncated: boolean;
 }
 
@@ -33,13 +33,13 @@ export interface StoredTables {
   readonly isTruncated: boolean;
 }
 
-/** Each is a whole number above 0. */
+/** The limits of one read. Each is a positive integer. */
 export interface ReadLimits {
-  /** The most tables or keys. */
+  /** The maximum number of tables or keys. */
   readonly tables: number;
-  /** The most rows of each. */
+  /** The maximum number of rows per table. */
   readonly rows: number;
-  /** The most characters of a cell. */
+  /** The maximum number of characters per cell. */
   readonly cellLength: number;
 }
 

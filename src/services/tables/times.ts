@@ -3,8 +3,8 @@
 const date = /^(\d{4})[-/](\d\d?)[-/](\d\d?)(?:[ T_-](\d\d?)(?:[:-](\d\d)(?:[:-](\d\d(?:\.\d+)?))?)?Z?)?$/;
 
 /**
- * Returns the milliseconds of a text such as `2026-11-11 10:05`, as if it were in UTC. Null means that it is no date.
- * Digits alone are never a date, since a student's or an order's number looks the same.
+ * Parses a text such as `2026-11-11 10:05` as UTC and returns Unix ms, or null if it is not a date. Plain digits are
+ * never treated as a date, because student and order numbers look the same.
  */
 export function parseDate(text: string): number | null {
   const match = date.exec(text);

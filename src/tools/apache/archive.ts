@@ -1,7 +1,7 @@
 /**
- * Fetches and unpacks Apache's own archives, and checks them with what Apache publishes beside them.
- * Source: "How do I verify a downloaded release" of the Apache Software Foundation:
- * a file `.sha512`, a signature `.asc`, and the project's keys in `KEYS`.
+ * Fetches and unpacks Apache's own archives, and verifies their published checksums and signatures. Source: "How do I
+ * verify a downloaded release" of the Apache Software Foundation: a file `.sha512`, a signature `.asc`, and the
+ * project's keys in `KEYS`.
  */
 
 import { defineError, exitCodes, verbatim } from "../../platform/base/index.ts";
@@ -23,7 +23,7 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
   const isRemote = /^https?:\/\//.test(software.source);
   const beside = `${into}/.beside`;
   await fs.makeDirectory(beside);
-  /** Returns the path of the file. Null means that there is none. */
+  /** Downloads or locates a file. Returns its local path, or null if it does not exist. */
   const get = async (location: string, name: string): Promise<string | null> => {
     if (!isRemote) return (await fs.stat(location))?.kind === "file" ? location : null;
     const file = `${beside}/${name}`;
@@ -62,10 +62,10 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
  */
 const checksumServers = ["//dlcdn.apache.org/", "//downloads.apache.org/"] as const;
 
-/** A server that allows no listing, such as S3, answers 403 for a missing file. */
+/** A server that allows no listing, such as S3, returns 403 for a missing file. */
 const notFoundStatuses = ["403", "404", "410"];
 
-/** Apache writes the checksum in one line before the name, or in groups after it. */
+/** Verifies the archive. A .sha512 file has the digest either before the file name, or in groups after it. */
 async function checkSum(runtime: Runtime, software: ApacheSoftware, archive: string, file: string): Promise<void> {
   const text = Buffer.from(await runtime.fs.readFile(file)).toString("latin1");
   const expected = /[0-9a-f]{128}/i.exec(text.replaceAll(/\s/g, ""))?.[0]?.toLowerCase();

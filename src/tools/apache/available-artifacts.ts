@@ -1,6 +1,6 @@
 /**
- * Has Maven resolve a stranger's pom, as far as its libraries can still be had.
- * Old projects name repositories that are gone, and often a program does not need what was only there.
+ * Resolves as many of a third-party pom's dependencies as are still available. Old projects refer to repositories that
+ * no longer exist, and often do not need the artifacts that were only there.
  */
 import type { StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -15,18 +15,18 @@ export interface ArtifactRequest {
   readonly poms: Poms;
   /** The libraries that the poms name. */
   readonly artifacts: readonly Artifact[];
-  /** These are not needed, nor is what only they need. */
+  /** Artifacts to skip, together with their otherwise unused dependencies. */
   readonly excluded: readonly ArtifactName[];
 }
 
 /** An artifact that Maven could not get. */
 export interface MissingArtifact extends Artifact {
-  /** The version that has taken its place. Null means that it is left out. */
+  /** The version used instead, or null if the artifact was omitted. */
   readonly release: string | null;
 }
 
 export interface AvailableArtifacts {
-  /** In the order of Maven's class path. */
+  /** The resolved files, in Maven's class path order. */
   readonly files: ArtifactFiles;
   readonly missing: readonly MissingArtifact[];
   /**
@@ -36,13 +36,15 @@ export interface AvailableArtifacts {
   readonly failure: StormLabError | null;
 }
 
-/** Each attempt starts Maven, which stops at a missing parent, then at missing poms, and then at missing jars. */
+/**
+ * Several Maven runs may be needed, because it stops at a missing parent, then at missing poms, then at missing jars.
+ */
 const attemptsMax = 10;
 const pluginMissing = /Plugin \S+ or one of its dependencies/;
 
 /**
- * Replaces or leaves out what Maven cannot get, and tries again. The project's own repositories are asked only if
- * something is missing without them, and only while they help, since a dead one answers slowly.
+ * Resolves the artifacts, replacing or omitting unavailable ones and retrying. The project's own repositories are used
+ * only if needed, and only while they help, because a dead repository is slow to fail.
  */
 export async function getAvailableArtifacts(runtime: Runtime, request: ArtifactRequest): Promise<AvailableArtifacts> {
   let missing: readonly MissingArtifact[] = [];
@@ -86,21 +88,21 @@ async function resolve(
   const { files, run } = await listArtifactFiles(runtime, copies, (line) => lines.push(line));
   const lacking = parseMissingArtifacts(lines).flatMap((each) => {
     const known = [...missing, ...artifacts].find((one) => hasName(one, each));
-    // A release needs its group, which the error of a later attempt names.
+    // Substituting a release requires the artifact's group, which a later attempt's error will reveal.
     if (known === undefined) return each.group === "*" && findRelease(each) !== null ? [] : each;
     return { ...each, group: known.group };
   });
   return { files, run, lacking };
 }
 
-/** A mirror counts as Maven Central. A library's own pom may name a further repository, which does not. */
+/** Returns true if Maven Central or its mirror was unreachable. Repositories named in a library's pom are ignored. */
 async function isCentralUnreachable(runtime: Runtime, output: string): Promise<boolean> {
   const { url } = await readMavenSettings(runtime);
   const failures = [...output.matchAll(/(?:Could not transfer \S+ \S+ from\/to|Cannot access) (.+?) \((\S+?)\/*\)/g)];
   return failures.some(([, id, address]) => id === "central" || address === url);
 }
 
-/** An artifact keeps the version that was first asked for. */
+/** Records a missing artifact under the version that was originally requested. */
 function addMissing(missing: readonly MissingArtifact[], artifact: Artifact): readonly MissingArtifact[] {
   const earlier = missing.find((each) => hasName(each, artifact));
   return [...missing.filter((each) => each !== earlier), { ...(earlier ?? artifact), release: findRelease(artifact) }];

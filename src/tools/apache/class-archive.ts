@@ -16,11 +16,11 @@ import { runTool } from "../tool.ts";
 
 export interface ClassArchiveOptions {
   readonly javaHome: string;
-  /** The start of the archive's path. A digest of this Java and the class path follows. */
+  /** The archive's path prefix, to which a digest of the Java installation and the class path is appended. */
   readonly prefix: string;
   /** The start of the JVM's class path. The archive has classes only from there, and from Java itself. */
   readonly classPath: readonly string[];
-  /** A JVM that has not loaded this class has done too little. Default: Storm's class for a running executor. */
+  /** A class list is used only if it includes this class. Default: Storm's class for a running executor. */
   readonly requiredClass?: string | undefined;
   /** True means that the dump may outlive this process. False means that `finish` waits for it, and publishes it. */
   readonly isDetached: boolean;
@@ -28,19 +28,19 @@ export interface ClassArchiveOptions {
   readonly listFile?: string;
 }
 
-/** What one JVM has to do with the archive. */
+/** How one JVM uses the archive, or helps to create it. */
 export interface ClassArchive {
   /** Options of `java`. */
   readonly flags: readonly string[];
   /** True means that there is no archive yet, and that this JVM lists its classes for one. */
   readonly isListing: boolean;
   hasLoadedRequiredClass(): Promise<boolean>;
-  /** Call it when the JVM has done its typical work, or has ended. It may be called repeatedly, and never rejects. */
+  /** Creates the archive. Call it when the JVM has done typical work or exited. Safe to repeat, and never rejects. */
   finish(): Promise<void>;
 }
 
 const executorClass = "org/apache/storm/executor/Executor";
-/** After a dump that has failed, the next attempt comes so much later. */
+/** The delay before a failed dump is retried. */
 const retryMs = 3_600_000;
 const none: ClassArchive = {
   flags: [],
@@ -49,10 +49,12 @@ const none: ClassArchive = {
   finish: async () => {},
 };
 
-/** Call it before each JVM. An archive only saves time, so a failure is logged, and the JVM starts without one. */
+/**
+ * Call it before starting each JVM. An archive only saves time, so a failure is logged, and the JVM starts without one.
+ */
 export async function openClassArchive(runtime: Runtime, options: ClassArchiveOptions): Promise<ClassArchive> {
   const { fs, processes } = runtime;
-  // Whoever tunes Java may have an archive, or options that this one does not fit.
+  // A user who sets JVM options may have their own archive, or options that are incompatible with ours.
   if (processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:") === true) return none;
   try {
     const archive = await findArchivePath(fs, options);
@@ -67,15 +69,17 @@ export async function openClassArchive(runtime: Runtime, options: ClassArchiveOp
   }
 }
 
-/** Returns null if this Java has no archive of its own classes. It may then have other options, as OpenJ9 has. */
+/**
+ * Returns null if this Java lacks a default class archive, because it may then use different options, as OpenJ9 does.
+ */
 async function findArchivePath(
   fs: FileSystem,
   { javaHome, prefix, classPath }: ClassArchiveOptions,
 ): Promise<string | null> {
-  // On Windows, the JVM lies below `bin`.
+  // On Windows, the JVM's files are under `bin`.
   const own = await Promise.all(["lib", "bin"].map((folder) => fs.stat(`${javaHome}/${folder}/server/classes.jsa`)));
   if (own.every((stat) => stat === null)) return null;
-  // An update of Java may keep its folder.
+  // Include this file in the digest, because Java may be updated in place.
   const modules = await fs.stat(`${javaHome}/lib/modules`);
   const parts = [javaHome, modules?.size, modules?.modifiedMs, ...classPath];
   const digest = createHash("sha1").update(parts.map(String).join(" ")).digest("hex").slice(0, 8);
@@ -112,7 +116,7 @@ export async function finishClassArchive(
   try {
     const loaded = (await readTextIfExists(fs, listFile)) ?? "";
     const archive = await findArchivePath(fs, options);
-    // A JVM that still runs, or was killed, leaves half a line.
+    // A JVM that still runs, or was killed, leaves an incomplete last line.
     const wholeLines = loaded.slice(0, loaded.lastIndexOf("\n") + 1);
     if (archive !== null && loaded.includes(requiredClass) && (await isDumpDue(runtime, archive)))
       await dump(runtime, options, archive, wholeLines);
@@ -130,7 +134,7 @@ async function dump(runtime: Runtime, options: ClassArchiveOptions, archive: str
   const args = ["-Xshare:dump", `-XX:SharedClassListFile=${work}/list`, ...listDumpOptions(options, archive)];
   const child = await processes.spawn({
     ...(systemFeatures.hasPosixTools ? { program: "nice", args: [java, ...args] } : { program: java, args }),
-    // Windows cannot remove the folder in which a process runs, so that must be none of the user's.
+    // Avoid the user's folders, because Windows cannot delete the working directory of a running process.
     cwd: options.javaHome,
     detached: options.isDetached,
     output: { stdout: `${work}/log`, stderr: `${work}/log` },
@@ -141,7 +145,8 @@ async function dump(runtime: Runtime, options: ClassArchiveOptions, archive: str
 }
 
 /**
- * Returns false if there is no whole dump. Java checks an archive's checksums only on request, so that is done here.
+ * Verifies and installs the dump, because Java skips checksums by default. Returns false if it is missing or
+ * incomplete.
  */
 async function publishDump(runtime: Runtime, options: ClassArchiveOptions, archive: string): Promise<boolean> {
   const { fs, random } = runtime;
@@ -151,7 +156,7 @@ async function publishDump(runtime: Runtime, options: ClassArchiveOptions, archi
   if ((await runTool(runtime, `${options.javaHome}/bin/java`, args))?.code !== 0) return false;
   // A power failure must not leave half an archive. Windows cannot sync Java's read-only file, so this is a copy.
   await replaceFile(fs, archive, await fs.readFile(`${work}/dump`), `.${random.uint32()}`);
-  // Windows keeps the list of a worker that still runs.
+  // Removal can fail on Windows while a running worker has its class list open.
   for (const path of [`${work}/dump`, work])
     await fs.remove(path).catch((error: unknown) => logFailure(runtime, error));
   return true;

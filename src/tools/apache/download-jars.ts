@@ -1,6 +1,5 @@
 /**
- * Gets jars whose checksums are known, without Maven: from Maven's own folder, or from the repository
- * that Maven would ask.
+ * Fetches jars with known checksums without running Maven, from the local Maven repository or the configured mirror.
  */
 import { createHash } from "node:crypto";
 import { basename } from "../../platform/base/paths.ts";
@@ -14,7 +13,7 @@ export interface PinnedJar {
   /** The path in a Maven repository. */
   readonly path: string;
   readonly bytes: number;
-  /** In hexadecimal. */
+  /** The jar's SHA-256 in hexadecimal. */
   readonly sha256: string;
 }
 

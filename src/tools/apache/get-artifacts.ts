@@ -1,6 +1,6 @@
 /**
  * Gets a Java program's Maven artifacts as files on this machine. `storm jar` uses a resolver of its own that Maven
- * Central does not have. `mvn` resolves the same, and knows this machine's mirrors, proxies and passwords.
+ * Central does not have. `mvn` gives the same result, and uses this machine's mirrors, proxies and passwords.
  */
 import { stripVTControlCharacters } from "node:util";
 import { decodeText, defineError, exitCodes, type StormLabError, splitLines } from "../../platform/base/index.ts";
@@ -44,7 +44,7 @@ export async function listArtifactFiles(
     const options = ["-DoutputAbsoluteArtifactFilename=true", `-DoutputFile=${list}`];
     const run = await runMaven(runtime, work, poms, "list", options, onLine);
     if (run?.code !== 0) return { files: null, run };
-    // Older plugins write the system's encoding, and the paths have the user's name.
+    // Older plugins write in the system's encoding, and the paths may contain a non-ASCII user name.
     return { files: parseArtifactList(decodeText(await fs.readFile(list))), run };
   } finally {
     await fs.remove(work);

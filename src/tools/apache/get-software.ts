@@ -1,4 +1,4 @@
-/** Installs one of Apache's programs on this machine, whole or not at all. It stays for later clusters. */
+/** Installs an Apache program on this machine atomically. The installation is reused by later clusters. */
 import { apacheHomeError, type StormLabError } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -52,7 +52,7 @@ async function download(
   const pinned = listPinnedJars(software);
   if (pinned.length === 0) await assemble(runtime, software, into, onDownload);
   else await downloadPinnedJars(runtime, pinned, { into: `${into}/lib`, beside: software.home, onDownload, signal });
-  // Storm's archive has a folder of its own for workers; here it is the same one.
+  // Storm's archive has a separate jar folder for workers. Here it is a link to `lib`.
   if (software.program === "apache-storm" && workerLibrary !== "lib")
     await runtime.fs.link("lib", `${into}/${workerLibrary}`);
 }
@@ -76,8 +76,7 @@ export async function downloadPinnedJars(
   const work = await resumePartialPath(runtime, `${beside}-jars`);
   await fs.makeDirectory(work);
   await downloadJars(runtime, pinned, work, onDownload, signal).catch(async (error: unknown) => {
-    // Maven also knows encrypted passwords and Java's certificates.
-    // It fills its own folder, whose files are checked again.
+    // Fall back to Maven, which supports encrypted passwords and Java's certificates. Its downloads are verified too.
     const artifacts = pinned.map(({ artifact }) => artifact);
     if (!signal?.aborted && (await getArtifacts(runtime, artifacts, []).catch(() => null)) !== null)
       return downloadJars(runtime, pinned, work, onDownload, signal);
@@ -98,7 +97,7 @@ export function describeSoftwareStep(software: ApacheSoftware): Text {
   return { en: `get ${title} from Maven Central${size.en}`, zh: `从 Maven Central 获取 ${title}${size.zh}` };
 }
 
-/** Reads a list of jar-checksums.ts. */
+/** Parses one of the lists in jar-checksums.ts. */
 export function parseChecksums(list: string): PinnedArtifact[] {
   return list
     .trim()
@@ -123,7 +122,7 @@ function listPinnedJars({ program, source }: ApacheSoftware): PinnedArtifact[] {
   return list === undefined ? [] : parseChecksums(list);
 }
 
-/** `nodes`: the nodes that lack it; empty: this machine does. */
+/** `nodes` are the nodes that lack the software. If it is empty, this machine lacks it. */
 export function softwareMissingError(software: ApacheSoftware, nodes: readonly string[] = []): StormLabError {
   const title = formatSoftwareTitle(software);
   const on = nodes.length === 0 ? { en: "", zh: "" } : { en: ` on ${nodes.join(", ")}`, zh: `${nodes.join("、")} 上` };

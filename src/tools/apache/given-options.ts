@@ -4,7 +4,7 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 
 export const serialCollector = "-XX:+UseSerialGC";
 
-/** An option about the collector or the generations, or a file that may have one. */
+/** Matches a JVM option for the garbage collector or heap generations, or an options file that may contain one. */
 const collectorOption =
   /^(-Xm[sn]|-Xgc|@|-XX:(Flags|VMOptionsFile)=|-XX:[+-]?(Use\w+GC$|G1|MaxGC|AggressiveHeap|InitialRAM|\w*(Heap|New|Old)(Size|Ratio)))/;
 

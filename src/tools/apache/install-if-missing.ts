@@ -6,7 +6,7 @@ import type { ApacheSoftware } from "./software.ts";
 export type StormInstallEvent =
   /** Apache Storm is missing on this machine, and is downloaded or unpacked now. */
   | { readonly type: "stormInstallStarted"; readonly software: ApacheSoftware }
-  /** The same for Redis or MySQL. */
+  /** Redis or MySQL is missing on this machine, and is being installed. */
   | { readonly type: "serverInstallStarted"; readonly title: string; readonly path: string }
   | { readonly type: "stormInstallProgress"; readonly receivedBytes: number; readonly totalBytes?: number | undefined }
   | { readonly type: "stormInstallFinished" };

@@ -1,9 +1,9 @@
-/** Says how to install a JDK by hand, for a user who does not let storm-lab download one. */
+/** Explains how to install a JDK by hand, for a user who does not let storm-lab download one. */
 import { shellKind } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 
-/** Each way puts the JDK where storm-lab looks for one, so the user sets no variable. */
+/** Returns instructions that put the JDK where storm-lab searches, so that no environment variable is needed. */
 export async function describeJdkInstall(runtime: Runtime, version: number): Promise<Text> {
   const isMac = (await runtime.fs.stat("/Library/Java")) !== null;
   const page = `https://adoptium.net/temurin/releases/?version=${version}`;

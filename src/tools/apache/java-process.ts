@@ -1,6 +1,6 @@
 /**
- * Makes the commands that start Apache's daemons and programs that submit to Storm, like Apache's own scripts.
- * Source: Storm's `bin/storm.py`, ZooKeeper's `bin/zkServer.sh` and `bin/zkEnv.sh`. This code is pure.
+ * Builds the commands that start Apache's daemons and programs that submit to Storm, like Apache's own scripts. Source:
+ * Storm's `bin/storm.py`, ZooKeeper's `bin/zkServer.sh` and `bin/zkEnv.sh`. This code is pure.
  */
 
 import { pathToFileURL } from "node:url";
@@ -13,10 +13,7 @@ export interface JavaProcess {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/**
- * `config`: an absolute path, like all paths here.
- * `flags`: further options of Java, which ZooKeeper's scripts take from SERVER_JVMFLAGS.
- */
+/** Builds the ZooKeeper command. Paths must be absolute. `flags` are extra JVM options, like SERVER_JVMFLAGS. */
 export function buildZooKeeperProcess(home: string, config: string, flags: readonly string[] = []): JavaProcess {
   const conf = dirname(config);
   const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
@@ -61,7 +58,7 @@ export function describeStormProcess(daemon: keyof typeof mainClass, options: St
 }
 
 export interface JarProcessOptions {
-  /** An absolute path, like all paths here. */
+  /** Storm's home folder. All paths in these options are absolute. */
   readonly home: string;
   /** The folder in `home` with Storm's jars. `lib` has the daemons, too, which the local mode needs. */
   readonly library: "lib" | "lib-worker";
@@ -74,7 +71,7 @@ export interface JarProcessOptions {
   readonly jar: string;
   readonly mainClass: string;
   readonly args: readonly string[];
-  /** Further jars that the program needs. They travel to the workers, too. */
+  /** Additional jars that the program needs. They are uploaded for the workers, too. */
   readonly jars: readonly string[];
   /**
    * Maven artifacts that the program needs, by coordinates.

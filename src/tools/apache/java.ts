@@ -12,15 +12,15 @@ export interface Java {
   readonly version: number;
 }
 
-/** The oldest Java that runs Apache Storm 2.8 and ZooKeeper. */
+/** The minimum Java version that runs Apache Storm 2.8 and ZooKeeper. */
 export const javaMin = 17;
-/** The oldest Java that runs Apache Storm 3. */
+/** The minimum Java version that runs Apache Storm 3. */
 const javaMinOfStorm3 = 25;
 
-/** `unneeded`: nothing there needs Java, so nobody has looked. */
+/** The result of searching for Java. `unneeded` means that the search was skipped. */
 export type JavaLookup = Java | "missing" | "unneeded";
 
-/** Looks where Apache's scripts look. */
+/** Finds `java` in JAVA_HOME and then on the PATH, as Apache's scripts do. */
 const javaLookup = `if [ -n "$JAVA_HOME" ] && [ -x "$JAVA_HOME/bin/java" ]; then echo "$JAVA_HOME/bin/java"; else command -v java; fi`;
 /**
  * Many people set JAVA_HOME in /etc/profile, which a program started over SSH or by systemd has not read.
@@ -29,8 +29,8 @@ const javaLookup = `if [ -n "$JAVA_HOME" ] && [ -x "$JAVA_HOME/bin/java" ]; then
 const loginShellJavaLookup = `bash -lc '${javaLookup}' 2>/dev/null | tail -n 1`;
 
 /**
- * Prints what `parseJava` reads, in any `sh`. The file `release` says it sooner than Java itself,
- * but some packages lack the file. On macOS, /usr/bin/java is only a starter, and `readlink -f` needs version 12.3.
+ * A POSIX shell script for `parseJava`. Reading the `release` file is faster than running Java, but some packages lack
+ * it. On macOS, /usr/bin/java is only a stub, and `readlink -f` requires macOS 12.3.
  */
 const javaScript = `java=$(${javaLookup}) || java=$(${loginShellJavaLookup})
 [ "$java" != /usr/bin/java ] || [ ! -x /usr/libexec/java_home ] || java=$(/usr/libexec/java_home 2>/dev/null)/bin/java
@@ -43,21 +43,18 @@ $told"
 echo "\${told:-java-missing}"
 `;
 
-/** What a machine has, and what Apache's programs need there. */
+/** The Java installed on a machine, and the version that Apache's programs require. */
 export interface JavaFacts {
   readonly java: JavaLookup;
-  /** The major version. Default: `javaMin`. */
+  /** The required major version. Default: `javaMin`. */
   readonly javaNeeded?: number;
-  /** The one that storm-lab's own supervisors take. Default: `java`. */
+  /** The Java that storm-lab's own supervisors use. Default: `java`. */
   readonly usualJava?: JavaLookup;
-  /**
-   * True means that JAVA_HOME and PATH lead to no Java or to another one, so other tools do not take `java`.
-   * Default: false.
-   */
+  /** True if `java` is not the Java in JAVA_HOME or on the PATH, so other tools will not find it. Default: false. */
   readonly isHidden?: boolean;
 }
 
-/** Packages, installers, IDEs and version managers put Java there. */
+/** The folders in which packages, installers, IDEs and version managers install Java. */
 const javaFolders = [
   "/usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /usr/local/*j[dr][ke]* /usr/local/java/* /opt/*j[dr][ke]* /opt/java/* /export/server*/*jdk*",
   "/Library/Java/JavaVirtualMachines/*/Contents/Home ~/Library/Java/JavaVirtualMachines/*/Contents/Home",
@@ -67,7 +64,7 @@ const javaFolders = [
   '~/micromamba/envs/*/lib/jvm ~/.jdks/*/Contents/Home "$STORM_LAB_HOME"/jdks/*',
 ].join(" ");
 
-/** JAVA_HOME may name an old Java while PATH has a new one. Only the shell's own commands run for each folder. */
+/** Lists other installations, including the one on the PATH if JAVA_HOME is old. The loop uses only shell builtins. */
 const otherJavas = `onPath=$(readlink -f "$(command -v java)" 2>/dev/null)
 for home in "\${onPath%/bin/java}" ${javaFolders}; do
   [ -x "$home/bin/java" ] && [ -r "$home/release" ] || continue
@@ -79,7 +76,7 @@ done
 `;
 
 /**
- * Prints what `parseJavaFacts` reads. A folder's name need not tell which Storm it holds, but the names of its jars do.
+ * Returns a script for `parseJavaFacts`. It lists Storm's jars, because a folder's name may not show the version.
  * `labHome`: storm-lab's folder on a host, where `up` may have put a JDK. Default: the variable STORM_LAB_HOME.
  */
 export function buildJavaProbeScript(software: readonly ApacheSoftware[], labHome?: string): string {
@@ -93,8 +90,8 @@ export function buildJavaProbeScript(software: readonly ApacheSoftware[], labHom
 }
 
 /**
- * The Java of JAVA_HOME or PATH counts. If that is missing or too old, the oldest other one that fits does;
- * a JDK comes before a JRE.
+ * Selects the Java in JAVA_HOME or on the PATH or, if that is missing or too old, the oldest suitable Java. Prefers a
+ * JDK.
  */
 export function parseJavaFacts(text: string): JavaFacts {
   const usual = parseJava(text);
@@ -120,7 +117,7 @@ export function formatStormNames(software: readonly ApacheSoftware[]): string {
   return software.map(({ program, source }) => (program === "apache-storm" ? `storm-name ${source}\n` : "")).join("");
 }
 
-/** 0: no name tells it. */
+/** Returns Storm's major version from the names in `text`, or 0 if it is unknown. */
 function parseStormMajor(text: string): number {
   return Math.max(
     0,

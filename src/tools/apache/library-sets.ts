@@ -1,14 +1,12 @@
-/**
- * Knows which jars Maven would get for the poms of the labs. So a project with the same dependencies needs no Maven.
- */
+/** Pre-resolved dependencies of the labs' poms, so that a project with the same dependencies needs no Maven. */
 import { curatorChecksums, kafkaAndRedisChecksums } from "./jar-checksums.ts";
 import type { Artifact } from "./pom.ts";
 import { apacheStormVersion, kafkaVersion } from "./software.ts";
 
 export interface LibrarySet {
-  /** What a build file declares besides Storm. */
+  /** The dependencies that the build file declares, other than Storm. */
   readonly declared: readonly Artifact[];
-  /** These artifacts and all that they need, as a list of jar-checksums.ts. */
+  /** The list in jar-checksums.ts with the declared artifacts and their transitive dependencies. */
   readonly checksums: string;
 }
 
@@ -20,7 +18,7 @@ const nativeNetty = ["netty-transport-native-epoll", "netty-tcnative-boringssl-s
 /** This jar of Guava has no classes. */
 const emptyJar = { group: "com.google.guava", artifact: "listenablefuture" };
 
-/** scripts/pin-jars.ts writes their checksums. */
+/** The pre-resolved dependency sets. scripts/pin-jars.ts generates their checksums. */
 export const librarySets = {
   curator: {
     declared: [

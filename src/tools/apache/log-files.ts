@@ -1,12 +1,11 @@
 /**
- * Configures the logs of Apache's daemons: they write to their output, which goes to a file, in the usual lines of
- * Storm and ZooKeeper. This code is pure.
+ * Configures the logs of Apache's daemons: they log to stdout, which is redirected to a file, in the standard formats
+ * of Storm and ZooKeeper. This code is pure.
  */
 import { hiddenText } from "../../platform/base/index.ts";
 
 /**
- * Storm writes a whole configuration or a password after these words.
- * Everybody who reaches the web page reads the logs.
+ * Phrases after which Storm logs a whole configuration or a password. Anyone with access to the UI can read the logs.
  */
 const beforeSecrets = [
   "(?:Launching worker for|Received topology submission|Starting (?:Nimbus|Supervisor)).*? conf",
@@ -27,11 +26,9 @@ export const clusterLogging = `<?xml version="1.0" encoding="UTF-8"?>
 </configuration>
 `;
 
-/**
- * Storm tells of a dropped tuple only by this message, at the level info. Source: WindowedBoltExecutor of Storm 2.8.
- */
+/** Storm reports a dropped late tuple only with this info message. Source: WindowedBoltExecutor of Storm 2.8. */
 export const lateTupleMessage = "Received a late tuple ";
-/** A file in a worker's own folder. It has a line for each such message, with its number and its thread. */
+/** A file in the worker's folder with one line per late tuple, containing a sequence number and the thread. */
 export const lateTuplesLog = "late-tuples.log";
 
 /** Storm's `log4j2/worker.xml`. File names and lines stay as in Storm, so that both log viewers find them. */
@@ -71,7 +68,7 @@ export const workerLogging = `<?xml version="1.0" encoding="UTF-8"?>
 `;
 
 /**
- * A program that submits shows its own lines and Storm's warnings. Storm's other lines would show passwords.
+ * Logging for a submitting program: its own messages and Storm's warnings. Storm's other messages would show passwords.
  * ZooKeeper's client and Curator would print dozens of lines for each session.
  */
 export const submitterLogging = `<configuration>

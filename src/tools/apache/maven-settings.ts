@@ -21,7 +21,7 @@ export interface MavenSettings {
   readonly url: string;
   /** `USER:PASSWORD` for `url`. Null means that it needs none. */
   readonly login: string | null;
-  /** Null means that the settings name none for `url`. */
+  /** The proxy for `url`, or null if none is configured. */
   readonly proxy: { readonly address: string; readonly login: string | null } | null;
 }
 
@@ -30,7 +30,7 @@ export interface BrokenSettings extends XmlProblem {
   readonly path: string;
 }
 
-/** Maven refuses a second one of these in the same element. */
+/** Tags that Maven allows only once within their parent element. */
 const singleTags = {
   settings: ["localRepository", "mirrors", "proxies", "servers", "profiles", "activeProfiles", "pluginGroups"],
   mirror: ["id", "mirrorOf", "name", "url"],
@@ -51,9 +51,7 @@ export async function findBrokenMavenSettings(runtime: Runtime): Promise<BrokenS
   return (await readSettingsFiles(runtime)).broken;
 }
 
-/**
- * The library has no name for its default repository, so this takes the path off an artifact's URL. It sends nothing.
- */
+/** Derives Maven Central's URL from an artifact URL, because the library does not export it. Makes no request. */
 async function findMavenCentral(): Promise<string> {
   const { default: library } = await import("mvn-artifact-url");
   const artifact = { groupId: "group", artifactId: "artifact", version: "1" };
@@ -76,7 +74,7 @@ async function readSettingsFiles(runtime: Runtime): Promise<{ roots: XmlElement[
   return { roots, broken };
 }
 
-/** Finds what Maven 3.8.7 refuses in well-formed XML, as far as we read it. About unknown tags it only warns. */
+/** Finds mistakes that Maven 3.8.7 rejects in the elements that we read. Unknown tags are only warnings in Maven. */
 function findMistake(root: XmlElement): XmlProblem | undefined {
   const mirrors = findXml(root, "mirrors", "mirror");
   const proxies = findXml(root, "proxies", "proxy");
@@ -108,7 +106,7 @@ function findMissingTags(parent: XmlElement, names: readonly string[]): XmlProbl
     }));
 }
 
-/** The user's settings come before those of the Maven that is installed, where many guides put the mirror. */
+/** Lists the user's settings file, then the Maven installation's, where many guides configure the mirror. */
 async function listSettingsPaths({ fs, processes }: Runtime): Promise<string[]> {
   const { environment } = processes;
   const onPath = await findProgram(fs, environment, "mvn");
@@ -120,7 +118,7 @@ async function listSettingsPaths({ fs, processes }: Runtime): Promise<string[]> 
   return paths;
 }
 
-/** `roots`: the files, the most important first. */
+/** Merges the parsed settings files in `roots`, which are in order of precedence. */
 function chooseSettings(
   roots: readonly XmlElement[],
   environment: Readonly<Record<string, string>>,

@@ -1,8 +1,8 @@
 /**
- * For a version without a list in jar-checksums.ts, builds Apache's programs from their artifacts on Maven Central
- * with the ordinary `mvn`, which knows this machine's mirrors and proxies and checks what it gets.
- * The folder looks like that of Apache's own archive, without the parts that Maven Central lacks:
- * the command `storm`, the UI and the DRPC server.
+ * For a version without a list in jar-checksums.ts, builds Apache's programs from their artifacts on Maven Central with
+ * the ordinary `mvn`, which uses this machine's mirrors and proxies and verifies its downloads. The folder looks like
+ * that of Apache's own archive, without the parts that Maven Central lacks: the command `storm`, the UI and the DRPC
+ * server.
  */
 import { apacheMavenError, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -27,16 +27,16 @@ export function listArtifacts(program: ApacheProgram, version: string): Artifact
   if (program === "apache-kafka")
     return [
       { group: "org.apache.kafka", artifact: "kafka_2.13", version },
-      // Kafka's artifact has no library that writes the log.
+      // Kafka's artifact does not include a logging backend.
       { group: "org.slf4j", artifact: "slf4j-simple", version: "1.7.36" },
     ];
   return [
     { group: "org.apache.zookeeper", artifact: "zookeeper", version },
-    // The artifact's description expects this one in Storm's archive ("provided").
+    // The pom declares this library as "provided", so it must be added explicitly.
     { group: "io.dropwizard.metrics", artifact: "metrics-core", version: "4.1.12.1" },
     { group: "org.xerial.snappy", artifact: "snappy-java", version: "1.1.10.5" },
     { group: "commons-cli", artifact: "commons-cli", version: "1.5.0" },
-    // From 3.9 on, the library that writes the log is optional, and ZooKeeper is silent without it.
+    // From 3.9 on, the logging backend is optional, and ZooKeeper is silent without it.
     { group: "ch.qos.logback", artifact: "logback-classic", version: "1.5.37" },
     { group: "ch.qos.logback", artifact: "logback-core", version: "1.5.37" },
     { group: "org.slf4j", artifact: "slf4j-api", version: "2.0.17" },
@@ -44,10 +44,7 @@ export function listArtifacts(program: ApacheProgram, version: string): Artifact
   ];
 }
 
-/**
- * Gets the bytes that have been downloaded so far, and their total if it is known.
- * What Maven has already is not downloaded.
- */
+/** Receives the number of bytes downloaded so far, and the total if known. Cached artifacts are not counted. */
 export type OnDownload = (bytes: number, totalBytes?: number) => void;
 
 /** Builds in the existing, empty folder `into`. Throws SL-APACHE-MAVEN. */
@@ -74,7 +71,7 @@ export async function assemble(
 const unitBytes: Readonly<Record<string, number>> = { B: 1, kB: 1000, MB: 1_000_000 };
 
 /**
- * Maven 3.8 would take 2.8, whose list is not in the order of the class path. This is the last version for Maven 3.2.5.
+ * Pinned because Maven 3.8 defaults to 2.8, which does not list in class path order. Later versions drop Maven 3.2.5.
  */
 const plugin = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1";
 
@@ -105,7 +102,7 @@ export async function runMaven(
   return runTool(runtime, "mvn", onLine === undefined ? ["-q", ...mavenArgs] : mavenArgs, onLine, env);
 }
 
-/** Returns Maven's first complaint for an error, without hints that only a Java developer needs. */
+/** Returns Maven's first error message, without its hints for Java developers. */
 export function describeMavenFailure(run: ToolRun | null): Text {
   if (run === null) return { en: "this machine has no mvn", zh: "本机没有 mvn" };
   const complaint = /\[ERROR\] (?:.*resolve dependencies for project \S+ )?(.*?)(?: -> \[Help \d+\])?$/m.exec(

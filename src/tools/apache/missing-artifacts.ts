@@ -1,7 +1,7 @@
-/** Reads from the output of Maven 3 what it could not get, and knows what may stand in for it. This code is pure. */
+/** Finds the unavailable artifacts in Maven 3's output, and suggests substitute versions. This code is pure. */
 import type { Artifact } from "./pom.ts";
 
-/** Each group has coordinates such as `redis.clients:jedis:jar:2.9.0`. The first form that a line has counts. */
+/** Error patterns that capture coordinates such as `redis.clients:jedis:jar:2.9.0`. The first match wins. */
 const complaints = [
   /Failed to read artifact descriptor for (\S+)/,
   /artifacts could not be resolved: (.+?): (?:Could not|Failure|Cannot|\S+ was not found|\S+ failed to)/,
@@ -12,8 +12,8 @@ const missingPom = /^\[WARNING\] The POM for (\S+) is missing/;
 const pomTransfer = /Download(ing|ed)(?: from .*?)?: \S*\/([^/\s]+)\/([^/\s]+)\/[^/\s]+\.pom\b/;
 
 /**
- * Takes the lines of a failed run. Its error names only the first pom that has not come, so unfinished downloads
- * count, too. Their addresses do not tell the group, which is then `*`.
+ * Parses the output of a failed run. Maven's error names only the first missing pom, so unfinished downloads are
+ * included too. Their group cannot be derived from the URL, and is `*`.
  */
 export function parseMissingArtifacts(lines: readonly string[]): Artifact[] {
   const named = lines.flatMap((line) => {
@@ -21,7 +21,7 @@ export function parseMissingArtifacts(lines: readonly string[]): Artifact[] {
     return parseCoordinates(forms.map((form) => form.exec(line)?.[1]).find((found) => found !== undefined) ?? "");
   });
   const transfers = lines.map((line) => pomTransfer.exec(line)).filter((match) => match !== null);
-  // Of two versions of a library, Maven may need only the one that has come.
+  // If one of two versions of a library was downloaded, Maven may not need the other.
   const finished = new Set(transfers.flatMap(([, stage, artifact]) => (stage === "ed" ? artifact : [])));
   const unfinished = transfers.flatMap(([, , artifact = "", version = ""]) =>
     finished.has(artifact) ? [] : { group: "*", artifact, version },
@@ -41,7 +41,7 @@ function parseCoordinates(text: string): Artifact[] {
   );
 }
 
-/** The first one that a version has is removed. */
+/** Snapshot and vendor suffixes. The first that matches is removed from a version. */
 const suffixes = [
   /-SNAPSHOT$/,
   // Hortonworks and Cloudera append the version and the build of their platform: 1.1.0.2.6.2.0-205.

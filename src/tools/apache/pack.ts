@@ -1,7 +1,4 @@
-/**
- * Packs one of Apache's programs into one file, for machines that get it from this one:
- * hosts of a cluster, or readers of a bundle.
- */
+/** Packs an Apache program into one archive, for uploading to hosts or for a bundle. */
 import { hostFileError, type StormLabError } from "../../platform/base/index.ts";
 import { encodeTarEntry, tarEnd } from "../../platform/base/tar.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -12,7 +9,7 @@ import { unpackTar } from "../unpack-tar.ts";
 /** The folders that daemons and workers read; extlib is for jars of the cluster's owner. */
 const neededFolders = ["lib", "lib-common", "lib-worker", "extlib", "extlib-daemon"];
 
-/** Writes `file`. Throws SL-HOST-FILE. */
+/** Packs the program in `home` into the archive `file`. Throws SL-HOST-FILE. */
 export async function packSoftware(runtime: Runtime, home: string, file: string): Promise<void> {
   if (!systemFeatures.hasPosixTools) return packFiles(runtime, home, file);
   const folders: string[] = [];
@@ -24,7 +21,7 @@ export async function packSoftware(runtime: Runtime, home: string, file: string)
   throw tarFailedError({ en: `${home} cannot be packed`, zh: `无法打包 ${home}` }, run?.output ?? "tar: not found");
 }
 
-/** Not every Windows has `tar`. */
+/** Packs without `tar`, which some Windows versions lack. */
 async function packFiles({ fs }: Runtime, home: string, file: string): Promise<void> {
   await fs.remove(file);
   const handle = await fs.open(file, "append");
@@ -50,7 +47,7 @@ export async function unpackSoftware(runtime: Runtime, home: string): Promise<vo
   if (run?.code !== 0) throw unpackError(home, run?.output ?? "sh: not found");
 }
 
-/** It does what `unpackScript` does. */
+/** The equivalent of `unpackScript` for systems without a POSIX shell. */
 async function unpackFiles({ fs }: Runtime, home: string): Promise<void> {
   await Promise.all([fs.remove(`${home}.new`), fs.remove(home)]);
   if (!(await unpackTar(fs, await fs.readFile(`${home}.tar`), `${home}.new`))) throw unpackError(home, "it is damaged");
@@ -58,15 +55,12 @@ async function unpackFiles({ fs }: Runtime, home: string): Promise<void> {
   await fs.remove(`${home}.tar`);
 }
 
-/**
- * $1: the new folder, which appears whole or not at all. The archive lies beside it.
- * A Storm from Windows lacks its link.
- */
+/** Unpacks $1.tar atomically into the folder $1. Also adds the link that a Storm packed on Windows lacks. */
 export const unpackScript = `rm -rf "$1.new" "$1" && mkdir "$1.new" && tar -xof "$1.tar" -C "$1.new" &&
 { [ -e "$1.new/lib-worker" ] || ! ls "$1.new"/lib/storm-client-*.jar >/dev/null 2>&1 || ln -s lib "$1.new/lib-worker"; } &&
 mv "$1.new" "$1" && rm "$1.tar"`;
 
-/** `on`: the name of a host; absent: this machine. */
+/** `on` is the host's name. Default: this machine. */
 export function unpackError(home: string, output: string, on?: string): StormLabError {
   const where = on === undefined ? { en: "", zh: "" } : { en: ` on ${on}`, zh: `在 ${on} 上` };
   return tarFailedError(

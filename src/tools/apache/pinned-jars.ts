@@ -1,6 +1,5 @@
 /**
- * Gets single jars by their checksums: old Storms for the compiler, the libraries that their programs take for
- * granted, and the labs'.
+ * Fetches pinned jars: old Storm versions for the compiler, the libraries that they bundled, and the labs' libraries.
  */
 import { must } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
@@ -9,7 +8,7 @@ import { downloadPinnedJars, parseChecksums } from "./get-software.ts";
 import { libraryChecksums } from "./jar-checksums.ts";
 import type { LibrarySet } from "./library-sets.ts";
 
-/** scripts/pin-jars.ts writes their checksums. */
+/** The individually pinned libraries. scripts/pin-jars.ts generates their checksums. */
 export const pinnedLibraries = {
   storm09: "org.apache.storm:storm-core:0.9.7",
   storm010: "org.apache.storm:storm-core:0.10.2",

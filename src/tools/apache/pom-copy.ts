@@ -1,6 +1,6 @@
 /**
- * Makes the copy of a project's poms that Maven resolves. It has all that decides on libraries, and no plugin or
- * extension, so none of a stranger's runs. This code is pure.
+ * Builds sanitized copies of a project's poms for dependency resolution. Plugins and extensions are removed, so that
+ * Maven runs no untrusted code. This code is pure.
  */
 import { getPomName } from "./maven.ts";
 import {
@@ -18,15 +18,15 @@ import {
 import { createXml, findXml, updateXml, type XmlElement } from "./xml.ts";
 
 export interface PomChanges {
-  /** These are left out, wherever they are needed. */
+  /** Artifacts to exclude, including as transitive dependencies. */
   readonly excluded: readonly ArtifactName[];
-  /** These get this version, wherever they are needed. */
+  /** Version overrides, which also apply to transitive dependencies. */
   readonly replaced: readonly Artifact[];
-  /** False means that Maven does not ask the repositories that the poms name. */
+  /** Whether to keep the repositories that the poms declare. */
   readonly hasRepositories: boolean;
 }
 
-/** The parts of a project or a profile that count. */
+/** The elements of a project or profile that are copied. */
 const keptParts = new Set([
   ...["groupId", "artifactId", "version", "id", "activation", "properties"],
   ...["dependencyManagement", "dependencies", "repositories"],
@@ -51,7 +51,7 @@ export function copyPoms(poms: Poms, changes: PomChanges): Poms {
         profiles.map((profile) => copyParts(profile, read, changes)),
       ),
     ]);
-    // A dependency of a library gets its version from here.
+    // dependencyManagement also sets the versions of transitive dependencies.
     const managed = updateXml(copy, ["dependencyManagement", "dependencies"], (entries) => [
       ...entries,
       ...changes.replaced
@@ -64,7 +64,7 @@ export function copyPoms(poms: Poms, changes: PomChanges): Poms {
 }
 
 /**
- * No exclusion reaches what a parent in a repository declares. But Maven downloads nothing for the scope `system`.
+ * Dependencies inherited from a remote parent cannot be excluded, so redeclare them as `system` to skip the download.
  */
 function overrideInherited(pom: XmlElement, excluded: readonly ArtifactName[]): XmlElement {
   const overrides = excluded
@@ -76,7 +76,7 @@ function overrideInherited(pom: XmlElement, excluded: readonly ArtifactName[]): 
   return updateXml(updateXml(pom, ["dependencies"], add), ["dependencyManagement", "dependencies"], add);
 }
 
-/** A pom may inherit these from a parent that is gone. */
+/** Reads the pom's coordinates, which it may inherit from a parent that is no longer available. */
 function readIdentity(pom: XmlElement, read: PomReader): Record<string, string> {
   const find = (name: string) => read(pom, name) ?? read(pom, "parent", name);
   return {
@@ -86,7 +86,7 @@ function readIdentity(pom: XmlElement, read: PomReader): Record<string, string> 
   };
 }
 
-/** `part`: a project or a profile. */
+/** Copies the kept elements of `part`, which is a project or a profile. */
 function copyParts(part: XmlElement, read: PomReader, changes: PomChanges): XmlElement {
   const change = (entries: readonly XmlElement[]) => entries.flatMap((each) => changeArtifact(each, read, changes));
   const exclude = (dependency: XmlElement) =>
@@ -109,7 +109,7 @@ function copyParts(part: XmlElement, read: PomReader, changes: PomChanges): XmlE
 function copyRepository(repository: XmlElement, read: PomReader): XmlElement {
   const id = read(repository, "id");
   return setValues(repository, {
-    // A mirror that is gone must not take the place of Maven Central. Other ids lead to the user's passwords.
+    // Rename `central`, so that a dead mirror cannot replace Maven Central. Keep other ids, which select credentials.
     id: id === undefined || id === "central" ? "declared" : id,
     // Maven refuses plain HTTP to other machines since 3.8.1, and the repositories that still exist have HTTPS.
     url: (read(repository, "url") ?? "").replace(/^http:(?!\/\/(localhost|127\.0\.0\.1)[:/])/, "https:"),
@@ -124,7 +124,7 @@ function changeArtifact(element: XmlElement, read: PomReader, { excluded, replac
   return [version === undefined ? element : setValues(element, { version })];
 }
 
-/** If no profile activates itself, the author has chosen one in the IDE. Then all count, and the first one wins. */
+/** Activates all profiles if none has an activation, since the author then chose one in the IDE. The first wins. */
 function activateProfiles(profiles: readonly XmlElement[]): readonly XmlElement[] {
   if (profiles.some((profile) => findXml(profile, "activation").length > 0)) return profiles;
   const activate = () => createElements({ activeByDefault: "true" });

@@ -5,14 +5,14 @@ export interface Artifact {
   readonly group: string;
   readonly artifact: string;
   readonly version: string;
-  /** Default: `jar`. */
+  /** The packaging type. Default: `jar`. */
   readonly type?: string;
   readonly classifier?: string;
   /** Dependencies to leave out, since another artifact brings them or nothing needs them. */
   readonly without?: readonly ArtifactName[];
 }
 
-/** Either part may be `*`. */
+/** An artifact's group and name, either of which may be `*`. */
 export interface ArtifactName {
   readonly group: string;
   readonly artifact: string;
@@ -24,16 +24,16 @@ export interface ArtifactRepository {
   readonly url: string;
 }
 
-/** A project's own pom, and then those of its parents that lie on this machine. */
+/** A project's pom, followed by those of its parent poms that are on this machine. */
 export type Poms = readonly XmlElement[];
 
 /** Returns the text at a path below an element. */
 export type PomReader = (element: XmlElement, ...path: string[]) => string | undefined;
 
-/** A property may use another. A circle ends here. */
+/** The maximum nesting of property references, which also stops cycles. */
 const propertyDepthMax = 8;
 
-/** The reader replaces `${name}` with the properties of the poms. An unknown name stays. */
+/** Creates a reader that expands `${name}` from the poms' properties. Unknown names are left unchanged. */
 export function createPomReader(poms: Poms): PomReader {
   const findFirst = (...path: string[]) =>
     poms.map((pom) => readXmlText(pom, ...path)).find((text) => text !== undefined);
@@ -59,7 +59,7 @@ export function createPomReader(poms: Poms): PomReader {
   };
 }
 
-/** Reads a `dependency` or a `parent`. The version is empty if the element does not tell it. */
+/** Reads a `dependency` or a `parent`. The version is empty if the element does not specify it. */
 export function readArtifact(element: XmlElement, read: PomReader): Artifact {
   const version = read(element, "version") ?? "";
   const classifier = read(element, "classifier");
@@ -71,7 +71,7 @@ export function readArtifact(element: XmlElement, read: PomReader): Artifact {
   };
 }
 
-/** True if `name` means this artifact. Its group may be `*`. */
+/** True if `name` matches this artifact. Its group may be `*`. */
 export function hasName({ group, artifact }: ArtifactName, name: ArtifactName): boolean {
   return name.artifact === artifact && (name.group === "*" || name.group === group);
 }

@@ -1,18 +1,15 @@
 /** Decides which of Apache's programs a cluster runs, and in which folder each machine has them. This code is pure. */
 
-/** The version that clusters use unless somebody names another. */
+/** The default Apache Storm version. */
 export const apacheStormVersion = "2.8.3";
 
 /** The version whose classes compile sources that were written for Storm 1. */
 export const storm1Version = "1.1.1";
 
-/**
- * The last line of Kafka that keeps its nodes in ZooKeeper and serves clients from 0.8 on,
- * which most programs for Storm need.
- */
+/** The last Kafka series that uses ZooKeeper and supports clients back to 0.8, as most Storm programs require. */
 export const kafkaVersion = "3.9.2";
 
-/** Nodes without Maven find a version in this blob, a tar archive. `submit` stores it for the cluster. */
+/** Returns the key of the blob in which `submit` stores a Storm version as a tar archive, for nodes without Maven. */
 export function getStormBlobKey(version: string): string {
   return `storm-lab-apache-storm-${version}.tar`;
 }
@@ -45,10 +42,7 @@ export function getSoftwareKind(source: string): SoftwareKind {
   return versionPattern.test(source) ? "version" : "folder";
 }
 
-/**
- * `base`: STORM_LAB_HOME on the machine. An unpacked folder is used where it is.
- * `isCopied`: the machine gets a copy from this one instead.
- */
+/** Locates a program under `base`, the machine's STORM_LAB_HOME. A folder source is used in place unless `isCopied`. */
 export function resolveSoftware(
   base: string,
   program: ApacheProgram,
@@ -65,14 +59,14 @@ export function resolveSoftware(
   return { program, source, home: `${base}/apache/${names[kind]()}` };
 }
 
-/** `base`: STORM_LAB_HOME. */
+/** Locates Kafka under `base`, which is STORM_LAB_HOME. */
 export function resolveKafka(base: string): ApacheSoftware {
   return resolveSoftware(base, "apache-kafka", kafkaVersion);
 }
 
 /**
- * Reads Storm's major version from a version, or from the name of an archive, a folder or Storm's own jar.
- * Returns null if it does not tell.
+ * Reads Storm's major version from a version, or from the name of an archive, a folder or Storm's own jar. Returns null
+ * if the name contains no version.
  */
 export function parseStormMajorFromName(name: string): number | null {
   const major = /(?:^|storm(?:-client)?-)(\d+)\.\d[^/]*$/.exec(name)?.[1];

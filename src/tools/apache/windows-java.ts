@@ -7,7 +7,7 @@ import { runTool } from "../tool.ts";
 
 /** Each installer has a folder of its own below `Program Files`. */
 const vendors = ["Java", "Eclipse Adoptium", "Microsoft", "Zulu", "Amazon Corretto", "BellSoft", "Semeru"];
-/** IDEs and package managers put Java there, below the user's home folder. */
+/** Folders under the user's home in which IDEs and package managers install Java. */
 const inHome = [".jdks", ".gradle/jdks"];
 
 export async function probeWindowsJava(runtime: Runtime): Promise<string> {
@@ -28,7 +28,7 @@ export async function probeWindowsJava(runtime: Runtime): Promise<string> {
   ].join("\n");
 }
 
-/** Oracle's installer puts a small starter on the PATH, far from the JDK. Then only Java itself tells its home. */
+/** Finds a Java's home. If only Oracle's launcher stub is on the PATH, Java itself must be run to report it. */
 async function findHome(runtime: Runtime, java: string): Promise<string> {
   let home = dirname(dirname(java));
   if ((await runtime.fs.stat(`${home}/release`)) !== null) return home;
@@ -39,7 +39,7 @@ async function findHome(runtime: Runtime, java: string): Promise<string> {
 }
 
 async function readJava({ fs }: Runtime, home: string) {
-  // Best effort: a JDK that cannot be read cannot be used, and the search goes on.
+  // Best effort: skip a JDK that cannot be read.
   const release = await readTextIfExists(fs, `${home}/release`).catch(() => null);
   const version = /^JAVA_VERSION="(?:1\.)?(\d+)/m.exec(release ?? "")?.[1];
   if (version === undefined || (await fs.stat(`${home}/bin/java.exe`)) === null) return [];

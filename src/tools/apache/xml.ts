@@ -1,6 +1,6 @@
 /**
- * Reads and writes Maven's XML files: elements and their text. Attributes and document types are skipped.
- * Only this file knows the parser.
+ * Reads and writes Maven's XML files: elements and their text. Attributes and document types are skipped. Only this
+ * file imports the parser.
  */
 import type { XmlElement as ParsedElement } from "@rgrove/parse-xml";
 import { defineError, escapeMarkup, exitCodes, getErrorMessage, must } from "../../platform/base/index.ts";
@@ -8,10 +8,10 @@ import type { Text } from "../../platform/i18n/index.ts";
 
 export interface XmlElement {
   readonly name: string;
-  /** The line of its start tag. The first line is 1. */
+  /** The 1-based line number of the start tag. */
   readonly line: number;
   readonly children: readonly XmlElement[];
-  /** The text directly inside it, without that of its children. */
+  /** The element's own text, excluding its children's. */
   readonly text: string;
 }
 
@@ -28,7 +28,7 @@ export interface XmlProblem {
  */
 export async function parseXml(bytes: Uint8Array): Promise<XmlElement | XmlProblem> {
   const library = await import("@rgrove/parse-xml");
-  // The blanks move behind the declaration, so that the lines keep their numbers.
+  // Move leading whitespace after the declaration, which preserves line numbers.
   const source = decode(bytes).replace(/^(\s+)(<\?xml\s[^>]*>)/, "$2$1");
   const findLine = createLineCounter(source);
   const convert = ({ name, start, children }: ParsedElement): XmlElement => ({
@@ -69,7 +69,7 @@ function decode(bytes: Uint8Array): string {
   }
 }
 
-/** The returned function takes offsets that never decrease. */
+/** Returns a function that maps offsets to line numbers. The offsets must be passed in ascending order. */
 function createLineCounter(source: string): (offset: number) => number {
   let line = 1;
   let at = 0;

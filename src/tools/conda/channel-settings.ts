@@ -9,7 +9,7 @@ import { condarcError } from "./errors.ts";
 export interface ChannelSettings {
   /** conda-forge or its mirror, without a slash at the end. */
   readonly url: string;
-  /** Null means that the settings name none for `url`. */
+  /** The proxy for `url`, or null if none is configured. */
   readonly proxy: { readonly address: string; readonly login: null } | null;
 }
 
@@ -22,7 +22,7 @@ interface Condarc {
 
 const channelName = "conda-forge";
 
-/** STORM_LAB_CONDA_MIRROR comes before the files. Throws SL-CONDARC. */
+/** Reads the settings. STORM_LAB_CONDA_MIRROR overrides the .condarc files. Throws SL-CONDARC. */
 export async function readChannelSettings(runtime: Runtime): Promise<ChannelSettings> {
   const { STORM_LAB_CONDA_MIRROR: named = "" } = runtime.processes.environment;
   const files = await readCondarcFiles(runtime);
@@ -43,7 +43,7 @@ function listMirrors({ channels, custom_channels, channel_alias }: Condarc): str
   ];
 }
 
-/** Returns the most important file first. */
+/** Reads the .condarc files in order of precedence. */
 async function readCondarcFiles({ fs, processes: { environment } }: Runtime): Promise<Condarc[]> {
   const inHome = [".condarc", ".conda/.condarc", ".config/conda/.condarc"].map((name) => `${environment.HOME}/${name}`);
   const files: Condarc[] = [];
@@ -54,7 +54,7 @@ async function readCondarcFiles({ fs, processes: { environment } }: Runtime): Pr
     try {
       files.push(parse(text, { uniqueKeys: false, logLevel: "error" }) ?? {});
     } catch (error) {
-      // The further lines quote the file, which may contain a password.
+      // Keep only the first line of the error, because the rest quotes the file, which may contain a password.
       throw condarcError(path, getErrorMessage(error).replace(/:?\n.*/s, ""));
     }
   }

@@ -1,4 +1,4 @@
-/** Downloads pinned packages. They stay below STORM_LAB_HOME for other nodes, clusters and bundles. */
+/** Downloads pinned packages. They are cached under STORM_LAB_HOME for other nodes, clusters and bundles. */
 import { suggest } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { type DownloadProgress, downloadFiles } from "../download/download-files.ts";

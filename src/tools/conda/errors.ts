@@ -1,4 +1,4 @@
-/** Says why a program could not be installed from its packages. */
+/** The errors of installing programs from conda packages. */
 import { defineError, exitCodes, verbatim } from "../../platform/base/index.ts";
 
 export const packageInstallError = defineError({

@@ -1,4 +1,4 @@
-/** Installs a set of packages on this machine, or packs it for a node. Either result appears whole or not at all. */
+/** Installs a set of packages on this machine, or packs it for a node. Both operations are atomic. */
 import { createHash } from "node:crypto";
 import { pipeline } from "node:stream/promises";
 import { constants, createGzip } from "node:zlib";
@@ -47,7 +47,7 @@ export async function installPackageSet(
 }
 
 /**
- * Returns the path of a `.tar.gz` with the set's files, which any Linux can unpack. It stays for later nodes.
+ * Returns the path of a `.tar.gz` with the set's files, which any Linux can unpack. It is cached for later nodes.
  * Throws like `installPackageSet`.
  */
 export async function packPackageSet(
@@ -71,7 +71,9 @@ export async function packPackageSet(
   return file;
 }
 
-/** Returns null if the program in `folder` runs, and tells its version. An empty file would run as a silent script. */
+/**
+ * Test-runs the program, and returns the problem or null. It must print its version, since an empty file also "runs".
+ */
 async function findProblem(
   runtime: Runtime,
   { trial: [program, ...args] }: PackageSet,

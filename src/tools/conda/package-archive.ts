@@ -26,7 +26,7 @@ export async function* decompressPackage(runtime: Runtime, path: string): AsyncG
   yield* pipeline(read(start, start + packedSize), createZstdDecompress({ chunkSize: chunkBytes }), () => {});
 }
 
-/** The library's stream is of an old kind, which cannot be iterated. It emits and throws within `write`. */
+/** Adapts the library's legacy stream, which is not iterable, and which emits and throws synchronously in `write`. */
 async function* decompressBzip2(input: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const output: Uint8Array[] = [];
   const stream = createBzip2Decompress().on("data", (bytes: Uint8Array) => output.push(bytes));

@@ -6,30 +6,30 @@ export interface CondaPackage {
   /** The path in the channel, such as `linux-64/sed-4.10-h19d0853_0.conda`. */
   readonly file: string;
   readonly bytes: number;
-  /** In hexadecimal. */
+  /** The package's SHA-256 in hexadecimal. */
   readonly sha256: string;
 }
 
 /** The packages that make one program work on one system. */
 export interface PackageSet {
   readonly name: PackageSetName;
-  /** Node's name, such as `linux-x64`. */
+  /** The platform and architecture, such as `linux-x64`. */
   readonly system: string;
   /** The main program with its version, such as `OpenJDK 17.0.18`. */
   readonly title: string;
-  /** The name of the folder in which it is installed, such as `openjdk-17.0.18`. */
+  /** The name of the installation folder, such as `openjdk-17.0.18`. */
   readonly folderName: string;
-  /** A command that succeeds if the installed program runs. Its path is relative to that folder. */
+  /** A command that succeeds if the installed program runs. Its path is relative to the installation folder. */
   readonly trial: readonly string[];
   readonly packages: readonly CondaPackage[];
 }
 
-/** This file marks a folder in which storm-lab has installed a set. It replaces or removes no other folder. */
+/** The marker file of an installed set. storm-lab never replaces or removes a folder without it. */
 export const installMark = ".installed-by-storm-lab";
 
 export const pinnedSets = pinned as readonly PackageSet[];
 
-/** `system` is Node's name, such as `win32-x64`. Returns undefined if nothing is pinned for it. */
+/** Returns the set pinned for `system`, such as `win32-x64`, or undefined if there is none. */
 export function findPackageSet(name: PackageSetName, system: string): PackageSet | undefined {
   return pinnedSets.find((set) => set.name === name && set.system === system);
 }

@@ -1,4 +1,4 @@
-/** Says which files of its packages each set keeps, and where they go. This code is pure. */
+/** Selects which files each set takes from its packages, and where they go. This code is pure. */
 
 /** `libraries`: the C and C++ libraries that Node needs. `image`: the root file system of a container. */
 export type PackageSetName = "libraries" | "image" | "jdk" | "jdk25" | "redis" | "mysql";
@@ -24,14 +24,14 @@ export const fileSelectors: Readonly<Record<PackageSetName, SelectFile>> = {
     keepIf(sharedLibrary, path),
 };
 
-/** The set is an ordinary Java home, as IDEs expect. The libraries that Java needs go beside its own. */
+/** Lays out a standard Java home, as IDEs expect, with native dependencies next to Java's own libraries. */
 function selectJdkFile(path: string): string | null {
   const inHome = /^(?:Library\/)?lib\/jvm\/(.+)$/.exec(path)?.[1];
   if (inHome !== undefined) return /^(?:jmods|man|demo)\/|\/src\.zip$|nocoops|\.pdb$/.test(inHome) ? null : inHome;
   return /^(?:vcruntime|msvcp)140(?:_1)?\.dll$/.test(path) ? `bin/${path}` : keepIf(sharedLibrary, path);
 }
 
-/** Nodes compile nothing, and show neither manuals nor windows. */
+/** Development files, manuals and GUI files, which nodes do not need. */
 const unusedInImage = [
   /^(?:info|include|man|compiler_compat|share\/(?:man|doc|info|locale))\/|\.a$/,
   /^lib\/lib(?:\w+san|quadmath|itm)\./,

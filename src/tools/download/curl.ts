@@ -1,6 +1,6 @@
 /**
- * Makes one attempt at a download with curl, which knows the system's certificates and the usual proxy variables.
- * Source of the options and exit codes: curl(1), version 7.29, which CentOS 7 has.
+ * Makes one attempt at a download with curl, which uses the system's certificates and the usual proxy variables. Source
+ * of the options and exit codes: curl(1), version 7.29, which CentOS 7 has.
  */
 import { createTemporaryFolder, type Runtime } from "../../runtime/index.ts";
 import { runTool } from "../tool.ts";
@@ -10,7 +10,7 @@ export interface CurlOptions {
   readonly login?: string | null;
   /** Default: the proxy in variables such as `https_proxy`. */
   readonly proxy?: { readonly address: string; readonly login: string | null } | null;
-  /** An attempt ends when no byte has arrived for this long. Default: 60. */
+  /** The attempt fails if no data arrives for this many seconds. Default: 60. */
   readonly stallSeconds?: number;
   readonly signal?: AbortSignal | undefined;
 }
@@ -26,7 +26,7 @@ export interface CurlFailure {
 const connectSeconds = 20;
 const writeErrorCode = 23;
 const noResumeCodes = [33, 36];
-/** The connection has broken or timed out. */
+/** curl's exit codes for a broken or timed-out connection. */
 const temporaryCodes = [16, 18, 28, 35, 52, 55, 56, 92];
 
 /** Appends the missing bytes to `file`. Returns null after a success. Throws the reason of `signal`. */
@@ -36,7 +36,7 @@ export async function runCurl(
   file: string,
   { login, proxy, stallSeconds = 60, signal }: CurlOptions,
 ): Promise<CurlFailure | null> {
-  // Other users can read the arguments of a process, so whatever may contain a password is in a file.
+  // Pass anything that may contain a password in a file, because other users can read process arguments.
   await using secrets = await createTemporaryFolder(runtime, "storm-lab-");
   const config = `${secrets.path}/curlrc`;
   const settings = { url, user: login, proxy: proxy?.address, "proxy-user": proxy?.login };

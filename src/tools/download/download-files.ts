@@ -14,12 +14,12 @@ export interface Download {
   readonly path: string;
   /** The size. Default: unknown, so the file does not count in the progress. */
   readonly bytes?: number;
-  /** In hexadecimal. Default: the caller checks the file. */
+  /** The expected SHA-256 in hexadecimal. If absent, the caller must verify the file. */
   readonly sha256?: string;
 }
 
 export interface DownloadProgress {
-  /** Called a few times a second. Only the last call, after a success, has equal numbers. */
+  /** Called a few times a second. The two values are equal only in the final call, after success. */
   readonly onProgress?: ((receivedBytes: number, totalBytes: number) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
 }
@@ -31,7 +31,7 @@ export interface DownloadOptions extends CurlOptions, DownloadProgress {
 
 const parallelDownloads = 4;
 const progressMs = 200;
-/** A connection that keeps breaking gets many attempts, as long as they bring new bytes. */
+/** The attempt limit for a connection that keeps breaking but still makes progress. */
 const attemptsMax = 30;
 const fruitlessAttemptsMax = 3;
 const retryDelayMs = 500;
@@ -69,7 +69,7 @@ export async function downloadFiles(
     }
   };
   if (totalBytes > 0) onProgress(0, totalBytes);
-  // Best effort: the sizes only show the progress.
+  // Best effort: the sizes are used only to display the progress.
   const timer = runtime.timers.every(progressMs, () => void reportProgress().catch(() => {}));
   await Promise.all(Array.from({ length: parallelDownloads }, work));
   timer.cancel();
@@ -81,7 +81,7 @@ async function downloadFile(runtime: Runtime, file: Download, options: DownloadO
   const { fs } = runtime;
   const { url, path, sha256 } = file;
   const partial = await resumePartialPath(runtime, path);
-  // The bytes of an earlier command may be wrong, such as a login page. Then the whole file is downloaded again.
+  // A partial file from an earlier command may be junk, such as a login page, so allow one fresh download.
   const rounds = (await fs.stat(partial)) === null ? 1 : 2;
   for (let round = 0; round < rounds; round++) {
     await transfer(runtime, file, partial, options);

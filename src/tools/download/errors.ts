@@ -1,4 +1,4 @@
-/** Says why a file could not be downloaded. */
+/** The error for a failed download. */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 

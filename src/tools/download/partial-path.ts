@@ -1,13 +1,13 @@
-/** Names the file or folder in which a process prepares something, until a rename makes it appear as a whole. */
+/** Per-process temporary paths for files and folders that are later renamed into place atomically. */
 import { basename, dirname } from "../../platform/base/paths.ts";
 import { ignoreMissing, listFolderIfExists, type Runtime } from "../../runtime/index.ts";
 
-/** The name begins with a dot, so that searches for installed programs skip it. */
+/** Returns this process's temporary path for `path`. It is hidden, so that searches for programs skip it. */
 export function getPartialPath({ processes }: Runtime, path: string): string {
   return `${dirname(path)}/.${basename(path)}.part-${processes.pid}`;
 }
 
-/** Returns the partial forms of `path` whose processes have ended. */
+/** Returns the temporary paths for `path` that were left by exited processes. */
 export async function listAbandonedPaths({ fs, processes }: Runtime, path: string): Promise<string[]> {
   const prefix = `.${basename(path)}.part-`;
   return (await listFolderIfExists(fs, dirname(path)))
@@ -15,20 +15,20 @@ export async function listAbandonedPaths({ fs, processes }: Runtime, path: strin
     .map((name) => `${dirname(path)}/${name}`);
 }
 
-/** Like `getPartialPath`, but it takes over what an ended process has left, so that its work can be resumed. */
+/** Like `getPartialPath`, but adopts a temporary path left by an exited process, so that its work can be resumed. */
 export async function resumePartialPath(runtime: Runtime, path: string): Promise<string> {
   const { fs } = runtime;
   const partial = getPartialPath(runtime, path);
   await fs.makeDirectory(dirname(path));
   for (const abandoned of await listAbandonedPaths(runtime, path)) {
     if ((await fs.stat(partial)) !== null) await fs.remove(abandoned);
-    // Another command may take it first.
+    // Another command may adopt the same path first.
     else await fs.rename(abandoned, partial).catch((error: unknown) => ignoreMissing(error, undefined));
   }
   return partial;
 }
 
-/** `create` makes a file or folder at the path that it gets. That becomes `path`, or is removed after a failure. */
+/** Calls `create` with a temporary path, and renames the result to `path`, or removes it on failure. */
 export async function createAtomically(
   runtime: Runtime,
   path: string,

@@ -14,9 +14,9 @@ import { type JdkArchive, parseJdkArchive, toAdoptiumSystem } from "./jdk-archiv
 export interface JdkRequest extends DownloadProgress {
   /** The major version. */
   readonly version: number;
-  /** Node's name, such as `win32-x64`. */
+  /** The platform and architecture, such as `win32-x64`. */
   readonly system: string;
-  /** The archive is written there. */
+  /** The folder to download the archive into. */
   readonly folder: string;
 }
 
@@ -31,10 +31,7 @@ const changeMirror = {
   zh: "镜像站可能暂时还没有新版本：在 STORM_LAB_JDK_MIRROR 里换一个，或者去掉这个环境变量",
 };
 
-/**
- * The archive appears only after its checksum has been checked. One that is there already is not downloaded again.
- * Throws SL-DOWNLOAD, and the reason of `signal`.
- */
+/** Downloads and verifies the archive, unless it already exists. Throws SL-DOWNLOAD, and the reason of `signal`. */
 export async function downloadJdk(runtime: Runtime, request: JdkRequest): Promise<JdkArchive> {
   const { fs } = runtime;
   const { signal, onProgress } = request;
@@ -66,7 +63,7 @@ async function fetchRelease(runtime: Runtime, { version, system, folder, signal 
   );
 }
 
-/** The login page of a campus network may answer in place of the API. */
+/** Parses the API response defensively, because a campus network may return its login page instead. */
 function parsePackage(text: string): Readonly<Record<string, unknown>> {
   try {
     return JSON.parse(text)?.[0]?.binary?.package ?? {};

@@ -1,10 +1,10 @@
-/** Gives this machine a JDK in `~/.jdks`: the pinned one, or Eclipse Temurin where none is pinned. */
+/** Installs a JDK in `~/.jdks`: the pinned one, or Eclipse Temurin where none is pinned. */
 import { createTemporaryFolder, type Runtime, thisSystem } from "../../runtime/index.ts";
 import type { DownloadProgress } from "../download/download-files.ts";
 import { downloadJdk } from "./download-jdk.ts";
 import { getUserJdksFolder, installJdk } from "./install-jdk.ts";
 
-/** Returns the JDK's folder. `version`: the major one. Throws SL-DOWNLOAD, SL-CONDARC and SL-PACKAGE-INSTALL. */
+/** Installs the major `version` and returns its folder. Throws SL-DOWNLOAD, SL-CONDARC and SL-PACKAGE-INSTALL. */
 export async function getJdk(
   runtime: Runtime,
   labHome: string,

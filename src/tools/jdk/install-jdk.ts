@@ -1,4 +1,7 @@
-/** Unpacks Eclipse Temurin into `~/.jdks`, where storm-lab and IntelliJ IDEA look for one. No variable is changed. */
+/**
+ * Unpacks Eclipse Temurin into `~/.jdks`, where storm-lab and IntelliJ IDEA look for JDKs. No environment variable is
+ * changed.
+ */
 import { getErrorMessage, must } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import { type FileSystem, getHomeFolder, type Runtime } from "../../runtime/index.ts";
@@ -8,8 +11,8 @@ import { isSafePath, writeTarFiles } from "../unpack-tar.ts";
 import type { JdkArchive } from "./jdk-archive.ts";
 
 /**
- * $1: a .tar.gz. $2: the JDK's folder, which appears only if its Java runs. The search for Java passes over the hidden
- * folder in which it is unpacked. A JDK for macOS has its home in Contents/Home.
+ * Unpacks the .tar.gz $1 into a hidden folder, and renames that to $2 if its Java runs. On macOS, the JDK's home is in
+ * Contents/Home.
  */
 export const unpackJdkScript = `[ ! -e "$2" ] || { echo "$2 exists already" >&2; exit 1; }
 work="\${2%/*}/.unpacking-$$"
@@ -23,7 +26,7 @@ export function getUserJdksFolder({ processes }: Runtime): string {
   return join(processes.environment.HOME ?? getHomeFolder(), ".jdks");
 }
 
-/** Returns the JDK's folder, which appears whole or not at all. Nothing is replaced. Throws SL-PACKAGE-INSTALL. */
+/** Installs the JDK atomically and returns its folder. Never replaces a folder. Throws SL-PACKAGE-INSTALL. */
 export async function installJdk(runtime: Runtime, { path, name }: JdkArchive): Promise<string> {
   const { fs, processes } = runtime;
   const parent = getUserJdksFolder(runtime);

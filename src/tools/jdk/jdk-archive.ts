@@ -9,11 +9,11 @@ export interface JdkArchive {
   /** Adoptium's names for the processor and the system, such as `aarch64` and `mac`. */
   readonly architecture: string;
   readonly os: string;
-  /** The name of the folder that it becomes, such as `temurin-17.0.6`. IntelliJ IDEA gives the same names. */
+  /** The installation folder's name, such as `temurin-17.0.6`, as IntelliJ IDEA would name it. */
   readonly name: string;
 }
 
-/** Such as `OpenJDK17U-jdk_x64_linux_hotspot_17.0.6_10.tar.gz`. Windows has a zip. */
+/** Matches names such as `OpenJDK17U-jdk_x64_linux_hotspot_17.0.6_10.tar.gz`, or `.zip` for Windows. */
 const archiveName = /^OpenJDK(\d+)U-jdk_([a-z\d]+)_([a-z]+)_hotspot_(\d[\d.]*)_\d+\.(?:tar\.gz|zip)$/;
 
 const adoptiumNames: Readonly<Record<string, string>> = {
@@ -22,13 +22,13 @@ const adoptiumNames: Readonly<Record<string, string>> = {
   arm64: "aarch64",
 };
 
-/** `system` is Node's name, such as `darwin-arm64`. */
+/** Converts a Node platform such as `darwin-arm64` to Adoptium's names. */
 export function toAdoptiumSystem(system: string): Pick<JdkArchive, "architecture" | "os"> {
   const [os = "", architecture = ""] = system.split("-").map((name) => adoptiumNames[name] ?? name);
   return { architecture, os };
 }
 
-/** Returns null for any other file. */
+/** Parses the file name of a Temurin archive. Returns null for any other file. */
 export function parseJdkArchive(path: string): JdkArchive | null {
   const [, version, architecture = "", os = "", release] = archiveName.exec(basename(path)) ?? [];
   if (version === undefined) return null;

@@ -1,7 +1,7 @@
 /** Reads and writes ACLs as zkCli does: `world:anyone:r,digest:ada:HASH:cdrwa`. Pure. */
 import { type Acl, permission } from "../../platform/wire/zookeeper/index.ts";
 
-/** The order is the one in which zkCli prints them. */
+/** The permission letters, in the order in which zkCli prints them. */
 const permissionsByLetter: ReadonlyMap<string, number> = new Map([
   ["c", permission.create],
   ["d", permission.delete],

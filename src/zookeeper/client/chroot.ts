@@ -1,13 +1,12 @@
 /**
- * A client that sees one node of the ensemble as its root, as `host:port/app` asks for: its `/config` is `/app/config`
- * at the servers. Paths change on their way to and from the session; nothing above it knows.
- * Source: ZooKeeper's client, ConnectStringParser.
+ * Implements the chroot suffix of a connect string: with `host:port/app`, the client's `/config` is `/app/config` on
+ * the servers. Paths are translated transparently at the session level. Source: ZooKeeper's ConnectStringParser.
  */
 import type { ClientRequest } from "../../platform/wire/zookeeper/index.ts";
 import { checkPath } from "./paths.ts";
 import type { Outcome, SessionAdapter } from "./session-adapter.ts";
 
-/** `/app` of `host:port,host:port/app`; null where the connect string names no root. Throws SL-ZK-BAD-ARGUMENTS. */
+/** Returns the `/app` of `host:port,host:port/app`, or null if there is no chroot. Throws SL-ZK-BAD-ARGUMENTS. */
 export function parseChroot(connectString: string): string | null {
   const slash = connectString.indexOf("/");
   const root = slash < 0 ? "/" : connectString.slice(slash).trim();
@@ -15,7 +14,7 @@ export function parseChroot(connectString: string): string | null {
   return root === "/" ? null : root;
 }
 
-/** An adapter whose sessions live below `root`. */
+/** Wraps an adapter so that all paths are relative to `root`. */
 export function withChroot(root: string, adapter: SessionAdapter): SessionAdapter {
   const toServer = (path: string) => (path === "/" ? root : `${root}${path}`);
   const toClient = (path: string) => {
@@ -46,7 +45,7 @@ export function withChroot(root: string, adapter: SessionAdapter): SessionAdapte
   };
 }
 
-/** Where requests and replies keep their paths. */
+/** The fields of requests and replies that contain paths. */
 interface Record {
   readonly path?: string;
   readonly paths?: readonly string[];

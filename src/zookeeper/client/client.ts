@@ -27,9 +27,9 @@ export type CreateMode =
   | "persistentSequentialWithTtl";
 
 export interface CreateOptions extends CallOptions {
-  /** Default `persistent`. */
+  /** The kind of node. Default: `persistent`. */
   readonly mode?: CreateMode;
-  /** Default: the client's ACL. */
+  /** The node's ACL. Default: the client's ACL. */
   readonly acl?: readonly Acl[];
   /**
    * Only for the two TTL modes: a node without children may be deleted this many milliseconds after its last change.
@@ -38,7 +38,7 @@ export interface CreateOptions extends CallOptions {
 }
 
 export interface CallOptions {
-  /** Aborting it ends the call with SL-ZK-ABORTED. A write that was sent may still be done. */
+  /** Aborting rejects the call with SL-ZK-ABORTED. A write that was already sent may still take effect. */
   readonly signal?: AbortSignal;
 }
 
@@ -60,7 +60,10 @@ export interface WatchEvent {
 
 export type WatchType = Exclude<WatcherType, "any">;
 
-/** Must not throw. It runs before any reply that could show the change, and after every earlier reply. */
+/**
+ * Handles a watch event, and must not throw. It runs before any reply that could show the change, and after every
+ * earlier reply.
+ */
 export type WatchHandler = (event: WatchEvent) => void;
 
 export interface NodeData {
@@ -70,7 +73,7 @@ export interface NodeData {
 }
 
 export interface NodeChildren {
-  /** In any order. */
+  /** The children's names, in no particular order. */
   readonly children: readonly string[];
   readonly stat: Stat;
 }
@@ -86,20 +89,20 @@ export type MultiPart =
   | { readonly op: "setData"; readonly path: string; readonly data: Uint8Array | null; readonly version?: number }
   | { readonly op: "delete" | "check"; readonly path: string; readonly version?: number };
 
-/** Either every part was done, or none. */
+/** The result of a `multi`, which applies either all of its operations or none. */
 export type MultiOutcome =
   | { readonly done: true; readonly results: readonly MultiResult[] }
-  /** Nothing was done. `failed` is the index of the part that did not hold. */
+  /** Nothing was applied. `failed` is the index of the operation that failed. */
   | { readonly done: false; readonly failed: number; readonly error: ErrorCode };
 
-/** Where a call may return `null` or `false`, a missing node is an answer, not an error. */
+/** The operations on znodes. Calls that can return `null` or `false` do so for a missing node instead of throwing. */
 export interface ZooKeeperOperations {
   /**
-   * Returns the path, with its number if it is sequential.
-   * Throws SL-ZK-NODE-EXISTS, and SL-ZK-NO-NODE when the parent is missing.
+   * Creates a node and returns its path, including the sequence number if it is sequential. Throws SL-ZK-NODE-EXISTS,
+   * and SL-ZK-NO-NODE when the parent is missing.
    */
   create(path: string, data?: Uint8Array | null, options?: CreateOptions): Promise<string>;
-  /** Also returns the new node's stat (ZooKeeper ≥ 3.5). */
+  /** Like `create`, but also returns the new node's stat (ZooKeeper ≥ 3.5). */
   createWithStat(
     path: string,
     data?: Uint8Array | null,
@@ -107,13 +110,13 @@ export interface ZooKeeperOperations {
   ): Promise<{ readonly path: string; readonly stat: Stat }>;
   /** Returns false when there was no such node. Throws SL-ZK-NOT-EMPTY and SL-ZK-BAD-VERSION. */
   delete(path: string, version?: number, options?: CallOptions): Promise<boolean>;
-  /** On a missing node, the watch reports its creation. */
+  /** Returns the node's stat, or null if it is missing. A watch on a missing node fires when it is created. */
   exists(path: string, options?: ReadOptions): Promise<Stat | null>;
-  /** On a missing node no watch is set. */
+  /** Returns the node's data. For a missing node, returns null and sets no watch. */
   getData(path: string, options?: ReadOptions): Promise<NodeData | null>;
   /** Throws SL-ZK-NO-NODE and SL-ZK-BAD-VERSION. */
   setData(path: string, data: Uint8Array | null, version?: number, options?: CallOptions): Promise<Stat>;
-  /** On a missing node no watch is set. */
+  /** Returns the node's children. For a missing node, returns null and sets no watch. */
   getChildren(path: string, options?: ReadOptions): Promise<NodeChildren | null>;
   getAcl(path: string, options?: CallOptions): Promise<{ readonly acl: readonly Acl[]; readonly stat: Stat } | null>;
   setAcl(path: string, acl: readonly Acl[], version?: number, options?: CallOptions): Promise<Stat>;
@@ -121,7 +124,7 @@ export interface ZooKeeperOperations {
   sync(path: string, options?: CallOptions): Promise<void>;
   multi(parts: readonly MultiPart[], options?: CallOptions): Promise<MultiOutcome>;
   multiRead(parts: readonly MultiReadOperation[], options?: CallOptions): Promise<readonly MultiResult[]>;
-  /** Sets a watch that stays (ZooKeeper ≥ 3.6). The returned function removes it. */
+  /** Sets a persistent watch (ZooKeeper ≥ 3.6). The returned function removes it. */
   addWatch(
     path: string,
     mode: "persistent" | "persistentRecursive",
@@ -129,8 +132,8 @@ export interface ZooKeeperOperations {
     options?: CallOptions,
   ): Promise<() => Promise<void>>;
   /**
-   * Removes this client's watches on the node, by default of any type. Returns the types that there were.
-   * Throws SL-ZK-NO-WATCHER.
+   * Removes this client's watches on the node, by default of any type. Returns the removed types. Throws
+   * SL-ZK-NO-WATCHER.
    */
   removeWatches(path: string, options?: CallOptions & { readonly type?: WatcherType }): Promise<readonly WatchType[]>;
   whoAmI(options?: CallOptions): Promise<readonly Id[]>;
@@ -144,12 +147,12 @@ export interface ZooKeeperOperations {
 export interface ZooKeeperSession extends ZooKeeperOperations {
   readonly id: bigint;
   readonly timeoutMs: number;
-  /** Aborted when the session has ended: the servers said so, or they cannot have heard from it for its timeout. */
+  /** Aborted when the session has ended, either as reported by the servers or after a full timeout without contact. */
   readonly ended: AbortSignal;
   /**
-   * How many more ms the servers must keep the session, according to their answers; 0: unknown.
-   * A follower that has lost its leader goes on answering for up to syncLimit ticks.
-   * So a write that must never be done twice also needs a `check` in its multi.
+   * Returns how many more ms the session is guaranteed to live, judging by the servers' responses, or 0 if unknown. A
+   * follower that has lost its leader keeps responding for up to syncLimit ticks, so a write that must never happen
+   * twice also needs a `check` in its multi.
    */
   assuredMs(): number;
 }
@@ -160,14 +163,14 @@ export interface ZooKeeperSession extends ZooKeeperOperations {
  */
 export type ConnectionState = "connected" | "suspended" | "reconnected" | "lost" | "failed" | "closed";
 
-/** Requests use the current session. Those that were not sent yet wait for the next one. */
+/** A client that sends requests on its current session. After an expiry, unsent requests wait for the next session. */
 export interface ZooKeeperClient extends ZooKeeperOperations, AsyncDisposable {
   /**
    * Returns the session once it is connected. Throws SL-ZK-ABORTED, SL-ZK-CLOSED, SL-ZK-AUTH-FAILED,
    * and SL-ZK-UNREACHABLE after `connectionTimeoutMs`.
    */
   session(options?: CallOptions): Promise<ZooKeeperSession>;
-  /** The returned function removes the listener. */
+  /** Subscribes to connection state changes, and returns a function that unsubscribes. */
   onState(listener: (state: ConnectionState) => void): () => void;
   /** Authenticates this session and all later ones. */
   addAuth(scheme: string, auth: Uint8Array | string): void;
@@ -181,7 +184,7 @@ export interface ZooKeeperClientOptions {
    * as with every ZooKeeper client.
    */
   readonly servers: string;
-  /** The servers limit it to 2 to 20 ticks. Default 20,000. */
+  /** The requested session timeout, which the servers clamp to between 2 and 20 ticks. Default: 20,000. */
   readonly sessionTimeoutMs?: number;
   readonly auth?: readonly AuthInfo[];
   /** The ACL of new nodes that have none of their own. Default: world:anyone with all permissions. */
@@ -189,10 +192,10 @@ export interface ZooKeeperClientOptions {
   /** How long a request waits for a connection before it fails with SL-ZK-UNREACHABLE. Default: the session timeout. */
   readonly connectionTimeoutMs?: number;
   /**
-   * True means that the first servers get only 700 ms to answer, as many as may be dead.
-   * It suits a command with few seconds. Default: false.
+   * Whether the first connection attempts, one for each server that may be down, time out after 700 ms. Use it for
+   * commands with a short deadline. Default: false.
    */
   readonly skipsSlowServers?: boolean;
-  /** The most requests that wait to be sent; further ones fail with SL-ZK-QUEUE-FULL. Default 10,000. */
+  /** The maximum number of queued requests. Further requests fail with SL-ZK-QUEUE-FULL. Default: 10,000. */
   readonly queueMax?: number;
 }

@@ -6,14 +6,16 @@ import { formatAddress, type Random } from "../../runtime/index.ts";
 import { zkConnectStringError } from "./client-errors.ts";
 
 export interface Host {
-  /** An IPv6 address has no brackets here. */
+  /** The host name or address, without brackets for IPv6. */
   readonly host: string;
   readonly port: number;
 }
 
 const defaultClientPort = 2181;
 
-/** The servers of `host[:port],host[:port]…/root`; IPv6 addresses in brackets. Throws SL-ZK-CONNECT-STRING. */
+/**
+ * Parses the servers in `host[:port],host[:port]…/root`, with IPv6 addresses in brackets. Throws SL-ZK-CONNECT-STRING.
+ */
 export function parseConnectString(text: string): readonly Host[] {
   const parts = text
     .replace(/\/.*/, "")
@@ -59,7 +61,7 @@ export class HostRotation {
     this.#fruitless = 0;
   }
 
-  /** Half of the wait is random, so that a thousand clients do not come back at the same moment. */
+  /** Half of the wait is random, so that a thousand clients do not reconnect at the same moment. */
   #computeBackOffMs(round: number): number {
     const ceilingMs = Math.min(backOffMinMs * 2 ** Math.min(round - 1, 16), backOffMaxMs);
     return ceilingMs / 2 + this.#random.float() * (ceilingMs / 2);

@@ -1,13 +1,13 @@
-/** Limits how long a new connection may wait for the answer to its handshake. */
+/** Limits how long a new connection may wait for the handshake response. */
 
 const minMs = 50;
 /**
- * Apache's client has no such limit. But an Apache ZooKeeper server that is still loading its data may keep a
- * connection open and never answer, since its close() needs the database that is not there yet.
+ * The maximum handshake timeout. Apache's client has no cap, but an Apache server that is still loading its data can
+ * leave a connection open without ever responding, because its close() needs the database.
  */
 const maxMs = 10_000;
 
-/** A server that is up answers much sooner. One whose host is off never does. */
+/** A short timeout for skipping dead hosts. A running server responds much sooner. */
 export const shortConnectTimeoutMs = 700;
 
 /** Returns a part of the session's timeout, so that every server can be tried. */

@@ -1,7 +1,6 @@
 /**
- * One TCP connection to a ZooKeeper server, from the handshake to its end.
- * It sends requests without waiting for earlier answers, receives replies in order and watch events, sends pings,
- * and notices a silent server. It never reconnects.
+ * One TCP connection to a ZooKeeper server, from the handshake to its end. It pipelines requests, receives replies and
+ * watch events in order, sends pings, and detects an unresponsive server. It never reconnects.
  */
 import { FrameDecoder, getErrorMessage } from "../../platform/base/index.ts";
 import {
@@ -28,22 +27,22 @@ import type { Outcome } from "./session-adapter.ts";
 
 export interface ConnectionOptions {
   readonly host: Host;
-  /** The limit for the TCP connection, and again for the answer to the handshake. */
+  /** The timeout for the TCP connect, and separately for the handshake response. */
   readonly connectTimeoutMs: number;
   readonly handshake: ConnectRequest;
 }
 
 export interface ConnectionHandlers {
   /**
-   * The server has answered the handshake that was sent at `handshakeAtMs` (monotonic).
-   * `timeoutMs` ≤ 0: the session has expired, and the server closes the connection.
+   * Called with the response to the handshake sent at `handshakeAtMs` (monotonic). A `timeoutMs` ≤ 0 means that the
+   * session has expired, and the server will close the connection.
    */
   onOpen(response: ConnectResponse, handshakeAtMs: number): void;
-  /** Called after each answered request, before its `done`. */
+  /** Called for each response, before the request's `done` callback. */
   onConfirm(sentAtMs: number, zxid: number): void;
   /** `zxid` is −1 for servers up to ZooKeeper 3.8. */
   onEvent(event: WatcherEvent, zxid: number): void;
-  /** The last call. All open requests have been answered with `connectionLoss` by then. */
+  /** The final callback. All pending requests have already failed with `connectionLoss`. */
   onClose(reason: string): void;
 }
 
@@ -83,10 +82,7 @@ export class Connection {
     );
   }
 
-  /**
-   * Call it only after `onOpen`. `header` is null when the connection was lost before the answer;
-   * after that, it answers at once.
-   */
+  /** Sends a request; call it only after `onOpen`. The callback's `header` is null if the connection is or was lost. */
   send<R extends ClientRequest>(
     request: R,
     done: (outcome: Outcome<R>, header: ReplyHeader | null) => void = () => {},
@@ -99,11 +95,11 @@ export class Connection {
     const xid = findFixedXid(request.op) ?? this.#takeXid();
     this.#sentAtMs = this.#runtime.clock.monotonicMs();
     this.#waiting.push({ xid, op: request.op, sentAtMs: this.#sentAtMs, done: answer });
-    // All requests of one turn leave in one write.
+    // All requests of one turn are sent in one write.
     if (this.#unsent.push(encodeRequest(xid, request)) === 1) queueMicrotask(() => this.#flush());
   }
 
-  /** The number of open requests. */
+  /** The number of pending requests. */
   get outstandingCount(): number {
     return this.#waiting.length - this.#waitingFrom;
   }
@@ -190,8 +186,8 @@ export class Connection {
   }
 
   /**
-   * Sends a ping after a sixth of the timeout without a request, and gives up the server after two thirds of silence.
-   * With a quarter between two requests, the second would confirm the first too late (see SessionLifetime).
+   * Pings after a sixth of the timeout without a request, and disconnects after two thirds without a response. With
+   * pings a quarter of the timeout apart, each would confirm the previous one too late (see SessionLifetime).
    */
   #checkSilence(timeoutMs: number): void {
     const nowMs = this.#runtime.clock.monotonicMs();
@@ -202,7 +198,10 @@ export class Connection {
     if (nowMs - this.#sentAtMs >= timeoutMs / 6) this.send({ op: "ping" });
   }
 
-  /** Returns since when the server has owed an answer. A process that was itself paused must not blame the server. */
+  /**
+   * Returns since when a response has been outstanding, so that a pause of this process does not count against the
+   * server.
+   */
   #getSilentSinceMs(): number {
     return Math.max(this.#lastReceivedMs, this.#waiting[this.#waitingFrom]?.sentAtMs ?? 0);
   }

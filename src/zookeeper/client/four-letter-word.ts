@@ -6,11 +6,11 @@ import { type NetError, notAllowedError, parseRefusal, type Runtime, type Timer 
 import { zkUnreachableError } from "./client-errors.ts";
 import { formatHost, type Host } from "./connect-string.ts";
 
-/** No answer is longer, even `dump` and `wchc` of a busy server. */
+/** The response size limit, which is enough even for `dump` and `wchc` on a busy server. */
 const responseBytesMax = 16 * 1024 * 1024;
 
 /**
- * Returns the whole answer. Throws SL-ZK-UNREACHABLE when nobody listens, or when the answer is incomplete after
+ * Returns the whole response. Throws SL-ZK-UNREACHABLE if the connection fails or the response is incomplete after
  * `deadlineMs`, and SL-NOT-ALLOWED when the server's cluster refuses this machine.
  */
 export async function sendFourLetterWord(
@@ -55,15 +55,12 @@ export async function sendFourLetterWord(
       close: (error) => end(error !== undefined && bytes === 0 ? verbatim(error.code) : null, error),
     });
     socket.write(Buffer.from(word, "latin1"));
-    // Apache's FourLetterWordMain does the same.
+    // Half-close after the word, as Apache's FourLetterWordMain does.
     socket.end();
   });
 }
 
-/**
- * Asks all servers at the same time. Null stands for a server that does not answer.
- * If none answers, it throws the first error.
- */
+/** Queries all servers in parallel, with null for each that does not respond. If none does, throws the first error. */
 export async function askEachServer(
   runtime: Runtime,
   hosts: readonly Host[],

@@ -1,4 +1,4 @@
-/** One session of the session loop: how long it is surely alive, its end, and the operations bound to it. */
+/** One session of the client: its guaranteed lifetime, its expiry, and the operations bound to it. */
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { ZooKeeperOperations, ZooKeeperSession } from "./client.ts";
 import type { ProtocolSession, SessionInfo } from "./session-adapter.ts";
@@ -19,7 +19,7 @@ export class LiveSession {
   zxidSeen = false;
   readonly handle: ZooKeeperSession;
 
-  /** `silentTooLong`: the client is disconnected, and the servers have not heard from the session for its timeout. */
+  /** `silentTooLong` is called when the client is disconnected and has had no contact for the session timeout. */
   constructor(
     runtime: Runtime,
     silentTooLong: (session: LiveSession) => void,
@@ -41,7 +41,7 @@ export class LiveSession {
     };
   }
 
-  /** Returns true when the session was connected before. */
+  /** Marks the session as connected. Returns true if this is a reconnect. */
   connect(info: SessionInfo): boolean {
     const again = this.id !== 0n;
     this.id = info.sessionId;

@@ -81,7 +81,7 @@ declare module "node-zookeeper-client" {
     readonly Event: Readonly<
       Record<"NODE_CREATED" | "NODE_DELETED" | "NODE_DATA_CHANGED" | "NODE_CHILDREN_CHANGED", number>
     >;
-    /** It also has each error code, such as `Exception.NO_NODE`. */
+    /** The package's error class, which also has a constant for each error code, such as `Exception.NO_NODE`. */
     readonly Exception: Readonly<Record<string, number>> & {
       readonly SYSTEM_ERROR: number;
       create(code: number, path?: string): Error & { readonly code: number };

@@ -26,8 +26,8 @@ import type { Outcome } from "./session-adapter.ts";
 import type { WatchKind, WatchTable } from "./watch-table.ts";
 
 /**
- * Sends one request. Resolves with the server's answer, even an error; rejects when there is none.
- * `received` runs as soon as the answer is read, before any later event, so a watch that it sets misses nothing.
+ * Sends one request. Resolves with the server's response, even an error, and rejects if there is none. `received` runs
+ * as soon as the response is read, before any later event, so that a watch it registers misses nothing.
  */
 export type Call = <R extends ClientRequest>(
   request: R,
@@ -36,8 +36,8 @@ export type Call = <R extends ClientRequest>(
 ) => Promise<Outcome<R>>;
 
 /**
- * `owner`: the session that the watches end with. Null means that the watches outlive sessions.
- * `acl`: that of nodes made without one.
+ * Creates the operations. Watches end with the session `owner`, or outlive sessions if it is null. `acl` is the
+ * default.
  */
 export function createOperations(
   call: Call,

@@ -38,7 +38,7 @@ class OwnSession implements ProtocolSession {
   readonly #rotation: HostRotation;
   readonly #auth: AuthInfo[];
   #timeoutMs: number;
-  /** So many further attempts get only `shortConnectTimeoutMs`. */
+  /** The number of remaining attempts that use `shortConnectTimeoutMs`. */
   #shortAttempts: number;
   #sessionId = 0n;
   #password: Buffer = Buffer.alloc(passwordBytes);
@@ -46,7 +46,7 @@ class OwnSession implements ProtocolSession {
   #connection: Connection | null = null;
   #connected = false;
   readonly #lifetime: SessionLifetime;
-  /** True means that an answer proved nothing, so nothing more is sent over this connection. */
+  /** True if a response came too late to prove that the session is alive, so this connection takes no more requests. */
   #doubtful = false;
   #retry: Timer | null = null;
   #ended = false;
@@ -109,8 +109,7 @@ class OwnSession implements ProtocolSession {
         connectTimeoutMs,
         handshake: {
           protocolVersion: 0,
-          // A session that was given up only has to be closed.
-          // It may use a server that knows less than the client has seen.
+          // An abandoned session only needs closing, so accept even a server that is behind the client's last zxid.
           lastZxidSeen: this.#closing ? 0 : this.#lastZxid,
           timeoutMs: this.#options.timeoutMs,
           sessionId: this.#sessionId,
@@ -164,7 +163,7 @@ class OwnSession implements ProtocolSession {
     this.#lastZxid = Math.max(this.#lastZxid, zxid);
     if (!this.#lifetime.recordResponse(sentAtMs)) this.#doubtful = true;
     if (!this.#closing) this.#listener.onConfirm(this.#lifetime, zxid);
-    // The connection ends once every request is answered.
+    // Close the connection once all pending requests have completed.
     if (this.#doubtful && this.#connection?.outstandingCount === 0) {
       this.#connection.destroy("too long without an answer: the session is taken up anew");
     }
@@ -208,7 +207,7 @@ class OwnSession implements ProtocolSession {
 /** Apache's client has the same limit for one setWatches packet. */
 const watchesBytesMax = 128 * 1024;
 
-/** Returns parts with at most 128 KiB of paths each; none when there are no watches. */
+/** Splits the watches into batches of at most 128 KiB of paths. */
 function splitWatches(paths: WatchPaths): WatchPaths[] {
   const parts: Record<keyof WatchPaths, string[]>[] = [];
   let bytes = watchesBytesMax;

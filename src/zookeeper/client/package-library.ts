@@ -2,9 +2,9 @@
  * The package node-zookeeper-client, as its own documentation describes it. Users' programs import it as
  * `storm-lab/zookeeper`, and package-session.ts builds sessions on it. Only this file loads the package.
  *
- * The package does not ping while events come in. A program that only listens to many watches must ask
- * something in each third of its session's timeout, or the session expires.
- * Source: findings/zookeeper-node-client-expires-while-listening.sh.
+ * The package does not ping while events come in. A program that only listens to many watches must send a request at
+ * least every third of the session timeout, or the session expires. Source:
+ * findings/zookeeper-node-client-expires-while-listening.sh.
  */
 /// <reference path="./node-zookeeper-client.d.ts" />
 import zookeeper from "node-zookeeper-client";
@@ -12,8 +12,7 @@ import zookeeper from "node-zookeeper-client";
 export type { PackageAcl, PackageClient, PackageStat, Watcher } from "node-zookeeper-client";
 export const { ACL, CreateMode, createClient, Event, Exception, Id, Permission, State } = zookeeper;
 
-// The package throws an error out of its socket when a server answers with an error number that is
-// younger than ZooKeeper 3.4.
+// The package throws from its socket handler when a server returns an error code introduced after ZooKeeper 3.4.
 const { create } = Exception;
 const known = new Set(Object.values(Exception));
 Exception.create = (code, path) =>

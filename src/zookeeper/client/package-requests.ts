@@ -1,6 +1,6 @@
 /**
  * Sends requests through the package node-zookeeper-client, and turns its results into replies of the protocol.
- * For requests that the package lacks, the answer is "unimplemented".
+ * Requests that the package lacks fail with "unimplemented".
  */
 
 import {
@@ -17,7 +17,7 @@ import type { Outcome } from "./session-adapter.ts";
 
 export type OutcomeCallback = (outcome: Outcome<ClientRequest>) => void;
 
-/** May throw where the package checks its arguments. */
+/** Sends one request. Throws synchronously if the package rejects an argument. */
 export function sendThroughPackage(
   client: PackageClient,
   request: ClientRequest,

@@ -1,8 +1,7 @@
 /**
- * A session adapter that uses the package node-zookeeper-client: the client protocol of 3.4, only on real sockets.
- * The package itself reconnects and sends watches again, but it does not notice a silent server. So this adapter sends
- * a question at regular intervals, and closes the connection when no answer comes. docs/design/zookeeper.md says when
- * to use it.
+ * A session adapter that uses the package node-zookeeper-client: the client protocol of 3.4, only on real sockets. The
+ * package itself reconnects and sends watches again, but it does not notice a silent server. So this adapter sends a
+ * probe request periodically, and closes the connection if there is no response. See docs/design/zookeeper.md.
  */
 
 import { type ClientRequest, errorCode, eventType } from "../../platform/wire/zookeeper/index.ts";
@@ -34,13 +33,13 @@ class PackageSession implements ProtocolSession {
   readonly #client: PackageClient;
   #listener: SessionListener | null;
   #connected = false;
-  /** True means that the listener believes that the session is connected. */
+  /** Whether the listener was last told that the session is connected. */
   #announced = false;
   #began = false;
   #probing = false;
   #probes: Timer | null = null;
   readonly #attempts: Timer;
-  /** The connection whose handshake had no answer at the last look. */
+  /** The connection whose handshake was still pending at the last check. */
   #unanswered: object | null = null;
   #disconnectedAtMs: number;
   readonly #lifetime: SessionLifetime;
@@ -62,22 +61,22 @@ class PackageSession implements ProtocolSession {
     this.#client.on("state", (state: object) => this.#onStateChange(state));
     const { connectionManager } = this.#client;
     const { findNextServer, onSocketError } = connectionManager;
-    // Otherwise the package would still open the next connection after the end.
+    // Otherwise the package would still open the next connection after the session has ended.
     connectionManager.findNextServer = (connect) =>
       findNextServer.call(connectionManager, (server) => {
         if (this.#listener !== null) connect(server);
       });
-    // The package tells nobody why a server could not be reached.
+    // The package does not report why a server could not be reached.
     connectionManager.onSocketError = (error) => {
       onSocketError.call(connectionManager, error);
       if (!this.#announced) this.#listener?.onUnreachable(error.message);
     };
     connectionManager.on("state", (state: number) => {
-      // Otherwise the package would treat the next connection's bytes as the rest of an old answer.
+      // Otherwise the package would treat the next connection's bytes as the rest of an old response.
       if (state === managerDisconnected) connectionManager.pendingBuffer = null;
     });
     this.#client.connect();
-    // The package waits for ever, so a connection is closed when it has no answer at two looks in a row.
+    // The package has no handshake timeout, so close a connection that is still pending at two consecutive checks.
     const attemptTimeoutMs = connectTimeoutFor(options.timeoutMs, options.hosts.length) / 2;
     this.#attempts = runtime.timers.every(attemptTimeoutMs, () => this.#checkAttempt());
   }
@@ -97,7 +96,7 @@ class PackageSession implements ProtocolSession {
       try {
         sendThroughPackage(this.#client, request, this.#watcher, onOutcome);
       } catch {
-        // The package throws when it does not like an argument.
+        // The package throws for an invalid argument.
         onOutcome({ error: errorCode.badArguments, reply: null });
       }
     }
@@ -105,7 +104,7 @@ class PackageSession implements ProtocolSession {
 
   #onConfirm(sentAtMs: number): void {
     if (!this.#lifetime.recordResponse(sentAtMs)) {
-      // The package gets nothing more until it has noticed.
+      // Send no more requests until the package has noticed the disconnect.
       this.#connected = false;
       this.#drop();
     }
@@ -166,8 +165,8 @@ class PackageSession implements ProtocolSession {
     this.#probes = this.#runtime.timers.every(Math.max(1, timeoutMs / 3), () => this.#probe());
     if (!this.#began) this.#armWatches();
     this.#began = true;
-    // The package does not tell when the handshake was sent. It was not before the end of the last connection,
-    // and the next question soon gives a better value.
+    // The package does not report when the handshake was sent, so use the last disconnect as a lower bound. The next
+    // probe provides a better value.
     this.#lifetime.onConnect(this.#disconnectedAtMs, timeoutMs);
     this.#listener?.onConfirm(this.#lifetime, 0);
     this.#probe();
@@ -176,7 +175,9 @@ class PackageSession implements ProtocolSession {
     this.#listener?.onConnect({ sessionId, timeoutMs, server: this.#options.hosts.map(formatHost).join(",") });
   }
 
-  /** Asks a question every third of the timeout. When none is answered until the next, the server counts as lost. */
+  /**
+   * Sends a probe every third of the timeout, and drops the connection if no response arrives before the next probe.
+   */
   #probe(): void {
     if (this.#probing) {
       this.#drop();
@@ -230,6 +231,6 @@ class PackageSession implements ProtocolSession {
 }
 
 const spinDelayMs = 100;
-/** The package's number for this state of a connection. */
+/** The package's constant for a disconnected connection. */
 const managerDisconnected = 0;
 const lost = { error: errorCode.connectionLoss, reply: null } as const;

@@ -16,7 +16,7 @@ import { checkPath } from "./paths.ts";
 import { createParents, deleteNodes, listSubtree, noNodeError } from "./subtrees.ts";
 
 export interface Quota {
-  /** The data of the two nodes, such as `count=2,bytes=-1`. */
+  /** The data of the quota's limits node and stats node, such as `count=2,bytes=-1`. */
   readonly limits: string;
   readonly used: string;
 }
@@ -69,7 +69,7 @@ async function listLimitedPaths(client: ZooKeeperOperations): Promise<string[]> 
   return nodes.filter((node) => node.endsWith(`/${limitsName}`)).map((node) => getParent(node).slice(quotaRoot.length));
 }
 
-/** ZooKeeper before 3.7 knows no hard limits. It stops reading at the second `=`, which is why zkCli writes one. */
+/** ZooKeeper before 3.7 has no hard limits. It stops reading at the second `=`, which is why zkCli writes one. */
 function formatLimits({ count, bytes, byteHardLimit, countHardLimit }: QuotaTrack): Buffer {
   return Buffer.from(`count=${count},bytes=${bytes}=;byteHardLimit=${byteHardLimit};countHardLimit=${countHardLimit}`);
 }

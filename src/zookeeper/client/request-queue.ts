@@ -1,7 +1,4 @@
-/**
- * Requests that wait for a connection. Their number and their time are limited.
- * They leave in order, or when their caller gives them up.
- */
+/** A bounded FIFO queue of requests that wait for a connection. A request can also time out or be cancelled. */
 
 import type { ClientRequest } from "../../platform/wire/zookeeper/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
@@ -12,12 +9,12 @@ export interface QueuedRequest {
   readonly request: ClientRequest;
   /** Only this session may send the request. Null allows any. */
   readonly owner: LiveSession | null;
-  /** The request must be sent by then (monotonic). */
+  /** The monotonic time by which the request must be sent. */
   readonly deadlineMs: number;
   readonly received: ((outcome: Outcome<ClientRequest>) => void) | undefined;
   readonly resolve: (outcome: Outcome<ClientRequest>) => void;
   readonly reject: (error: Error) => void;
-  /** True means that the caller has got an answer, or has given the request up. */
+  /** True once the request has completed or been cancelled. */
   settled: boolean;
   /** Called once the request is settled, to release what was set up for it. */
   forget: (() => void) | null;
@@ -50,7 +47,7 @@ export class RequestQueue {
     return true;
   }
 
-  /** Returns requests to the queue that were sent but not answered. They were counted when they first entered. */
+  /** Puts back requests that were sent but got no response. They bypass the size limit, having been admitted before. */
   requeue(returned: readonly QueuedRequest[]): void {
     this.#items = [...returned, ...this.#items.slice(this.#from)];
     this.#from = 0;
@@ -80,7 +77,7 @@ export class RequestQueue {
     return all.filter(leaves);
   }
 
-  /** One timer serves the first request, since deadlines grow from first to last. */
+  /** A single timer for the first request is enough, because the deadlines are in ascending order. */
   #armDeadlineTimer(): void {
     const first = this.#items[this.#from];
     if (this.#deadlineTimer !== null || first === undefined) return;

@@ -20,7 +20,7 @@ const reads: ReadonlySet<ClientOp> = new Set<ClientOp>([
   "whoAmI",
 ]);
 
-/** Returns true if the request changes nothing, so it may be sent again when its answer was lost. */
+/** Returns true if the request changes nothing, so it may be sent again when its response was lost. */
 export function isRead(request: ClientRequest): boolean {
   return reads.has(request.op);
 }

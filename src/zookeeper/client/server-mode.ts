@@ -1,13 +1,13 @@
-/** Asks a server for its part in the ensemble. */
+/** Queries a server's role in its ensemble. */
 import { type Runtime, stretchTimeout } from "../../runtime/index.ts";
 import { sendFourLetterWord } from "./four-letter-word.ts";
 
-/** `looking`: the server runs, but serves nobody without a majority. */
+/** `looking`: the server runs, but cannot serve without a quorum. */
 export type ServerMode = "leader" | "follower" | "observer" | "standalone" | "looking";
 
 const responseTimeoutMs = 2000;
 
-/** Null means that the server does not answer within two seconds, or refuses this machine. */
+/** Returns the server's mode, or null if it does not respond within two seconds or refuses this machine. */
 export async function askServerMode(
   runtime: Runtime,
   address: { readonly host: string; readonly port: number },

@@ -19,7 +19,7 @@ export interface SessionAdapter {
   readonly name: string;
   /** `3.4`: create, delete, exists, getData, setData, ACLs, children, sync, multi. `3.8`: all requests. */
   readonly protocol: "3.4" | "3.8";
-  /** Never throws when a server is away. Calls nothing back before it returns. */
+  /** Opens a session. Never throws for an unreachable server, and never calls the listener synchronously. */
   open(runtime: Runtime, options: SessionOptions, listener: SessionListener): ProtocolSession;
 }
 
@@ -41,13 +41,13 @@ export interface AuthInfo {
 
 export interface SessionListener {
   onConnect(info: SessionInfo): void;
-  /** A request was answered. `SessionLifetime` explains the two moments. */
+  /** Called for each response. See `SessionLifetime` for the times that it provides. */
   onConfirm(lifetime: SessionLifetime, zxid: number): void;
-  /** Called when every open request has been answered with `connectionLoss`. */
+  /** Called after a disconnect, once all pending requests have failed with `connectionLoss`. */
   onDisconnect(reason: string): void;
   /** An attempt to connect has failed. The reason is for error texts. */
   onUnreachable(reason: string): void;
-  /** The last call: the servers do not know the session any more, or have refused the credentials. */
+  /** The final callback: the session has expired, or the credentials were rejected. */
   onEnd(why: "expired" | "authFailed"): void;
   onEvent(event: WatcherEvent): void;
 }

@@ -1,23 +1,23 @@
 /**
- * Works out from the servers' answers how long a session is surely alive.
+ * Computes from the servers' responses how long a session is guaranteed to be alive.
  *
- * The leader decides when a session expires. A follower answers by itself, and reports the session to the leader up
- * to half a tick later. If the follower dies before that, the leader never hears of it. So an answer counts only when
- * a later request, sent at least a quarter of the timeout after it, is answered on the same connection (the timeout
- * is at least two ticks). When most of the timeout has passed since the last such moment, an answer proves nothing,
- * since the leader may already be closing the session. Then only a new connection helps, which the leader confirms.
+ * Only the leader expires sessions. A follower responds locally and reports the activity to the leader up to half a
+ * tick later, or never if it dies first. A response therefore counts only once a later request, sent at least a quarter
+ * of the timeout afterwards, succeeds on the same connection (the timeout is at least two ticks). If most of the
+ * timeout has passed since the last such confirmation, the leader may already be closing the session. Only a new
+ * connection, which the leader validates, can then prove that it is alive.
  */
 import type { Clock } from "../../runtime/index.ts";
 
-/** A follower may take this part of the timeout to report a session to the leader. */
+/** A follower may take this fraction of the timeout to report a session to the leader. */
 const reportPart = 1 / 4;
-/** Remembered answers are at least this part of that time apart. */
+/** The minimum spacing of remembered responses, as a fraction of the follower's reporting delay. */
 const spacingPart = 1 / 8;
 
 export class SessionLifetime {
   readonly #clock: Clock;
   #timeoutMs = 0;
-  /** Answers that no later one has confirmed yet, oldest first. Only some are kept, spread over the time. */
+  /** A sample of the responses that no later response has confirmed yet, oldest first. */
   #open: { readonly sentMs: number; readonly receivedMs: number }[] = [];
   /** When the newest answered request was sent (monotonic). */
   confirmedMs = 0;
@@ -36,7 +36,9 @@ export class SessionLifetime {
     this.#open = [];
   }
 
-  /** Returns false when the answer proves nothing, and the client must connect anew. */
+  /**
+   * Records a response. Returns false if it is too late to prove that the session is alive; the client must reconnect.
+   */
   recordResponse(sentAtMs: number): boolean {
     const nowMs = this.#clock.monotonicMs();
     const reportMs = this.#timeoutMs * reportPart;

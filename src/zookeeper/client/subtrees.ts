@@ -9,7 +9,7 @@ const treeNodesMax = 1_000_000;
 
 /**
  * Returns the node and everything below it in zkCli's order: a node's children, and then what is below each of them.
- * `options` are for each list of children. Throws SL-ZK-NO-NODE.
+ * `options` apply to each `getChildren` call. Throws SL-ZK-NO-NODE.
  */
 export async function listSubtree(
   client: ZooKeeperOperations,
@@ -47,7 +47,7 @@ export interface DeleteOptions {
   readonly confirm: (count: number) => Promise<void>;
 }
 
-/** Returns the number of nodes. Throws SL-ZK-NO-NODE and SL-ZK-BAD-VERSION. */
+/** Returns the number of deleted nodes. Throws SL-ZK-NO-NODE and SL-ZK-BAD-VERSION. */
 export async function deleteNodes(
   client: ZooKeeperOperations,
   path: string,

@@ -1,6 +1,6 @@
 /**
- * Knows which handler waits for which change. The table belongs to the client, not to a connection,
- * so watches outlive a session.
+ * Maps watched paths to their handlers. The table belongs to the client, not to a connection, so watches outlive a
+ * session.
  */
 import {
   type ClientRequest,
@@ -22,8 +22,7 @@ export class WatchTable {
   };
 
   /**
-   * The same handler counts once for a path. `owner`: the session that the watch ends with.
-   * Null means that it outlives sessions.
+   * Adds a handler, once per path. The watch ends with the session `owner`, or outlives sessions if `owner` is null.
    */
   add(kind: WatchKind, path: string, handler: WatchHandler, owner: object | null): void {
     const handlers = this.#kinds[kind].get(path);
@@ -31,7 +30,7 @@ export class WatchTable {
     else handlers.set(handler, owner);
   }
 
-  /** Returns true when it was the path's last handler, so the server need not watch it any more. */
+  /** Removes a handler. Returns true if it was the path's last, so that the server's watch can be removed too. */
   remove(kind: WatchKind, path: string, handler: WatchHandler): boolean {
     const handlers = this.#kinds[kind].get(path);
     if (handlers?.delete(handler) !== true || handlers.size > 0) return false;
@@ -107,7 +106,9 @@ export class WatchTable {
     return taken;
   }
 
-  /** Returns persistent watches: they get no replay of missed changes, so their handlers must hear of the gap. */
+  /**
+   * Lists the persistent watches. Missed changes are not replayed for them, so their handlers must be told of a gap.
+   */
   *listPersistent(): Iterable<{ readonly path: string; readonly handler: WatchHandler }> {
     for (const kind of ["persistent", "persistentRecursive"] as const) {
       for (const [path, handlers] of this.#kinds[kind]) {

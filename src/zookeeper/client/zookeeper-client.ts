@@ -1,6 +1,6 @@
 /**
- * The session loop. It opens a session, keeps requests while the session is disconnected, ends it when the servers must
- * have given it up, opens the next one, and sets the watches in it. It works with any `SessionAdapter`.
+ * The session loop. It opens a session, queues requests while it is disconnected, ends it when it must have expired,
+ * opens the next one, and sets the watches in it. It works with any `SessionAdapter`.
  */
 
 import { type ClientRequest, errorCode, type WatcherEvent } from "../../platform/wire/zookeeper/index.ts";
@@ -37,7 +37,7 @@ import type { AuthInfo, Outcome, SessionAdapter } from "./session-adapter.ts";
 import type { SessionLifetime } from "./session-lifetime.ts";
 import { WatchTable } from "./watch-table.ts";
 
-/** Never fails because servers are away; later requests do. Throws SL-ZK-CONNECT-STRING. */
+/** Opens a client. Unreachable servers fail only the later requests. Throws SL-ZK-CONNECT-STRING. */
 export function openZooKeeper(
   runtime: Runtime,
   options: ZooKeeperClientOptions,
@@ -56,11 +56,11 @@ export function openZooKeeper(
 
 const sessionTimeoutMsDefault = 20_000;
 const queueMaxDefault = 10_000;
-/** The most requests that are sent and not answered, which is a server's own limit. */
+/** The maximum number of requests in flight, which matches the server's own limit. */
 const outstandingMax = 1000;
-/** The limit for closing a client in good order. */
+/** The timeout for closing a client gracefully. */
 const closeDeadlineMaxMs = 3000;
-/** How long the client looks for a server to close a session that was given up, before it opens a new one anyway. */
+/** How long the client looks for a server to close an abandoned session, before it opens a new one anyway. */
 const givenUpDeadlineMs = 600_000;
 
 class SessionLoop {
@@ -197,8 +197,7 @@ class SessionLoop {
   #onConfirm(session: LiveSession, lifetime: SessionLifetime, zxid: number): void {
     session.confirm(lifetime);
     if (zxid <= 0) return;
-    // The server of a new session knows everything that was ever committed.
-    // If that is less than before, somebody has removed the data.
+    // A new session's server has every committed transaction, so a lower zxid means that the data was deleted.
     if (!session.zxidSeen && zxid < this.#lastZxid) this.#onHistoryLost(zxid);
     session.zxidSeen = true;
     this.#lastZxid = Math.max(this.#lastZxid, zxid);
@@ -213,7 +212,7 @@ class SessionLoop {
     for (const { event, handlers } of this.#table.takeAll()) this.#deliver(event, handlers);
   }
 
-  /** Ends the session: the servers said so, or (`known` false) they have not heard from it for its timeout. */
+  /** Expires the session. `known` is true if the servers reported it, and false if it timed out locally. */
   #expireSession(session: LiveSession, known: boolean): void {
     if (this.#session !== session || this.#ended !== null) return;
     const began = session.id !== 0n;
@@ -226,8 +225,8 @@ class SessionLoop {
       this.#open();
       return;
     }
-    // The old ephemeral nodes should not stay longer than necessary beside new ones.
-    // If no server can be asked to close the session, none can open another.
+    // Close the old session first, so that its ephemeral nodes do not linger. This costs no time, because a new session
+    // also needs a reachable server.
     void session.protocol?.close(givenUpDeadlineMs).then(() => this.#open());
   }
 

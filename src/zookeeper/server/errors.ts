@@ -1,4 +1,4 @@
-/** The errors of a server that cannot go on: at its start, in its configuration, or on its disk. */
+/** The fatal errors of a ZooKeeper server: startup, configuration and disk errors. */
 
 import {
   defineError,
@@ -286,7 +286,7 @@ export function portError(error: unknown, port: number, use: string, exitCode: E
   });
 }
 
-/** The key of the address that belongs to the key of a port. */
+/** Maps each port setting to its address setting. */
 const addressKeys: Readonly<Record<string, string>> = {
   clientPort: "clientPortAddress",
   "admin.serverPort": "admin.serverAddress",

@@ -1,6 +1,6 @@
 /**
- * Runs one server from its configuration to its end: database, client port, role, purge, admin port.
- * The quorum's code is loaded only when zoo.cfg describes an ensemble.
+ * Runs one server from startup to shutdown: database, client port, role, purge, admin port. The quorum's code is loaded
+ * only when zoo.cfg describes an ensemble.
  */
 
 import { servePages } from "../../network/http/index.ts";
@@ -40,11 +40,11 @@ export interface RunningServer {
   readonly clientPort: number | null;
   /** Null means that admin.enableServer is not set. */
   readonly adminPort: number | null;
-  /** Returns the server's standing in its ensemble's election; null for a standalone server. */
+  /** Returns the server's status in its ensemble's election; null for a standalone server. */
   readonly standing: () => ElectionStatus | null;
-  /** Rejects when the server cannot go on; never resolves. */
+  /** Rejects on a fatal error; never resolves. */
   readonly failed: Promise<never>;
-  /** Stops in good order: no client gets an answer any more, and everything that was acknowledged is on disk. */
+  /** Stops gracefully: no more responses are sent, and all acknowledged writes are on disk. */
   stop(): Promise<void>;
 }
 
@@ -72,7 +72,7 @@ const zkConfigReadError = defineError({
   exitCode: exitCodes.preflight,
 });
 
-/** Every tutorial's first problem gets its own error: the sample was not renamed. */
+/** Explains an unreadable zoo.cfg, including the common mistake of not renaming zoo_sample.cfg. */
 async function unreadableConfigError(runtime: Runtime, path: string, error: unknown): Promise<unknown> {
   const slash = path.lastIndexOf("/");
   const sample = `${slash < 0 ? "" : path.slice(0, slash + 1)}zoo_sample.cfg`;
@@ -190,10 +190,7 @@ function describeEnsemble(config: ZooConfig, serverId: number, membership: strin
   ];
 }
 
-/**
- * Opens the ports for clients, metrics and administration, and returns the last one.
- * It only tests the election port, which the peer opens.
- */
+/** Opens the client, metrics and admin ports, and returns the admin port. The election port is only tested here. */
 async function openPorts(
   runtime: Runtime,
   config: ZooConfig,
@@ -210,7 +207,7 @@ async function openPorts(
   return scope.use(await openAdminServer(runtime, server, config.admin)).port;
 }
 
-/** Source: PrometheusMetricsProvider of 3.8. */
+/** Serves the Prometheus metrics. Source: PrometheusMetricsProvider of 3.8. */
 async function openMetrics(
   runtime: Runtime,
   address: NonNullable<ZooConfig["metrics"]>,

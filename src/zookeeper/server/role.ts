@@ -2,13 +2,13 @@
  * Defines what differs between standalone, leader, follower and observer, and what a role may ask of its server.
  *
  * A `ZooKeeperServer` owns the client port, the connections, the watches and the `Database`. It answers reads itself.
- * Requests of one connection are answered in order: a read waits for an unfinished write before it,
- * but other connections do not. Everything that needs agreement goes to the current role:
+ * Requests of one connection are answered in order: a read waits for an unfinished write before it, but other
+ * connections do not. Everything that needs agreement goes to the current role:
  *   standalone  prepare → append → sync → commit                              (standalone.ts, 100 lines: read it first)
  *   leader      prepare → append + PROPOSAL → own sync + ACKs → COMMIT → commit (quorum/)
  *   learner     REQUEST to the leader; PROPOSAL → append → sync → ACK; COMMIT → commit (quorum/)
- * `Preparer` (preparer.ts) is the pure half of "prepare": it turns a request into a `Proposal`,
- * and records open changes like PrepRequestProcessor. Standalone servers and leaders have one each.
+ * `Preparer` (preparer.ts) is the pure half of "prepare": it turns a request into a `Proposal`, and records pending
+ * changes like PrepRequestProcessor. Standalone servers and leaders have one each.
  *
  * Without a role (LOOKING), no client is served: connections are closed at once, and four-letter words say so.
  */
@@ -20,20 +20,17 @@ export type ServerMode = "standalone" | "leader" | "follower" | "observer" | "re
 export interface Role {
   readonly mode: ServerMode;
   /**
-   * Takes a write, sync, createSession or closeSession of this server's clients.
-   * The role answers exactly once, in the order of one session's requests. It calls `host.commit(proposal, request)`,
-   * also for refused requests, which are proposals of type error. Or it calls `host.answer(request, error)`, for a sync
-   * or a refusal without a transaction. A role that ends may never answer; `host` then closes the connections.
+   * Takes a write, sync, createSession or closeSession of this server's clients. The role answers exactly once, in the
+   * order of one session's requests. It calls `host.commit(proposal, request)`, also for refused requests, which are
+   * proposals of type error. Or it calls `host.respond(request, error)`, for a sync or a refusal without a transaction.
+   * A role that ends may never answer; `host` then closes the connections.
    */
   submit(request: ServerRequest): void;
-  /** Call it when a session's client gives a sign of life. Returns false when this session is not open (any more). */
+  /** Extends a session after activity from its client. Returns false if the session is not open. */
   touch(sessionId: SessionId, timeoutMs: number): boolean;
   /** Returns an id for a new session. The session becomes global when its createSession request is submitted. */
   createSessionId(): SessionId;
-  /**
-   * A client has come back with its session and the right password.
-   * Is the session still open, and owned by `owner` from now on?
-   */
+  /** Checks whether a reconnecting client's session is still open, and if so transfers it to `owner`. */
   revalidate(sessionId: SessionId, timeoutMs: number, owner: object, done: (valid: boolean) => void): void;
   /**
    * The number of requests that wait for agreement, for `mntr`. Above globalOutstandingLimit the server stops reading.
@@ -52,7 +49,7 @@ export interface Role {
 export interface ObserverConnection {
   readonly remote: string;
   readonly sid: number;
-  /** On the wall clock. */
+  /** When the connection was established, in Unix ms. */
   readonly establishedMs: number;
   readonly synced: boolean;
   /** The packets that wait to be sent. */
@@ -60,7 +57,7 @@ export interface ObserverConnection {
   counters: LearnerCounters;
 }
 
-/** Counts since the connection was made, or since an administrator began anew. */
+/** A learner connection's counters since it was established or last reset. */
 export class LearnerCounters {
   packetsReceived = 0;
   packetsSent = 0;

@@ -1,6 +1,6 @@
 /**
- * A ZooKeeper server as its clients see it. Requests that need agreement go to the current role (role.ts).
- * Nothing waits for the disk.
+ * A ZooKeeper server as its clients see it. Requests that need agreement go to the current role (role.ts). It never
+ * blocks on the disk.
  */
 import { getErrorMessage, isSameSecret } from "../../platform/base/index.ts";
 import {
@@ -53,7 +53,7 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
   readonly startedMs: number;
   /** The server's `myid`; 0: standalone. */
   serverId = 0;
-  /** It has no effect, but tools set it and read it back. */
+  /** The trace mask has no effect, but admin tools set it and read it back. */
   traceMask = defaultTraceMask;
   /** Returns the ensemble's leader. Null means that there is none, or the server is standalone. */
   leaderId: () => number | null = () => null;
@@ -77,7 +77,7 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     this.#failure.promise.catch(() => undefined);
   }
 
-  /** Rejects when the server cannot go on; never resolves. */
+  /** Rejects on a fatal error; never resolves. */
   get failed(): Promise<never> {
     return this.#failure.promise;
   }
@@ -192,7 +192,7 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     this.stopServing("server failed");
   }
 
-  /** Takes the first packet: answers it or closes the connection. */
+  /** Handles a connection's first packet, the connect request. */
   connect(connection: Connection, body: Buffer): void {
     const role = this.#role;
     const { log } = this.runtime;
@@ -217,7 +217,7 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     else this.#reopenSession(connection, role, request);
   }
 
-  /** Returns whether these four bytes are a four-letter word; it then answers the word. */
+  /** Responds and returns true if these four bytes are a four-letter word. */
   handleFourLetterWord(connection: Connection, word: number): boolean {
     const name = findFourLetterWord(word);
     if (name === null) return false;
@@ -254,7 +254,7 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     return ids;
   }
 
-  /** A request is answered; gives its latency in milliseconds. */
+  /** Records a response in the statistics, and returns its latency in milliseconds. */
   recordResponse(type: number, receivedMs: number): number {
     const latencyMs = Math.round(this.runtime.clock.monotonicMs() - receivedMs);
     this.stats.recordRequest(latencyMs, clientWrites.has(type));
@@ -281,7 +281,7 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     this.runtime.log.debug(`Closed socket connection for client ${formatClientAddress(connection)}: ${reason}`);
   }
 
-  /** Removes everything about a closed connection. */
+  /** Releases all state of a closed connection. */
   forget(connection: Connection): void {
     if (!this.connections.delete(connection)) return;
     const { address } = connection;
@@ -401,7 +401,7 @@ function formatClientAddress(connection: Connection): string {
   return `/${connection.address}:${connection.socket.remotePort}`;
 }
 
-/** Only a four-letter word can be answered with a text. The handshake of a session has no place for a reason. */
+/** Explains a refusal only for four-letter words, because the session handshake has no field for a reason. */
 function explainRefusal(request: Buffer, refusal: Refusal): Buffer | null {
   if (request.length < 4) return null;
   return Buffer.from(/^[a-z]{4}/.test(request.toString("latin1")) ? `${describeRefusal(refusal).en}\n` : "");

@@ -103,7 +103,7 @@ export class StandaloneRole implements Role {
     void this.#scope.close();
   }
 
-  /** Makes one fsync after the other while anything waits. Never rejects: an error of the disk ends the server. */
+  /** Syncs and commits batches until none is pending. Never rejects; a disk error stops the server. */
   async #flush(): Promise<void> {
     try {
       while (this.#waiting.length > 0 && !this.#scope.signal.aborted) {
@@ -148,7 +148,7 @@ export class StandaloneRole implements Role {
   }
 }
 
-/** Makes a request of the server itself, for a session or (0) for none. */
+/** Creates a request from the server itself. `sessionId` is 0 if it concerns no session. */
 export function createInternalRequest(sessionId: SessionId, type: number, body: Buffer, nowMs: number): ServerRequest {
   return { sessionId, cxid: 0, type, body, ids: [], owner: null, client: null, receivedMs: nowMs };
 }

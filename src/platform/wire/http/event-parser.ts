@@ -1,7 +1,7 @@
-/** Cuts a text stream into server-sent events. Source: HTML standard, "Server-sent events", 9.2.6. */
+/** Parses a text stream into server-sent events. Source: HTML standard, "Server-sent events", 9.2.6. */
 
 interface ServerSentEvent {
-  /** The last id that the stream has sent, with this event or before it; empty: none. */
+  /** The last event id that the stream has sent, or an empty string. */
   readonly id: string;
   readonly event: string;
   readonly data: string;
@@ -9,7 +9,7 @@ interface ServerSentEvent {
 
 export interface EventHandlers {
   onEvent(event: ServerSentEvent): void;
-  /** Tells how long to wait before the stream is requested again. */
+  /** Receives the reconnection delay that the server requests. */
   retry(delayMs: number): void;
 }
 
@@ -33,7 +33,7 @@ export class EventParser {
 
   push(piece: Uint8Array): void {
     const text = this.#rest + this.#decoder.decode(piece, { stream: true });
-    // The piece may end between CR and LF.
+    // The chunk may end between CR and LF.
     const complete = text.endsWith("\r") ? text.slice(0, -1) : text;
     const lines = complete.split(/\r\n|\n|\r/);
     this.#rest = (lines.pop() ?? "") + text.slice(complete.length);

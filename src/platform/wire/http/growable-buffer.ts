@@ -15,12 +15,12 @@ export class GrowableBuffer {
     this.#end += piece.length;
   }
 
-  /** Returns the position counted from the first byte that was not taken; -1: the text is not there yet. */
+  /** Returns the position of `text` relative to the first unconsumed byte, or -1 if it is not found. */
   indexOf(text: string, from = 0): number {
     return this.#bytes.subarray(this.#start, this.#end).indexOf(text, from, "latin1");
   }
 
-  /** Returns the first `count` bytes as text, and leaves them. */
+  /** Returns the first `count` bytes as text without consuming them. */
   readText(count: number): string {
     return this.#bytes.toString("latin1", this.#start, this.#start + count);
   }
@@ -41,7 +41,7 @@ export class GrowableBuffer {
     this.#bytes = grown;
   }
 
-  /** An idle connection holds no buffer. */
+  /** Frees the buffer when it is empty, so that idle connections use no memory. */
   #release(): void {
     this.#bytes = emptyBuffer;
     this.#start = 0;

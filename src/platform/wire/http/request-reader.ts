@@ -1,6 +1,6 @@
 /**
- * Cuts a byte stream into requests (RFC 9112). It is strict wherever two lenient readers could see two
- * different requests: lines end in CRLF, and a length is given once and in one way.
+ * Parses a byte stream into requests (RFC 9112). It is strict wherever two lenient readers could see two different
+ * requests: lines end in CRLF, and a length is given once and in one way.
  */
 import { GrowableBuffer } from "./growable-buffer.ts";
 
@@ -11,11 +11,11 @@ export interface HttpRequest {
   /** Header values by name in lower case. */
   readonly headers: ReadonlyMap<string, string>;
   readonly body: Uint8Array;
-  /** True means that the connection stays open after the answer. */
+  /** True means that the connection stays open after the response. */
   readonly keepsAlive: boolean;
 }
 
-/** What is wrong with a request, and the status to answer with. */
+/** What is wrong with a request, and the status to respond with. */
 export interface HttpParseFailure {
   readonly status: number;
   readonly message: string;
@@ -37,7 +37,7 @@ export class HttpRequestReader {
   /** The request whose body is still coming. */
   #head: Head | null = null;
   #expectsContinue = false;
-  /** The end of the head does not lie before this position. */
+  /** The position up to which the input has been searched for the end of the headers. */
   #searched = 0;
   #chunks: Buffer[] = [];
   #chunkBytes = 0;
@@ -62,10 +62,7 @@ export class HttpRequestReader {
     if (this.#fault === null) this.#bytes.push(piece);
   }
 
-  /**
-   * Returns the next request. `continue`: the client waits for an answer before it sends the body.
-   * Null means that more bytes have to come.
-   */
+  /** Returns the next request, `continue` if the client expects 100 Continue, or null if more bytes are needed. */
   read(): HttpRequest | HttpParseFailure | "continue" | null {
     if (this.#fault !== null) return this.#fault;
     const read = this.#read();

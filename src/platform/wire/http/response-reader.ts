@@ -1,6 +1,6 @@
 /**
- * Cuts the answer to one request out of a byte stream (RFC 9112). It passes on the body piece by piece,
- * so an endless answer can be read, too. The body ends by its length, by its chunks, or with the connection.
+ * Parses one HTTP response (RFC 9112). The body is delivered incrementally, so that endless streams work too. It may be
+ * delimited by Content-Length, by chunked encoding, or by closing the connection.
  */
 import { GrowableBuffer } from "./growable-buffer.ts";
 
@@ -10,12 +10,12 @@ export interface HttpResponseHead {
   readonly headers: ReadonlyMap<string, string>;
 }
 
-/** Gets the parts in order. Only pieces of the body may come more than once. */
+/** Callbacks for the parts of a response, called in order. Only the body callback may be called more than once. */
 export interface ResponseHandlers {
   onHead(head: HttpResponseHead): void;
   onBody(piece: Uint8Array): void;
   end(): void;
-  /** The answer cannot be read; nothing more follows. */
+  /** Called if the response is invalid. No further callbacks follow. */
   onError(message: string): void;
 }
 
@@ -44,13 +44,13 @@ export class HttpResponseReader {
     while (this.#step());
   }
 
-  /** Call it when the connection has ended. */
+  /** Tells the parser that the connection has closed. */
   onClose(): void {
     if (this.#position === "until end") this.#finish();
     else if (this.#position !== "over") this.#fail("the connection ended before the answer did");
   }
 
-  /** Returns false when more bytes have to come, or none are wanted. */
+  /** Parses one element. Returns false if more bytes are needed, or if parsing has finished. */
   #step(): boolean {
     switch (this.#position) {
       case "head":
@@ -81,7 +81,7 @@ export class HttpResponseReader {
     if (end < 0) return false;
     const head = parseHead(this.#bytes.take(end + 4).toString("latin1", 0, end));
     if (head === null) return this.#fail("it is not an HTTP response");
-    // After a 1xx status the real answer follows.
+    // After a 1xx status the final response follows.
     if (head.status < 200) return true;
     const { headers } = head;
     const length = headers.get("content-length");

@@ -1,4 +1,4 @@
-/** Writes answers of HTTP/1.1. */
+/** Encodes HTTP/1.1 responses. */
 
 export interface HttpResponse {
   readonly status: number;
@@ -8,7 +8,7 @@ export interface HttpResponse {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** Answers a client that waits for it before it sends a long body. */
+/** The interim response for a client that sent `Expect: 100-continue`. */
 export const httpContinue: Uint8Array = Buffer.from("HTTP/1.1 100 Continue\r\n\r\n");
 
 export function encodeHttpResponse({ status, contentType, body, keepsAlive, headers = {} }: HttpResponse): Buffer {
@@ -23,7 +23,7 @@ export function encodeHttpResponse({ status, contentType, body, keepsAlive, head
   return Buffer.from(`${lines.join("\r\n")}\r\n\r\n${body}`);
 }
 
-/** Writes the head of an answer whose body follows. Without a length the body ends with the connection. */
+/** Encodes a response's status line and headers. Without a length, the body ends when the connection closes. */
 export function encodeHttpHead({
   status,
   contentType,

@@ -2,7 +2,7 @@
 import { truncateText } from "../../base/index.ts";
 
 export interface MessageWriter {
-  /** About how much waits for `take`. */
+  /** The approximate size of the buffered output. */
   readonly size: number;
   write(message: unknown): void;
   /** Returns everything written since the last call. */
@@ -10,11 +10,11 @@ export interface MessageWriter {
 }
 
 export interface MessageReader {
-  /** Takes bytes, cut anywhere. */
+  /** Appends input, which may be split at any byte. */
   push(bytes: Uint8Array): void;
   /** Returns the next complete message. Undefined means that there is none yet. Throws `MalformedMessageError`. */
   next(): unknown;
-  /** The beginning of an incomplete message, for people. */
+  /** The beginning of an incomplete message, for error messages. */
   readonly rest: string;
 }
 
@@ -23,10 +23,10 @@ export interface Codec {
   createWriter(): MessageWriter;
 }
 
-/** The bytes are no message; nothing after them can be read. */
+/** Thrown for invalid input, after which the stream cannot be read any further. */
 export class MalformedMessageError extends Error {
   override readonly name = "MalformedMessageError";
-  /** The beginning of what came. */
+  /** The beginning of the invalid input. */
   readonly text: string;
 
   constructor(text: string, reason: string) {

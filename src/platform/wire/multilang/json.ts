@@ -31,7 +31,7 @@ class JsonWriter implements MessageWriter {
 class JsonReader implements MessageReader {
   readonly #decoder = new StringDecoder("utf8");
   #text = "";
-  /** The texts of complete messages, and those that are already parsed. */
+  /** The complete messages from the current input, as unparsed text. */
   #texts: readonly string[] = [];
   #messages: readonly unknown[] = [];
   #next = 0;
@@ -44,7 +44,7 @@ class JsonReader implements MessageReader {
     if (this.#text.length > messageBytesMax)
       throw new MalformedMessageError(this.#text, `${this.#text.length} characters without a line "end"`);
     const text = this.#decoder.write(bytes);
-    // A long message comes in many pieces. Only the new piece is searched, and the place where an end may have begun.
+    // A long message arrives in many chunks, so search only the new chunk and its boundary with the previous one.
     const isComplete = text.includes(end) || (this.#text.slice(-end.length) + text.slice(0, end.length)).includes(end);
     this.#text += text;
     if (!isComplete) return;

@@ -10,7 +10,7 @@ export interface Handshake {
   readonly context: HandshakeContext;
 }
 
-/** Storm's `TopologyContext`, as a child gets it. */
+/** Storm's `TopologyContext`, as the child process receives it. */
 export interface HandshakeContext {
   readonly taskid: number;
   readonly componentid: string;
@@ -65,7 +65,7 @@ export interface ChildMessage {
   /** The target task of a direct emit; 0 or absent: the emit is not direct. */
   readonly task?: number;
   readonly anchors?: readonly string[] | string;
-  /** Whether the worker answers an emit with a list of task ids. Default true; a direct emit never gets one. */
+  /** Whether the worker answers an emit with a list of task ids. Default true; a direct emit gets no response. */
   readonly need_task_ids?: boolean;
   readonly msg?: unknown;
   /** The level of a log message: an index of `logLevels`. Default 2. */

@@ -4,7 +4,7 @@ import { Unpackr } from "msgpackr/unpack";
 import { getErrorMessage } from "../../base/index.ts";
 import { type Codec, MalformedMessageError, type MessageReader, type MessageWriter, messageBytesMax } from "./codec.ts";
 
-/** Writes plain maps with texts as keys, without msgpackr's extensions. */
+/** Writes plain maps with string keys, without msgpackr's extensions. */
 const packr = new Packr({ useRecords: false, variableMapSize: true });
 const unpackr = new Unpackr({ useRecords: false, int64AsType: "auto" });
 
@@ -63,7 +63,7 @@ class MsgpackReader implements MessageReader {
 
   next(): unknown {
     const message = this.#messages[this.#next++];
-    // Printed text would read as small numbers.
+    // Stray printed text would otherwise be decoded as a series of small integers.
     if (message !== undefined && typeof message !== "object")
       throw new MalformedMessageError(String(message), "it is not a map");
     return message;

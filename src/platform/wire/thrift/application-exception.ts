@@ -1,4 +1,4 @@
-/** A server answers with TApplicationException when it could not, or would not, run a call. */
+/** TApplicationException, which a Thrift server returns when it cannot or will not execute a call. */
 
 import { defineError, exitCodes } from "../../base/index.ts";
 import type { Text } from "../../i18n/index.ts";
@@ -46,7 +46,7 @@ export function readApplicationException(reader: ThriftReader): ApplicationError
 const kinds = Object.keys(numbers) as ApplicationExceptionKind[];
 const body = struct("TApplicationException", { message: optional(1, string), type: optional(2, i32) });
 
-/** The usual cause of each kind, where there is more to say than that the server has failed. */
+/** Explanations for the kinds that have a more specific cause than a server failure. */
 const causes: Partial<Record<ApplicationExceptionKind, Text>> = {
   UNKNOWN_METHOD: {
     en: "This server, or its version, does not have this call.",
@@ -56,7 +56,7 @@ const causes: Partial<Record<ApplicationExceptionKind, Text>> = {
   PROTOCOL_ERROR: { en: "The server could not read the arguments.", zh: "服务器无法读取参数" },
 };
 
-/** Source: Nimbus in storm.thrift. It has had every call that clients need since 2.3. */
+/** The hint for a missing method. Nimbus has had all the calls that clients need since 2.3. Source: storm.thrift. */
 const otherVersion = {
   en: "Check the version of the server. Apache Storm must be 2.3 or later.",
   zh: "检查服务器的版本。Apache Storm 必须是 2.3 或更新的版本",

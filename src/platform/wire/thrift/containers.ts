@@ -28,7 +28,7 @@ export function set<T extends string | number>(element: Type<T>): Type<ReadonlyS
   };
 }
 
-/** When two entries have the same key, the later one counts, as in Java. */
+/** When two entries have the same key, the later entry wins, as in Java. */
 export function map<K extends string | number, V>(key: Type<K>, value: Type<V>): Type<ReadonlyMap<K, V>> {
   return {
     wireType: wireType.map,
@@ -40,7 +40,7 @@ export function map<K extends string | number, V>(key: Type<K>, value: Type<V>):
   };
 }
 
-/** A map whose keys are objects, as a list of pairs. Duplicate keys are not looked for. */
+/** A map whose keys are objects, as a list of pairs. Duplicate keys are not detected. */
 export function pairs<K, V>(key: Type<K>, value: Type<V>): Type<readonly (readonly [K, V])[]> {
   return {
     wireType: wireType.map,

@@ -1,4 +1,4 @@
-/** The Thrift codec has two errors: bytes that are no valid Thrift, and values that do not fit. */
+/** The errors of the Thrift codec: invalid bytes, and values that do not match their type. */
 import { defineError, truncateText } from "../../base/index.ts";
 
 /** `where` is the struct and field, such as `StormBase.status`; "" where no struct has begun. */

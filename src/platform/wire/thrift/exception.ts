@@ -42,8 +42,8 @@ export class ExceptionType<V extends Message> extends StructType<V> {
   }
 
   /**
-   * Makes the error to throw. `overrides` replaces the usual texts. Only this process sees them:
-   * the wire carries only the value.
+   * Creates the error to throw. `overrides` replaces the usual texts. Only this process sees them: the wire carries
+   * only the value.
    */
   error(value: V, overrides: Partial<Pick<ErrorParts, "what" | "why" | "hint" | "cause">> = {}): ThriftException<V> {
     return Object.assign(this.#createError({ what: verbatim(value.msg), ...overrides }), { value });

@@ -1,6 +1,5 @@
 /**
- * Reads from the executors' statistics which threads a topology has, and which of its bolts one core holds back.
- * This code is pure.
+ * Derives a topology's threads from executor statistics, and finds bolts limited by one CPU core. This code is pure.
  */
 import { compareText, quoteTypedArg } from "../../base/index.ts";
 import type { ExecutorSummary, TopologyInfo } from "./storm/topology-info.ts";
@@ -8,7 +7,7 @@ import type { ExecutorSummary, TopologyInfo } from "./storm/topology-info.ts";
 export interface WorkerThreadInfo {
   readonly host: string;
   readonly port: number;
-  /** 0: the worker's first thread. */
+  /** The thread's index in its worker, starting at 0. */
   readonly thread: number;
   readonly busyPercent: number;
   /** The number of executors of each of the user's components. */
@@ -17,16 +16,16 @@ export interface WorkerThreadInfo {
 
 export interface Bottleneck {
   readonly component: string;
-  /** The command that gives it more cores. Null means that the bolt needs more tasks, and so a new submission. */
+  /** The command that gives the bolt more cores, or null if it needs more tasks and must be resubmitted. */
   readonly command: string | null;
 }
 
-/** A thread that is this busy has no time left. */
+/** The utilization at which a thread counts as saturated. */
 const fullPercent = 85;
-/** A bolt with shorter calls gains little from a thread, as the worker judges it. */
+/** The minimum execute time at which the worker considers a separate thread worthwhile for a bolt. */
 const computingMsMin = 0.25;
 
-/** Apache Storm's workers and nimbus tell no threads. */
+/** Lists the workers' threads. Empty on Apache Storm, which does not report them. */
 export function listWorkerThreads({ executors }: TopologyInfo): WorkerThreadInfo[] {
   return groupByThread(executors)
     .map((together) => {
@@ -46,7 +45,7 @@ export function listWorkerThreads({ executors }: TopologyInfo): WorkerThreadInfo
     .sort((a, b) => compareText(a.host, b.host) || a.port - b.port || a.thread - b.thread);
 }
 
-/** Names the bolt that takes most of each full thread, if its worker leaves a core unused. */
+/** Returns the busiest bolt of each saturated thread whose worker has an unused core. */
 export function findBottlenecks(info: TopologyInfo): Bottleneck[] {
   const found = new Map<string, Bottleneck>();
   const threads = listWorkerThreads(info);

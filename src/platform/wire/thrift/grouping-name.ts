@@ -1,7 +1,7 @@
 /** Names a grouping as Storm's UI does. */
 import type { Grouping } from "./storm/topology.ts";
 
-/** Returns a name such as `local_or_shuffle`. Thrift has a global grouping as one by no fields. */
+/** Returns a name such as `local_or_shuffle`. In Thrift, a global grouping is a fields grouping without fields. */
 export function getGroupingName(grouping: Grouping): string {
   return grouping.fields?.length === 0 ? "global" : (Object.keys(grouping)[0] ?? "none");
 }

@@ -15,7 +15,7 @@ export interface CompressedCodec<V> {
   decode(bytes: Uint8Array): V;
 }
 
-/** `gzipThrift(StormBase).encode(base)`. */
+/** Returns a codec for a compressed struct, as in `gzipThrift(StormBase).encode(base)`. */
 export function gzipThrift<V>(struct: StructType<V>, inflatedBytesMax = defaultInflatedBytesMax): CompressedCodec<V> {
   return {
     encode: (value) => gzipSync(struct.encode(value)),
@@ -23,17 +23,17 @@ export function gzipThrift<V>(struct: StructType<V>, inflatedBytesMax = defaultI
   };
 }
 
-/** This is sixteen times what ZooKeeper takes for one znode; an assignment of 100,000 executors fits. */
+/** Sixteen times ZooKeeper's znode size limit, which is enough for an assignment of 100,000 executors. */
 const defaultInflatedBytesMax = 16 * 1024 * 1024;
 
-/** Tells by the first bytes. Returns null if it is neither. Source: RFC 1952 and RFC 8878. */
+/** Detects gzip or zstd by its magic number, or returns null. Source: RFC 1952 and RFC 8878. */
 export function detectCompression(bytes: Uint8Array): "gzip" | "zstd" | null {
   const start = Buffer.from(bytes.subarray(0, 4)).toString("hex");
   if (start === "28b52ffd") return "zstd";
   return start.startsWith("1f8b") ? "gzip" : null;
 }
 
-/** Throws `SL-THRIFT-BYTES`. `name`: what the bytes should hold. */
+/** Throws `SL-THRIFT-BYTES` for invalid data. `name` describes the expected content in that error. */
 export function decompress(name: string, bytes: Uint8Array, maxOutputLength: number): Buffer {
   try {
     return (detectCompression(bytes) === "zstd" ? zstdDecompressSync : gunzipSync)(bytes, { maxOutputLength });

@@ -1,9 +1,9 @@
-/** Tells which topologies need Java. */
+/** Determines which topologies need Java. */
 import type { StormTopology } from "./storm/topology.ts";
 
 /**
- * True when a component is a Java object. Then Apache Storm's own worker runs the whole topology,
- * with its components in other languages. Nimbus, supervisors and commands all ask this function.
+ * Returns true if any component is a Java object. Apache Storm's worker then runs the whole topology, including its
+ * multilang components.
  */
 export function isJavaTopology({ spouts, bolts }: StormTopology): boolean {
   const objects = [

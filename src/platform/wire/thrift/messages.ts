@@ -1,6 +1,5 @@
 /**
- * A message begins with its type, its method, and a number that the reply repeats.
- * It is written in the strict form, and read in both.
+ * Thrift message headers: type, method and sequence id. Writes the strict format, and also reads the non-strict one.
  */
 import type { ThriftReader } from "./reader.ts";
 import type { ThriftWriter } from "./writer.ts";

@@ -85,7 +85,7 @@ export class ThriftReader {
     return this.fixedString(this.i32());
   }
 
-  /** Reads a string whose length was read already. */
+  /** Reads a string whose length prefix has already been read. */
   fixedString(length: number): string {
     this.#checkLength(length);
     if (length === 0) return "";

@@ -22,7 +22,7 @@ export type Methods = Readonly<Record<string, Method<unknown, unknown>>>;
 export type ArgumentsOf<M> = M extends { readonly args: Type<infer A> } ? A : never;
 export type ResultOf<M> = M extends { readonly result: Type<infer R> } ? R : never;
 
-/** In the order of their field ids, which begin at 1. */
+/** A method's declared exceptions, in the order of their field ids, which start at 1. */
 type Exceptions = readonly ExceptionType<{ readonly msg: string }>[];
 
 /** The result of a method that returns nothing. */
@@ -62,7 +62,7 @@ export class Method<A, R> {
     return this.#name;
   }
 
-  /** The service calls it once. */
+  /** Sets the method's name. Called once, when the service is defined. */
   setName(name: string): void {
     this.#name = name;
   }

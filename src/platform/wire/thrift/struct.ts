@@ -12,7 +12,7 @@ export interface Field<T, P extends Presence = Presence> {
   readonly id: number;
   readonly type: Type<T>;
   readonly presence: P;
-  /** Only for a defaulted field. */
+  /** Creates the default value of a `defaulted` field. */
   readonly initial?: () => T;
 }
 
@@ -55,7 +55,7 @@ export interface NamedField extends Field<unknown> {
 export class StructType<V> implements Type<V> {
   readonly wireType = wireType.struct;
   readonly name: string;
-  /** Sorted by id, which is the order of the bytes. */
+  /** The fields sorted by id, which is their order on the wire. */
   readonly fields: readonly NamedField[];
   readonly #byId: ReadonlyMap<number, NamedField>;
   readonly #obliged: readonly NamedField[];
@@ -74,7 +74,7 @@ export class StructType<V> implements Type<V> {
     return sharedWriter.flush(keptWriterBytes);
   }
 
-  /** Returns the value of bytes that hold this struct and nothing else. Throws `SL-THRIFT-BYTES`. */
+  /** Decodes bytes that contain exactly one such struct. Throws `SL-THRIFT-BYTES`. */
   decode(bytes: Uint8Array): V {
     const reader = new ThriftReader(bytes);
     const value = this.read(reader);
@@ -104,7 +104,7 @@ export class StructType<V> implements Type<V> {
   read(reader: ThriftReader): V {
     const values: Record<string, unknown> = {};
     const { fields, name } = this;
-    // Everybody writes the fields in the order of their ids, so the next one needs no look-up.
+    // Fields normally arrive in id order, so try the next field before doing a lookup.
     let next = 0;
     for (let type = reader.byte(); type !== wireType.stop; type = reader.byte()) {
       const id = reader.i16();

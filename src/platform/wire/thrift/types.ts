@@ -20,7 +20,7 @@ export interface Type<T> {
   /** Returns undefined if this version does not know the value, so the field counts as absent. */
   read(reader: ThriftReader): T | undefined;
   write(writer: ThriftWriter, value: T): void;
-  /** A field is also read when it has this other type. */
+  /** An alternative wire type that is also accepted when reading. */
   readonly or?: Type<T>;
 }
 

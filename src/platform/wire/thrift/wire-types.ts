@@ -25,7 +25,7 @@ export function getFixedBytes(type: number): number {
   return bytesByType[type] ?? 0;
 }
 
-/** The smallest size of a value; 0: there is no such type. */
+/** Returns the minimum encoded size of a value, or 0 for an unknown type. */
 export function getMinBytes(type: number): number {
   return leastBytesByType[type] ?? 0;
 }

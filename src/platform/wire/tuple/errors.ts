@@ -1,4 +1,4 @@
-/** The tuple codec has two errors: a value that cannot travel, and bytes that are no frame. */
+/** The errors of the tuple codec: values that cannot be serialized, and invalid frames. */
 
 import { defineError } from "../../base/index.ts";
 import type { Text } from "../../i18n/index.ts";

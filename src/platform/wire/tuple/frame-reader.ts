@@ -11,13 +11,13 @@ export interface TupleSink {
 
 const knownFlags = rowFlags.tracked | rowFlags.more | rowFlags.route;
 
-/** Each receiver has one reader, since it remembers strings. The sink must not call `read` of the same reader. */
+/** Decodes frames. Each receiver needs its own reader, which caches strings. `read` is not reentrant. */
 export class FrameReader {
   readonly #in = new ValueReader();
 
   /**
-   * Throws `SL-TUPLE-FRAME` when the bytes are no frame of tuples.
-   * The tuples before the fault have been delivered by then.
+   * Throws `SL-TUPLE-FRAME` when the bytes are not a valid tuple frame. The tuples before the fault have been delivered
+   * by then.
    */
   read(frame: Uint8Array, sink: TupleSink): void {
     const header = readHeader(frame);

@@ -8,7 +8,7 @@ import { type AddressedTuple, type MoreAnchors, maxRowBytes, rowFlags } from "./
 import { explainRefusal, UnsupportedValue } from "./unsupported-value.ts";
 import { ValueWriter } from "./value-writer.ts";
 
-/** Smaller frames are copied out of the writer's buffer; a larger one takes the buffer with it. */
+/** Smaller frames are copied out of the writer's buffer; a larger frame takes ownership of the buffer. */
 const copyLimitBytes = 128 * 1024;
 const firstCapacityBytes = 4 * 1024;
 const maxCount = 0xffff;
@@ -36,7 +36,7 @@ export class FrameWriter {
     return this.#out.position;
   }
 
-  /** Throws `SL-TUPLE-VALUE` when a value cannot travel; the frame is then unchanged. */
+  /** Throws `SL-TUPLE-VALUE` when a value cannot be serialized; the frame is then unchanged. */
   append(tuple: AddressedTuple): void {
     const { sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, more, values } = tuple;
     const out = this.#out;
@@ -97,7 +97,7 @@ export class FrameWriter {
     }
     const frame = Buffer.allocUnsafe(size);
     out.bytes.copy(frame, 0, 0, size);
-    // A refused huge tuple leaves a huge buffer behind.
+    // Shrink the buffer, which a rejected oversized tuple may have enlarged.
     if (out.bytes.length > 2 * copyLimitBytes) out.restart(firstCapacityBytes, headerBytes);
     out.position = headerBytes;
     return frame;

@@ -16,7 +16,7 @@ export type FrameKind = "tuples" | "pressure" | "hello";
 export interface FrameIdentity {
   /** A hash of the topology id, 32 bits, unsigned. */
   readonly topology: number;
-  /** Random for each life of an endpoint, 32 bits, unsigned. */
+  /** A random unsigned 32-bit number, chosen each time an endpoint is opened. */
   readonly session: number;
   /** The sending worker's number, agreed by all workers of the topology; 0 … 2³²−1. */
   readonly sender: number;
@@ -26,13 +26,13 @@ export interface FrameHeader extends FrameIdentity {
   readonly kind: FrameKind;
   /** How often the sender had connected to this receiver before, 32 bits. */
   readonly connection: number;
-  /** Frames of tuples on this connection before this one, modulo 2³². */
+  /** The number of tuple frames sent earlier on this connection, modulo 2³². */
   readonly sequence: number;
-  /** Tuples, or tasks, in the frame. */
+  /** The number of tuples in the frame, or of tasks in a pressure frame. */
   readonly count: number;
 }
 
-/** The most bytes that one tuple's values may take. This keeps every length field within its range. */
+/** The maximum encoded size of a tuple's values. This keeps every length field within its range. */
 export const maxTupleBytes = 256 * 1024 * 1024;
 
 export const headerBytes = 28;
@@ -40,7 +40,7 @@ export const headerBytes = 28;
 /** The letters "SL", then the version of the layout. */
 const magic = 0x4c53;
 const version = 4;
-/** The numbers begin at 1. */
+/** A kind is encoded as its index plus 1. */
 const kinds: readonly FrameKind[] = ["tuples", "pressure", "hello"];
 
 const at = {
@@ -75,7 +75,7 @@ export function stampFrame(frame: Uint8Array, connection: number, sequence: numb
   view.setUint32(at.sequence, sequence, true);
 }
 
-/** Throws `SL-TUPLE-FRAME` when the bytes are no frame of this version. */
+/** Throws `SL-TUPLE-FRAME` when the bytes are not a frame of this version. */
 export function readHeader(frame: Uint8Array): FrameHeader {
   if (frame.length < headerBytes) throw tupleFrameError(`it has ${frame.length} bytes, fewer than a header`);
   const view = new DataView(frame.buffer, frame.byteOffset, headerBytes);

@@ -10,7 +10,8 @@
 export type MoreAnchors = readonly number[];
 
 /**
- * A tuple with its way. Ids are pairs of 32-bit integers, and are read back signed. Four zeros mean an untracked tuple.
+ * A tuple with its routing information. Ids are pairs of 32-bit integers, and are read back signed. Four zeros mean an
+ * untracked tuple.
  */
 export interface AddressedTuple {
   readonly targetTask: number;
@@ -29,7 +30,7 @@ export const rowFlags = {
   tracked: 1,
   /** u32 number of further anchors, then 4 × i32 each. */
   more: 2,
-  /** i32 source task, u16 stream, u16 number of values; without it they are those of the row before. */
+  /** i32 source task, u16 stream and u16 value count follow. Without this flag, the previous row's values apply. */
   route: 4,
 } as const;
 

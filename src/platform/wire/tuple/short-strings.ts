@@ -1,6 +1,6 @@
 /**
- * Words repeat. A direct-mapped table returns the string that was made for the same bytes before.
- * That needs no allocation, and maps already know the string's hash. Measured: a third faster than a new string.
+ * A direct-mapped cache of short decoded strings, since words repeat. A hit avoids an allocation and reuses the
+ * string's cached hash. Measured: a third faster than creating a new string.
  */
 
 /** Longer strings rarely repeat. */
@@ -13,7 +13,8 @@ export class ShortStrings {
   readonly #table: string[] = new Array<string>(slots).fill("");
 
   /**
-   * Returns the Latin-1 string at `position`. `length` must be ≤ `shortStringTableLimit`, and the bytes must be there.
+   * Returns the Latin-1 string at `position`. `length` must be ≤ `shortStringTableLimit`, and the bytes must be in
+   * bounds.
    */
   read(bytes: Buffer, position: number, length: number): string {
     let hash = length;

@@ -1,8 +1,8 @@
-/** Two kinds of frames carry no tuples: the back-pressure status, and the greeting that asks for it. */
+/** Two kinds of frames carry no tuples: the back-pressure status, and the hello frame that requests it. */
 import { tupleFrameError } from "./errors.ts";
 import { type FrameIdentity, headerBytes, readHeader, writeHeader } from "./frame.ts";
 
-/** Lists the sender's tasks that are under pressure now. An empty list ends the pressure. */
+/** Encodes the sender's tasks that are under back pressure. An empty list lifts the back pressure. */
 export function encodePressureFrame(identity: FrameIdentity, tasks: readonly number[]): Uint8Array {
   const frame = new Uint8Array(headerBytes + 4 * tasks.length);
   const view = new DataView(frame.buffer);
@@ -23,10 +23,7 @@ export function readPressure(frame: Uint8Array): number[] {
   return tasks;
 }
 
-/**
- * The first frame of every connection, and sent whenever the sender wants to know:
- * the receiver answers with its pressure status.
- */
+/** Encodes a hello frame, which requests the receiver's back-pressure status. Every connection starts with one. */
 export function encodeHelloFrame(identity: FrameIdentity): Uint8Array {
   const frame = new Uint8Array(headerBytes);
   writeHeader(new DataView(frame.buffer), "hello", identity, 0);

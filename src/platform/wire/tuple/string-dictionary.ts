@@ -1,14 +1,13 @@
 /**
- * A frame carries a long string only once, however often it repeats. The first time, the string comes with a number.
- * After that the number alone comes, and the receiver hands out the same string object. The numbers hold for one frame.
- * So a lost frame takes no strings from other frames, and a sender may be restarted at any time.
- * Short strings are cheaper to send again: see short-strings.ts.
+ * Deduplicates long strings within a frame. The first occurrence assigns a number to the string, and later occurrences
+ * send only that number. Numbers are valid for one frame, so lost frames and restarted senders do not affect other
+ * frames. Short strings are cheaper to resend; see short-strings.ts.
  */
 
-/** A number is one byte. */
+/** A string's number is encoded as one byte. */
 const slots = 256;
 
-/** Writer and reader each have such a table, with the same strings under the same numbers. */
+/** The table of numbered strings. The writer and the reader keep identical copies. */
 export class StringDictionary {
   readonly #texts = new Array<string | null>(slots).fill(null);
   #isEmpty = true;

@@ -1,11 +1,13 @@
-/** After the writer has refused a tuple, this finds the offending value. The fast path keeps no paths for it. */
+/**
+ * Locates the offending value after the writer has rejected a tuple, so that the fast path need not track locations.
+ */
 
 import { type StormLabError, verbatim } from "../../base/index.ts";
 import type { Text } from "../../i18n/index.ts";
 import { tupleValueError } from "./errors.ts";
 import { maxBigintBytes, maxDepth } from "./value-tags.ts";
 
-/** The writer throws it internally; it never leaves the codec. */
+/** Thrown by the writer, and always caught inside the codec. */
 export class UnsupportedValue extends Error {
   override readonly name = "UnsupportedValue";
 }

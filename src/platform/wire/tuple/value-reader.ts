@@ -1,6 +1,6 @@
 /**
- * Reads what `ValueWriter` wrote. The bytes may come from anyone, so every length is compared with the bytes that are
- * left before anything is allocated. A frame therefore costs memory in proportion to its own size.
+ * Reads what `ValueWriter` wrote. The input is untrusted, so every length is compared with the bytes that are left
+ * before anything is allocated. A frame therefore costs memory in proportion to its own size.
  */
 import { tupleFrameError } from "./errors.ts";
 import { ShortStrings, shortStringTableLimit } from "./short-strings.ts";
@@ -22,7 +22,7 @@ export class ValueReader {
     this.view = new DataView(frame.buffer, frame.byteOffset, frame.length);
     this.position = position;
     this.end = frame.length;
-    // A frame that was refused has not been closed.
+    // Reset here too, because `close` is not called for a rejected frame.
     this.#dictionary.forget();
   }
 
@@ -71,7 +71,7 @@ export class ValueReader {
     }
   }
 
-  /** Steps over the next `count` bytes, and returns their position. Throws when they are not there. */
+  /** Skips the next `count` bytes and returns their position. Throws if the frame is too short. */
   take(count: number): number {
     const position = this.position;
     if (count > this.end - position) throw tupleFrameError(`it ends early, at byte ${this.end}`);
@@ -174,7 +174,7 @@ export class ValueReader {
   }
 }
 
-/** An assignment to `__proto__` would change the prototype instead. */
+/** Sets an own property, even for the key `__proto__`, where an assignment would change the prototype. */
 function define(object: Record<string, unknown>, key: string, value: unknown): void {
   Object.defineProperty(object, key, { value, configurable: true, enumerable: true, writable: true });
 }

@@ -1,7 +1,4 @@
-/**
- * Writes values one after another into a buffer that grows. This is the fast half of the tuple codec:
- * it allocates nothing for a value.
- */
+/** Encodes values into a growing buffer. This is the codec's hot path, so it allocates nothing per value. */
 import { maxTupleBytes } from "./frame.ts";
 import { hashToSlot, StringDictionary } from "./string-dictionary.ts";
 import { isPlainObject, UnsupportedValue } from "./unsupported-value.ts";
@@ -11,10 +8,7 @@ import { maxBigintBytes, maxDepth, shortStringLimit, tags } from "./value-tags.t
 const loopLimit = 24;
 /** For shorter strings, three bytes for each character are reserved, and writing shows whether the string is ASCII. */
 const probeLimit = 4096;
-/**
- * A new long string takes one from this credit, and a known one gives one.
- * At zero, the rest of the frame goes without numbers.
- */
+/** Each new long string costs one credit, and each repeat earns one. At zero, the frame stops deduplicating strings. */
 const firstCredit = 32;
 const beyondLatin1 = /[\u0100-\uffff]/;
 
@@ -22,7 +16,7 @@ export class ValueWriter {
   bytes: Buffer;
   view: DataView;
   position: number;
-  /** The position that no value may pass. It is set for each tuple, so that the size of a tuple is bounded. */
+  /** The maximum write position. It is set for each tuple to limit the tuple's size. */
   limit = 0;
   readonly #dictionary = new StringDictionary();
   #credit = firstCredit;
@@ -38,20 +32,22 @@ export class ValueWriter {
     if (this.position + more > this.bytes.length) this.#grow(this.position + more);
   }
 
-  /** Starts over in a new buffer. The old one belongs to whoever holds it. */
+  /** Switches to a new buffer, leaving the old buffer to the caller. */
   restart(capacity: number, position: number): void {
     this.bytes = Buffer.allocUnsafeSlow(capacity);
     this.view = toDataView(this.bytes);
     this.position = position;
   }
 
-  /** Call it when a frame ends, and when written bytes are taken back: the receiver will not know their strings. */
+  /** Clears the string dictionary. Call it when a frame ends, or when written bytes are discarded. */
   forgetStrings(): void {
     this.#dictionary.forget();
     this.#credit = firstCredit;
   }
 
-  /** Throws `UnsupportedValue` for a value that cannot travel. The bytes after the old position are then invalid. */
+  /**
+   * Throws `UnsupportedValue` for a value that cannot be serialized. The bytes after the old position are then invalid.
+   */
   write(value: unknown, depth: number): void {
     switch (typeof value) {
       case "string":
@@ -126,7 +122,7 @@ export class ValueWriter {
     this.position = position + 1 + length;
   }
 
-  /** Writes the string's number. Returns true if the receiver knows the string by it. */
+  /** Writes the string's dictionary number. Returns true if the string was already sent under that number. */
   #writeStringNumber(value: string): boolean {
     const number = hashToSlot(value);
     const isKnown = this.#dictionary.get(number) === value;

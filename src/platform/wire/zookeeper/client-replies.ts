@@ -58,7 +58,7 @@ const readers = {
 /** The record that follows a reply header without an error, by request. */
 export type ClientReplies = { readonly [Op in ClientOp]: Readonly<ReturnType<(typeof readers)[Op]>> };
 
-/** Reads what follows the reply header. Throws `JuteError` when the bytes are no such record. */
+/** Reads what follows the reply header. Throws `JuteError` when the bytes are malformed. */
 export function readReply<Op extends ClientOp>(op: Op, reader: JuteReader): ClientReplies[Op] {
   return readers[op](reader) as ClientReplies[Op];
 }

@@ -1,7 +1,4 @@
-/**
- * Writes ZooKeeper's requests for a client: every request of ZooKeeper 3.8 as data, and its bytes with frame
- * and header. Only src/zookeeper/client uses it; the server reads request records where it carries them out.
- */
+/** Defines and encodes every ZooKeeper 3.8 client request, with its frame and header. */
 import { assertNever } from "../../base/index.ts";
 import { addWatchMode, opCode, specialXid, watcherType } from "./codes.ts";
 import { JuteWriter } from "./jute.ts";
@@ -27,10 +24,7 @@ export type MultiOperation =
 export type MultiReadOperation = { readonly op: "getData" | "getChildren"; readonly path: string };
 
 export interface CreateRequest {
-  /**
-   * `create` answers with the path alone, `create2` with the stat, too.
-   * Containers and TTL nodes have their own requests.
-   */
+  /** `create` returns only the path, and `create2` also the stat. Containers and TTL nodes have their own requests. */
   readonly op: "create" | "create2" | "createContainer" | "createTtl";
   readonly path: string;
   readonly data: Uint8Array | null;

@@ -1,4 +1,4 @@
-/** The numbers of ZooKeeper's client protocol: operations, errors, create modes, permissions, events. */
+/** The constants of ZooKeeper's client protocol: operations, errors, create modes, permissions, events. */
 
 export const opCode = {
   notification: 0,
@@ -111,5 +111,5 @@ export const watcherType = { children: 1, data: 2, any: 3, persistent: 4, persis
 /** The `mode` of addWatch. */
 export const addWatchMode = { persistent: 0, persistentRecursive: 1 } as const;
 
-/** The xids of replies that answer no request. */
+/** The reserved xids, for messages outside the normal request sequence. */
 export const specialXid = { notification: -1, ping: -2, auth: -4, setWatches: -8 } as const;

@@ -1,4 +1,4 @@
-/** ZooKeeper's bytes: the jute codec, the records and codes of the client protocol, and transactions. */
+/** ZooKeeper's wire format: the jute codec, the records and codes of the client protocol, and transactions. */
 
 export { type ClientReplies, type MultiResult, readReply } from "./client-replies.ts";
 export {

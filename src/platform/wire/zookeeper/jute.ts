@@ -4,7 +4,7 @@
  * A reader works on one complete packet or record.
  */
 
-/** The bytes break the format (ZooKeeper's MARSHALLINGERROR). */
+/** Malformed Jute data (ZooKeeper's MARSHALLINGERROR). */
 export class JuteError extends Error {
   override readonly name = "JuteError";
 }
@@ -54,7 +54,7 @@ export class JuteReader {
     return this.#bytes.readInt32BE(this.#take(4));
   }
 
-  /** Reads a long that is an id, exactly. */
+  /** Reads a long as a bigint, for ids that need all 64 bits. */
   long(): bigint {
     return this.#bytes.readBigInt64BE(this.#take(8));
   }
@@ -85,7 +85,7 @@ export class JuteReader {
     return copy;
   }
 
-  /** Returns a buffer as a string of its bytes (Latin-1). A small one takes a third of a Buffer's memory. */
+  /** Reads a buffer as a Latin-1 string, which for small values needs a third of a Buffer's memory. */
   byteString(): string | null {
     const length = this.#length();
     if (length < 0) return null;
@@ -233,7 +233,7 @@ export class JuteWriter {
     if (length < this.#length) this.#length = length;
   }
 
-  /** The size of its buffer. */
+  /** The allocated size of the buffer. */
   get capacity(): number {
     return this.#bytes.length;
   }

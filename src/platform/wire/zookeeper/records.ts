@@ -13,7 +13,7 @@ export interface Acl {
   readonly id: string;
 }
 
-/** A node's numbers as clients see them. */
+/** A znode's metadata as clients see it. */
 export interface Stat {
   readonly czxid: number;
   readonly mzxid: number;
@@ -22,7 +22,7 @@ export interface Stat {
   readonly version: number;
   readonly cversion: number;
   readonly aversion: number;
-  /** The session of an ephemeral node; 0 for all others, containers and TTL nodes, too. */
+  /** The owning session of an ephemeral node. 0 for all other nodes, including container and TTL nodes. */
   readonly ephemeralOwner: bigint;
   readonly dataLength: number;
   readonly numChildren: number;

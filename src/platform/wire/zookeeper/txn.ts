@@ -16,7 +16,7 @@ export interface TxnHeader {
   readonly cxid: number;
   readonly zxid: Zxid;
   readonly timeMs: number;
-  /** The operation in the log; `opCode.error` for a refused one. */
+  /** The operation's code, or `opCode.error` for a rejected operation. */
   readonly type: number;
 }
 
@@ -40,7 +40,7 @@ export type Txn = { readonly type: number } & (
   | { readonly kind: "setAcl"; readonly path: string; readonly acl: readonly Acl[]; readonly version: number }
   | { readonly kind: "check"; readonly path: string; readonly version: number }
   | { readonly kind: "createSession"; readonly timeoutMs: number }
-  /** `paths`: the ephemeral nodes to delete. Null means all that the tree knows. */
+  /** `paths`: the ephemeral nodes to delete. Null means all of the session's ephemeral nodes. */
   | { readonly kind: "closeSession"; readonly paths: readonly string[] | null }
   | { readonly kind: "error"; readonly error: number }
   | { readonly kind: "multi"; readonly txns: readonly Txn[] }
@@ -56,7 +56,7 @@ export interface Proposal {
 }
 
 const maxNestedMulti = 1;
-/** All transactions share one writer; a new one for each would leave gaps in memory. */
+/** The size up to which the scratch buffer is reused. A new buffer per transaction would fragment memory. */
 const keptScratchBytes = 64 * 1024;
 let scratch = new JuteWriter(keptScratchBytes);
 
@@ -69,7 +69,10 @@ export function encodeProposal(header: TxnHeader, txn: Txn): Proposal {
   return { header, txn, bytes: writer.flush() };
 }
 
-/** Keeps `bytes`. A digest at the end is ignored; comparing it is optional in ZooKeeper, too. */
+/**
+ * Decodes a proposal, which keeps a reference to `bytes`. A digest at the end is ignored; comparing it is optional in
+ * ZooKeeper, too.
+ */
 export function decodeProposal(bytes: Buffer): Proposal {
   const reader = new JuteReader(bytes, 0, bytes.length);
   const header: TxnHeader = {

@@ -1,4 +1,4 @@
-/** Windows starts a `.cmd` file, such as `mvn` or `npm`, only through cmd, whose quoting cross-spawn knows. */
+/** Starts `.cmd` files such as `mvn` and `npm` with cross-spawn, because Windows runs them only through cmd. */
 import { spawn } from "node:child_process";
 import { findProgram } from "../../search-path.ts";
 import { realFileSystem } from "../file-system.ts";

@@ -1,14 +1,13 @@
 /**
- * Calls Windows about processes, through koffi. Source: Microsoft's reference of processthreadsapi.h,
- * psapi.h and winternl.h.
+ * Calls the Windows process APIs through koffi. Source: Microsoft's reference of processthreadsapi.h, psapi.h and
+ * winternl.h.
  */
 import { createRequire } from "node:module";
 import { defineError, exitCodes, getErrorMessage } from "../../../platform/base/index.ts";
 
 export interface WindowsProcess {
   /**
-   * The time of its creation, in units of 100 ns since 1601.
-   * No later process with the same id has it, even after a restart.
+   * The creation time in 100 ns units since 1601. Together with the pid, it identifies the process even across reboots.
    */
   readonly createdAt: bigint;
   readonly cpuMs: number;
@@ -33,7 +32,7 @@ let functions: ReturnType<typeof declareFunctions> | undefined;
 /** Returns null if no such process runs, or it belongs to another user. */
 export function readProcess(pid: number): WindowsProcess | null {
   return withProcess(pid, access.query | access.synchronize, (handle, kernel) => {
-    // A process that has ended can be opened for as long as anybody holds a handle to it.
+    // A process that has exited can be opened for as long as anybody holds a handle to it.
     if (kernel.wait(handle, 0) !== waitTimeout) return null;
     const [created, exited, system, user] = [0, 1, 2, 3].map(() => new BigUint64Array(1));
     if (!kernel.getTimes(handle, created, exited, system, user)) return null;
@@ -47,15 +46,12 @@ export function readProcess(pid: number): WindowsProcess | null {
   });
 }
 
-/** Ends a process at once. Returns false if there is none. */
+/** Kills a process. Returns false if it does not exist. */
 export function terminateProcess(pid: number, exitCode: number): boolean {
   return withProcess(pid, access.terminate, (handle, kernel) => kernel.terminate(handle, exitCode) !== 0) ?? false;
 }
 
-/**
- * Suspends each thread once, however often it is called.
- * A running thread may start another one meanwhile, so it looks again.
- */
+/** Suspends all threads, and repeats in case a running thread has started another. Idempotent. */
 export function suspendProcess(pid: number): void {
   const suspend = (thread: Handle, kernel: Kernel) =>
     !isThreadSuspended(thread, kernel) && kernel.suspendThread(thread) === 0;
@@ -88,7 +84,7 @@ function withProcess<T>(pid: number, rights: number, use: (handle: Handle, kerne
   }
 }
 
-/** The documented way, a snapshot of Toolhelp, reads all threads of the machine for each process. */
+/** Calls `use` for each thread of a process. It avoids Toolhelp snapshots, which read every thread on the machine. */
 function mapThreads<T>(pid: number, use: (thread: Handle, kernel: Kernel) => T, countMax = Infinity): T[] {
   const results: T[] = [];
   withProcess(pid, access.queryAll, (handle, kernel) => {

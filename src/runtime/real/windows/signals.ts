@@ -1,8 +1,7 @@
 /**
- * Gives Windows the signals that storm-lab uses. There, Node's own `kill` ends a process at once,
- * whatever the signal is. So a process of storm-lab takes SIGTERM and SIGINT on a named pipe.
- * Java cannot serve such a pipe: a Java worker makes a file, and ends when that is removed.
- * Any other program is ended at once, as POSIX does with one that has no handler.
+ * Emulates signals on Windows, where Node's `kill` always terminates a process immediately. storm-lab processes receive
+ * SIGTERM and SIGINT on a named pipe. Java cannot serve such a pipe, so a Java worker creates a stop file and exits
+ * when it is deleted. Other programs are terminated, as on POSIX without a handler.
  */
 import { closeSync, openSync, unlinkSync, writeSync } from "node:fs";
 import net from "node:net";
@@ -11,19 +10,16 @@ import { join } from "../../../platform/base/paths.ts";
 import type { ExitStatus, Signal } from "../../runtime.ts";
 import { readProcess, resumeProcess, suspendProcess, terminateProcess } from "./kernel.ts";
 
-/** Tells a Java worker the start of its file's path, to which it adds its process id. StopFile.java reads it. */
+/** The path prefix of a Java worker's stop file, to which StopFile.java appends the pid. */
 export const stopFileEnvironment = { STORM_LAB_STOP_FILE: join(tmpdir(), "storm-lab-java-") };
 
-/**
- * A process that a signal ends gets this plus the signal's number as its exit code.
- * Programs that end by themselves stay below it.
- */
+/** A process killed by a signal exits with this value plus the signal number. Normal exit codes are lower. */
 const signalExitBase = 256;
 const catchable = ["SIGTERM", "SIGINT"] as const;
 
 let handleSignal: (signal: Signal) => void = raiseOnWindows;
 
-/** Call it once in a process. Only this user and administrators may write to the pipe, which ends with the process. */
+/** Opens this process's signal pipe, to which only this user and administrators can write. Call it once. */
 export function listenForSignals(): void {
   const server = net.createServer((socket) => {
     socket.unref().on("error", () => socket.destroy());
@@ -33,20 +29,18 @@ export function listenForSignals(): void {
       if (signal !== undefined) handleSignal(signal);
     });
   });
-  // Without the pipe, this process is ended at once.
+  // If the pipe cannot be opened, signals simply terminate this process.
   server.on("error", () => {});
   server.listen(getPipePath(process.pid)).unref();
 }
 
-/**
- * Passes the pipe's signals on to a child. The console gives its Ctrl-C to both processes, so this one ignores that.
- */
+/** Forwards signals from the pipe to a child. Ctrl-C is ignored, because the console already sends it to the child. */
 export function forwardSignals(pid: number): void {
   handleSignal = (signal) => void signalOnWindows(pid, signal);
   process.removeAllListeners("SIGINT").on("SIGINT", () => {});
 }
 
-/** Runs this process's handlers. Without any, it ends the process. */
+/** Runs this process's handlers for a signal, or terminates the process if there are none. */
 export function raiseOnWindows(signal: NodeJS.Signals): void {
   if (!process.emit(signal, signal)) terminateProcess(process.pid, toExitCode(signal));
 }
@@ -63,7 +57,7 @@ export function signalOnWindows(pid: number, signal: Signal): boolean {
   return true;
 }
 
-/** Call it when a child has ended. Windows has only exit codes, so this finds the signal in the code. */
+/** Decodes the emulated signal from a child's exit code. Call it when the child has exited. */
 export function handleWindowsExit(pid: number, status: ExitStatus): ExitStatus {
   removeStopFile(pid);
   const signal = (["SIGKILL", ...catchable] as const).find((name) => toExitCode(name) === status.code);
@@ -74,16 +68,13 @@ function toExitCode(signal: NodeJS.Signals): number {
   return signalExitBase + constants.signals[signal];
 }
 
-/**
- * The write is synchronous, because the sender may end right after it.
- * The pipe's buffer takes it even from a suspended process.
- */
+/** Writes synchronously, because the sender may exit right afterwards. The pipe buffers it for a suspended process. */
 function writeToPipe(pid: number, signal: Signal): boolean {
   let descriptor: number;
   try {
     descriptor = openSync(getPipePath(pid), "r+");
   } catch (error) {
-    // A process that is suspended or blocked has not yet taken the signals before this one.
+    // EBUSY means that a suspended or blocked process has not yet read earlier signals.
     return (error as NodeJS.ErrnoException).code === "EBUSY";
   }
   try {

@@ -2,7 +2,7 @@
 import { batchAt, type Decoding, type FetchedPartition, parsePartition } from "./fetch-response.ts";
 import { type Fetched, formatPartition, type KafkaReaderOptions, type PartitionOffset } from "./kafka-reader.ts";
 
-/** The part of the package's reader of responses that we use. */
+/** The part of the library's response reader that we use. */
 export interface Reader {
   readonly buffer: { slice(from: number, to: number): Buffer };
   position: number;
@@ -15,9 +15,9 @@ export interface Reader {
   readArray<T>(read: () => T, isCompact: boolean, hasTags: boolean): T[];
 }
 
-/** What the package does for a fetch. */
+/** The library functions that a fetch needs. */
 export interface FetchClient extends Pick<Decoding, "decompress"> {
-  /** Takes the fields of the request in their order, and returns what `readFetchResponse` makes of the response. */
+  /** Sends the request's fields, given in protocol order, and returns the response as parsed by `readFetchResponse`. */
   send(...fields: unknown[]): Promise<ReadonlyMap<string, FetchedPartition>>;
 }
 
@@ -70,7 +70,7 @@ export function readFetchResponse(
 ): Map<string, FetchedPartition> {
   const readList = <T>(read: () => T) => reader.readArray(read, false, false);
   const readOffset = () => Number(reader.readInt64());
-  // The throttle time comes before it, and the session after it.
+  // The error code is between the throttle time and the session id.
   const errorCode = reader.skip(4).readInt16();
   if (errorCode !== 0) throw new Error(`Kafka answers with the error code ${errorCode}`);
   reader.skip(4);
@@ -80,7 +80,7 @@ export function readFetchResponse(
     readList(() => {
       const name = formatPartition({ topic, partition: reader.readInt32() });
       const head = { errorCode: reader.readInt16(), highWatermark: readOffset(), lastStableOffset: readOffset() };
-      // The start of the log.
+      // Skip the log start offset.
       reader.skip(8);
       const aborted = readList(() => ({ producerId: reader.readInt64(), firstOffset: readOffset() }));
       partitions.set(name, { ...head, aborted, batches: readBatches(reader) });
@@ -89,7 +89,7 @@ export function readFetchResponse(
   return partitions;
 }
 
-/** Kafka may cut off the last batch. */
+/** Returns the complete record batches. Kafka may truncate the last batch of a response. */
 function readBatches(reader: Reader): Buffer[] {
   const end = Math.max(0, reader.readInt32()) + reader.position;
   const batches: Buffer[] = [];

@@ -21,7 +21,7 @@ export interface Decoding {
   decompress(codec: number, bytes: Buffer): Buffer;
 }
 
-/** The places of the fields in a record batch. Its length counts from `counted`. */
+/** The field offsets in a record batch. The batch's length is measured from `counted`. */
 export const batchAt = {
   length: 8,
   counted: 12,
@@ -43,7 +43,7 @@ const transactionalBit = 0x10;
 /** A control batch holds only the marker that ends a transaction. */
 const controlBit = 0x20;
 
-/** `offset`: what was requested. A batch may begin before it. */
+/** Parses the records from the requested `offset` on. The first batch may start before it. */
 export function parsePartition(response: FetchedPartition, offset: number, decoding: Decoding): FetchResult {
   if (response.errorCode === outOfRange) return { kind: "out of range" };
   if (response.errorCode !== 0) return { kind: "refused", errorCode: response.errorCode };
@@ -107,7 +107,7 @@ class RecordIterator implements Iterator<KafkaRecord> {
       this.#left--;
       const end = this.#readVarInt() + this.#at;
       if (end <= this.#at || end > this.#bytes.length) throw damagedBatchError(this.#firstOffset);
-      // The attributes, and the time.
+      // Skip the attributes and the timestamp.
       this.#at++;
       this.#readVarInt();
       const offset = this.#firstOffset + this.#readVarInt();
@@ -129,7 +129,7 @@ class RecordIterator implements Iterator<KafkaRecord> {
     return true;
   }
 
-  /** It passes a number of any length, but only one of 32 bits comes back right. */
+  /** Consumes a varint of any length, but the result is correct only if it fits in 32 bits. */
   #readVarInt(): number {
     let bits = 0;
     for (let shift = 0, byte = 0x80; byte >= 0x80; shift += 7) {
@@ -147,7 +147,7 @@ class RecordIterator implements Iterator<KafkaRecord> {
   }
 }
 
-/** A worker recognizes this name: it reports the error and replays the batch, instead of ending. */
+/** The error's name makes a worker report it and replay the batch instead of exiting. */
 function damagedBatchError(offset: number): Error {
   const error = new Error(`Kafka has sent a damaged record batch at offset ${offset}`);
   return Object.assign(error, { name: "ReportedFailedException" });

@@ -3,7 +3,7 @@
 export interface KafkaAdmin {
   /** True means that a broker is ready, and that all partitions of these topics have a leader. It never rejects. */
   isServing(topics: readonly string[]): Promise<boolean>;
-  /** Returns the sorted names, without Kafka's own topics. */
+  /** Returns the sorted topic names, excluding internal topics. */
   listTopics(): Promise<readonly string[]>;
   /** Creates a topic with one partition, unless it exists. */
   createTopic(topic: string): Promise<void>;

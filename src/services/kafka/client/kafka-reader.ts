@@ -20,7 +20,7 @@ export interface KafkaRecord {
 export interface PartitionInfo extends Partition {
   /** The id of the broker that serves the partition. Null means that none does. */
   readonly leader: number | null;
-  /** A topic that is created anew gets another id. Kafka before 2.8 has none. */
+  /** The topic's id, which changes when the topic is recreated. Absent before Kafka 2.8. */
   readonly topicId?: string | undefined;
 }
 
@@ -51,7 +51,7 @@ export type FetchResult =
   | { readonly kind: "old format" }
   | { readonly kind: "refused"; readonly errorCode: number };
 
-/** The requested offset, and what Kafka has there. */
+/** The requested offset and its fetch result. */
 export type Fetched = PartitionOffset & FetchResult;
 
 export interface KafkaReader {
@@ -68,7 +68,9 @@ export interface KafkaReader {
     partitions: readonly Partition[],
     level?: IsolationLevel,
   ): Promise<ReadonlyMap<string, number>>;
-  /** Asks one broker, which waits half a second when it has nothing. It may leave out partitions without news. */
+  /**
+   * Fetches from one broker, which waits up to half a second for data. Partitions without new records may be omitted.
+   */
   fetch(leader: number, positions: readonly PartitionOffset[]): Promise<readonly Fetched[]>;
   /** Rejects with SL-KAFKA-GROUP while the group has members. */
   commit(positions: readonly PartitionOffset[]): Promise<void>;
@@ -93,7 +95,7 @@ export function isOtherTopic(storedId: string | undefined, currentId: string | u
   return storedId !== undefined && currentId !== undefined && storedId !== currentId;
 }
 
-/** Finds the real cause: the client wraps the error of each try in another one. */
+/** Finds the root cause, because the client wraps each attempt's error in another error. */
 export function findRootCause(error: unknown): string {
   const [first] = error instanceof AggregateError ? (error.errors as unknown[]) : [];
   return first === undefined ? getErrorMessage(error) : findRootCause(first);

@@ -3,7 +3,7 @@ import type { Payload } from "../../../platform/base/index.ts";
 
 export interface ProducerRecord {
   readonly topic: string;
-  /** Undefined is Kafka's null, for the value too. */
+  /** Undefined, for the key or the value, is sent as Kafka's null. */
   readonly key: Payload | undefined;
   readonly value: Payload | undefined;
 }

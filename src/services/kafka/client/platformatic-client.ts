@@ -1,6 +1,6 @@
 /**
- * Reads and writes Kafka by the package @platformatic/kafka. The reader commits offsets to the consumer group but does
- * not join it, so Kafka never takes a partition from a task whose tuples are under way.
+ * Reads and writes Kafka with @platformatic/kafka. The reader commits offsets to the consumer group but does not join
+ * it, so that Kafka never revokes a partition from a task with pending tuples.
  */
 /// <reference path="./platformatic-kafka.d.ts" />
 import {
@@ -34,10 +34,10 @@ import {
 } from "./kafka-reader.ts";
 import type { KafkaWriter } from "./kafka-writer.ts";
 
-/** A commit carries these values when the client is no member of the group. */
+/** A commit carries these values when the client is not a member of the group. */
 const noMember = { generationId: -1, memberId: "" };
 const timestamps = { earliest: -2n, latest: -1n };
-/** The id of each topic at a broker that has no ids. */
+/** The topic id reported for brokers that do not support topic ids. */
 const noTopicId = "00000000-0000-0000-0000-000000000000";
 const requestRecords = createAPI(
   fetchApi.key,
@@ -51,7 +51,7 @@ const requestRecords = createAPI(
 const allReplicas = -1;
 /** Kafka's TOPIC_ALREADY_EXISTS. */
 const topicExistsCode = 36;
-/** After a failure, a broker has this long to tell its versions. */
+/** The timeout for querying a broker's API versions after a failure. */
 const versionWaitMs = 1000;
 
 export function openKafkaWriter(bootstrapServers: string, clientId: string): KafkaWriter {
@@ -60,7 +60,7 @@ export function openKafkaWriter(bootstrapServers: string, clientId: string): Kaf
     clientId,
     bootstrapBrokers: splitServers(bootstrapServers),
     serializers: { key: serialize, value: serialize },
-    // The package's idempotent producer tries again without end.
+    // The package's idempotent producer retries forever.
     idempotent: false,
     acks: allReplicas,
     autocreateTopics: true,
@@ -90,11 +90,11 @@ export function openKafkaAdmin(bootstrapServers: string): KafkaAdmin {
 }
 
 /**
- * An old broker closes the connection at a request that it does not know, like one that stops. So it is asked in the
- * oldest way, which Kafka has had since 0.10. Rejects with SL-KAFKA-VERSION, or else with `error`.
+ * Checks whether a failure is due to an old broker, which simply closes the connection on an unknown request. Uses the
+ * oldest ApiVersions request, supported since Kafka 0.10. Rejects with SL-KAFKA-VERSION, or else with `error`.
  */
 async function explainFailure(bootstrapServers: string, error: unknown): Promise<never> {
-  // Best effort: without an answer, the first error stands.
+  // Best effort: if no broker responds, the original error is thrown.
   const answers = await Promise.all(
     splitServers(bootstrapServers).map((server) => isTooOld(server).catch(() => false)),
   );
@@ -104,7 +104,7 @@ async function explainFailure(bootstrapServers: string, error: unknown): Promise
 async function isTooOld(server: string): Promise<boolean> {
   const { host, port } = parseBroker(server);
   const connection = new Connection("storm-lab", { connectTimeout: versionWaitMs, requestTimeout: versionWaitMs });
-  // The request fails with the connection. An event without a listener would end the process.
+  // The request reports the failure. This listener only prevents an unhandled `error` event.
   connection.on("error", () => {});
   try {
     await connection.connect(host, port);
@@ -140,8 +140,8 @@ class PlatformaticReader implements KafkaReader {
   readonly #options: KafkaReaderOptions;
   readonly #consumer: Consumer;
   /**
-   * It has connections of its own, so no commit waits behind a fetch.
-   * It repeats nothing, so no partition waits for another's error.
+   * A separate client, so that commits never wait behind a fetch. It does not retry, which would delay other
+   * partitions.
    */
   readonly #fetcher: Consumer;
 
@@ -154,7 +154,7 @@ class PlatformaticReader implements KafkaReader {
     this.#fetcher = new Consumer({ ...client, retries: 0 });
   }
 
-  /** Asks for each topic alone. For several, the package fails if one is missing, and may name another. */
+  /** Queries each topic separately, because the library fails a combined query if any topic is missing. */
   async listPartitions(): Promise<readonly PartitionInfo[]> {
     const lists = [...new Set(this.#options.topics)].sort().map(async (topic) => {
       const { id, leaders } = await this.#describeTopic(topic);
@@ -215,7 +215,7 @@ class PlatformaticReader implements KafkaReader {
     } catch (error) {
       // The package gives this error no code of its own.
       if (getErrorMessage(error).startsWith("Unknown topic ")) return { id: noTopicId, leaders: [] };
-      // A partition without a leader is an error that comes with the leaders of the others.
+      // If a partition has no leader, the library throws, but the error includes the other partitions' leaders.
       const metadata = (error as { readonly response?: MetadataResponse }).response?.topics?.[0];
       if (metadata?.errorCode !== 0) throw error;
       const partitions = metadata.partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex);
@@ -234,7 +234,7 @@ function decompress(codec: number, bytes: Buffer): Buffer {
   return algorithm.decompressSync(bytes);
 }
 
-/** In a cluster with the user's own Kafka, the usual address on loopback stands for that one. */
+/** Splits the server list. If the cluster uses an external Kafka, it replaces the default loopback address. */
 function splitServers(bootstrapServers: string): string[] {
   const external = readExternalServer("kafka");
   return bootstrapServers.split(",").map((server) => {

@@ -31,7 +31,7 @@ type Command = (server: ZooKeeperServer, query: URLSearchParams) => Json | Promi
 
 const notServing = "This ZooKeeper instance is not currently serving requests";
 
-/** Commands that also answer without a quorum. */
+/** Commands that also work without a quorum. */
 const always: ReadonlyMap<string, Command> = new Map<string, Command>([
   ["environment", () => Object.fromEntries(listEnvironmentValues())],
   ["get_trace_mask", (server) => ({ tracemask: server.traceMask })],
@@ -64,7 +64,7 @@ const whenServing: ReadonlyMap<string, Command> = new Map<string, Command>([
   ["watches_by_path", reportWatchesByPath],
 ]);
 
-/** Other names of each command. */
+/** The commands' aliases. */
 const otherNames: Readonly<Record<string, string>> = {
   conf: "configuration",
   config: "configuration",
@@ -246,7 +246,7 @@ function reportLeader(server: ZooKeeperServer): Json {
   };
 }
 
-/** A standalone server has no such state. */
+/** Reports the server's ZAB state, which a standalone server does not have. */
 function reportZabState(server: ZooKeeperServer): Json {
   const own = isEnsemble(server.config) ? server.config.servers.get(server.serverId) : undefined;
   if (own === undefined) return { voting: false, zabstate: "" };
@@ -330,7 +330,7 @@ function reportWatchesByPath(server: ZooKeeperServer): Json {
   return { path_to_session_ids: Object.fromEntries(byPath) };
 }
 
-/** Ids are texts, since JSON readers would round them. */
+/** Formats a session id as a string, because JSON parsers would round the number. */
 function formatSessionId(id: bigint): string {
   return `0x${formatSessionHex(id)}`;
 }

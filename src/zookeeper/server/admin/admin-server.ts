@@ -14,7 +14,7 @@ import { listAdminCommands, runAdminCommand } from "./admin-commands.ts";
 
 const connectionsMax = 100;
 
-/** Resolves when it listens. */
+/** Starts the admin server, and resolves when it is listening. */
 export async function openAdminServer(
   runtime: Runtime,
   server: ZooKeeperServer,

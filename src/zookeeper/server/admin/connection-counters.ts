@@ -13,7 +13,7 @@ export class ConnectionCounters {
   #totalLatencyMs = 0;
   #responseCount = 0;
 
-  /** `none`: what counts as the last ids while there are none; ZooKeeper shows 0 at first and −1 after `crst`. */
+  /** `none` is the initial value of the last ids. ZooKeeper shows 0 for a new connection, and −1 after `crst`. */
   constructor(none = 0) {
     this.lastCxid = none;
     this.lastZxid = none;

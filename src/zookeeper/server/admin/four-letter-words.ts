@@ -56,7 +56,7 @@ const words: ReadonlyMap<string, (server: ZooKeeperServer) => WordResponse> = ne
   ["wchs", (server) => runIfServing(server, () => watchCounts(server))],
 ]);
 
-/** Returns the answer to `isro`. */
+/** Returns the response to `isro`. */
 function describeWritability(server: Parameters<typeof isServing>[0]): string {
   if (!isServing(server)) return "null";
   return server.role?.mode === "read-only" ? "ro" : "rw";

@@ -1,6 +1,6 @@
 /**
- * The values of `mntr` and the admin command `listMonitorValues`, under ZooKeeper's names.
- * Source: ServerMetrics, QuorumPeer of ZooKeeper 3.8.
+ * The values of `mntr` and the admin command `monitor`, under ZooKeeper's names. Source: ServerMetrics, QuorumPeer of
+ * ZooKeeper 3.8.
  */
 import type { FileSystem } from "../../../runtime/index.ts";
 import type { ZooKeeperServer } from "../server.ts";
@@ -9,16 +9,16 @@ import type { Summary } from "./summary.ts";
 import { versionText } from "./version.ts";
 
 type MonitorValue = readonly [key: string, value: string | number];
-/** A summary of times stands for several values. */
+/** A named value. A `Summary` expands to several values in `mntr`. */
 export type Measurement = readonly [key: string, value: string | number | Summary];
 
-/** Returns the names without the prefix `zk_`. */
+/** Returns the values of `mntr`, named without the prefix `zk_`. */
 export async function collectMonitorValues(server: ZooKeeperServer): Promise<MonitorValue[]> {
   const measured = await collectMeasurements(server);
   return measured.flatMap(([key, value]) => (typeof value === "object" ? expandSummary(key, value) : [[key, value]]));
 }
 
-/** Returns the same values, but keeps summaries of times whole. */
+/** Like `collectMonitorValues`, but does not expand summaries. */
 export async function collectMeasurements(server: ZooKeeperServer): Promise<Measurement[]> {
   const { stats, role, database } = server;
   const files = await countFileDescriptors(server.runtime.fs);
@@ -81,7 +81,7 @@ function expandSummary(name: string, times: Summary): MonitorValue[] {
 
 /** Returns the file descriptors of this process; −1 where the system does not report them. */
 async function countFileDescriptors(fs: FileSystem): Promise<{ readonly open: number; readonly max: number }> {
-  // Best effort: `mntr` must answer also when no descriptor is left.
+  // Best effort: `mntr` must work even when no descriptor is left.
   try {
     const open = (await fs.list("/proc/self/fd")).length;
     const limits = Buffer.from(await fs.readFile("/proc/self/limits")).toString("utf8");

@@ -1,8 +1,8 @@
 /**
- * Gives the values of `mntr` to Prometheus like Apache ZooKeeper:
- * the same names without `zk_`, gauges, counters without `_total`, and summaries, here without quantiles.
- * Texts such as the version are no metrics. A server that looks for its leader has no gauges.
- * Source: PrometheusMetricsProvider, ServerMetrics, ZooKeeperServer.registerMetrics and its subclasses', 3.8.
+ * Gives the values of `mntr` to Prometheus like Apache ZooKeeper: the same names without `zk_`, gauges, counters
+ * without `_total`, and summaries, here without quantiles. Texts such as the version are omitted. A server in an
+ * election has no gauges. Source: PrometheusMetricsProvider, ServerMetrics, ZooKeeperServer.registerMetrics and its
+ * subclasses', 3.8.
  */
 import { counter, gauge, type MetricFamily, summary } from "../../../network/metrics/index.ts";
 import type { ZooKeeperServer } from "../server.ts";

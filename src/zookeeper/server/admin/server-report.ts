@@ -1,6 +1,4 @@
-/**
- * What a server knows about itself, as data. The four-letter words and the admin commands print it in their own ways.
- */
+/** Collects a server's status as data. The four-letter words and the admin commands print it in their own ways. */
 
 import { resolve } from "../../../platform/base/paths.ts";
 import type { SessionId } from "../../../platform/wire/zookeeper/index.ts";
@@ -96,7 +94,7 @@ export async function measureDiskBytes({
   };
 }
 
-/** The values of `envi`. Where its keys mean a JVM, the value says what is there instead. */
+/** The values of `envi`. Its JVM-specific keys describe the Node runtime instead. */
 export function listEnvironmentValues(): (readonly [string, string])[] {
   return [
     ["zookeeper.version", versionText],

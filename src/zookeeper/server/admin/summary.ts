@@ -1,11 +1,11 @@
-/** Sums up times for `mntr`: average, smallest, largest, number and total. Source: AvgMinMaxCounter of 3.8. */
+/** Summarizes durations for `mntr`: average, minimum, maximum, count and total. Source: AvgMinMaxCounter of 3.8. */
 
 export class Summary {
   #min = Number.POSITIVE_INFINITY;
   max = 0;
   count = 0;
   sum = 0;
-  /** How many of the times their owner has found too long. */
+  /** The number of durations that the caller marked as slow. */
   slowCount = 0;
 
   add(value: number): void {
@@ -24,7 +24,7 @@ export class Summary {
   }
 }
 
-/** Sums up sizes in bytes; −1 until there is one. Source: BufferStats of 3.8. */
+/** Summarizes sizes in bytes. The values are −1 until the first sample. Source: BufferStats of 3.8. */
 export class Sizes {
   last = -1;
   min = -1;

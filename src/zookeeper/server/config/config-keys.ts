@@ -7,7 +7,7 @@
 import { findNearest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 
-/** Keys without the optional prefix `zookeeper.`. */
+/** The supported keys, without the optional prefix `zookeeper.`. */
 export const honouredKeys: readonly string[] = [
   "4lw.commands.whitelist",
   "DigestAuthenticationProvider.digestAlg",
@@ -128,7 +128,7 @@ export const keysWithoutEffect: Readonly<Record<string, string>> = {
   "znode.container.maxNeverUsedIntervalMs": "the server keeps a container that never had a child, as by default",
 };
 
-/** Keys with these beginnings are accepted without effect. */
+/** Keys with these prefixes are accepted without effect. */
 export const prefixesWithoutEffect: readonly (readonly [prefix: string, why: string])[] = [
   ["commitProcessor.", "one thread serves all requests"],
   ["connection_throttle_", "only maxCnxns and maxClientCnxns limit connections"],
@@ -236,7 +236,7 @@ export const refusedKeys: Readonly<Record<string, { readonly unless: string | nu
   oraclePath: { unless: null, reason: majorityOnly },
 };
 
-/** Keys with these beginnings are refused. */
+/** Keys with these prefixes are refused. */
 export const refusedPrefixes: readonly (readonly [prefix: string, reason: Text])[] = [
   ["ssl.", noEncryption],
   ["quorum.auth.", noQuorumAuth],

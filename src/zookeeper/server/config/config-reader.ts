@@ -1,4 +1,4 @@
-/** Reads the values of zoo.cfg by their keys without the prefix, and throws for wrong ones. */
+/** Reads typed values from zoo.cfg by key, without the `zookeeper.` prefix, and throws for invalid values. */
 import { type Property, padLatinStart } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { stripPrefix } from "./config-keys.ts";
@@ -7,7 +7,7 @@ import { zkConfigValueError } from "./errors.ts";
 export class ConfigReader {
   readonly source: string;
   readonly #byKey = new Map<string, Property>();
-  /** Start scripts append lines, so a key may be set twice. The last line counts, as in ZooKeeper. */
+  /** The keys that are set more than once, often by start scripts that append lines. The last wins, as in ZooKeeper. */
   readonly repeated: string[] = [];
 
   constructor(source: string, properties: readonly Property[]) {

@@ -31,16 +31,16 @@ export interface ZooConfig {
   readonly clientAddress: string | null;
   readonly dataDir: string;
   readonly dataLogDir: string;
-  /** In ticks. 0: not set, which an ensemble refuses. */
+  /** The time in ticks for a follower to connect and sync. 0 means not set, which is invalid in an ensemble. */
   readonly initLimit: number;
   readonly syncLimit: number;
-  /** In ticks. */
+  /** The time in ticks for connecting to the leader. */
   readonly connectToLearnerMasterLimit: number;
   readonly minSessionTimeoutMs: number;
   readonly maxSessionTimeoutMs: number;
-  /** The limit for each client address; 0: none. */
+  /** The connection limit per client address, or 0 for no limit. */
   readonly maxClientCnxns: number;
-  /** The limit for all clients together; 0: none. */
+  /** The total connection limit, or 0 for no limit. */
   readonly maxCnxns: number;
   /** Voters and observers by id. A standalone server has none, or a single one without `standaloneEnabled=false`. */
   readonly servers: ReadonlyMap<number, ServerSpec>;
@@ -72,8 +72,8 @@ export interface ZooConfig {
   readonly globalOutstandingLimit: number;
   readonly maxBufferBytes: number;
   /**
-   * The most operations of one multiRead, and the most bytes of its answer, which may be much longer than the request.
-   * The defaults are those of 3.9.7.
+   * The limits of one multiRead: its number of operations, and the size of its response, which may be much larger than
+   * the request. The defaults are those of 3.9.7.
    */
   readonly multiReadOpsMax: number;
   readonly multiReadBytesMax: number;
@@ -85,7 +85,7 @@ export interface ZooConfig {
   readonly digestAlgorithm: string;
   readonly containerCheckMs: number;
   readonly containersPerMinute: number;
-  /** Texts to log when the log is open. */
+  /** Warnings to log once logging has started. */
   readonly warnings: readonly string[];
 }
 
@@ -190,13 +190,13 @@ function readDiskConfig(values: ConfigReader) {
   const snapSizeLimitKb = values.integer("snapSizeLimitInKb", databaseDefaults.snapBytes / 1024, -1);
   return {
     purge: {
-      // Fewer than three snapshots would leave no reserve. ZooKeeper raises the number, too.
+      // Keep at least three snapshots, as ZooKeeper does.
       snapRetainCount: Math.max(3, values.integer("autopurge.snapRetainCount", 3, 0)),
       intervalHours: values.integer("autopurge.purgeInterval", 0, 0),
     },
     snapCount: Math.max(2, values.integer("snapCount", databaseDefaults.snapCount, 1)),
     snapBytes: snapSizeLimitKb * 1024,
-    // ZooKeeper also raises a smaller number.
+    // ZooKeeper enforces the same minimum.
     commitLogCount: Math.max(500, values.integer("commitLogCount", databaseDefaults.commitLogCount, 0, 1_000_000)),
     forceSync: values.boolean("forceSync", true),
     fsyncWarningMs: values.integer("fsync.warningthresholdms", databaseDefaults.fsyncWarningMs, 0),
@@ -240,7 +240,7 @@ function readMetricsConfig(values: ConfigReader): ZooConfig["metrics"] {
   return provider === defaultProvider ? null : { host: host === "0.0.0.0" ? null : host, port };
 }
 
-/** Throws for refused and unknown keys. Returns texts for the log. */
+/** Throws for refused and unknown keys. Returns warnings to log. */
 function checkKeys(values: ConfigReader): string[] {
   const warnings: string[] = [];
   for (const [key, property] of values.keys()) {
@@ -313,8 +313,7 @@ const missingKeyError = defineError({
 });
 
 /**
- * Returns a folder. Windows paths on other systems are refused elsewhere, with a text; the tutorial's spellings with
- * single and doubled backslashes are both known.
+ * Reads a folder's path. On other systems than Windows, it rejects a Windows path with single or doubled backslashes.
  */
 function readFolder(values: ConfigReader, key: string, windows: boolean): string | null {
   const path = values.string(key);
@@ -337,7 +336,7 @@ function parseServers(values: ConfigReader): ReadonlyMap<number, ServerSpec> {
   return new Map([...servers].sort(([a], [b]) => a - b));
 }
 
-/** Returns whether this configuration makes an ensemble. A single server does only with standaloneEnabled=false. */
+/** Returns whether this configuration is an ensemble. A single server counts only with standaloneEnabled=false. */
 export function isEnsemble(config: ZooConfig): boolean {
   return config.servers.size > 1 || (config.servers.size === 1 && !config.standaloneEnabled);
 }

@@ -5,16 +5,16 @@ import type { Text } from "../../../platform/i18n/index.ts";
 
 export interface ServerSpec {
   readonly id: number;
-  /** An IPv6 address has no brackets here. */
+  /** The host name or address, without brackets for IPv6. */
   readonly host: string;
   readonly quorumPort: number;
   readonly electionPort: number;
   readonly type: "participant" | "observer";
-  /** The part after `;`. */
+  /** The client address, which follows the `;` in the line. */
   readonly client: { readonly host: string | null; readonly port: number } | null;
 }
 
-/** With higher ids, session ids would look like TTL marks. */
+/** With higher ids, session ids would look like the owner field of a TTL node. */
 const serverIdMax = 254;
 
 export function parseServer(source: string, property: Property, id: number): ServerSpec {

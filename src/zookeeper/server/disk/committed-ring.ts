@@ -3,7 +3,7 @@ import { must } from "../../../platform/base/index.ts";
 import type { Proposal } from "../../../platform/wire/zookeeper/index.ts";
 import type { CommittedWindow } from "./database.ts";
 
-/** Large transactions fill this limit before the number is reached, so clients cannot fill the memory. */
+/** Limits the total size as well as the count, so that large transactions cannot exhaust memory. */
 const committedBytesMax = 64 * 1024 * 1024;
 
 export class CommittedRing implements CommittedWindow {

@@ -1,7 +1,7 @@
 /**
- * Reads snapshots that Apache ZooKeeper has compressed (`snapshot.compression.method`).
- * Their content has the usual layout. storm-lab writes its own uncompressed. Only this file knows snappyjs.
- * Source: SnapStream of ZooKeeper 3.8, SnappyOutputStream of snappy-java 1.1.
+ * Reads snapshots that Apache ZooKeeper has compressed (`snapshot.compression.method`). Their content has the usual
+ * layout. storm-lab writes its own uncompressed. Only this file imports snappyjs. Source: SnapStream of ZooKeeper 3.8,
+ * SnappyOutputStream of snappy-java 1.1.
  */
 import { constants } from "node:buffer";
 import { gunzipSync } from "node:zlib";
@@ -17,9 +17,7 @@ const snappyHeaderBytes = 16;
 /** The largest block that snappy-java can write. */
 const snappyBlockBytesMax = 512 * 1024 * 1024;
 
-/**
- * Recognizes the compression by the first bytes, not by the file's name. Throws with a text when the file is damaged.
- */
+/** Recognizes the compression by the first bytes, not by the file's name. Throws when the file is damaged. */
 export async function decompressSnapshot(file: SnapshotBytes): Promise<SnapshotBytes> {
   const head = Buffer.alloc(snappyMagic.length);
   await file.read(head, 0);
@@ -38,7 +36,7 @@ export async function decompressSnapshot(file: SnapshotBytes): Promise<SnapshotB
   };
 }
 
-/** The length of each block stands before it. */
+/** Decompresses a sequence of length-prefixed Snappy blocks. */
 function decompressSnappy(bytes: Buffer): Buffer {
   const blocks: Buffer[] = [];
   for (let at = snappyHeaderBytes; at < bytes.length; ) {

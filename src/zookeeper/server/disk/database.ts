@@ -1,15 +1,15 @@
 /**
- * The interface between a server's memory and disk, and the roles that decide what is written (standalone,
- * leader, learner). In every role, a transaction takes these steps, in the order of zxids:
+ * The interface between a server's memory and disk, and the roles that decide what is written (standalone, leader,
+ * learner). In every role, a transaction takes these steps, in the order of zxids:
  *   proposal (encodeProposal or decodeProposal) → `append` → `sync` → [agreement] → `apply`
- * Only then anybody hears of it. `FileDatabase` implements the interface with `Runtime.fs`.
+ * Only then is it visible to clients. `FileDatabase` implements the interface with `Runtime.fs`.
  */
 import type { Proposal, SessionId, Stat, Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import type { Summary } from "../admin/summary.ts";
 import type { DataTree } from "../tree/data-tree.ts";
 
 export interface Database {
-  /** Only `apply` and `restore` change it. `restore`, `truncate` and `load` keep the same object. */
+  /** The znode tree, which only `apply` and `restore` change. `restore`, `truncate` and `load` keep the same object. */
   readonly tree: DataTree;
   /** The timeout of every open global session in ms, after the last applied transaction. */
   readonly sessions: ReadonlyMap<SessionId, number>;
@@ -20,9 +20,9 @@ export interface Database {
   readonly epochs: Epochs;
 
   /**
-   * Loads the newest valid snapshot and every later log entry, and applies all of it.
-   * Cuts an incomplete end of the last log. An empty folder gets its first snapshot. Throws SL-ZK-LOG-DAMAGED (nothing
-   * on disk is changed then), SL-ZK-NO-SNAPSHOT, and SL-ZK-EPOCH when acceptedEpoch is below currentEpoch.
+   * Loads the newest valid snapshot and every later log entry, and applies all of it. Truncates an incomplete end of
+   * the last log. An empty folder gets its first snapshot. Throws SL-ZK-LOG-DAMAGED (nothing on disk is changed then),
+   * SL-ZK-NO-SNAPSHOT, and SL-ZK-EPOCH when acceptedEpoch is below currentEpoch.
    */
   load(): Promise<void>;
 
@@ -58,8 +58,8 @@ export interface Database {
   readonly newestSnapshotBytes: number;
 
   /**
-   * Does what TRUNC asks: removes everything after `zxid` on disk and in memory, and loads again.
-   * Resolves when that is durable.
+   * Implements TRUNC: removes everything after `zxid` on disk and in memory, and loads again. Resolves when that is
+   * durable.
    */
   truncate(zxid: Zxid): Promise<void>;
 
@@ -69,16 +69,14 @@ export interface Database {
    * It is fuzzy when it is read over several turns, so later transactions must be sent after it.
    */
   serialize(): Generator<Buffer, void, void>;
-  /**
-   * Replaces tree and sessions by a decoded image with this `zxid`. Call `takeSnapshot` before you promise anything.
-   */
+  /** Replaces tree and sessions by a decoded image with this `zxid`. Call `takeSnapshot` before acknowledging it. */
   restore(image: SnapshotImage, zxid: Zxid): Promise<void>;
-  /** Writes a snapshot of the present state, and starts a new log file. Resolves when the snapshot is durable. */
+  /** Writes a snapshot of the current state, and starts a new log file. Resolves when the snapshot is durable. */
   takeSnapshot(): Promise<void>;
 
   /**
-   * Stops a snapshot that is being written. It is written over several turns, under the zxid at its beginning,
-   * so it must not contain anything that may still be undone.
+   * Cancels a snapshot in progress. A fuzzy snapshot picks up later changes, and must not contain any that may be
+   * undone.
    */
   stopSnapshot(): Promise<void>;
 
@@ -98,9 +96,9 @@ export interface CommittedWindow {
 }
 
 /**
- * The files `acceptedEpoch` and `currentEpoch`. Each setter resolves when the new value is durable.
- * A missing file counts as the epoch of the last zxid. `current` is never below that epoch: a learner may die between
- * the snapshot of SNAP and its `setCurrent`. It then has a part of that leader's history, and may say so.
+ * The files `acceptedEpoch` and `currentEpoch`. Each setter resolves when the new value is durable. A missing file
+ * counts as the epoch of the last zxid. `current` is never below that epoch: a learner may die between the snapshot of
+ * SNAP and its `setCurrent`. It then has part of that leader's history, so it may claim that epoch.
  */
 export interface Epochs {
   readonly accepted: number;

@@ -1,4 +1,4 @@
-/** Reads and writes the files acceptedEpoch and currentEpoch: decimal text, replaced as a whole and durably. */
+/** Reads and writes the files acceptedEpoch and currentEpoch: decimal text, replaced atomically and durably. */
 
 import { type Runtime, readTextIfExists, replaceFile } from "../../../runtime/index.ts";
 import { epochError } from "../errors.ts";
@@ -16,7 +16,7 @@ export class EpochFiles implements Epochs {
     this.#directory = directory;
   }
 
-  /** `lastZxid`: that of the loaded database. */
+  /** Loads both epochs. `lastZxid` is the last zxid of the loaded database. */
   async load(lastZxid: number): Promise<void> {
     const current = await this.#read("currentEpoch");
     this.current = Math.max(current ?? 0, getZxidEpoch(lastZxid));

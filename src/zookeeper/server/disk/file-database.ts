@@ -26,28 +26,22 @@ import { TxnLog } from "./txn-log.ts";
 export interface FileDatabaseOptions {
   readonly dataDir: string;
   readonly dataLogDir: string;
-  /**
-   * A snapshot is taken after this many transactions at most; the real number is random, from half of it up.
-   * Default 100,000.
-   */
+  /** The maximum number of transactions between snapshots, randomized down to half. Default: 100,000. */
   readonly snapCount: number;
   /**
-   * A snapshot is taken after this many bytes of log at most, chosen the same way.
-   * Default 4 GiB (snapSizeLimitInKb); ≤ 0: no such rule.
+   * The maximum log size between snapshots, randomized down to half; ≤ 0 disables it. Default: 4 GiB
+   * (snapSizeLimitInKb).
    */
   readonly snapBytes: number;
   /** How many committed transactions stay in memory. Default 500. */
   readonly commitLogCount: number;
-  /** Default true. */
+  /** Whether the transaction log is fsynced. Default: true. */
   readonly forceSync: boolean;
-  /** Default 1000. */
+  /** An fsync that takes longer than this is logged as a warning. Default: 1000. */
   readonly fsyncWarningMs: number;
   /** snapshot.trust.empty: accepts a log without a snapshot. Default false. */
   readonly trustEmptySnapshot: boolean;
-  /**
-   * The content of `/zookeeper/config`, whatever the disk says: the ensemble in this server's zoo.cfg.
-   * Default null: empty.
-   */
+  /** The ensemble from zoo.cfg, which overrides the stored `/zookeeper/config`. Default: null, for an empty node. */
   readonly configText?: string | null;
 }
 
@@ -96,7 +90,7 @@ export class FileDatabase implements Database {
     this.#log = this.#createLog();
   }
 
-  /** Called when a snapshot cannot be written that nobody waits for. */
+  /** Sets the handler for failures of background snapshots. */
   onFailure(handler: (error: unknown) => void): void {
     this.#onFailure = handler;
   }
@@ -110,8 +104,8 @@ export class FileDatabase implements Database {
       await this.#recover(Number.POSITIVE_INFINITY);
       await this.#makeDurable();
       await this.epochs.load(this.lastProcessedZxid);
-      // A standalone server begins with a snapshot of everything that it has found, like Apache's.
-      // In an ensemble, part of it may still be undone.
+      // A standalone server takes a snapshot at startup, like Apache's. In an ensemble, loaded data may still be
+      // undone.
       const isAlone = this.#options.configText == null;
       if (this.newestSnapshotBytes === 0 || (isAlone && this.#txnsSinceSnapshot > 0)) await this.takeSnapshot();
       this.#drawSnapshotTime();
@@ -204,8 +198,8 @@ export class FileDatabase implements Database {
   }
 
   /**
-   * A process that was killed may have left data in the system's cache. That data was read, so other servers will rely
-   * on it as this server's history. A later power failure must not remove it.
+   * Syncs the loaded files. After a process crash, their data may be only in the page cache, but other servers will
+   * rely on it as this server's history, so it must survive a power failure.
    */
   async #makeDurable(): Promise<void> {
     const { fs } = this.#runtime;
@@ -246,14 +240,14 @@ export class FileDatabase implements Database {
       onTornTail: (tail) => tails.push(tail),
     });
     this.#restoreConfigNode();
-    // The disk is changed only now, when everything was found readable.
+    // Modify the disk only now, after all files were read successfully.
     for (const tail of tails) await truncateTail(fs, log, tail);
     this.newestSnapshotBytes = found.snapshotBytes;
     this.lastLoggedZxid = this.lastProcessedZxid;
     this.#txnsSinceSnapshot = found.transactionCount;
   }
 
-  /** A transaction that the leader lacks was never committed. No restart may find it again. */
+  /** Removes transactions that the leader lacks. They were never committed, and must not reappear after a restart. */
   async #forgetLogAfter(zxid: Zxid): Promise<void> {
     await this.#log.close();
     await truncateLogAfter(this.#runtime.fs, this.logDirectory, this.snapDirectory, zxid);

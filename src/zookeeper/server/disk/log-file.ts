@@ -14,10 +14,7 @@ export const logHeader = Buffer.from("5a4b4c47000000020000000000000000", "hex");
 const endOfRecord = 0x42;
 /** The checksum has 8 bytes, the length 4. */
 const prefixBytes = 12;
-/**
- * One turn decodes so many bytes, in a few milliseconds.
- * A leader serves its clients while it reads its log for a learner.
- */
+/** The bytes decoded per event loop turn, kept small so that a leader stays responsive while it reads its log. */
 const readBytes = 128 * 1024;
 const zeros = Buffer.alloc(readBytes);
 /** This is the size of a transaction header alone, so a shorter entry is invalid. */
@@ -61,9 +58,9 @@ export interface LogEntry {
 }
 
 export interface LogEnd {
-  /** The number of good bytes from the start. */
+  /** The length of the file's valid prefix. */
   readonly goodBytes: number;
-  /** True means that something that is no padding follows the good bytes. */
+  /** True if anything other than padding follows the valid prefix. */
   readonly torn: boolean;
 }
 
@@ -169,8 +166,7 @@ function decodeEntry(body: Buffer, length: number, checksum: number, end: number
 }
 
 /**
- * The good part ends at `offset`. Only padding or an unfinished write may follow.
- * A valid entry there means that the bytes before it are damaged.
+ * Checks what follows the valid prefix at `offset`. Padding or a torn write is fine; a valid entry means corruption.
  */
 async function endAt(
   window: FileWindow,

@@ -9,15 +9,15 @@ import { listNumberedFiles } from "./recovery.ts";
 import { isSealed } from "./snapshot-file.ts";
 
 export interface PurgeOptions {
-  /** At least 3. */
+  /** The number of snapshots to keep, at least 3. */
   readonly snapRetainCount: number;
-  /** 0: never purges. */
+  /** The purge interval, or 0 to disable purging. */
   readonly intervalHours: number;
 }
 
 const hourMs = 60 * 60 * 1000;
 
-/** Purges now and at each interval. Returns a function that ends it. */
+/** Purges now and at each interval. Returns a function that cancels the schedule. */
 export function schedulePurge(
   { fs, log, timers }: Runtime,
   { snapDirectory, logDirectory }: FileDatabase,
@@ -56,7 +56,7 @@ export async function purge(
   const snapshots = await listNumberedFiles(fs, snapDirectory, "snapshot");
   const valid: number[] = [];
   for (const file of [...snapshots].reverse()) {
-    // A compressed snapshot of Apache's server may have a second one of the same moment beside it.
+    // Count each zxid once, because a compressed snapshot from Apache's server may have an uncompressed twin.
     const isCounted = valid.length >= retainCount || valid.includes(file.zxid);
     if (!isCounted && (await isSealed(fs, file.path))) valid.push(file.zxid);
   }

@@ -1,7 +1,7 @@
 /**
- * Reads a server's disk at its start: the newest complete snapshot, and every transaction after it.
- * The last log may end with an unfinished write. Reading changes nothing; the caller cuts and removes files when
- * everything was readable. Source: FileTxnSnapLog.restore, FileTxnLog.truncate of ZooKeeper 3.8.
+ * Reads a server's disk at its start: the newest complete snapshot, and every transaction after it. The last log may
+ * end with an unfinished write. Reading changes nothing; the caller truncates and removes files when everything was
+ * readable. Source: FileTxnSnapLog.restore, FileTxnLog.truncate of ZooKeeper 3.8.
  */
 
 import type { Proposal } from "../../../platform/wire/zookeeper/index.ts";
@@ -54,7 +54,7 @@ export async function listNumberedFiles(
   return files.sort((a, b) => a.zxid - b.zxid);
 }
 
-/** Calls the sink in order. Throws SL-ZK-NO-SNAPSHOT and SL-ZK-LOG-DAMAGED. */
+/** Passes the snapshot and then each transaction to the sink. Throws SL-ZK-NO-SNAPSHOT and SL-ZK-LOG-DAMAGED. */
 export async function recover(
   fs: FileSystem,
   log: Log,
@@ -78,9 +78,7 @@ export async function recover(
   return { snapshotBytes: snapshot?.bytes ?? 0, transactionCount };
 }
 
-/**
- * Without its snapshot, the data in it would silently be lost, and would also be missing in everything written later.
- */
+/** Throws if a required snapshot is missing, because its data would otherwise be lost silently and permanently. */
 async function requireCompleteHistory(
   fs: FileSystem,
   directory: string,
@@ -101,7 +99,7 @@ function classifyLogStart(zxid: number): LogStart {
   return zxid % 2 ** 32 === 1 ? "epoch" : "later";
 }
 
-/** If somebody adds or changes dataLogDir later, all transactions since the last snapshot become invisible. */
+/** Detects files in the wrong folder. A changed dataLogDir would hide all transactions since the last snapshot. */
 async function checkFolders(fs: FileSystem, { snapDirectory, logDirectory }: Folders): Promise<void> {
   if (snapDirectory === logDirectory) return;
   const misplacedLog = (await listNumberedFiles(fs, snapDirectory, "log"))[0];
@@ -131,7 +129,7 @@ async function loadNewestSnapshot(
   return null;
 }
 
-/** Returns the files from the one that may contain `startZxid` + 1. */
+/** Returns the log files, starting with the one that may contain `startZxid` + 1. */
 function selectLogsFrom(logs: readonly NumberedFile[], startZxid: number): readonly NumberedFile[] {
   let first = 0;
   for (let index = 0; index < logs.length; index++) if (logs[index]!.zxid <= startZxid) first = index;
@@ -174,8 +172,7 @@ async function replayLogs(
 }
 
 /**
- * An older file was synced completely before the next one began.
- * Nothing is known about a newer file than the marked one.
+ * Returns how much of a log is known to be synced. Files before the marked file are complete; later ones are unknown.
  */
 function getSyncedBytes(file: NumberedFile, mark: SyncedMark | null): number {
   const marked = mark === null ? null : parseFileZxid(mark.log, "log");
@@ -209,8 +206,7 @@ async function truncateFile(fs: FileSystem, path: string, bytes: number): Promis
 }
 
 /**
- * Does what TRUNC asks: removes every entry and snapshot after `zxid`.
- * The newest files go first, so a crash leaves no gap.
+ * Implements TRUNC: removes every entry and snapshot after `zxid`. The newest files go first, so a crash leaves no gap.
  */
 export async function truncateLogAfter(
   fs: FileSystem,

@@ -16,17 +16,17 @@ import { DataNode } from "../tree/data-node.ts";
 import { DataTree } from "../tree/data-tree.ts";
 import type { SnapshotImage } from "./database.ts";
 
-/** A piece is returned when it has this many bytes. */
+/** The size at which a chunk is emitted. */
 const defaultChunkBytes = 64 * 1024;
 /** A node's data may be as long as the longest accepted packet. A larger length means damage. */
 const fieldBytesMax = 256 * 1024 * 1024;
 const endMark = "/";
 
 /**
- * Returns the image with this `zxid`, in pieces of about 64 KiB. When it is read over several turns it is fuzzy:
- * it may or may not contain changes made meanwhile, so the transactions after `zxid` must be applied to it.
- * They make every younger node, so younger nodes are left out.
- * Otherwise a path that is deleted and made again meanwhile would come twice.
+ * Returns the image with this `zxid`, in pieces of about 64 KiB. When it is read over several turns it is fuzzy: it may
+ * or may not contain changes made meanwhile, so the transactions after `zxid` must be applied to it. Nodes created
+ * after `zxid` are omitted, because the replay creates them, and a path that is deleted and recreated meanwhile would
+ * appear twice.
  */
 export function* serializeImage(
   { tree, sessions }: Pick<SnapshotImage, "tree"> & { readonly sessions: ReadonlyMap<SessionId, number> },
@@ -61,7 +61,7 @@ function writeNode(writer: JuteWriter, path: string, node: DataNode): void {
 
 type Section = "sessions" | "lists" | "nodes" | "done";
 
-/** Takes the body in pieces of any size, and builds the image. Throws `JuteError` when the bytes are no image. */
+/** Decodes a snapshot body from chunks of any size. Throws `JuteError` if it is malformed. */
 export class SnapshotDecoder {
   readonly #tree = new DataTree();
   readonly #sessions = new Map<SessionId, number>();

@@ -17,21 +17,21 @@ const header = Buffer.from("5a4b534e00000002ffffffffffffffff", "hex");
 /** The checksum has 8 bytes, the length of "/" 4, and "/" itself 1. */
 const sealBytes = 13;
 const readBytes = 256 * 1024;
-/** A start tries this many snapshots, the newest first. */
+/** The maximum number of snapshots to try at startup, newest first. */
 export const snapshotTriesMax = 100;
 
 function formatSnapshotName(zxid: number): string {
   return `snapshot.${zxid.toString(16)}`;
 }
 
-/** An unfinished snapshot has left this file. The next start removes it. */
+/** Returns true for the temporary file of an unfinished snapshot, which is removed at the next startup. */
 export function isUnfinishedSnapshot(name: string): boolean {
   return name.startsWith("unfinished-snapshot.");
 }
 
 /**
- * Returns the number of bytes. `cancelled` is asked between pieces; true removes the file and returns null.
- * `sessions` and `tree` are read over several turns, so the snapshot is fuzzy.
+ * Writes a snapshot and returns its size. If `cancelled` returns true between chunks, it removes the file and returns
+ * null. `sessions` and `tree` are read over several turns, so the snapshot is fuzzy.
  */
 export async function writeSnapshot(
   fs: FileSystem,
@@ -77,7 +77,7 @@ function encodeSeal(checksum: number): Buffer {
   return bytes;
 }
 
-/** Works like SnapStream's quick test: checks that the file has its end, but not what comes before. */
+/** Checks only that the file has a valid trailer, like SnapStream's quick test. */
 export async function isSealed(fs: FileSystem, path: string): Promise<boolean> {
   const handle = await fs.open(path, "read");
   try {

@@ -1,8 +1,8 @@
 /**
- * A small file beside the logs that records how much of the newest log is surely on stable storage.
- * It tells an unfinished last write, whose sectors may arrive in any order, from damage to acknowledged data:
- * damage below the mark is never an unfinished write. The mark is written without a sync, so it may be too low, but
- * never too high. Apache ZooKeeper ignores the file. Without it, every valid entry after damage counts as acknowledged.
+ * A small file beside the logs that records how much of the newest log is surely on stable storage. It distinguishes an
+ * unfinished last write, whose sectors may arrive in any order, from damage to acknowledged data: damage below the mark
+ * is never an unfinished write. The mark is written without a sync, so it may be too low, but never too high. Apache
+ * ZooKeeper ignores the file. Without it, every valid entry after damage counts as acknowledged.
  */
 import { type FileHandle, type FileSystem, type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
 import { adler32 } from "./adler32.ts";
@@ -15,10 +15,7 @@ export interface SyncedMark {
 
 const markName = "synced";
 const markBytes = 64;
-/**
- * The mark has two places in different sectors, which are used in turn.
- * An unfinished write leaves the other one readable.
- */
+/** The mark alternates between two slots in different sectors, so that a torn write leaves one slot readable. */
 const slotBytes = 512;
 const slotCount = 2;
 
@@ -35,7 +32,7 @@ export class SyncedMarkFile {
     this.#path = `${directory}/${markName}`;
   }
 
-  /** Begins a log file. It is durable when this resolves and the caller has synced the folder. */
+  /** Starts the mark for a new log file. It is durable once this resolves and the caller has synced the folder. */
   async begin(log: string): Promise<void> {
     await this.#waitForWrites();
     this.#handle ??= await this.#runtime.fs.open(this.#path, "create");
@@ -62,7 +59,7 @@ export class SyncedMarkFile {
     while (this.#writing !== null) await this.#writing;
   }
 
-  /** Never rejects: an unwritten mark is only too low. */
+  /** Writes the mark. Never rejects, because a mark that is too low is safe. */
   async #write(): Promise<void> {
     try {
       while (this.#next !== null && this.#handle !== null) {

@@ -13,7 +13,7 @@ import { SyncedMarkFile } from "./synced-mark.ts";
 export interface TxnLogOptions {
   /** The folder `version-2` of dataLogDir. */
   readonly directory: string;
-  /** The key forceSync. False gives up durability, which the log says at the start. */
+  /** The forceSync setting. False sacrifices durability, and logs a warning at startup. */
   readonly forceSync: boolean;
   /** The key fsync.warningthresholdms. */
   readonly fsyncWarningMs: number;
@@ -79,7 +79,7 @@ export class TxnLog {
     if (this.#next !== null) return this.#next.promise;
     const waiter = createWaiter();
     this.#next = waiter;
-    // `#run` takes `#next` at once.
+    // `#run` takes `#next` synchronously.
     if (this.#running === null) void this.#run();
     return waiter.promise;
   }
@@ -93,7 +93,7 @@ export class TxnLog {
     await this.#mark.close();
   }
 
-  /** Writes again and again until nobody waits. Never rejects: the callers get the error. */
+  /** Writes and syncs batches until none is pending. Never rejects; errors go to the callers of `sync`. */
   async #run(): Promise<void> {
     while (this.#next !== null) {
       const waiter = this.#next;

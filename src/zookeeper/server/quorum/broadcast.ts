@@ -20,7 +20,7 @@ export interface BroadcastOptions {
   readonly database: Database;
   /** The connected learners. */
   readonly learners: ReadonlySet<LearnerHandler>;
-  /** Takes each committed change. */
+  /** Called for each committed proposal. */
   readonly committed: (proposal: Proposal, request: ServerRequest | null) => void;
   /** Called when the disk fails. */
   readonly failed: (error: unknown) => void;
@@ -51,7 +51,7 @@ export class Broadcast {
   }
 
   /**
-   * `request` is answered when the proposal is committed. Null means that another server's client has asked, or nobody.
+   * Broadcasts a proposal. `request` is the local client's request to respond to on commit, or null if there is none.
    */
   propose(proposal: Proposal, request: ServerRequest | null): void {
     if (this.#hasEnded) return;
@@ -66,7 +66,7 @@ export class Broadcast {
     this.#sync();
   }
 
-  /** Server `sid` has everything up to `zxid` on disk. */
+  /** Records that server `sid` has everything up to `zxid` on disk. */
   acknowledge(sid: number, zxid: Zxid): void {
     if (this.#hasEnded) return;
     for (const committed of this.proposals.ack(sid, zxid)) this.#commit(committed);
@@ -76,7 +76,7 @@ export class Broadcast {
     this.#hasEnded = true;
   }
 
-  /** One fsync serves everything that was proposed during the one before it. It counts as this server's own vote. */
+  /** Syncs all proposals made during the previous fsync, and counts that as the leader's own acknowledgement. */
   #sync(): void {
     if (this.#isSyncing || this.#hasEnded || this.proposals.lastProposed === this.#loggedUpTo) return;
     const { database, ensemble, failed } = this.#options;

@@ -1,8 +1,7 @@
 /**
- * Keeps one connection to every other server for the votes of an election (QuorumCnxManager).
- * The server with the higher id connects. It drops a call from the lower one and calls back,
- * so a restarted server gets a new connection. Old votes are useless, so only the newest one waits for each server,
- * and a new connection begins with the last one sent.
+ * Keeps one election connection to every other server (QuorumCnxManager). The server with the higher id initiates it:
+ * when a lower id connects, it closes that connection and connects back. Old votes are useless, so only the newest is
+ * queued for each server, and the last vote is resent on a new connection.
  */
 import { FrameDecoder, getErrorMessage } from "../../../platform/base/index.ts";
 import {
@@ -17,16 +16,16 @@ import { portError } from "../errors.ts";
 import { type Ensemble, formatPeerAddress } from "./ensemble.ts";
 
 export interface ElectionConnectionsOptions {
-  /** Gets notifications of other servers and of this one, without their length. */
+  /** Receives each notification, including this server's own, without its length prefix. */
   readonly onMessage: (sid: number, payload: Uint8Array) => void;
 }
 
 /** zookeeper.electionPortBindRetry: attempts, one second apart. */
 const bindAttempts = 3;
 const bindRetryMs = 1_000;
-/** The most callers that have not said who they are. One more replaces the one that has been silent longest. */
+/** The maximum number of connections that have not sent their id. Above it, the longest-idle one is closed. */
 const unidentifiedMax = 64;
-/** The most connected servers, known or not. Further ones are refused. */
+/** The maximum number of connected servers, configured or not. Further connections are refused. */
 const peersMax = 512;
 
 interface Peer {
@@ -58,7 +57,7 @@ export class ElectionConnections {
     this.#options = options;
   }
 
-  /** Opens the election port. Rejects when it stays taken. */
+  /** Opens the election port. Rejects if it is still in use after all retries. */
   async listen(): Promise<void> {
     const me = this.#ensemble.members.get(this.#ensemble.myId);
     if (me === undefined) return;
@@ -102,8 +101,8 @@ export class ElectionConnections {
   }
 
   /**
-   * Replaces links that are older than `sinceMs` and have received nothing since.
-   * A network that was cut may have forgotten them, and TCP itself notices that only after many minutes.
+   * Replaces links that are older than `sinceMs` and have received nothing since. A partition may have broken them,
+   * which TCP would detect only after many minutes.
    */
   reconnectSilent(sinceMs: number): void {
     for (const peer of this.#peers.values()) {
@@ -114,7 +113,7 @@ export class ElectionConnections {
     }
   }
 
-  /** Returns whether some server has taken everything that was sent to it. */
+  /** Returns whether the send queue of at least one server is empty. */
   haveDelivered(): boolean {
     for (const peer of this.#peers.values()) if (peer.waiting === null) return true;
     return false;

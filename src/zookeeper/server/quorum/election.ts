@@ -1,6 +1,6 @@
 /**
- * Runs the election: it connects the pure state machine with the network and a timer.
- * It listens as long as the server lives, because servers that look for a leader ask the settled ones.
+ * Runs the election: it connects the pure state machine with the network and a timer. It listens as long as the server
+ * lives, because servers that are still looking query those that have decided.
  */
 
 import {
@@ -60,7 +60,7 @@ export class Election {
     });
   }
 
-  /** Tells the epoch that this server now serves in to servers that ask. */
+  /** Sets the current epoch, which is reported to servers that are still looking for the leader. */
   setServingEpoch(epoch: number): void {
     this.#machine.setServingEpoch(epoch);
   }

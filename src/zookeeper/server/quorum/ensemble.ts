@@ -32,25 +32,24 @@ export function createEnsemble(config: ZooConfig, myId: number) {
     tickMs: config.tickTimeMs,
     /** How many ticks connecting to a leader and catching up may take. */
     initLimit: config.initLimit,
-    /** After this many silent ticks, leader and learner give each other up. */
+    /** The number of ticks without contact after which the leader and a learner disconnect. */
     syncLimit: config.syncLimit,
     /** How many ticks connecting to a leader may take. */
     connectToLearnerMasterLimit: config.connectToLearnerMasterLimit,
-    /** True means that it listens on every address, not only on the configured one. */
+    /** Whether the quorum and election ports listen on all addresses instead of only the configured address. */
     listenOnAllIps: config.quorumListenOnAllIps,
     /** How long connecting to an election port may take. */
     connectTimeoutMs: config.cnxTimeoutMs,
-    /** The first and the longest wait for a notification. */
+    /** The initial timeout for an election notification, which doubles up to `maxNotificationMs`. */
     minNotificationMs: config.minNotificationMs,
     maxNotificationMs: config.maxNotificationMs,
     /**
-     * A learner gets transactions instead of an image while they have at most this part of the image's size.
-     * Below 0, it never gets any from the log.
+     * A learner is synced from the log if that needs at most this fraction of a snapshot's size. Negative disables it.
      */
     snapshotSizeFactor: config.snapshotSizeFactor,
-    /** The longest data of a packet between servers: twice jute.maxbuffer. */
+    /** The maximum data size of a packet between servers: twice jute.maxbuffer. */
     maxFieldBytes: 2 * config.maxBufferBytes,
-    /** True means that every learner gets an image. */
+    /** Whether every learner is synced with a full snapshot. */
     forceSnapshotSync: config.forceSnapshotSync,
   };
 }

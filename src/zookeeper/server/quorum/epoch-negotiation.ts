@@ -1,7 +1,7 @@
 /**
- * Decides when a new leader may lead. First a quorum reports the epochs it has accepted, and gets a higher one.
- * Then a quorum acknowledges that epoch. At last a quorum confirms that it has the leader's history.
- * The leader itself counts like any other server. This code is pure.
+ * Decides when a new leader may lead. First a quorum reports the epochs it has accepted, and gets a higher one. Then a
+ * quorum acknowledges that epoch. Finally a quorum confirms that it has the leader's history. The leader itself counts
+ * like any other server. This code is pure.
  */
 import type { Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import type { QuorumVerifier } from "./quorum-verifier.ts";
@@ -43,7 +43,7 @@ export class EpochNegotiation {
     return this.#complete(this.#synced);
   }
 
-  /** Used in the log when the time is over. */
+  /** The servers that have synced so far, for the log message after a timeout. */
   get syncedSids(): readonly number[] {
     return [...this.#synced].sort((a, b) => a - b);
   }
@@ -56,11 +56,11 @@ export class EpochNegotiation {
   }
 
   /**
-   * `currentEpoch` −1: the learner had already accepted the epoch, which adds nothing.
-   * `ahead`: the learner knows more than this leader and must not follow it.
+   * Records an ACKEPOCH. A `currentEpoch` of −1 means that the learner had already accepted the epoch, and is not
+   * counted. Returns `ahead` if the learner's history is newer than this leader's.
    */
   ackEpoch(sid: number, currentEpoch: number, lastZxid: Zxid): EpochAckResult {
-    // Once a quorum has agreed, a late server's extra transactions cannot have been committed, and will be cut.
+    // Once a quorum has agreed, a late server's extra transactions cannot have been committed, and will be truncated.
     if (currentEpoch === -1 || this.elected) return "not-counted";
     const mine = Math.max(this.#lastZxid, getEpochStartZxid(this.#currentEpoch));
     if (currentEpoch > this.#currentEpoch) return "ahead";

@@ -17,18 +17,18 @@
  *    So the winner's history is the newest of a quorum.
  * 2. A server decides once, and only a new round takes that back.
  *
- * The election does not promise that only one server believes to have won.
- * ZAB (quorum-peer.ts) lets only one of them commit.
+ * The election does not promise that only one server believes that it has won. ZAB (quorum-peer.ts) lets only one of
+ * them commit.
  *
- * This class is a state machine. It takes notifications and expired timers, and returns what to do:
- * notifications to send, timers to set, and at last the decision.
- * It knows no sockets and no clock; election.ts carries out the effects. docs/book/09-election.md explains it.
+ * This class is a state machine. It takes notifications and expired timers, and returns what to do: notifications to
+ * send, timers to set, and finally the decision. It uses no sockets and no clock; election.ts carries out the effects.
+ * docs/book/09-election.md explains it.
  */
 import { assert } from "../../../platform/base/index.ts";
 import type { QuorumVerifier } from "./quorum-verifier.ts";
 import { type ElectionStatus, isBetter, isSameVote, type ServerState, type Vote, type VoteWithState } from "./vote.ts";
 
-/** A server's vote as it tells it to another server. */
+/** A vote as it is sent to another server. */
 export interface Notification extends VoteWithState {
   /** The id of the sending server. */
   readonly sid: number;
@@ -41,7 +41,7 @@ export type ElectionEffect =
   /** Replace the election timer. Call `timeout` when it expires. */
   | { readonly kind: "arm"; readonly delayMs: number }
   | { readonly kind: "disarm" }
-  /** Nothing was heard, so connect to every server that is not connected. */
+  /** No notification has arrived, so connect to every server that is not connected. */
   | { readonly kind: "connect-all" }
   | { readonly kind: "log"; readonly message: string }
   /** The election is over. `state` is this server's new state. */
@@ -52,9 +52,9 @@ export interface ElectionOptions {
   readonly verifier: QuorumVerifier;
   /** A vote is final when its quorum has heard nothing better for this long. Default 200 ms. */
   readonly finalizeWaitMs?: number;
-  /** The first wait for a notification. Default 200 ms. */
+  /** The initial timeout for receiving a notification. Default: 200 ms. */
   readonly minNotificationIntervalMs?: number;
-  /** The wait doubles up to this. Default 60,000 ms. */
+  /** The limit up to which the notification timeout doubles. Default: 60,000 ms. */
   readonly maxNotificationIntervalMs?: number;
 }
 
@@ -122,7 +122,7 @@ export class FastLeaderElection {
     this.#settled = { ...this.#settled, peerEpoch };
   }
 
-  /** Stops taking part. The server still answers when it has settled. */
+  /** Stops voting. If the server has decided, it still replies with its decision. */
   stop(): ElectionEffect[] {
     this.#phase = "idle";
     this.#effects.push({ kind: "disarm" });

@@ -35,7 +35,7 @@ export interface FollowerRoleOptions {
   readonly connection: QuorumConnection;
   readonly observer: boolean;
   readonly nextSessionId: () => SessionId;
-  /** After this silence, a leader has given up a server, and with it everything that the server sent. */
+  /** The time without contact after which the leader drops a server, along with its in-flight requests. */
   readonly lateMs: number;
   /** The number of voting servers, for `mntr`. */
   readonly quorumSize: number;
@@ -52,7 +52,7 @@ export class FollowerRole implements Role {
   #unsynced: Zxid[] = [];
   #syncing = false;
   readonly #requests: ForwardedRequests;
-  /** What to do at each SYNC, in the order in which the leader sends them. */
+  /** The callbacks for pending SYNC packets, in the order in which the leader will send them. */
   readonly #syncs: (() => void)[] = [];
   readonly #revalidations = new Map<SessionId, ((valid: boolean) => void)[]>();
   #touched = new Map<SessionId, number>();
@@ -69,7 +69,7 @@ export class FollowerRole implements Role {
     this.#uncommitted = [...synchronised.uncommitted];
   }
 
-  /** Begins to take packets. `onEnd` is called once, when the leader is lost. */
+  /** Starts processing packets. `onEnd` is called once, when the leader is lost. */
   start(onEnd: (reason: string) => void): void {
     for (const proposal of this.#uncommitted) this.#acknowledge(proposal.header.zxid);
     this.#connection.deliver(
@@ -190,7 +190,7 @@ export class FollowerRole implements Role {
     return true;
   }
 
-  /** One fsync serves everything that came during the one before it. */
+  /** Syncs all proposals that arrived during the previous fsync in one batch. */
   #sync(): void {
     if (this.#syncing || this.#closed || this.#unsynced.length === 0) return;
     this.#syncing = true;
@@ -248,8 +248,8 @@ export class FollowerRole implements Role {
   }
 
   /**
-   * An observer sees no proposals. When the leader answers a sync, everything that the session had requested through
-   * another server has come as a commit. So none of it can be mistaken for an answer to later requests here.
+   * Runs `action` after a sync with the leader, since an observer sees no proposals. By then, the session's requests
+   * through other servers have all been committed, and cannot be mistaken for the results of new requests.
    */
   #afterOlderRequests(sessionId: SessionId, action: () => void): void {
     this.#syncs.push(action);

@@ -15,14 +15,14 @@ import type { ServerRequest } from "../requests/request.ts";
 
 interface ForwardedEntry {
   readonly request: ServerRequest;
-  /** The request's own transaction comes after this one, which was the last known when it was sent. */
+  /** The last known zxid when the request was sent. The request's transaction must have a higher zxid. */
   readonly afterZxid: Zxid;
 }
 
 export class ForwardedRequests {
   /** The requests of each session, in order. */
   readonly #bySession = new Map<SessionId, ForwardedEntry[]>();
-  /** When sessions came here from another server. They are kept only as long as it matters. */
+  /** When each recently moved session arrived from another server. */
   readonly #arrivedMs = new Map<SessionId, number>();
   readonly #lateMs: number;
   #count = 0;
@@ -36,7 +36,7 @@ export class ForwardedRequests {
     return this.#count;
   }
 
-  /** `afterZxid`: the last proposal that had come when the request was sent. */
+  /** Records a forwarded request. `afterZxid` is the last proposal received before it was sent. */
   add(request: ServerRequest, afterZxid: Zxid): void {
     const queue = this.#bySession.get(request.sessionId);
     if (queue === undefined) this.#bySession.set(request.sessionId, [{ request, afterZxid }]);
@@ -44,9 +44,7 @@ export class ForwardedRequests {
     this.#count++;
   }
 
-  /**
-   * Returns the request that this transaction answers. Returns null if it belongs to another server, or nobody waits.
-   */
+  /** Removes and returns the local request that produced this transaction, or null if there is none. */
   take(proposal: Proposal): ServerRequest | null {
     const { clientId, cxid, zxid } = proposal.header;
     const queue = this.#bySession.get(clientId);
@@ -63,10 +61,7 @@ export class ForwardedRequests {
     return answered;
   }
 
-  /**
-   * Call it when the session's client has connected again, here or from another server.
-   * Nobody gets the answers to its earlier requests.
-   */
+  /** Call it when a session reconnects, here or from another server. Responses to its earlier requests are dropped. */
   onReconnect(sessionId: SessionId, nowMs: number): void {
     this.#count -= this.#bySession.get(sessionId)?.length ?? 0;
     this.#bySession.delete(sessionId);
@@ -84,11 +79,12 @@ export class ForwardedRequests {
     }
   }
 
-  /** An observer sees no proposals, so it cannot exclude older transactions this way. */
+  /**
+   * Compares a transaction's content with a request. An observer sees no proposals, so `afterZxid` alone is not enough.
+   */
   #isResultFor({ header, txn }: Proposal, request: ServerRequest): boolean {
     if (txn.kind === "error") {
-      // Soon after a session came here, a refusal as moved belongs to a request that was sent late
-      // through its old server.
+      // Soon after a session has moved here, a "session moved" error belongs to a late request through its old server.
       return txn.error !== errorCode.sessionMoved || !this.#arrivedMs.has(header.clientId);
     }
     if (header.type !== request.type) return false;
@@ -103,7 +99,7 @@ export class ForwardedRequests {
   }
 }
 
-/** Every request about one node begins with its path. A sequential node gets its number after that. */
+/** Reads the path at the start of a request's body. For a sequential node, it lacks the sequence number. */
 function findPath(request: ServerRequest): string | null {
   try {
     return new JuteReader(request.body).ustring();

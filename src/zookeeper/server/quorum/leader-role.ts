@@ -35,7 +35,7 @@ export class LeaderRole implements Role {
   readonly #reaper: Timer;
   #lastZxid: Zxid;
 
-  /** Every open session gets its whole timeout again, since this server has not heard from its client. */
+  /** Restarts the timeout of every open session, because a new leader has not yet heard from any client. */
   constructor(options: LeaderRoleOptions) {
     this.#options = options;
     const nowMs = options.runtime.clock.monotonicMs();
@@ -128,14 +128,14 @@ export class LeaderRole implements Role {
     leader.broadcast.propose(this.#preparer.prepare(request, this.#lastZxid, runtime.clock.nowMs()), answerTo);
   }
 
-  /** A session exists from its proposal on, since its first requests may come before the commit. */
+  /** Tracks a new session as soon as it is proposed, because its first requests may arrive before the commit. */
   #begin(request: ServerRequest): void {
     if (request.body.length < 4) return;
     this.#sessions.track(request.sessionId, request.body.readInt32BE(0), this.#nowMs());
     if (request.owner !== null) this.#sessions.setOwner(request.sessionId, request.owner);
   }
 
-  /** Answers when everything before it is committed and on its way. */
+  /** Responds to a sync once all earlier proposals are committed and their commits have been sent. */
   #sync(request: ServerRequest, answer: (error: number) => void): void {
     const code = this.#sessions.check(request.sessionId, request.owner);
     if (code !== errorCode.ok) answer(code);

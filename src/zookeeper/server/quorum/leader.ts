@@ -1,7 +1,7 @@
 /**
- * Leads an ensemble (Leader, LeaderZooKeeperServer):
- * it accepts learners, opens a new epoch with them (new-epoch.ts), and then orders every change (broadcast.ts).
- * It decides which sessions have expired, and gives up as soon as it may have lost its majority.
+ * Leads an ensemble (Leader, LeaderZooKeeperServer): it accepts learners, opens a new epoch with them (new-epoch.ts),
+ * and then orders every change (broadcast.ts). It decides which sessions have expired, and steps down as soon as it may
+ * have lost its majority.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { packetType, type TouchedSession } from "../../../platform/wire/zookeeper/quorum/index.ts";
@@ -22,13 +22,13 @@ export interface LeaderOptions {
   readonly ensemble: Ensemble;
   readonly database: Database;
   readonly host: RoleHost;
-  /** Makes the role that serves clients, once the epoch is established. */
+  /** Creates the role that serves clients, once the epoch is established. */
   readonly makeRole: (leader: Leader, epoch: number) => LeaderRole;
   /** Called when the new epoch is established and clients are served. */
   readonly onServing: (epoch: number) => void;
 }
 
-/** The most connections that have not said which learner they are. One more replaces the oldest. */
+/** The maximum number of connections that have not identified themselves. Above it, the oldest is closed. */
 const unidentifiedMax = 64;
 
 export class Leader {
@@ -64,7 +64,7 @@ export class Leader {
     });
   }
 
-  /** Leads as long as it may, and resolves with the reason for its end. Rejects only when the disk fails. */
+  /** Leads until leadership is lost, and resolves with the reason. Rejects only if the disk fails. */
   async lead(): Promise<string> {
     try {
       await this.#listen();
@@ -114,7 +114,7 @@ export class Leader {
     yield ["commit_count", commits];
   }
 
-  /** Called when a learner has said who it is. An older connection of the same learner ends. */
+  /** Registers a learner that has identified itself, and closes any older connection from it. */
   addLearner(learner: LearnerHandler): void {
     for (const other of [...this.#learners]) {
       if (other !== learner && other.sid === learner.sid) other.connection.close("the same learner connected again");
@@ -180,7 +180,7 @@ export class Leader {
     this.newEpoch.serve();
   }
 
-  /** Data that arrived while this process could not run is read first. */
+  /** Runs the leader's periodic checks, after reading any data that arrived while this process was stalled. */
   #onHalfTick(): void {
     this.runtime.timers.soon(() => {
       if (this.#ended !== null) return;

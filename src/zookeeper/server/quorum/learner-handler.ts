@@ -25,14 +25,14 @@ import { chooseSync, chooseSyncFromLog, type SyncChoice } from "./sync-choice.ts
 import { getEpochStartZxid, getZxidCounter, getZxidEpoch, printZxid } from "./zxid.ts";
 
 const snapshotSignature = Buffer.from("\0\0\0\nBenWasHere", "latin1");
-/** So many bytes take about a millisecond to encode. */
+/** The bytes sent per event loop turn, which take about a millisecond to encode. */
 const bytesInTurnMax = 64 * 1024;
 /** ZooKeeper's default for commitLogCount: a longer DIFF comes from the log files. */
 const diffInOneTurnMax = 500;
 /** A DIFF of few transactions can still be large: each may have a megabyte. */
 const diffBytesInOneTurnMax = 1024 * 1024;
 /**
- * A DIFF from the log files is held in memory. It may always have so many bytes, however small the newest snapshot is.
+ * A DIFF from the log files, which is held in memory, is always allowed up to this size, even if snapshots are smaller.
  */
 const diffBytesAllowed = 4 * 1024 * 1024;
 
@@ -48,7 +48,7 @@ export class LearnerHandler {
   readonly connection: QuorumConnection;
   readonly #master: Leader;
   readonly #database: Database;
-  /** Packets that wait until the image or a long DIFF is sent. Null means that packets leave at once. */
+  /** Packets held back while a snapshot or a long DIFF is being sent. Null means that packets are sent immediately. */
   #backlog: Uint8Array[] | null = null;
 
   constructor(connection: QuorumConnection, master: Leader) {
@@ -116,7 +116,7 @@ export class LearnerHandler {
     }
     this.#master.newEpoch.acknowledgeLeader(this.sid);
     await this.#master.newEpoch.waitUntilServing();
-    // The learner was waiting for this leader, so its silence counts only from now on.
+    // The learner was waiting for this leader, so start its read timeout only now.
     this.connection.setReadTimeout(ensemble.syncLimit * ensemble.tickMs);
     this.send(packetType.upToDate, -1, null);
     this.synced = true;
@@ -179,7 +179,7 @@ export class LearnerHandler {
     return this.#master.ensemble.forceSnapshotSync ? { kind: "snap" } : chooseSync(learnerZxid, this.#database);
   }
 
-  /** Adds the answer to the stream. For SNAP and a long DIFF, returns the pieces that must leave before all else. */
+  /** Queues the chosen sync packets. For SNAP and a long DIFF, returns the chunks that must be sent first. */
   #queueHistory(choice: SyncChoice, learnerZxid: Zxid): Iterable<Uint8Array> | null {
     const { log } = this.#master.runtime;
     const learner = `(sid: ${this.sid}, last zxid ${printZxid(learnerZxid)})`;
@@ -204,7 +204,7 @@ export class LearnerHandler {
     return withSignature(this.#database.serialize());
   }
 
-  /** Clients are served between two turns, however large the tree is. */
+  /** Sends the chunks over several event loop turns, so that clients are still served during a large snapshot. */
   async #sendChunks(pieces: Iterable<Uint8Array>): Promise<void> {
     let bytesInTurn = 0;
     for (const piece of pieces) {

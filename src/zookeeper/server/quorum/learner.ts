@@ -25,7 +25,7 @@ export interface LearnerOptions {
   readonly runtime: Runtime;
   readonly ensemble: Ensemble;
   readonly database: Database;
-  /** True for observers: they get what is committed, and acknowledge only that they are there. */
+  /** True for observers, which receive only committed transactions and do not acknowledge them. */
   readonly observer: boolean;
 }
 
@@ -86,7 +86,7 @@ export async function synchronise(options: LearnerOptions, connection: QuorumCon
   try {
     return await synchronisation.run();
   } catch (error) {
-    // The memory may have half of a history, or an image that is on no disk. So the server loads its disk again.
+    // Memory may now hold a partial history or an unsaved snapshot, so reload the database from disk.
     if (synchronisation.touched) {
       await options.database.sync();
       await options.database.load();
@@ -134,7 +134,7 @@ class Synchronisation {
   readonly #connection: QuorumConnection;
   readonly #database: Database;
   readonly #epoch: number;
-  /** Received but not committed, oldest first. */
+  /** The proposals that were received but not yet committed, oldest first. */
   #pending: Proposal[] = [];
   /** Committed before the leader's NEWLEADER. These are in the log, but not applied yet. */
   #committed: Proposal[] = [];
@@ -184,7 +184,10 @@ class Synchronisation {
     }
   }
 
-  /** An image that was cut has less than the leader believes, so the leader must hear of it. */
+  /**
+   * Fails the sync if TRUNC did not end exactly at `zxid`, because the leader assumes that this server has that
+   * history.
+   */
   #requireCut(zxid: Zxid): void {
     const { lastProcessedZxid } = this.#database;
     if (lastProcessedZxid === zxid || getZxidCounter(zxid) === 0) return;
@@ -245,7 +248,7 @@ class Synchronisation {
       throw new QuorumConnectionEnded(`Got zxid ${printZxid(proposal.header.zxid)} expected above ${printZxid(last)}`);
     }
     this.touched = true;
-    // Transactions that come with an image are logged after the snapshot that is made of it.
+    // During SNAP, transactions are logged only after the received snapshot has been saved.
     if (!this.#imageMode || this.#promised) this.#database.append(proposal);
     this.#pending.push(proposal);
   }
@@ -256,12 +259,14 @@ class Synchronisation {
       const have = next === undefined ? "nothing" : printZxid(next.header.zxid);
       throw new QuorumConnectionEnded(`Committing ${printZxid(zxid)}, but next proposal is ${have}`);
     }
-    // After the promise, the transaction is in the log, and a quorum has it on disk.
+    // After NEWLEADER has been acknowledged, the transaction is in the log, and a quorum has it on disk.
     if (this.#promised || this.#imageMode) this.#database.apply(next);
     else this.#committed.push(next);
   }
 
-  /** The leader counts these as committed. If it fails before a quorum agrees, they may still be undone. */
+  /**
+   * Applies the transactions that the leader sent as committed. They may be undone if it fails before it has a quorum.
+   */
   async #applyCommitted(): Promise<void> {
     if (this.#committed.length === 0) return;
     await this.#database.stopSnapshot();

@@ -19,7 +19,7 @@ export interface NewEpochOptions {
   readonly giveUp: (reason: string) => void;
 }
 
-/** Somebody who waits until a step is done. */
+/** A caller that is waiting for a step to complete. */
 interface Waiter {
   readonly isDone: () => boolean;
   readonly resolve: () => void;
@@ -72,7 +72,7 @@ export class NewEpoch {
     return epoch;
   }
 
-  /** Returns the new epoch for a learner that has accepted this one before. */
+  /** Records a learner's accepted epoch, and resolves with the new epoch once a quorum has reported. */
   async waitForEpoch(sid: number, acceptedEpoch: number): Promise<number> {
     const { epoch } = this.#votes;
     if (epoch !== null && acceptedEpoch > epoch && this.#options.ensemble.verifier.isVoter(sid)) {
@@ -105,13 +105,13 @@ export class NewEpoch {
     return this.#waitUntil(() => this.#isServing);
   }
 
-  /** The leader serves clients now. */
+  /** Signals that the leader has started serving clients. */
   serve(): void {
     this.#isServing = true;
     this.#checkWaiters();
   }
 
-  /** The leadership is over. Whoever waits gets the reason. */
+  /** Signals that leadership has ended, and rejects all waiters with `reason`. */
   end(reason: string): void {
     this.#ended = reason;
     this.#timer?.cancel();
@@ -134,7 +134,7 @@ export class NewEpoch {
     const { runtime, ensemble, giveUp } = this.#options;
     this.#checkWaiters();
     this.#timer = runtime.timers.after(ensemble.initLimit * ensemble.tickMs, () => {
-      // Answers that arrived while this process could not run still count.
+      // First process any responses that arrived while this process was stalled.
       runtime.timers.soon(() => {
         if (!isDone()) giveUp(timeoutReason());
       });

@@ -1,6 +1,6 @@
 /**
- * The leader's proposals that a quorum does not have on disk yet. Each server acknowledges in the order of zxids,
- * so one number for each server is enough. Commits leave in the same order. This code is pure.
+ * The leader's proposals that a quorum does not have on disk yet. Each server acknowledges in the order of zxids, so
+ * one number for each server is enough. Commits are sent in the same order. This code is pure.
  */
 import { assert } from "../../../platform/base/index.ts";
 import type { Proposal, Zxid } from "../../../platform/wire/zookeeper/index.ts";
@@ -9,10 +9,10 @@ import type { QuorumVerifier } from "./quorum-verifier.ts";
 
 export interface OutstandingProposal {
   readonly proposal: Proposal;
-  /** The request of this server's own client. Null means that another server has asked. */
+  /** The request of this server's own client. Null means that another server forwarded it. */
   readonly request: ServerRequest | null;
   readonly proposedMs: number;
-  /** Called right after the commit: syncs that came while this was the last proposal. */
+  /** Callbacks to run right after the commit, for syncs that arrived while this was the last proposal. */
   readonly onCommit: (() => void)[];
 }
 
@@ -37,7 +37,7 @@ export class ProposalTracker {
     return this.#lastCommitted;
   }
 
-  /** Sorted oldest first. */
+  /** The uncommitted proposals, oldest first. */
   get outstanding(): readonly OutstandingProposal[] {
     return this.#outstanding;
   }
@@ -67,7 +67,7 @@ export class ProposalTracker {
     return committed;
   }
 
-  /** Call it when a server comes back; it will say anew what it has. */
+  /** Discards a server's acknowledgements. Call it when the server reconnects, since it will acknowledge again. */
   forget(sid: number): void {
     this.#ackedUpTo.delete(sid);
   }

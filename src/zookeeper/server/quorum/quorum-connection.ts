@@ -1,20 +1,20 @@
 /**
- * One connection between leader and learner. At first, code reads it packet by packet (`receive`); later,
- * packets are delivered as they come (`deliver`). Everything that is sent in one turn leaves in one write.
+ * One connection between leader and learner. At first, code reads it packet by packet (`receive`); later, packets are
+ * delivered as they come (`deliver`). Everything that is sent in one turn is batched into one write.
  */
 
 import { JuteError } from "../../../platform/wire/zookeeper/index.ts";
 import { encodeQuorumPacket, type QuorumPacket, QuorumStream } from "../../../platform/wire/zookeeper/quorum/index.ts";
 import type { NetError, Runtime, Socket, SocketHandlers, Timer } from "../../../runtime/index.ts";
 
-/** The other side is gone, silent for too long, or breaks the protocol. A role can end this way normally. */
+/** Thrown when the peer disconnects, times out or violates the protocol. This is a normal way for a role to end. */
 export class QuorumConnectionEnded extends Error {
   override readonly name = "QuorumConnectionEnded";
 }
 
-/** When more bytes wait unread, nothing more is read from the network. */
+/** Reading is paused while more than this many bytes are unprocessed. */
 const unreadMaxBytes = 0x10_0000;
-/** A peer with more unsent bytes is given up. */
+/** A peer is disconnected when more than this many bytes are waiting to be sent to it. */
 const unsentMaxBytes = 0x1000_0000;
 
 export class QuorumConnection {
@@ -56,7 +56,7 @@ export class QuorumConnection {
     return this.#ended === null;
   }
 
-  /** From now on, this much silence ends the connection. */
+  /** Closes the connection if no data arrives for `timeoutMs`. */
   setReadTimeout(timeoutMs: number): void {
     this.lastReceivedMs = this.#runtime.clock.monotonicMs();
     this.#readTimeoutMs = timeoutMs;
@@ -86,7 +86,7 @@ export class QuorumConnection {
     this.#stream.push(bytes);
   }
 
-  /** Gives every packet to `onPacket` from now on, the waiting ones first. `onEnd` is called once. */
+  /** Passes all buffered and future packets to `onPacket`. `onEnd` is called once, when the connection closes. */
   deliver(onPacket: (packet: QuorumPacket) => void, onEnd: (reason: QuorumConnectionEnded) => void): void {
     this.#onPacket = onPacket;
     this.#onEnd = onEnd;
@@ -101,7 +101,7 @@ export class QuorumConnection {
     this.sendBytes(encodeQuorumPacket(packet));
   }
 
-  /** The bytes must not be changed afterwards. */
+  /** Queues raw bytes, which the caller must not modify afterwards. */
   sendBytes(bytes: Uint8Array): void {
     if (this.#ended !== null) return;
     if (this.#outbox.length === 0) this.#runtime.timers.soon(() => this.flush());
@@ -112,7 +112,7 @@ export class QuorumConnection {
     return this.#outbox;
   }
 
-  /** Gives everything to the socket. Returns false when it is full; see `drained`. */
+  /** Writes the queued data to the socket. Returns false if its buffer is full; see `waitForDrain`. */
   flush(): boolean {
     if (this.#ended !== null || this.#outbox.length === 0) return true;
     const bytes = Buffer.concat(this.#outbox);

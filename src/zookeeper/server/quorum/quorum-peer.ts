@@ -91,7 +91,7 @@ export class QuorumPeer {
     return this.#election.standing;
   }
 
-  /** Takes part until `close`. Rejects when the election port stays taken or the disk fails. */
+  /** Participates in the ensemble until `close`. Rejects if the election port is unavailable or the disk fails. */
   async run(): Promise<void> {
     await this.#election.listen();
     try {
@@ -105,7 +105,7 @@ export class QuorumPeer {
     }
   }
 
-  /** `run` resolves when everything has ended. The database stays open. */
+  /** Starts the shutdown, after which `run` resolves. The database stays open. */
   close(): void {
     this.#stop.abort();
     this.#closing.resolve(null);
@@ -164,7 +164,7 @@ export class QuorumPeer {
     } catch (error) {
       if (!(error instanceof QuorumConnectionEnded || error instanceof JuteError)) throw error;
       runtime.log.warn("Exception when following the leader", { reason: getErrorMessage(error) });
-      // The next election may quickly give the same leader, which may need a moment.
+      // Back off, because the next election may immediately choose the same leader, which is not ready yet.
       await pause(runtime.timers, refusedPauseMs);
     } finally {
       connection?.close("Shutting down");
@@ -198,8 +198,8 @@ export class QuorumPeer {
   }
 
   /**
-   * No client is served any more, because part of this may still be undone.
-   * Everything in the log counts as this server's history from now on, committed or not; the next leader decides.
+   * Applies the uncommitted proposals, since the whole log counts as this server's history in the next election. No
+   * clients are served at this point, because the next leader may undo them.
    */
   async #fastForward(uncommitted: readonly Proposal[]): Promise<void> {
     const { database } = this.#options;

@@ -1,4 +1,4 @@
-/** Knows which servers vote, and that more than half of them decide. */
+/** Decides whether a set of servers is a majority of the voters. */
 
 export interface QuorumVerifier {
   /** The ids of the voting servers, in ascending order. */

@@ -1,7 +1,7 @@
 /**
- * Decides how a leader brings a learner to its own state (LearnerHandler.syncFollower):
- * with the missing transactions (DIFF), by cutting what nobody else has (TRUNC), or with the whole image (SNAP).
- * It only compares zxids. This code is pure.
+ * Decides how a leader brings a learner to its own state (LearnerHandler.syncFollower): with the missing transactions
+ * (DIFF), by truncating uncommitted transactions (TRUNC), or with a full snapshot (SNAP). It only compares zxids. This
+ * code is pure.
  */
 import type { Proposal, Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import type { CommittedWindow } from "../disk/database.ts";
@@ -24,7 +24,7 @@ export function chooseSync(learnerZxid: Zxid, leader: LeaderHistory): SyncChoice
   const { committed, lastProcessedZxid } = leader;
   if (learnerZxid === lastProcessedZxid) return { kind: "diff", zxid: learnerZxid, missing: [] };
   if (learnerZxid > committed.maxZxid) {
-    // Counter 0 is the start of an epoch and no transaction, so there is nothing to cut.
+    // Counter 0 marks the start of an epoch and is not a transaction, so there is nothing to truncate.
     return getZxidCounter(learnerZxid) === 0
       ? { kind: "snap" }
       : { kind: "trunc", zxid: committed.maxZxid, missing: [] };
@@ -34,9 +34,8 @@ export function chooseSync(learnerZxid: Zxid, leader: LeaderHistory): SyncChoice
 }
 
 /**
- * Decides for a learner that `chooseSync` has sent to the log. `fromLog`: the leader's transactions from the
- * last one at or before the learner's own; they must reach those in memory.
- * Transactions before `historyFromZxid` prove nothing, since an image may have replaced some.
+ * Chooses the sync method after `chooseSync` has returned `log`. `fromLog` starts at the last transaction at or before
+ * `learnerZxid`, and must reach the transactions in memory. The log before `historyFromZxid` may have gaps.
  */
 export function chooseSyncFromLog(learnerZxid: Zxid, fromLog: readonly Proposal[], leader: LeaderHistory): SyncChoice {
   const { committed, historyFromZxid } = leader;

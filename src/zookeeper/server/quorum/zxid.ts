@@ -16,7 +16,7 @@ export function getEpochStartZxid(epoch: number): Zxid {
   return epoch * counters;
 }
 
-/** The counter cannot grow any more, so the next transaction needs a new epoch and a new election. */
+/** Returns true if the counter is exhausted, so that the next transaction needs a new epoch and a new election. */
 export function isLastOfEpoch(zxid: Zxid): boolean {
   return getZxidCounter(zxid) === counters - 1;
 }

@@ -1,5 +1,5 @@
 /**
- * Decides who may do what. It knows the schemes world, auth, digest, ip and super, and compares access
+ * Authenticates clients and checks ACLs. It supports the schemes world, auth, digest, ip and super, and compares access
  * lists with the identities of a connection. Source: DigestAuthenticationProvider, IPAuthenticationProvider,
  * ZooKeeperServer.checkACL of 3.8.
  */
@@ -12,8 +12,8 @@ import { parseSubnet } from "../../../runtime/index.ts";
 export const defaultDigestAlgorithm = "SHA1";
 
 /**
- * Returns `user:base64(hash(user:password))`, the id in access lists.
- * Returns null if the text has not the form `user:password`.
+ * Returns `user:base64(hash(user:password))`, the id in access lists. Returns null if the text is not of the form
+ * `user:password`.
  */
 export function computeDigestId(userAndPassword: string, algorithm = defaultDigestAlgorithm): string | null {
   const colon = userAndPassword.indexOf(":");
@@ -23,7 +23,7 @@ export function computeDigestId(userAndPassword: string, algorithm = defaultDige
 }
 
 export interface AuthOptions {
-  /** zookeeper.DigestAuthenticationProvider.superDigest, as `user:hash`. Null means that nobody is super. */
+  /** zookeeper.DigestAuthenticationProvider.superDigest, as `user:hash`. Null means that there is no superuser. */
   readonly superDigest: string | null;
   readonly digestAlgorithm: string;
 }
@@ -102,7 +102,7 @@ function isValidId(scheme: string, id: string): boolean {
   return scheme === "ip" && parseSubnet(id) !== null;
 }
 
-/** Returns a name that a person recognizes, for whoAmI. It is never a hash. */
+/** Returns an identity's user name for whoAmI, without any password hash. */
 export function getUserName(id: Id): string {
   return id.scheme === "digest" ? id.id.slice(0, Math.max(0, id.id.indexOf(":"))) : id.id;
 }

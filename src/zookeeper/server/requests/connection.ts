@@ -28,7 +28,7 @@ import { executeRead, hasHeaderOnlyReply, isRead, type Reader } from "./reads.ts
 import { getHeaderError, writeResult } from "./replies.ts";
 import { clientWrites, localOwner, type PendingRequest, type RequestClient, type ServerRequest } from "./request.ts";
 
-/** When more requests wait on one connection, it is not read from. */
+/** Reading from a connection is paused while it has more pending requests than this. */
 const pendingCountMax = 1000;
 const pendingBytesMax = 4 * 1024 * 1024;
 /** After this many bytes of replies in one turn, they are handed to the socket. */
@@ -64,7 +64,7 @@ export class Connection implements RequestClient, Reader {
   ids: readonly Id[];
   establishedMs: number;
   lastReceivedMs: number;
-  /** The tick in which the session was last touched; see `ZooKeeperServer.heard`. */
+  /** The tick in which the session was last touched; see `ZooKeeperServer.touchConnection`. */
   touchedTick = -1;
   counters = new ConnectionCounters();
 
@@ -79,8 +79,7 @@ export class Connection implements RequestClient, Reader {
     socket.handle({
       data: (bytes) => this.#onData(bytes),
       drain: () => this.#onDrain(),
-      // Clients that send four-letter words, such as Apache's and `nc`, end their side after the word and
-      // then read the answer.
+      // Clients that send four-letter words, such as Apache's and `nc`, half-close and then read the response.
       end: () => {
         if (!this.#isFourLetterWord) socket.end();
       },
@@ -114,7 +113,7 @@ export class Connection implements RequestClient, Reader {
     this.#finish(start);
   }
 
-  /** Sends the answer to a four-letter word, and then ends the connection. Nothing more is read. */
+  /** Sends the response to a four-letter word, and then ends the connection. Nothing more is read. */
   sendTextAndEnd(text: string | Promise<string>): void {
     this.state = "connecting";
     this.#isFourLetterWord = true;
@@ -160,7 +159,7 @@ export class Connection implements RequestClient, Reader {
     if (!this.socket.write(bytes)) this.#blocked = true;
   }
 
-  /** Sends everything that is written, then ends. */
+  /** Flushes the pending output, then closes the connection. */
   end(): void {
     if (this.#closed) return;
     this.flush();
@@ -169,7 +168,7 @@ export class Connection implements RequestClient, Reader {
     this.host.forget(this);
   }
 
-  /** What still comes is read and dropped; otherwise the client's own end would never show. */
+  /** Ends the socket, but keeps reading and discarding input, or the client's close would never be detected. */
   #endSocket(): void {
     this.socket.end();
     if (this.#paused) this.socket.resume();
@@ -213,7 +212,7 @@ export class Connection implements RequestClient, Reader {
     );
   }
 
-  /** Reads packets until there is none, or until the connection has enough to do. */
+  /** Processes packets until the input is empty or too many requests are pending. */
   #pump(): void {
     try {
       while (!this.#closed && !this.#full) {
@@ -287,7 +286,7 @@ export class Connection implements RequestClient, Reader {
     else this.#processQueue();
   }
 
-  /** Answers the first requests of the queue whose results are known. */
+  /** Responds to the requests at the head of the queue whose results are ready. */
   #processQueue(): void {
     while (this.#head < this.#queue.length && !this.#closed && !this.#blocked) {
       const pending = this.#queue[this.#head]!;
@@ -314,7 +313,7 @@ export class Connection implements RequestClient, Reader {
 
   #replyToRead(xid: number, type: number, body: Buffer, offset: number, receivedMs: number): void {
     if (hasHeaderOnlyReply(type)) {
-      // The read may send events, which must leave before its reply begins.
+      // The read may send events, which must be sent before its reply begins.
       const error = this.#runRead(type, body, offset);
       this.#finish(this.#begin(xid, this.host.lastZxid, error));
       this.recordResponse(type, xid, receivedMs);
@@ -351,7 +350,7 @@ export class Connection implements RequestClient, Reader {
     }
     this.#finish(start);
     this.recordResponse(pending.type, pending.cxid, pending.receivedMs);
-    // After a request that no client should send, the connection ends.
+    // An unknown request type also closes the connection.
     if (pending.type === opCode.closeSession || !known) this.end();
   }
 

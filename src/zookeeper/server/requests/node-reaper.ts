@@ -29,7 +29,7 @@ export function* listReapable(tree: DataTree, nowMs: number): Generator<string, 
   }
 }
 
-/** Cancel the returned timer at the end. */
+/** Deletes expired nodes periodically until the returned timer is cancelled. */
 export function reapNodes(
   { clock, log, timers }: Runtime,
   tree: DataTree,

@@ -1,8 +1,7 @@
 /**
- * Turns a request into a transaction. It makes all of ZooKeeper's checks in their order,
- * against the tree with all open changes. Standalone servers and leaders have one each.
- * A refused request becomes a transaction of type error, which also takes a zxid. This code is pure.
- * Source: PrepRequestProcessor of ZooKeeper 3.8.
+ * Turns a request into a transaction. It makes all of ZooKeeper's checks in their order, against the tree with all
+ * pending changes. Standalone servers and leaders have one each. A refused request becomes a transaction of type error,
+ * which also takes a zxid. This code is pure. Source: PrepRequestProcessor of ZooKeeper 3.8.
  */
 import {
   type Acl,
@@ -77,7 +76,10 @@ export class Preparer {
     return this.#records.size;
   }
 
-  /** Never throws because of what a client has sent. `zxid` must grow with each call; `timeMs` is the wall clock. */
+  /**
+   * Converts a request to a proposal, and never throws for bad input. `zxid` must grow with each call; `timeMs` is the
+   * wall clock.
+   */
   prepare(request: ServerRequest, zxid: number, timeMs: number): Proposal {
     const step: PrepareContext = { request, zxid, timeMs };
     let txn: Txn;
@@ -293,7 +295,7 @@ export class Preparer {
     return { kind: "check", type: opCode.check, path, version: requireVersion(node.version, body.version) };
   }
 
-  /** The session is not checked: its expiry asks for this without owning it, and this is its last request. */
+  /** Skips the session check, because the server itself sends this request when a session expires. */
   #closeSession(step: PrepareContext): Txn {
     const { sessionId } = step.request;
     const paths = [...this.#records.listEphemerals(sessionId)];
@@ -328,7 +330,7 @@ function requirePath(path: string): void {
   if (checkPath(path) !== errorCode.ok) throw new RequestRejected(errorCode.badArguments);
 }
 
-/** Returns the next version. −1 matches any version. */
+/** Checks the expected version, and returns the next version. −1 matches any version. */
 function requireVersion(current: number, expected: number): number {
   if (expected !== -1 && expected !== current) throw new RequestRejected(errorCode.badVersion);
   return current + 1;

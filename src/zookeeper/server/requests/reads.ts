@@ -1,7 +1,6 @@
 /**
- * Answers requests from the server's own memory: reads, and everything about watches.
- * It makes no promise, and does not copy the tree.
- * Source: FinalRequestProcessor of ZooKeeper 3.8.
+ * Answers requests from the server's own memory: reads, and everything about watches. It is synchronous, and does not
+ * copy the tree. Source: FinalRequestProcessor of ZooKeeper 3.8.
  */
 
 import {
@@ -38,13 +37,13 @@ export interface ReadContext {
   readonly config: Pick<ZooConfig, "multiReadOpsMax" | "multiReadBytesMax">;
 }
 
-/** The connection that has asked. */
+/** The connection that sent the read request. */
 export interface Reader extends Watcher {
   readonly sessionId: SessionId;
   readonly ids: readonly Id[];
 }
 
-/** Returns whether `executeRead` knows the operation. */
+/** Returns whether `executeRead` handles the operation. */
 export function isRead(type: number): boolean {
   return readOps.has(type);
 }
@@ -143,7 +142,7 @@ function getChildren(
   return errorCode.ok;
 }
 
-/** Clients without the right to administer do not see the hashes of digest ids. */
+/** Clients without the admin permission do not see the hashes of digest ids. */
 function getAcl(context: ReadContext, reader: Reader, body: JuteReader, into: JuteWriter): number {
   const node = context.tree.get(body.string("path"));
   if (node === undefined) return errorCode.noNode;
@@ -181,10 +180,7 @@ function getEphemerals(context: ReadContext, reader: Reader, body: JuteReader, i
   return errorCode.ok;
 }
 
-/**
- * Each operation succeeds or fails by itself. Too large a request is refused as in ZooKeeper 3.9.7,
- * as soon as the limit is reached.
- */
+/** Runs independent reads. As in ZooKeeper 3.9.7, the whole request fails as soon as it exceeds a limit. */
 function multiRead(context: ReadContext, reader: Reader, body: JuteReader, into: JuteWriter): number {
   const { multiReadOpsMax, multiReadBytesMax } = context.config;
   const recordAt = into.length;

@@ -12,7 +12,7 @@ export interface ServerRequest {
   readonly type: number;
   /**
    * The request record without its header, as the client has sent it (createSession: int timeout; closeSession: empty).
-   * The request owns the bytes; they are no view of a socket's buffer.
+   * The request owns the bytes; they are not a view of a socket's buffer.
    */
   readonly body: Buffer;
   /** The identities that the connection has proved; empty for the server's own requests. */
@@ -24,7 +24,7 @@ export interface ServerRequest {
    */
   readonly owner: object | null;
   /**
-   * The connection that waits for the answer. Null means that nobody waits (expiry), or a connection at another server.
+   * The connection that awaits the response. Null for internal requests, such as expiry, and for forwarded requests.
    */
   readonly client: RequestClient | null;
   /** `Runtime.clock.monotonicMs` at arrival, to measure the latency. */
@@ -34,24 +34,24 @@ export interface ServerRequest {
 /** Owns every session whose client is connected to this server. */
 export const localOwner: object = Object.freeze({ server: "this one" });
 
-/** What the server keeps about the connection that has sent a request. Roles do not look into it. */
+/** The connection that sent a request. It is opaque to roles. */
 export interface RequestClient {
   readonly sessionId: SessionId;
-  /** True means that the connection waits for no answer any more. */
+  /** True if the connection has closed, so that no response is needed. */
   readonly closed: boolean;
 }
 
 /**
- * A request in its connection's queue, from its arrival to its answer. Roles see only the `ServerRequest` part of it.
+ * A request in its connection's queue, from its arrival to its response. Roles see only the `ServerRequest` part of it.
  */
 export interface PendingRequest extends ServerRequest {
-  /** True means that the request waits for its turn. False means that it is a write, and waits for its result. */
+  /** True for a read, which waits only for earlier requests. A write waits for its transaction's result. */
   readonly isRead: boolean;
   result: ApplyResult | null;
   error: number | null;
 }
 
-/** Operations that need a transaction or the leader's answer. */
+/** Operations that need a transaction or the leader's response. */
 export const clientWrites: ReadonlySet<number> = new Set([
   opCode.create,
   opCode.create2,

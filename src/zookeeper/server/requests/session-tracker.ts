@@ -36,10 +36,7 @@ export class SessionTracker {
     return this.#sessions.size;
   }
 
-  /**
-   * Adds a session that begins, or that the database knows. An existing one is only touched.
-   * Returns true when it is new.
-   */
+  /** Starts tracking a new or restored session. If it is already tracked, only touches it and returns false. */
   track(id: SessionId, timeoutMs: number, nowMs: number): boolean {
     const known = this.#sessions.get(id);
     if (known === undefined) {
@@ -58,7 +55,7 @@ export class SessionTracker {
     if (session === undefined || session.closing) return false;
     session.timeoutMs = timeoutMs;
     const expiresMs = this.#roundUp(nowMs + timeoutMs);
-    // A later sign of life never shortens the time.
+    // A touch never moves the expiry earlier.
     if (expiresMs > session.expiresMs) this.#move(session, expiresMs);
     return true;
   }
@@ -133,7 +130,7 @@ export class SessionTracker {
   }
 }
 
-/** Writes an id like ZooKeeper's logs and words: hexadecimal digits without a sign. `0x` comes before it. */
+/** Formats a session id as unsigned hexadecimal without the `0x` prefix, as in ZooKeeper's logs. */
 export function formatSessionHex(id: SessionId): string {
   return BigInt.asUintN(64, id).toString(16);
 }
@@ -154,7 +151,7 @@ const passwordSalt = 0xb341_5c00n;
 const multiplier = 0x5_deec_e66dn;
 const mask48 = (1n << 48n) - 1n;
 
-/** Returns the 16 bytes that only the client and the servers know. Any server computes them from the id. */
+/** Derives the 16-byte session password from the id, so that every server can verify it. */
 export function computeSessionPassword(id: SessionId): Buffer {
   let state = (BigInt.asUintN(64, id ^ passwordSalt) ^ multiplier) & mask48;
   const password = Buffer.alloc(16);

@@ -1,11 +1,11 @@
 /** Stores each access list once, under a small key, and counts the nodes that use it (ReferenceCountedACLCache). */
 import type { Acl } from "../../../platform/wire/zookeeper/index.ts";
 
-/** The key of world:anyone:cdrwa, for nodes that were made without a list. The table has no entry for it. */
+/** The key of world:anyone:cdrwa, for nodes that were created without an ACL. The table has no entry for it. */
 export const openAclKey = -1;
 /**
- * The key of a node in a fuzzy snapshot whose list was made after the table was written.
- * Nobody may use the node until the replayed transaction gives it the list.
+ * The key for a node in a fuzzy snapshot whose ACL was created after the table was written. The node is inaccessible
+ * until the replayed transaction restores its ACL.
  */
 export const unresolvedAclKey = -2;
 const openAcl: readonly Acl[] = [{ perms: 31, scheme: "world", id: "anyone" }];
@@ -46,7 +46,7 @@ export class AclTable {
     if (this.#byText.get(entry.text) === key) this.#byText.delete(entry.text);
   }
 
-  /** Only a damaged snapshot can contain an unknown key. Nobody may use its node. */
+  /** Returns the ACL for a key. An unknown key, which only a corrupt snapshot can contain, denies all access. */
   list(key: number): readonly Acl[] {
     if (key === openAclKey) return openAcl;
     return this.#byKey.get(key)?.acl ?? denyAllAcl;
@@ -56,7 +56,7 @@ export class AclTable {
     return this.#byKey.size;
   }
 
-  /** Loads a snapshot: first the entries, then one count for each node that names them. */
+  /** Adds an entry from a snapshot. `countFromSnapshot` then counts the nodes that refer to it. */
   restore(key: number, acl: readonly Acl[]): void {
     const text = toAclKey(acl);
     this.#byKey.set(key, { acl, text, useCount: 0 });

@@ -36,7 +36,7 @@ export class ChangeRecords {
     this.#tree = tree;
   }
 
-  /** Returns the newest open record, or else one of the present tree. Returns null if there is no such node. */
+  /** Returns the node's newest pending record, or else its current state. Returns null if the node does not exist. */
   get(path: string, zxid: number): ChangeRecord | null {
     const outstanding = this.#newest.get(path);
     if (outstanding !== undefined) return outstanding.exists ? outstanding : null;
@@ -86,7 +86,7 @@ export class ChangeRecords {
     }
   }
 
-  /** Returns the session's ephemeral nodes as they will be when all open changes are applied. */
+  /** Returns the session's ephemeral nodes as they will be when all pending changes are applied. */
   listEphemerals(sessionId: bigint): Set<string> {
     const paths = new Set(this.#tree.ephemerals.get(sessionId));
     for (let index = this.#applied; index < this.#entries.length; index++) {

@@ -15,7 +15,7 @@ export class DataNode {
   ctimeMs: number;
   mtimeMs: number;
   version: number;
-  /** Counts only creations below this node. Clients see 2·creations − children. */
+  /** The number of children ever created. Clients see 2·creations − children as the cversion. */
   cversion: number;
   aversion: number;
   /** A session id, or one of the two special forms below. */
@@ -74,7 +74,7 @@ export class DataNode {
 /** The stored owner of container nodes, −2⁶³. */
 export const containerOwner = -0x8000_0000_0000_0000n;
 const ttlMark = 0xff00_0000_0000_0000n;
-/** In milliseconds; the owner field has 40 bits for it. */
+/** The maximum TTL, which must fit into 40 bits of the owner field. */
 export const ttlMsMax = 2 ** 40 - 1;
 
 export function encodeTtlOwner(ttlMs: number): bigint {

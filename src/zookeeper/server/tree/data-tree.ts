@@ -39,8 +39,7 @@ import {
 } from "./quotas.ts";
 
 /**
- * Called after every change. `acl` is the list of the changed node:
- * whoever may not read the node must not get its events.
+ * Called after every change. `acl` is the changed node's ACL, because only clients that may read a node get its events.
  */
 export interface TreeListener {
   onCreated(path: string, acl: readonly Acl[], parentAcl: readonly Acl[], zxid: number): void;
@@ -53,7 +52,7 @@ const configPath = "/zookeeper/config";
 const configAcl: readonly Acl[] = [{ perms: 1, scheme: "world", id: "anyone" }];
 const emptyData = Buffer.alloc(0);
 
-/** Nobody may delete these paths. */
+/** Returns true for ZooKeeper's built-in paths, which cannot be deleted. */
 export function isSpecialPath(path: string): boolean {
   return path === "/" || path === zookeeperPath || path === quotaRoot || path === configPath;
 }
@@ -162,7 +161,7 @@ export class DataTree {
     for (const limited of this.#limited) this.#recount(limited);
   }
 
-  /** Sets the server's own configuration, which everybody may read. This is no transaction. */
+  /** Sets the server's own configuration, which everybody may read. This is not a transaction. */
   setConfigNode(text: string, configVersion: number): void {
     const node = must(this.nodes.get(configPath), "the config node");
     this.approximateDataBytes -= node.dataLength;
@@ -219,7 +218,7 @@ export class DataTree {
     const aclKey = this.acls.use(txn.acl);
     const known = this.nodes.get(txn.path);
     if (known !== undefined && parent.children?.has(getNodeName(txn.path)) === true) {
-      // A fuzzy snapshot may have the node without its list.
+      // A fuzzy snapshot may have the node without its ACL.
       if (known.aclKey === unresolvedAclKey && known.czxid === header.zxid) known.aclKey = aclKey;
       else this.acls.release(aclKey);
       this.#raiseCversion(parent, txn.parentCversion, header.zxid);
@@ -235,8 +234,8 @@ export class DataTree {
   }
 
   /**
-   * A fuzzy snapshot may have a parent that was made anew, with this child. The replayed delete of the old parent
-   * removed only the parent. The child's own creation always follows, and must make it again below the new parent.
+   * Removes an orphan of a fuzzy snapshot: the child of a recreated parent, left behind when the old parent's deletion
+   * was replayed. The child's own create transaction follows, and recreates it under the new parent.
    */
   #dropOrphan(path: string, node: DataNode): void {
     this.#forget(path, node);
@@ -244,7 +243,7 @@ export class DataTree {
     this.#trackQuotaDeleted(path, node);
   }
 
-  /** The number only grows: the snapshot may already have what later transactions did to this parent. */
+  /** Never lowers the cversion, because a fuzzy snapshot may already include later changes to this parent. */
   #raiseCversion(parent: DataNode, parentCversion: number, zxid: number): void {
     const cversion = parentCversion === -1 ? parent.cversion + 1 : parentCversion;
     if (cversion <= parent.cversion) return;
@@ -280,7 +279,7 @@ export class DataTree {
   #deletePath(path: string, zxid: number): number {
     const parent = this.nodes.get(getParentPath(path));
     if (parent === undefined || path === "/") return errorCode.noNode;
-    // This also happens when the child is gone already: the parent's pzxid in a fuzzy snapshot may be older.
+    // Update the parent even if the child is already gone, because its pzxid in a fuzzy snapshot may be older.
     parent.children?.delete(getNodeName(path));
     if (zxid > parent.pzxid) parent.pzxid = zxid;
     const node = this.nodes.get(path);

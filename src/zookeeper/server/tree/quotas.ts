@@ -11,7 +11,7 @@ export const statsName = "zookeeper_stats";
 export interface QuotaTrack {
   count: number;
   bytes: number;
-  /** −1: none. */
+  /** The hard limit on the number of nodes, or −1 for no limit. */
   countHardLimit: number;
   byteHardLimit: number;
 }

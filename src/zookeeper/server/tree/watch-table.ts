@@ -1,19 +1,18 @@
 /**
- * Knows who watches which path, with one-shot watches for data and children, and persistent ones, recursive or not.
- * The table belongs to the server that the client is connected to, and is not replicated.
- * This code is pure: it calls a watcher's `deliver`.
- * Source: WatchManager, DataTree.setWatches of ZooKeeper (several modes on one path are kept apart, as from 3.9).
+ * Tracks which connection watches which path, with one-shot watches for data and children, and persistent ones,
+ * recursive or not. The table belongs to the server that the client is connected to, and is not replicated. This code
+ * is pure: it calls a watcher's `deliver`. Source: WatchManager, DataTree.setWatches of ZooKeeper (several modes on one
+ * path are kept apart, as from 3.9).
  */
 import { type Acl, eventType, type SetWatchesBody, watcherType } from "../../../platform/wire/zookeeper/index.ts";
 import { getParentPath } from "./data-node.ts";
 import type { DataTree, TreeListener } from "./data-tree.ts";
 
-/** A connection that watches. */
+/** A connection that receives watch events. */
 export interface Watcher {
   /**
-   * `acl`: that of the node. A client that may not read the node must not get the event.
-   * Null means that the event is always delivered.
-   * `zxid`: that of the change. It is absent for what a client has missed while it was away, as in ZooKeeper 3.9.
+   * Sends an event if the node's `acl` lets the client read it, or if `acl` is null. `zxid` identifies the change, and
+   * is absent for events that the client missed while disconnected, as in ZooKeeper 3.9.
    */
   deliver(type: number, path: string, acl: readonly Acl[] | null, zxid?: number): void;
 }
@@ -90,7 +89,7 @@ export class WatchTable implements TreeListener {
     this.#tables[recursive ? "recursive" : "persistent"].add(path, watcher);
   }
 
-  /** Removes everything of a closed connection. */
+  /** Removes all watches of a closed connection. */
   removeWatcher(watcher: Watcher): void {
     for (const table of Object.values(this.#tables)) table.removeWatcher(watcher);
   }
@@ -100,7 +99,7 @@ export class WatchTable implements TreeListener {
     return getWatchKinds(type).some((kind) => this.#tables[kind].has(path, watcher));
   }
 
-  /** Returns false when there was none. */
+  /** Removes a watch. Returns false if it did not exist. */
   remove(path: string, watcher: Watcher, type: number): boolean {
     let removed = false;
     for (const kind of getWatchKinds(type)) if (this.#tables[kind].remove(path, watcher)) removed = true;
@@ -164,8 +163,8 @@ export class WatchTable implements TreeListener {
   }
 
   /**
-   * Restores the watches of a client that has come back. Changes since `relativeZxid` are reported at once,
-   * and the other paths are watched again.
+   * Restores the watches of a client that has reconnected. Changes since `relativeZxid` are reported at once, and the
+   * other paths are watched again.
    */
   restore(tree: DataTree, body: SetWatchesBody, watcher: Watcher): void {
     for (const path of body.data) {

@@ -1,4 +1,4 @@
-/** The structs of the blob store: what it knows about a blob, and who may use it. */
+/** The blob store's structs: blob metadata and access control lists. */
 import { list } from "../containers.ts";
 import { optional, required, struct } from "../struct.ts";
 import { enumeration, i32, i64, string, type TypeOf } from "../types.ts";

@@ -34,7 +34,7 @@ export const DistributedRPC = service("DistributedRPC", {
 
 /**
  * The last two methods are storm-lab's own; Storm's server answers them with UNKNOWN_METHOD, and stays usable.
- * `fetchRequests` answers as soon as there is a request, with at most `max` of them, or with none after `waitMs`.
+ * `fetchRequests` is a long poll: it returns up to `max` requests as soon as there are any, or none after `waitMs`.
  * `results` returns the results of many requests at once.
  */
 export const DistributedRPCInvocations = service("DistributedRPCInvocations", {

@@ -1,7 +1,4 @@
-/**
- * The exceptions that Storm's services declare.
- * Each carries a message; the one of DRPC also says what kind of failure it was.
- */
+/** The exceptions that Storm's services declare. Each carries a message; DRPC's also carries the type of failure. */
 import { defineError, exitCodes, suggest } from "../../../base/index.ts";
 import { exception } from "../exception.ts";
 import { optional, required } from "../struct.ts";

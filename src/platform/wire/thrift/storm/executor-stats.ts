@@ -33,11 +33,11 @@ export type ExecutorSpecificStats = TypeOf<typeof ExecutorSpecificStats>;
 
 /** storm-lab only: the thread that runs an executor. */
 const ExecutorThread = struct("ExecutorThread", {
-  /** 0: the worker's first thread. */
+  /** The thread's index in its worker, starting at 0. */
   number: required(1, i32),
-  /** The share of the last second that the thread has worked. */
+  /** The percentage of the last second during which the thread was busy. */
   busy_percent: required(2, i32),
-  /** The cores that the node has for the worker. */
+  /** The number of cores available to the worker. */
   cores: required(3, i32),
 });
 
@@ -48,7 +48,7 @@ export const ExecutorStats = struct("ExecutorStats", {
   rate: required(4, double),
   /** Storm has no such field, and skips it (docs/design/workers.md). */
   thread: optional(1000, ExecutorThread),
-  /** storm-lab only: for so many seconds, tuples of this spout have failed and none was acked. */
+  /** storm-lab only: how many seconds this spout's tuples have been failing without any ack. */
   failing_secs: optional(1001, i32),
   /** storm-lab only: the seconds since a tuple of this spout has last failed. */
   failure_age_secs: optional(1002, i32),

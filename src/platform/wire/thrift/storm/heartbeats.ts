@@ -1,4 +1,4 @@
-/** Heartbeats and metrics. */
+/** The Thrift structs for heartbeats and worker metrics. */
 import { list, pairs } from "../containers.ts";
 import { optional, required, struct } from "../struct.ts";
 import { double, i32, i64, string, type TypeOf, widened } from "../types.ts";

@@ -104,7 +104,9 @@ const blobs = {
   downloadChunk: method({ id }, binary, guarded),
 };
 
-/** Storm's UI asks for a supervisor by id or by host, and for the history and resources of all users. */
+/**
+ * Some arguments are optional: Storm's UI selects a supervisor by id or by host, and omits the user to get all users.
+ */
 const queries = {
   getNimbusConf: method({}, string, guarded),
   getClusterInfo: method({}, ClusterSummary, guarded),

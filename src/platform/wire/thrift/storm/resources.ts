@@ -12,7 +12,7 @@ export const memoryAndCpu = {
   assigned_cpu: optional(526, double),
 };
 
-/** storm-lab only: `sched_status` as data, and in each language. Storm's clients skip it. */
+/** storm-lab only: a structured, translated form of `sched_status`. Storm's clients ignore it. */
 export const SchedulingDetail = struct("SchedulingDetail", {
   en: required(1, string),
   zh: required(2, string),

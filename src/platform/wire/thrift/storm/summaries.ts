@@ -37,12 +37,12 @@ export const SupervisorSummary = struct("SupervisorSummary", {
   used_generic_resources: optional(13, map(string, double)),
   /** Why the supervisor offers no slots. Storm has no such field, and skips it. */
   problem: optional(1000, string),
-  /** storm-lab only: the same in Chinese. */
+  /** storm-lab only: `problem` in Chinese. */
   problem_zh: optional(1001, string),
 });
 export type SupervisorSummary = TypeOf<typeof SupervisorSummary>;
 
-/** `uptime_secs` is the second of nimbus's start in its znode, and its age in replies. */
+/** `uptime_secs` is nimbus's start time when stored in its znode, and its uptime in responses. */
 export const NimbusSummary = struct("NimbusSummary", {
   host: required(1, string),
   port: required(2, i32),

@@ -22,7 +22,7 @@ export const LossInfo = struct("LossInfo", {
   component: optional(3, string),
   batch: optional(4, struct("BatchLoss", { txid: required(1, i64), count: required(2, i64) })),
   ranges: optional(5, list(struct("LostRange", { from: required(1, i64), to: required(2, i64) }))),
-  /** When the count last changed, since 1970. */
+  /** When the count last changed, in Unix seconds. */
   time_secs: optional(6, i32),
 });
 export type LossInfo = TypeOf<typeof LossInfo>;
@@ -54,10 +54,10 @@ export const TopologyInfo = struct("TopologyInfo", {
   storm_version: optional(8, string),
   ...scheduling,
   ...memoryAndCpu,
-  /** storm-lab only: the total of each component and kind. Absent means that there is none. */
+  /** storm-lab only: the total lost data for each component and kind. Absent if nothing was lost. */
   losses: optional(1001, list(LossInfo)),
   /**
-   * storm-lab only: the time on nimbus, since 1970. A laptop's clock may differ much from that of its virtual machines.
+   * storm-lab only: nimbus's clock in Unix seconds, because a laptop's clock can differ greatly from its VMs' clocks.
    */
   now_secs: optional(1002, i32),
   /** storm-lab only: the seconds since this nimbus has last rebalanced the topology. */

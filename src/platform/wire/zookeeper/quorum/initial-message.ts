@@ -1,7 +1,4 @@
-/**
- * On the election port, the server that connects first says who it is and where it can be called back.
- * This message gets no answer.
- */
+/** The first message on an election connection, with the connecting server's id and address. It gets no response. */
 
 export interface InitialMessage {
   readonly kind: "message";
@@ -38,7 +35,7 @@ export function encodeInitialMessage(sid: number, address: string): Uint8Array {
   return bytes;
 }
 
-/** Reads from the start of everything that the connection has received. */
+/** Parses the initial message from the start of the bytes received so far. */
 export function readInitialMessage(bytes: Uint8Array): InitialMessageResult {
   if (bytes.length < 8) return { kind: "incomplete" };
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);

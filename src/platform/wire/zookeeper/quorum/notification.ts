@@ -3,7 +3,7 @@
  * FastLeaderElection: 48 bytes and the configuration's text. The shorter forms of older servers can be read, too.
  */
 
-/** The index is the number that travels. */
+/** A state is encoded as its index in this list. */
 export const notificationStates = ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"] as const;
 
 export interface NotificationMessage {

@@ -33,7 +33,7 @@ export function decodeInt(data: Buffer): number {
   return new JuteReader(data).int();
 }
 
-/** A session and its timeout, as in PING replies and REVALIDATE questions. */
+/** A session and its timeout, as in PING replies and REVALIDATE requests. */
 export interface TouchedSession {
   readonly sessionId: bigint;
   readonly timeoutMs: number;

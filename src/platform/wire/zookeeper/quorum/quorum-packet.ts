@@ -1,7 +1,4 @@
-/**
- * The leader and its learners exchange this one record on the quorum port.
- * `quorum-stream.ts` cuts it out of the bytes of a socket.
- */
+/** The packet format between the leader and its learners. `quorum-stream.ts` extracts packets from a socket's bytes. */
 import { type JuteReader, JuteWriter } from "../jute.ts";
 import { type Id, readIds, writeIds } from "../records.ts";
 

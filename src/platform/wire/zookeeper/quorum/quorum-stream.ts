@@ -1,6 +1,6 @@
 /**
- * Cuts records out of a quorum connection. There are no lengths on it, so a record is complete when it parses.
- * After a SNAP packet a whole snapshot follows, which has its own decoder.
+ * Extracts records from a quorum connection. They have no length prefix, so a record is complete when it parses. After
+ * a SNAP packet a whole snapshot follows, which has its own decoder.
  */
 import { defaultMaxBufferBytes, JuteError, JuteReader, JuteUnderflow } from "../jute.ts";
 import { type QuorumPacket, readQuorumPacket } from "./quorum-packet.ts";
@@ -17,10 +17,10 @@ export class QuorumStream {
   #start = 0;
   #end = 0;
   readonly #maxFieldBytes: number;
-  /** The longest packet: one field for its data, and the rest for identities. */
+  /** The maximum packet size, which allows for the data field and the authentication ids. */
   readonly #maxPacketBytes: number;
 
-  /** `maxFieldBytes`: the longest data of a packet. ZooKeeper accepts twice jute.maxbuffer. */
+  /** `maxFieldBytes` limits a packet's data. ZooKeeper accepts twice jute.maxbuffer. */
   constructor(maxFieldBytes = 2 * defaultMaxBufferBytes) {
     this.#maxFieldBytes = maxFieldBytes;
     this.#maxPacketBytes = 2 * maxFieldBytes;
@@ -32,7 +32,7 @@ export class QuorumStream {
     this.#end += bytes.length;
   }
 
-  /** Returns the next packet, or null until it is complete. Throws `JuteError` when it never can be. */
+  /** Returns the next packet, or null until it is complete. Throws `JuteError` if it is malformed. */
   next(): QuorumPacket | null {
     if (!this.#mayBeComplete()) return null;
     const reader = new JuteReader(this.#bytes.subarray(0, this.#end), this.#start, this.#maxFieldBytes);
@@ -47,9 +47,7 @@ export class QuorumStream {
     }
   }
 
-  /**
-   * Returns a string that stands between two packets (the signature after a snapshot), or null until it is complete.
-   */
+  /** Returns a string sent between two packets (the signature after a snapshot), or null until it is complete. */
   nextString(): string | null {
     const reader = new JuteReader(this.#bytes.subarray(0, this.#end), this.#start, maxStringBytes);
     try {
@@ -62,10 +60,7 @@ export class QuorumStream {
     }
   }
 
-  /**
-   * Returns everything that belongs to no packet yet, for the reader of another format.
-   * Push back what that reader leaves.
-   */
+  /** Takes all unparsed bytes, for a decoder of another format. The caller must push back any bytes left over. */
   takeRest(): Buffer {
     const rest = Buffer.from(this.#bytes.subarray(this.#start, this.#end));
     this.#consume(this.#end);
