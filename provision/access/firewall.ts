@@ -9,8 +9,7 @@ import { getTraits } from "../cluster/target-traits.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 
 /**
- * `applied`: the rules are in force everywhere. `available`: storm-lab has root, and could apply them.
- * `none`: it cannot, or need not.
+ * The rules are `applied` on every host, `available` because storm-lab has root, or `none` (impossible or unneeded).
  */
 export type FirewallState = "applied" | "available" | "none";
 

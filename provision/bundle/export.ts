@@ -178,7 +178,7 @@ async function writeTarGz(
   return sizes;
 }
 
-/** `paths` gives the source file for each path in the bundle. The last file has the checksums of the others. */
+/** Yields the bundle's files, then the checksum file. `paths` maps each bundle path to its source file. */
 async function* readFiles(
   fs: FileSystem,
   paths: ReadonlyMap<string, string>,

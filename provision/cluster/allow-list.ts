@@ -27,7 +27,9 @@ export const allowSourceRule: Text = {
   zh: "主机名、地址、192.168.1.0/24 这样的网段，或 all",
 };
 
-/** The last label of a name begins with a letter, since resolvers would take `192.168.1` for an address. */
+/**
+ * Validates a source. A name's last label must start with a letter, because resolvers read `192.168.1` as an address.
+ */
 export function isAllowSource(text: string): boolean {
   return parseSubnet(text) !== null || /^(?:\w[\w-]*\.)*[a-z][\w-]*$/i.test(text);
 }

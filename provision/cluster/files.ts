@@ -21,8 +21,8 @@ import { buildClientStormYaml, buildNodeStormYaml, getLogFolder, hasNimbus } fro
 import { getTraits } from "./target-traits.ts";
 
 /**
- * `clusterFile`: the text of cluster.yaml. `program`: the command that starts storm-lab.
- * `part`: the layout of one node alone, on a machine that has no other.
+ * Returns the files that `up` writes. `clusterFile` is the text of cluster.yaml, and `program` the storm-lab command.
+ * `part` restricts the result to one node, for a machine that hosts only that node.
  */
 export function buildClusterFiles(
   layout: ClusterLayout,

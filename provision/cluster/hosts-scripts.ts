@@ -65,7 +65,7 @@ exit $failed
 `;
 }
 
-/** Absent values come from ~/.ssh/config, as with `up`. */
+/** Returns the `ssh` arguments for a host. Absent values come from ~/.ssh/config, as with `up`. */
 function buildLoginArgs({ host, user, port, identityFile, proxyJump }: SshHostSpec): string[] {
   return [
     ...(port === undefined ? [] : ["-p", `${port}`]),

@@ -32,7 +32,7 @@ export interface PlannedPort {
   readonly port: number;
   /** Describes the port's use, for the error when it is taken. */
   readonly use: Text;
-  /** True means that only the cluster's own nodes connect there. */
+  /** Set if only the cluster's own nodes connect to this port. */
   readonly isInner?: true;
 }
 
@@ -117,8 +117,8 @@ export const supervisorMetricsPorts = 17;
 const tickTimeMs = { classroom: 500, storm: 2000 } as const;
 
 /**
- * `ownAddresses`: true when 127.0.0.2 and similar addresses can be used.
- * `hosts`: the machines, where each node has one.
+ * Computes a cluster's layout. `ownAddresses` means that loopback aliases such as 127.0.0.2 are usable. `hosts` lists
+ * the nodes' machines, if they have their own.
  */
 export function layoutCluster(
   spec: ClusterSpec,
@@ -218,7 +218,7 @@ export function countNodes(spec: ClusterSpec): number {
   return Math.max(countOwnServers(spec), nimbus.count, drpc.count, ui.count, lastSupervisorNode);
 }
 
-/** In a block P, the ensemble uses the ports P+1 to P+29, like `zookeeper ensemble --port-base P`. */
+/** Resolves the port numbers. With a block starting at P, ZooKeeper uses P+1 to P+29, as with `--port-base P`. */
 function resolvePorts(requested: ClusterSpec["ports"]): Ports {
   return requested === "classic"
     ? {
@@ -252,10 +252,7 @@ function resolvePorts(requested: ClusterSpec["ports"]): Ports {
       };
 }
 
-/**
- * `address`: the node's address, if it is known. True means a loopback address of its own.
- * False means that it shares 127.0.0.1 with the others.
- */
+/** Lays out one node. `address` is its address, true for its own loopback alias, or false to share 127.0.0.1. */
 function layoutNode(spec: ClusterSpec, folder: string, ports: Ports, number: number, address: string | boolean): Node {
   const name = `node${number}`;
   // Apache Storm's daemons listen on all addresses of their machine.

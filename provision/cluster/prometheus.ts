@@ -15,9 +15,7 @@ import {
 /** Storm's PrometheusStormReporter adds this to the port of a slot. */
 const stormsOffset = 1000;
 
-/**
- * `folder`: the cluster's folder on the machine that controls it. There are no files unless cluster.yaml asks for them.
- */
+/** Returns the monitoring files for the controlling machine's `folder`, or none unless cluster.yaml enables them. */
 export function buildMonitoringFiles(layout: ClusterLayout, folder: string): DesiredFile[] {
   if (layout.spec.prometheus === undefined) return [];
   const dashboards = Object.entries(buildGrafanaDashboards()).map(([name, text]) => ({

@@ -43,8 +43,8 @@ start() {
 `;
 
 /**
- * `program`: the command that starts storm-lab; the variable STORM_LAB replaces it.
- * `isKept`: the node has keep-running.sh.
+ * Returns start-all.sh. `program` is the storm-lab command, which the variable STORM_LAB overrides. `isKept` means that
+ * the node has keep-running.sh.
  */
 export function startAllScript(layout: ClusterLayout, program: readonly string[], isKept = false): string {
   const lines = layout.daemons.flatMap((daemon) => [

@@ -25,8 +25,8 @@ export function readSecret(yaml: string | null): string | null {
 }
 
 /**
- * Apache's nimbus lets nobody else read the root node, but a worker checks that it exists. So workers use the cluster's
- * own password, and own the nodes that they make. Source: AclEnforcement and ZKStateStorage of Storm 2.8.
+ * Gives Apache's workers the cluster's ZooKeeper password, because they check the root znode, which only nimbus's
+ * identity may read. Source: AclEnforcement and ZKStateStorage of Storm 2.8.
  */
 function buildApacheWorkerAuthConf(secret: string): Readonly<Record<string, string>> {
   return {

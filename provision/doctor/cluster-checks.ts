@@ -92,7 +92,7 @@ function ignoreIfStopped(server: ServerFacts, { processes }: ClusterFacts): Serv
   return isStopped ? { ...server, answer: { state: "absent", counters: null } } : server;
 }
 
-/** Adds what `--fix` may do, and the last error in the log of a daemon that has ended. */
+/** Adds the automatic fix, if any, and the last logged error of a daemon that has exited. */
 function addDetails(problem: Problem, { name: cluster, processes }: ClusterFacts): Finding {
   const finding = toFinding(problem, `--cluster ${cluster}`, `storm-lab status --cluster ${cluster}`);
   const process = String(problem.values.process);

@@ -51,8 +51,7 @@ export function parseWorkerExits(log: string): WorkerExit[] {
 const quietMinMs = 60_000;
 
 /**
- * True means that the time since the last exit is more than twice that between the last two, and more than a minute.
- * `exits`: oldest first.
+ * Returns true if the last exit was over a minute ago, and over twice the previous interval. `exits` are oldest first.
  */
 export function haveExitsStopped(exits: readonly Pick<WorkerExit, "atMs">[], nowMs: number): boolean {
   const lastMs = exits.at(-1)?.atMs ?? nowMs;

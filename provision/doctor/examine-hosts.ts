@@ -52,7 +52,7 @@ async function findProgramTarget({ runtime, executable }: ProvisionContext): Pro
   return isThere ? readProgramTarget(runtime, executable) : null;
 }
 
-/** If storm-lab's own network fault separates two hosts, it is reported as that fault, and not as a broken network. */
+/** Removes connection failures caused by injected network faults, which are reported separately. */
 function withoutFaults(inspection: HostInspection, faults: readonly NetworkFault[]): HostInspection {
   const { node, found } = inspection;
   if (isStormLabError(found)) return inspection;

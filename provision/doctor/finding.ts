@@ -23,7 +23,7 @@ export interface Finding {
   readonly values: Readonly<Record<string, TextValue>>;
   /** The file, the process or the response that shows the problem. */
   readonly where: string;
-  /** A command, or advice in both languages. Null means that the code's hint says what a person has to do. */
+  /** A command or advice that fixes the problem. Null means that the code's default hint is shown. */
   readonly fix: string | Text | null;
   /** The fix that `--fix` may apply. It never stops a running process or deletes the user's data. */
   readonly safe: SafeFix | null;

@@ -23,7 +23,7 @@ const megabyte = 1_000_000;
 /** glibc 2.28 refuses to start on an older Linux. */
 const kernelMin = "3.2";
 
-/** `program` is null if there is no program for the hosts yet. */
+/** Checks the inspected hosts. `program` is null if their executable has not been built yet. */
 export function checkHosts(inspections: readonly HostInspection[], program: ProgramTarget | null): HostFindings {
   const lost = inspections.flatMap(({ host, found }) => (isStormLabError(found) ? [{ host, error: found }] : []));
   const isLost = (name: string) => inspections.some(({ node, found }) => node === name && isStormLabError(found));

@@ -5,7 +5,7 @@ import { type ClusterLayout, createSite, findStalePidFiles, type ProvisionContex
 import type { LocalMachine } from "./machine.ts";
 import type { MachineFacts, TakenPort } from "./machine-checks.ts";
 
-/** `needed` are clusters whose stopped daemons will need their ports. */
+/** Collects the facts. The ports of the stopped daemons in the `needed` clusters are checked too. */
 export async function gatherMachineFacts(
   context: ProvisionContext,
   machine: LocalMachine,

@@ -3,7 +3,7 @@ import { redactSecrets } from "../../src/platform/base/index.ts";
 
 const otherHome = /\/(?:home|Users)\/[^/\s"':,]+/g;
 
-/** `homes` are folders that become `~`. `secrets` are masked wherever they appear. */
+/** Replaces the `homes` folders with `~`, and masks every occurrence of `secrets`. */
 export function maskText(text: string, homes: readonly string[], secrets: Iterable<string> = []): string {
   let redacted = redactSecrets(text, secrets);
   // Programs of Windows write backslashes, and JSON doubles them.

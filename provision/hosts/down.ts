@@ -105,7 +105,7 @@ export async function removePrograms(
   return left;
 }
 
-/** Removes the cluster's folder, in case storm-lab on the host could not. Parent folders are removed only if empty. */
+/** Removes the cluster's folder $2 and, if no other cluster remains, storm-lab's own files in $1. */
 const removeScript = `rm -rf "$2"
 rmdir "$1/clusters" 2>/dev/null
 [ -d "$1/clusters" ] || {

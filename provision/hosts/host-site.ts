@@ -86,10 +86,7 @@ export class HostSite implements Site {
     await applyDownOnHosts(this.#context, this.#layout, plan, options);
   }
 
-  /**
-   * On an unreachable host the processes are `lost`, since their state is unknown.
-   * Rejects when the wait for a host is aborted.
-   */
+  /** Lists the processes. Those on an unreachable host have the state `lost`. Rejects if the wait is aborted. */
   async list(): Promise<ProcessRow[]> {
     return this.#onParts(async (part) => {
       const host = openPartHost(this.#context, part);
@@ -177,7 +174,9 @@ export class HostSite implements Site {
     return cut;
   }
 
-  /** This machine records the new engine only when all hosts have finished. Until then, the command can be repeated. */
+  /**
+   * Switches the engine on every host, and records it locally only afterwards, so that a failed run can be repeated.
+   */
   async changeEngine(engine: ClusterSpec["engine"]): Promise<void> {
     const { name } = this.#layout.spec;
     await this.#onParts(async (part) => {

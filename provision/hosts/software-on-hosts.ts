@@ -1,6 +1,6 @@
 /**
- * Installs Apache's programs on the hosts of a cluster. This machine gets and packs each program once, and sends it to
- * every host that lacks it. It is stored in storm-lab's home folder there, and removed with the last cluster.
+ * Installs Apache's programs on a cluster's hosts. Each program is downloaded and packed once, and uploaded to
+ * storm-lab's home folder on every host that lacks it. It is removed with the host's last cluster.
  */
 
 import { type PackageSet, packPackageSet } from "../../src/tools/conda/index.ts";

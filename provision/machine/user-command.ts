@@ -165,7 +165,7 @@ async function isOwnScript(fs: FileSystem, file: string): Promise<boolean> {
   return (await readBytesAsText(fs, file)).split("\n")[1] === scriptMark;
 }
 
-/** Each byte becomes one character, so that a file in GBK is written back as it was. A missing file is empty. */
+/** Reads a file as Latin-1, so that GBK content can be written back unchanged. A missing file reads as empty. */
 async function readBytesAsText(fs: FileSystem, file: string): Promise<string> {
   return (await exists(fs, file)) ? Buffer.from(await fs.readFile(file)).toString("latin1") : "";
 }

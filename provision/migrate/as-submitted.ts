@@ -25,7 +25,7 @@ const blobsKey = "topology.blobstore.map";
 
 type RuntimeSettings = Pick<StormBase, "num_workers" | "component_executors" | "owner">;
 
-/** `kept` is the topology's conf in nimbus, and `cluster` is nimbus' own conf. */
+/** Reconstructs the submitted conf from the conf that nimbus stores (`kept`) and nimbus's own conf (`cluster`). */
 export function restoreSubmittedConf(
   kept: Conf,
   cluster: Conf,

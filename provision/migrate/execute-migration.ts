@@ -17,7 +17,7 @@ import { getMigrateText } from "./texts.ts";
 
 type StepRunner = (text: Text, work: () => Promise<unknown>) => Promise<void>;
 
-/** `running` is null if nimbus does not run. `userFile` is written once the new engine runs. */
+/** Runs the migration. `running` is null if nimbus is down. `userFile` is written once the new engine is up. */
 export async function executeMigration(
   migration: Migration,
   running: readonly RunningTopology[] | null,

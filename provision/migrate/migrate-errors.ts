@@ -24,7 +24,6 @@ export const migrateLacksError = defineError({
   exitCode: exitCodes.unsupported,
 });
 
-/** `reasons` holds a reason for each topology. */
 export function cannotRunError(title: string, names: readonly string[], reasons: Text): StormLabError {
   return migrateLacksError({
     what: {

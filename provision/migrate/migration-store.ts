@@ -70,7 +70,7 @@ export class MigrationStore {
     return { name, ...metadata, topology, archive: new Uint8Array(await read(extensions.archive)) };
   }
 
-  /** The file exists only if the topology has a savepoint. It is written after `keepTopology`. */
+  /** Returns the path of a topology's optional savepoint, which is written after `keepTopology`. */
   getSavepointPath(name: string): string {
     return `${this.folder}/topologies/${name}${extensions.savepoint}`;
   }

@@ -66,7 +66,7 @@ export async function keepTopology(
   await kept.keepTopology({ ...saved, stateMove: { engine: to, database: stateDatabase } });
 }
 
-/** After a rebalance, a topology returns to its earlier status. */
+/** Returns the status to resubmit with. A rebalancing topology gets its previous status. */
 export function getSubmitStatus(base: StormBase): "ACTIVE" | "INACTIVE" {
   return (base.status === "REBALANCING" ? base.prev_status : base.status) === "INACTIVE" ? "INACTIVE" : "ACTIVE";
 }

@@ -29,7 +29,7 @@ import { readDeployedEngine } from "./refuse-move.ts";
 export interface AdoptOptions {
   /** The file that `spec` comes from. */
   readonly source: ClusterFile["source"];
-  /** True means that one host that has the cluster is enough. False means that every host must answer. */
+  /** Whether one reachable host with the cluster is enough. Otherwise every host must respond. */
   readonly allowsLostHosts: boolean;
 }
 

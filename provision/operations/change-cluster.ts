@@ -26,7 +26,7 @@ const defaultScheduler = "org.apache.storm.scheduler.DefaultScheduler";
 
 /** Selects a cluster. The optional values override the cluster file, and are validated and saved into it. */
 export interface ClusterRequest {
-  /** Null means the name in the file, or that of the only cluster. */
+  /** The cluster's name. Null selects the name in the file, or else the only existing cluster. */
   readonly name: string | null;
   /**
    * The cluster file. Null selects ./cluster.yaml if no name is given, else the existing cluster's file, else defaults.
@@ -41,7 +41,7 @@ export interface ClusterRequest {
   readonly scheduler?: string | undefined;
   /** Adds the files for Prometheus. It is also started, if it is installed and the cluster can run it. */
   readonly prometheus?: { readonly isInstalled: boolean } | undefined;
-  /** These are added to the services in the file. */
+  /** Services to add to those in the file. */
   readonly services?: readonly Service[];
 }
 

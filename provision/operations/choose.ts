@@ -6,7 +6,7 @@ import type { ClusterLayout, Node } from "../cluster/layout.ts";
 import { toNodeName } from "../cluster/node-part.ts";
 import type { ProcessRow } from "../site/site.ts";
 
-/** `selector`: a node (`node2`), a slot (`node2:6710`), a role (`worker`) or one process's id. */
+/** Returns the processes that match a node (`node2`), a slot (`node2:6710`), a role (`worker`) or a process id. */
 export function matchProcesses(rows: readonly ProcessRow[], selector: string): ProcessRow[] {
   return rows.filter(
     ({ id, node, role }) => [id, node, role, `${role}s`].includes(selector) || id === `worker ${selector}`,

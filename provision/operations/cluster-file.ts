@@ -29,8 +29,8 @@ export async function readEditableFile(provisionContext: ProvisionContext, name:
 }
 
 /**
- * If the file cannot be written, or belongs to another cluster, it is only a template.
- * Changes are then kept in the cluster's folder.
+ * Treats a file that is read-only or belongs to another cluster as a template, and keeps changes in the cluster's
+ * folder.
  */
 export async function resolveClusterFile(
   provisionContext: ProvisionContext,

@@ -30,10 +30,7 @@ export interface UpOptions {
   readonly acceptStateLoss?: boolean | undefined;
   /** True if the caller has killed all topologies, so the check for state loss is skipped. Default: false. */
   readonly isEmpty?: boolean;
-  /**
-   * True means that after a failure, processes and files stay as they are.
-   * Default: the steps are undone where the site can do that.
-   */
+  /** Whether to skip the rollback after a failure. By default, steps are undone if the site supports it. */
   readonly retain?: boolean;
   /** True means that daemons and workers restart with this version of the program, node by node. Default: false. */
   readonly upgrade?: boolean;

@@ -16,9 +16,8 @@ export interface OccupiedHost {
 }
 
 /**
- * Throws SL-CLUSTER-FOREIGN for a host whose cluster has nothing else in common with the file: this machine does
- * not know its password, no other host of the file has it, and the file names none of its other hosts.
- * `answeredCount`: how many hosts of the file have answered.
+ * Throws SL-CLUSTER-FOREIGN if a host's cluster is unrelated to the file: its password is unknown here and on the
+ * file's other hosts, and the file lists none of its peers. `answeredCount` is the number of hosts that responded.
  */
 export function refuseForeignHost(
   spec: ClusterSpec,

@@ -26,7 +26,7 @@ import { fetchSilentServices } from "./services.ts";
 import { listInnerHosts } from "./slot-workers.ts";
 import { queryClusterTransactional } from "./stored-state.ts";
 
-/** `layout` may be one node's part, on that node's machine. The source then has only that machine's processes. */
+/** Opens the source. If `layout` is a single node's part, it covers only this machine's processes. */
 export async function openHealthSource(context: ProvisionContext, layout: ClusterLayout): Promise<HealthSource> {
   const { runtime } = context;
   const site = createSite(context, layout);

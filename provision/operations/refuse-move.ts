@@ -31,7 +31,7 @@ export async function refuseMove(context: ProvisionContext, spec: ClusterSpec): 
     await refuseOlderStorm(context, last ?? (await loadCluster(context, spec.name)).spec, spec);
 }
 
-/** Storm 3 compresses its data with zstd, which Storm 2 does not read. */
+/** Refuses a downgrade from Storm 3, because Storm 2 cannot read its zstd-compressed data. */
 async function refuseOlderStorm(
   { runtime, home }: ProvisionContext,
   before: ClusterSpec,

@@ -15,7 +15,7 @@ import { type ClusterLayout, listUiUrls } from "../cluster/layout.ts";
 import { describeServiceAddress } from "../cluster/service-daemons.ts";
 
 export interface RoleSummary {
-  /** Null means that the role has no problem. */
+  /** The severity of the role's worst problem, or null if it has none. */
   readonly severity: Severity | null;
   readonly text: Text;
 }

@@ -10,7 +10,7 @@ import type { PlanUpOptions, PreparedUp, Site } from "../site/site.ts";
 import { createSite } from "./create-site.ts";
 import { refuseMove } from "./refuse-move.ts";
 
-/** Reads and plans, but changes nothing. `clusterFile`: the text of `spec`. Throws SL-CLUSTER-MOVED. */
+/** Plans `up` without changing anything. `clusterFile` is the source text of `spec`. Throws SL-CLUSTER-MOVED. */
 export async function prepareUp(
   context: ProvisionContext,
   spec: ClusterSpec,

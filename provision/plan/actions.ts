@@ -15,7 +15,7 @@ import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { Loss } from "./loss.ts";
 
 export type Action =
-  /** `isPrivate`: only its owner may enter the folder, even if the command shares its other files. */
+  /** Creates a folder. If `isPrivate`, only its owner can access it. */
   | { readonly kind: "folder"; readonly path: string; readonly isPrivate?: boolean }
   /** Removes other users' permissions from an existing cluster folder. */
   | { readonly kind: "restrict"; readonly path: string }

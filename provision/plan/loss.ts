@@ -12,7 +12,7 @@ import { getService, type Service, serviceTitles } from "../../src/services/inde
 
 export type Loss =
   | { readonly kind: "topology"; readonly topology: string }
-  /** `position`: how far these spouts have read. `memory`: the states that these bolts keep in their workers. */
+  /** The loss of these spouts' read `position`, or of the state that these bolts keep in `memory`. */
   | { readonly kind: "position" | "memory"; readonly topology: string; readonly components: readonly string[] }
   | FileLoss
   | ServiceLoss
@@ -24,7 +24,7 @@ export interface ServiceLoss {
   readonly service: Service;
   /** `left` means that the service is removed from the cluster, but its data stays in its folder. */
   readonly outcome: "deleted" | "left";
-  /** Null means that the service is stopped, or does not answer. */
+  /** The service's contents, or null if it is stopped or does not respond. */
   readonly contents: ServiceContents | null;
   /** The running topologies that use the service, or null if they could not be looked up. */
   readonly usedBy: readonly string[] | null;
@@ -48,7 +48,7 @@ export interface FileLoss {
    * cluster.
    */
   readonly outcome: "deleted" | "left" | "kept";
-  /** Null means that no running topology uses the file. */
+  /** The running topology that uses the file, or null. */
   readonly topology: string | null;
   /** The file's name in ZooKeeper. */
   readonly key: string;

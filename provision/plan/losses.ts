@@ -23,7 +23,7 @@ import { listUsedServices } from "./service-losses.ts";
 export interface StateFacts {
   /** The topologies, excluding killed ones. */
   readonly topologies: readonly TopologyStates[];
-  /** Null means that ZooKeeper does not answer. */
+  /** The SQLite files recorded in ZooKeeper, or null if ZooKeeper does not respond. */
   readonly files: readonly SqliteFileRecord[] | null;
 }
 
@@ -47,7 +47,7 @@ interface KeptComponents {
 export interface ClusterChange {
   readonly plan: Plan;
   readonly before: ClusterLayout;
-  /** Null means that the cluster is removed. A cluster that only stops keeps its layout. */
+  /** The layout after the change, or null if the cluster is removed. A stopped cluster keeps its layout. */
   readonly after: ClusterLayout | null;
 }
 

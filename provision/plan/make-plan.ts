@@ -39,8 +39,8 @@ export interface Observed extends ObservedProcesses {
 
 /**
  * Restarts daemons whose configuration has changed, stops unwanted ones with their workers, and starts missing ones.
- * The plan is empty when nothing has changed. `program`: `other` when the running daemons belong to another version of
- * storm-lab; then all of them are restarted with their workers.
+ * The plan is empty when nothing has changed. If `program` is `other`, the daemons run a different storm-lab version,
+ * and all of them are restarted with their workers.
  */
 export function planUp(
   layout: ClusterLayout,
@@ -179,7 +179,9 @@ export const stopOrder = [
   "zookeeper",
 ] as const;
 
-/** Stops everything. `keepData`: keeps the folder. `isIdle`: nothing of the cluster runs on other machines. */
+/**
+ * Plans to stop all processes and, unless `keepData`, delete the folder. `isIdle` means that no remote process runs.
+ */
 export function planDown(
   name: string,
   folder: string,

@@ -12,7 +12,7 @@ export interface AffectedService extends Pick<ServiceLoss, "service" | "outcome"
   readonly status: "running" | "stopped" | "former";
 }
 
-/** `after`: null means that the cluster is removed. */
+/** Returns the services whose data the plan affects. `after` is null if the cluster is removed. */
 export function findAffectedServices(
   plan: Plan,
   before: ClusterLayout,

@@ -1,6 +1,6 @@
 /**
- * The file that lists the faults on the network between a cluster's nodes. The daemons watch it,
- * and cut or slow their own connections (`src/runtime/faults`), since there is no cable to pull between two processes.
+ * The file that lists the faults on the network between a cluster's nodes. The daemons watch it, and cut or slow their
+ * own connections (`src/runtime/faults`).
  */
 
 import { dirname } from "../../src/platform/base/paths.ts";

@@ -89,7 +89,7 @@ const portBusyError = defineError({
   },
 });
 
-/** This much of a command line is shown. */
+/** The length to which a command line is truncated for display. */
 const commandMax = 60;
 
 /** A daemon with a full disk or a wrong configuration exits within about this time after writing its pid file. */

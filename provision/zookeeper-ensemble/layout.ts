@@ -86,7 +86,7 @@ export function layoutEnsemble(dir: string, count: number, options: EnsembleOpti
   return { dir, tickTimeMs, metricsBase, apacheHome, servers, superDigest: null };
 }
 
-/** Null means that the server serves no metrics. */
+/** Returns the server's metrics port, or null if metrics are disabled. */
 export function getMetricsPort({ metricsBase }: EnsembleLayout, { id }: EnsembleServer): number | null {
   return metricsBase === null ? null : metricsBase + id;
 }

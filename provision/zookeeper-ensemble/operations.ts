@@ -67,7 +67,7 @@ export interface ServerSelection {
   readonly servers: readonly EnsembleServer[];
 }
 
-/** `dir` is absolute. Without an `id`, all servers are selected. Throws SL-ZK-ENSEMBLE-NONE. */
+/** Selects server `id`, or all servers, of the ensemble at the absolute path `dir`. Throws SL-ZK-ENSEMBLE-NONE. */
 export async function selectServers(runtime: Runtime, dir: string, id?: number): Promise<ServerSelection> {
   const layout = await readEnsemble(runtime, dir);
   if (layout === null) throw noEnsembleError(dir);

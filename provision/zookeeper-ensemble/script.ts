@@ -10,8 +10,8 @@ import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import type { EnsembleServer } from "./layout.ts";
 
 /**
- * `program`: the command that starts storm-lab; the variable STORM_LAB replaces it. `apacheHome`: see `EnsembleLayout`.
- * `isKept`: the server belongs to a node that has keep-running.sh.
+ * Returns zkServer.sh. `program` is the storm-lab command, which the variable STORM_LAB overrides. For `apacheHome`,
+ * see `EnsembleLayout`. `isKept` means that the server's node has keep-running.sh.
  */
 export function buildZkServerScript(
   server: EnsembleServer,

@@ -38,7 +38,7 @@ export type LinkAddress =
   | { readonly kind: "tcp"; readonly host: string; readonly port: number }
   | { readonly kind: "ipc"; readonly path: string };
 
-/** Throws `NetError` (`EINVAL`) for any other text. Port 0 asks for a free port. */
+/** Parses a `tcp://` or `ipc://` address, or throws `NetError` (`EINVAL`). Port 0 requests a free port. */
 export function parseAddress(address: string): LinkAddress {
   const tcp = /^tcp:\/\/\[?([^\]]*)\]?:(\d+|\*)$/.exec(address);
   if (tcp !== null) return { kind: "tcp", host: tcp[1]!, port: tcp[2] === "*" ? 0 : Number(tcp[2]) };

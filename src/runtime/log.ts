@@ -39,7 +39,7 @@ export function createLog(options: LogOptions): Log {
   };
 }
 
-/** `2026-01-31 12:00:00.000 INFO  nimbus Assigned topology=wc slots=2`, without a line end. */
+/** Formats a line like `2026-01-31 12:00:00.000 INFO  nimbus Assigned topology=wc slots=2`, without a newline. */
 export function formatPlainLine(line: LogLine): string {
   const time = new Date(line.timeMs).toISOString().replace("T", " ").slice(0, 23);
   let text = `${time} ${line.level.toUpperCase().padEnd(5)} ${line.name} ${line.message.replaceAll("\r\n", "\n")}`;
@@ -47,7 +47,7 @@ export function formatPlainLine(line: LogLine): string {
   return escapeControls(text);
 }
 
-/** One JSON object, `time` (ISO), `level`, `name`, `message` first; without a line end. */
+/** Formats a line as a JSON object that starts with `time` (ISO), `level`, `name` and `message`, without a newline. */
 export function formatJsonLine(line: LogLine): string {
   const { level, name, message } = line;
   const fields: Record<string, unknown> = {};

@@ -30,7 +30,7 @@ export interface Clock {
 }
 
 export interface Timer {
-  /** Idempotent; after it returns the callback never runs. */
+  /** Cancels the timer, so that its callback never runs again. Idempotent. */
   cancel(): void;
 }
 
@@ -140,7 +140,7 @@ export interface Socket {
   resume(): void;
   /** Sends what is buffered, then ends the stream (FIN). */
   end(): void;
-  /** Closes at once; what is buffered is lost. */
+  /** Closes the socket immediately, and discards buffered data. */
   destroy(): void;
 }
 
@@ -305,9 +305,9 @@ export interface Database {
   /** Returns one value for each key, all read at the same moment; undefined where a key has none. */
   get(keys: readonly string[]): Promise<readonly (string | undefined)[]>;
   /**
-   * Makes all changes or none; undefined removes a key. The changes are durable when it resolves;
-   * a Redis needs `appendonly yes` and `appendfsync always` for that. When it rejects with `SL-DATABASE-AWAY`,
-   * the changes may have been made, or may still be made until a later call has resolved.
+   * Applies the changes atomically; undefined removes a key. The changes are durable when it resolves; a Redis needs
+   * `appendonly yes` and `appendfsync always` for that. When it rejects with `SL-DATABASE-AWAY`, the changes may have
+   * been made, or may still be made until a later call has resolved.
    */
   write(changes: ReadonlyMap<string, string | undefined>): Promise<void>;
   /**
@@ -339,7 +339,7 @@ export interface Database {
 
 export interface ScanPage {
   readonly texts: ReadonlyMap<string, string>;
-  /** Null means that this is the last page. */
+  /** The cursor for the next page, or null if this is the last page. */
   readonly cursor: string | null;
 }
 

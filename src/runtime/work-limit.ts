@@ -28,7 +28,7 @@ export function startWorkLimit(
   const sampleMs = Math.min(sampleMsMax, limitMs);
   const running = new RunningClock(clock, sampleMs);
   const startMs = running.monotonicMs();
-  /** A process that has ended keeps its last value. */
+  /** The CPU time of each process. A process that has exited keeps its last value. */
   const cpuMsByPid = new Map<number, number>();
   const sumCpuMs = () => {
     for (const pid of listPids()) {

@@ -23,7 +23,7 @@ export interface ServiceDefinition {
   readonly listenSetting?: string;
   /** The native programs that the service needs. Default: none. */
   readonly programs?: ServicePrograms;
-  /** A file in the server's folder. `zooKeeper`: as in `ServerOptions`. Default: none. */
+  /** The configuration file in the server's folder, if any. For `zooKeeper`, see `ServerOptions`. */
   readonly configFile?: { readonly name: string; format(zooKeeper: string): string };
   loadServer(): Promise<ServerDriver>;
   /** Loads the reader for the `results` command. Without it, `results` shows nothing for this service. */

@@ -4,8 +4,9 @@ import type { TextValues } from "../../../src/platform/i18n/index.ts";
 import type { CauseId, causeTexts } from "../texts/cause-texts.ts";
 
 /**
- * `fails`: Apache's program does not start. `no-clients`: it runs, but opens no port for clients. `depends`: the file
- * alone does not tell whether it starts. `mistake`: it starts, but probably does not do what the user meant.
+ * A problem's effect. `fails`: Apache's program does not start. `no-clients`: it runs, but opens no port for clients.
+ * `depends`: the file alone does not tell whether it starts. `mistake`: it starts, but probably does not do what the
+ * user meant.
  */
 export type Effect = "fails" | "no-clients" | "depends" | "mistake";
 

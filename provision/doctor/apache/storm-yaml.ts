@@ -14,7 +14,7 @@ import { stormValueRules } from "./storm-value-rules.ts";
 
 export interface JudgedStormYaml {
   readonly causes: readonly Cause[];
-  /** Null means that Storm cannot start with the file. */
+  /** The parsed settings, or null if Storm cannot start with the file. */
   readonly values: Readonly<Record<string, unknown>> | null;
 }
 
@@ -46,7 +46,7 @@ export function hasStormKeys(text: string): boolean {
   );
 }
 
-/** A parser often stops one line after the mistake. So this looks for the usual mistakes up to that line. */
+/** Explains a syntax error. It also checks earlier lines, because the parser often stops one line after the mistake. */
 function explainSyntax(lines: readonly string[], fault: SnakeYaml["fault"]): Cause {
   if (fault?.isTab) return createCause("fails", "tab", fault.line);
   const filled = lines.map((text, index) => ({ text, line: index + 1 })).filter(({ text }) => /[^\s-]/.test(text));

@@ -19,7 +19,7 @@ import { findBadGroup, isGroupKey, isLong, isPort, parseServerLine, type ServerL
 
 export interface JudgedZooCfg {
   readonly causes: readonly Cause[];
-  /** Null means that ZooKeeper cannot read the file, or it is a template. */
+  /** The parsed settings, or null if ZooKeeper cannot read the file or it is a template. */
   readonly settings: (ServerSettings & { readonly isEnsemble: boolean; readonly trustsEmptySnapshot: boolean }) | null;
 }
 

@@ -16,7 +16,7 @@ export function isPort(text: string): boolean {
   return isLong(text) && Number(text) >= 0 && Number(text) <= 65_535;
 }
 
-/** Java's `split` drops empty parts at the end. */
+/** Splits like Java's `split`, which drops trailing empty parts. */
 function split(text: string, separator: string): string[] {
   const parts = text.split(separator);
   while (text !== "" && parts.at(-1) === "") parts.pop();

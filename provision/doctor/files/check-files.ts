@@ -34,7 +34,7 @@ export interface CheckedFiles {
   readonly verdicts: readonly FileVerdict[];
 }
 
-/** `paths` are absolute paths of files and folders. Throws SL-DOCTOR-NO-FILE. */
+/** Checks the files and folders at the absolute `paths`. Throws SL-DOCTOR-NO-FILE. */
 export async function checkFiles(runtime: Runtime, machine: Machine, paths: readonly string[]): Promise<CheckedFiles> {
   const { zooConfigs, missingZooConfigs, stormYamls } = await findFiles(runtime, paths);
   const attempts = new Attempts(runtime);

@@ -16,7 +16,7 @@ const depthMax = 5;
 /** Limits the search in a large tree such as a home folder. The user must then specify a smaller folder. */
 const entriesMax = 20_000;
 
-/** `paths` are absolute. Throws SL-DOCTOR-NO-FILE. */
+/** Searches the absolute `paths` for configuration files. Throws SL-DOCTOR-NO-FILE. */
 export async function findFiles(runtime: Runtime, paths: readonly string[]): Promise<NamedFiles> {
   const search = new Search(runtime);
   for (const path of paths) await search.addPath(path);
@@ -95,7 +95,7 @@ function isZooName(name: string): boolean {
   return /^zoo(keeper)?[-_.]?\d*\.(cfg|properties)$/.test(name);
 }
 
-/** The storm.yaml that comes with Storm has only comments. */
+/** Recognizes the storm.yaml that ships with Storm, which contains only comments. */
 function isCommentedStormYaml(name: string, text: string): boolean {
   return /\.ya?ml$/.test(name) && !/^\s*[^#\s]/m.test(text) && hasStormKeys(text.replace(/^#+ */gm, ""));
 }

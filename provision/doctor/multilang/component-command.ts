@@ -25,8 +25,9 @@ const programs: Readonly<Record<string, string>> = {
 };
 
 /**
- * `file` is a script, which runs in its folder, or a folder in which `program` runs. `program` is the program with its
- * arguments. Without it, the file's extension or first line decides. Throws SL-DOCTOR-NO-PROGRAM and SL-FILE-MISSING.
+ * Resolves a component's command. `file` is a script, which runs in its folder, or a folder in which `program` runs.
+ * `program` is the program with its arguments. Without it, the file's extension or first line decides. Throws
+ * SL-DOCTOR-NO-PROGRAM and SL-FILE-MISSING.
  */
 export async function resolveCommand(
   { fs }: Runtime,

@@ -6,7 +6,7 @@ const locationLine = /", line \d+|:\d+(?::\d+)?\)?$|:\d+:in /;
 /** Matches the version line that Node prints after a crash. */
 const versionLine = /^Node\.js v/;
 
-/** Null means that the text has no error. */
+/** Returns the error and its location, or null if the text contains no error. */
 export function findError(text: string): { readonly message: string; readonly location: string | null } | null {
   const lines = text.split("\n").filter((line) => line.trim() !== "" && !versionLine.test(line));
   const message = lines.findLast((line) => errorLine.test(line)) ?? lines.at(-1);

@@ -1,6 +1,6 @@
 /**
- * The doctor's slower checks of Storm's daemons, which the shared diagnosis lacks: the data and the clock of ZooKeeper,
- * the name of nimbus, and each port of DRPC. This code is pure.
+ * Slower checks that go beyond the shared diagnosis: ZooKeeper's data and clock, the host name that nimbus advertises,
+ * and each DRPC port. This code is pure.
  */
 import { quoteTypedArg } from "../../../src/platform/base/index.ts";
 import { error, type Finding, warning } from "../finding.ts";

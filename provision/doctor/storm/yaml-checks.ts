@@ -17,7 +17,7 @@ export function checkYamls(yamls: readonly YamlFacts[]): Finding[] {
   ];
 }
 
-/** If many files have the same problem, it is reported once. */
+/** Checks the files' values. A problem shared by several files is reported once. */
 function checkValues(yamls: readonly YamlFacts[]): Finding[] {
   const found = new Map<string, Finding>();
   for (const { file, misspelt, callSecs, messageSecs } of yamls) {

@@ -28,7 +28,7 @@ export interface YamlFacts {
     /** True means that the file does not have the key. */
     readonly isDefault?: boolean;
   }[];
-  /** The id of the supervisor whose folder the file names. Null means that no supervisor has run there. */
+  /** The supervisor id stored in the configured local folder, or null if no supervisor has used that folder. */
   readonly supervisorId: string | null;
   readonly callSecs: number;
   readonly messageSecs: number;
@@ -36,7 +36,7 @@ export interface YamlFacts {
 
 export interface LoadedYaml {
   readonly facts: YamlFacts;
-  /** Null means that the file cannot be used. */
+  /** The parsed configuration, or null if the file is invalid. */
   readonly conf: StormConf | null;
 }
 
@@ -49,7 +49,7 @@ const sharedKeys = [
 ];
 const hostKeys = ["storm.local.hostname", "nimbus.seeds", "storm.zookeeper.servers", "drpc.servers"];
 
-/** `engine` says whose daemons read the file. The default is storm-lab. */
+/** Reads a storm.yaml as the daemons of `engine` would. The default engine is storm-lab. */
 export async function readYaml(
   runtime: Runtime,
   machine: Machine,
@@ -65,7 +65,7 @@ export async function readYaml(
   }
 }
 
-/** `values` must have the types of their keys. */
+/** Collects the facts for `values`, which must already have passed type validation. */
 export async function gatherYamlFacts(
   runtime: Runtime,
   machine: Machine,

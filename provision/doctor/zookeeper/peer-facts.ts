@@ -8,7 +8,7 @@ export interface PeerFacts {
   readonly host: string;
   readonly electionPort: number;
   readonly configFile: string;
-  /** Null means that the name does not resolve. */
+  /** The peer's address, or null if its name does not resolve. */
   readonly address: string | null;
   /** Why the election port is unreachable, or null if it is reachable. */
   readonly problem: string | null;

@@ -26,7 +26,7 @@ function checkConfig({ configFile, problem }: ServerFacts): Finding[] {
   return [error("SL-DOCTOR-ZOO-SAMPLE", { file: configFile }, sample, formatCopyCommand(sample, configFile), copy)];
 }
 
-/** In an ensemble, each server needs a number of its own in myid, and a line `server.N` with this number. */
+/** Checks that each ensemble member has a unique id in myid, and a matching `server.N` line. */
 function checkNumbers(servers: readonly ConfiguredServer[]): Finding[] {
   const members = servers.filter(({ config }) => config.servers.length > 1);
   const owners = new Map<string, ConfiguredServer>();

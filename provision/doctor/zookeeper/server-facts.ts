@@ -11,7 +11,7 @@ import { type ErrorText, toErrorText } from "../finding.ts";
 
 export interface ServerFacts {
   readonly configFile: string;
-  /** Null means that the file cannot be used, and `problem` says why. */
+  /** The parsed configuration, or null if the file is invalid, in which case `problem` gives the reason. */
   readonly config: ConfigFacts | null;
   readonly problem: ConfigProblem | null;
   /** The server id inferred from the configuration's location, or null if none can be inferred. */

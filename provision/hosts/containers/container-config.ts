@@ -23,9 +23,9 @@ export interface ContainerLimits {
 
 /** The programs that a copied image takes from this machine, in addition to the standard tools. */
 export interface CopiedPrograms {
-  /** Absent means no Java. */
+  /** The Java installation to copy, if any. */
   readonly javaHome?: string | undefined;
-  /** Absent means that a container with any Java will do. */
+  /** The required Java version. If absent, any version is accepted. */
   readonly javaVersion?: number | undefined;
   /** The paths of programs such as `redis-server`, by their names. Only node1 needs them. */
   readonly servers: ReadonlyMap<string, string>;
@@ -37,7 +37,7 @@ export interface DesiredContainer {
   /** STORM_LAB_HOME in the container. A volume stores this folder. */
   readonly home: string;
   readonly limits: ContainerLimits;
-  /** Absent means that the image needs no programs of this machine. */
+  /** The local programs to copy into the image, if any. */
   readonly copied?: CopiedPrograms | undefined;
   /** The user's image. Absent means that storm-lab makes one. */
   readonly userImage?: ImageFacts | undefined;

@@ -94,7 +94,7 @@ function listPublishedPorts(layout: ClusterLayout, within: ClusterLayout, name: 
   );
 }
 
-/** The nodes get this machine's Java if it can run Java topologies. */
+/** Finds the local programs for a copied image. Java is included if it can run Java topologies. */
 async function findProgramsToCopy(runtime: Runtime, { spec, software }: ClusterLayout): Promise<CopiedPrograms> {
   const { java, javaNeeded = javaMin } = await readLocalJavaFacts(runtime, software);
   const servers = await findServerPrograms(runtime, listManagedServices(spec.services));

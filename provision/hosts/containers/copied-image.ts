@@ -89,7 +89,7 @@ async function findLibraries(runtime: Runtime, tools: readonly string[], loaded:
   return [...new Set([...paths, ...there.flat()])].sort();
 }
 
-/** `ldd` prints `name => path (address)`, or only the path. A library of the kernel has no path. */
+/** Parses `ldd` lines of the form `name => path (address)` or `path`. The kernel's vDSO has no path. */
 export function parseLddOutput(lines: readonly string[]): { paths: string[]; missing: string[] } {
   const found = lines.flatMap((line) => /^\s+(?:\S+ => )?(\/\S+) \(0x/.exec(line)?.[1] ?? []);
   const missing = lines.flatMap((line) => /^\s+(\S+) => not found/.exec(line)?.[1] ?? []);

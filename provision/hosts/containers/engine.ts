@@ -141,7 +141,7 @@ export class Engine {
     return Components.some(({ Name }) => Name.startsWith("Podman")) ? "podman" : "docker";
   }
 
-  /** Null means that the engine has no such image. */
+  /** Returns the image's details, or null if it does not exist. */
   async inspectImage(name: string): Promise<ImageFacts | null> {
     const facts = await this.#request(this.#docker.getImage(name).inspect(), [404]);
     if (facts === undefined) return null;
@@ -244,7 +244,7 @@ export class Engine {
     return (Volumes ?? []).map(({ Name }) => Name);
   }
 
-  /** Does nothing when there is a volume with that name. */
+  /** Creates a volume unless it already exists. */
   async createVolume(name: string, labels: Labels): Promise<void> {
     await ignoreNameConflict(this.#docker.createVolume({ Name: name, Labels: labels }));
   }

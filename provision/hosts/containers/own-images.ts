@@ -9,7 +9,7 @@ export interface ImageSource {
   readonly runtime: Runtime;
   /** STORM_LAB_HOME of this machine, which has the downloaded packages. */
   readonly labHome: string;
-  /** Present means that the image is made from this machine's files. Default: from the pinned packages. */
+  /** If set, the image is built from these local programs instead of from the pinned packages. */
   readonly copied?: CopiedPrograms | undefined;
 }
 

@@ -199,7 +199,7 @@ export async function openChannel<T>(
     );
     const answered = await connection.hold(answer.promise);
     if ("value" in answered) return answered.value;
-    // Only a refused channel has a reason.
+    // Retry only if the server refused the channel, which the `reason` property indicates.
     if (attempt === startsMax || !("reason" in answered.refusal)) throw answered.refusal;
     await pause(runtime.timers, connectIntervalMs, connection.over);
   }

@@ -32,7 +32,7 @@ export async function connectFrom(runtime: Runtime, connection: Connection, opti
 }
 
 class ForwardedSocket implements Socket {
-  /** Only the host knows the local address. */
+  /** Empty, because the connection's source address is known only on the remote host. */
   readonly localAddress = "";
   readonly localPort = 0;
   readonly remoteAddress: string;

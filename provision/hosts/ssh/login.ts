@@ -11,7 +11,7 @@ export interface Secret {
   readonly kind: "password" | "passphrase";
   /** `user@host` for a password, the key's file for a passphrase. */
   readonly of: string;
-  /** Counted from 1. A higher number means that the last answer was wrong. */
+  /** The attempt's number, starting at 1. A higher number means that the previous secret was wrong. */
   readonly attempt: number;
 }
 

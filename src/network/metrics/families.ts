@@ -33,7 +33,7 @@ export function histogram(name: string, help: string, each: Iterable<readonly [L
   return { name, help, type: "histogram", series };
 }
 
-/** A summary has only the count and the sum. */
+/** Creates a summary with a count and a sum, but no quantiles. */
 export function summary(name: string, help: string, of: Pick<Distribution, "sum" | "count">): MetricFamily {
   const value = { buckets: [], sum: of.sum, count: of.count };
   return { name, help, type: "summary", series: [{ labels: {}, value }] };

@@ -14,7 +14,7 @@ interface ErrorDefinition extends Pick<ErrorParts, "exitCode" | "retriable"> {
   readonly meaning: Text;
   /** The usual cause. Default: the meaning. */
   readonly why?: Text;
-  /** What to try. */
+  /** The suggested fix. */
   readonly hint: Text | Hint;
 }
 

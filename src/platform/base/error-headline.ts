@@ -1,4 +1,4 @@
-/** An error of a component is often long; this finds the one line that says what went wrong. */
+/** Extracts a one-line summary from a component's error. */
 
 /** Matches an error as storm-lab prints it. */
 const ownLine = /^\s*✗ (SL-[A-Z-]+ .+)$/m;

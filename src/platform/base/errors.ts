@@ -64,7 +64,7 @@ export class StormLabError extends Error {
   readonly code: ErrorCode;
   /** The usual cause, in English. */
   readonly why: string;
-  /** What to try, in English. */
+  /** The suggested fix, in English. */
   readonly hint: string;
   /** The exit code of a command that ends with this error. Default: 1. */
   readonly exitCode: ExitCode;

@@ -1,2 +1,2 @@
-/** A method of user code may return its result at once or a promise of it. */
+/** Helpers for user code that may return either a value or a promise. */
 export type MaybeAsync<T = void> = T | Promise<T>;

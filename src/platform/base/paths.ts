@@ -17,9 +17,7 @@ export function join(...parts: string[]): string {
   return toSlashes(path.join(...parts));
 }
 
-/**
- * A path that begins with one slash gets no drive on Windows: it may be a path on a host, or in the simulated world.
- */
+/** Like `path.resolve`, but adds no Windows drive to a path starting with `/`, which may be remote or simulated. */
 export function resolve(...parts: string[]): string {
   const hasNoDrive = /^\/(?!\/)/.test(parts.findLast((part) => path.isAbsolute(part)) ?? "");
   return hasNoDrive ? path.posix.resolve(...parts.map(toSlashes)) : toSlashes(path.resolve(...parts));

@@ -125,8 +125,8 @@ function toContent(
 }
 
 /**
- * Every file belongs to the superuser and has the date 0, so that the bytes depend only on its content.
- * Throws RangeError when the path or a link's target does not fit into a header.
+ * Encodes a header with owner root and time 0, so that archives are reproducible. Throws RangeError when the path or a
+ * link's target does not fit into a header.
  */
 function encodeHeader({ path, mode, content }: TarEntry): Uint8Array {
   const block = Buffer.alloc(blockBytes);

@@ -181,7 +181,7 @@ export function skipZipHeader(bytes: Buffer, at: number): Buffer {
   return bytes.subarray(at + records.local.bytes + bytes.readUInt16LE(at + 26) + bytes.readUInt16LE(at + 28));
 }
 
-/** `deflated`: the content after DEFLATE. Without it the file is stored as it is. */
+/** Prepares a file for an archive. It is stored uncompressed unless its `deflated` form is given. */
 export function packFile(content: Uint8Array, deflated?: Uint8Array): PackedFile {
   return {
     method: deflated === undefined ? methods.stored : methods.deflated,
@@ -223,7 +223,7 @@ export function encodeZip(files: ReadonlyMap<string, PackedFile>): Buffer<ArrayB
   return Buffer.concat([...parts, ...directory, encodeEnd(files.size, offset, directoryBytes)]);
 }
 
-/** An archive with very many files has the Zip64 records before its end. */
+/** Encodes the end of the central directory, with Zip64 records if there are too many files. */
 function encodeEnd(count: number, offset: number, directoryBytes: number): Buffer {
   const end = createRecord("end");
   for (const at of [8, 10]) end.writeUInt16LE(Math.min(count, uint16Max), at);

@@ -3,7 +3,7 @@ import { displayWidth } from "./width.ts";
 
 export type Row = readonly string[];
 
-/** The first column is left-aligned, and the others are right-aligned. */
+/** Formats a table with the first column left-aligned and the others right-aligned. */
 export function formatTable(rows: readonly Row[]): string[] {
   const widths = measureColumns(rows);
   return rows.map((row) =>
@@ -13,7 +13,7 @@ export function formatTable(rows: readonly Row[]): string[] {
   );
 }
 
-/** All columns are left-aligned. */
+/** Formats a table with all columns left-aligned. */
 export function formatLeftTable(rows: readonly Row[]): string[] {
   const widths = measureColumns(rows);
   return rows.map((row) =>

@@ -34,8 +34,7 @@ export const schedulerFailureText = {
 } as const;
 
 /**
- * The English text is that of Storm's UI, such as `1d 2h 0m 4s`.
- * It begins with the first part that is not 0, and is empty for 0.
+ * Formats an uptime like Storm's UI, such as `1d 2h 0m 4s`. Leading zero units are omitted, so 0 gives an empty text.
  */
 export function describeUptime(seconds: number): Text {
   const en: string[] = [];

@@ -101,9 +101,7 @@ function createRefusal(
   });
 }
 
-/**
- * A Redis has executed a transaction, but refused some of its commands. `causes` holds their errors by their indexes.
- */
+/** The error for a Redis transaction in which some commands failed. `causes` maps their indexes to their errors. */
 export function databasePartlyRefusedError(shown: string, causes: ReadonlyMap<number, unknown>): StormLabError {
   const refusals = new Map([...causes].map(([index, cause]) => [index, databaseRefusedError(shown, cause)]));
   return Object.assign(databaseRefusedError(shown, causes.values().next().value), { refusals });

@@ -28,7 +28,7 @@ export interface NetworkFault {
   readonly delayMs: number;
 }
 
-/** What happens to bytes between two nodes. */
+/** The network faults in effect between two nodes. */
 export interface GateState {
   /** True means that bytes wait until the fault is over. */
   readonly cut: boolean;

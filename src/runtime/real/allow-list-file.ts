@@ -53,7 +53,7 @@ async function resolveName(name: string): Promise<readonly string[]> {
   return (await lookup(name, { all: true })).map(({ address }) => address);
 }
 
-/** The third column is the gateway, in hexadecimal with the lowest byte first; zeros mean none. Source: proc_net(5). */
+/** Reads the gateways from column 3 of the routing table: little-endian hex, or zero for none. Source: proc_net(5). */
 function listGateways(): string[] {
   const rows = readFileSync("/proc/net/route", "utf8").matchAll(/^\S+\s+0{8}\s+(?!0{8})([\dA-F]{8})\s/gm);
   return [...rows].map(([, hex = ""]) => Buffer.from(hex, "hex").reverse().join("."));

@@ -1,4 +1,4 @@
-/** This is the one place that reads the process's environment for the Runtime. */
+/** Reads the environment variables that configure the Runtime. */
 
 import { isSecretName, isWindows } from "../../platform/base/index.ts";
 import { toSlashes } from "../../platform/base/paths.ts";

@@ -199,7 +199,7 @@ export function getNetErrorCode({ code, syscall }: Error & { code?: unknown; sys
   return typeof code === "string" ? code : "EIO";
 }
 
-/** When several addresses were tried, the first failure is the one to report. */
+/** Converts a Node error. If several addresses were tried, it reports the first failure. */
 function toNetError(error: Error): NetError {
   const first = error instanceof AggregateError && error.errors[0] instanceof Error ? error.errors[0] : error;
   const code = getNetErrorCode(first);

@@ -47,9 +47,9 @@ export interface RealRuntimeOptions {
    * Default: `STORM_LAB_ALLOW_LIST`, or else everybody may.
    */
   readonly allowList?: string | undefined;
-  /** Default: standard error, plain text, or JSON with `STORM_LAB_LOG_FORMAT=json`. */
+  /** The log destination. Default: stderr, as plain text or, with `STORM_LAB_LOG_FORMAT=json`, as JSON. */
   readonly sink?: LogSink;
-  /** Default: `STORM_LAB_LOG_LEVEL`, or `info`. */
+  /** The minimum log level. Default: `STORM_LAB_LOG_LEVEL`, or `info`. */
   readonly level?: LogLevel;
 }
 

@@ -152,7 +152,7 @@ function callBack(files: RedirectedFiles, own: readonly Use[], real: Call, args:
   });
 }
 
-/** Returns the arguments for the real call. `admit` says whether it may be made, and `keep` takes its result. */
+/** Returns the redirected arguments, `admit` to check whether the call is allowed, and `keep` to record its result. */
 function planCall(files: RedirectedFiles, own: readonly Use[], given: readonly unknown[]) {
   const { overlay, listener, opened } = files;
   const args = [...given];

@@ -26,7 +26,7 @@ export function parseTcpTable(text: string): TcpTableRow[] {
   }));
 }
 
-/** The kernel prints each four bytes of an address as one number. */
+/** Decodes an address, which the kernel prints as 32-bit words in host byte order. */
 function decodeAddress(hex: string): string {
   const bytes = Buffer.from(hex, "hex").swap32();
   if (bytes.length === 4) return bytes.join(".");

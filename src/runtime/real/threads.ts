@@ -19,9 +19,8 @@ import { createPulse, watchThread } from "./watchdogs.ts";
 const inlinedBytes = 3000;
 
 /**
- * When V8 once finds most objects of an allocation site alive, it allocates the later ones in the old generation.
- * A batch or a full queue looks like that, but its tuples die young.
- * With this pretenuring, Trident's word count on two workers had 0.6 of its speed.
+ * Disables pretenuring. Batches and full queues make short-lived tuples look long-lived, so V8 would allocate them in
+ * the old generation. That slowed Trident's word count on two workers to 60%.
  */
 const noPretenuringFlag = "--no-allocation-site-pretenuring";
 

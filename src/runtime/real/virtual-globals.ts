@@ -172,7 +172,7 @@ function override(
   return replacement;
 }
 
-/** Node waits at least a millisecond. */
+/** Normalizes a delay to at least one millisecond, as Node does. */
 function toDelayMs(delayMs: unknown): number {
   return Math.max(1, Number(delayMs) || 0);
 }

@@ -16,7 +16,7 @@ interface Change {
   /** The overwritten bytes, up to the old file size. */
   readonly before: Uint8Array;
   readonly sizeBefore: number;
-  /** What was written; `null` for a truncation to `position`. */
+  /** The written bytes, or null for a truncation to `position`. */
   readonly after: Uint8Array | null;
 }
 
@@ -71,7 +71,7 @@ export class DiskFile {
     this.#apply(change, 0);
   }
 
-  /** Everything up to this change is on stable storage. */
+  /** Marks the first `changes` changes as being on stable storage. */
   markSynced(changes: number): void {
     const first = this.#unsynced.findIndex((change) => change.number > changes);
     this.#unsynced = first < 0 ? [] : this.#unsynced.slice(first);
@@ -95,7 +95,7 @@ export class DiskFile {
     if (torn?.after != null) this.#apply(torn, random.below(torn.after.length + 1));
   }
 
-  /** The file has its last size, but only some sectors were written, in any order. */
+  /** Simulates a torn write: the file has its final size, but only a random subset of the sectors was written. */
   #keepSectors(changes: readonly Change[], random: SeededRandom): void {
     for (const change of changes) {
       if (change.after === null) {

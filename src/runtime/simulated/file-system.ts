@@ -11,7 +11,7 @@ import type { EndKind, OwnedResource, SimulatedProcess } from "./process.ts";
 import type { Range } from "./profile.ts";
 import { hashBytes, traced } from "./trace.ts";
 
-/** How much of a write a dying process still gets done: 0 … 1. */
+/** The fraction of a write, from 0 to 1, that completes before the process dies. */
 type WriteFraction = number;
 
 export class SimulatedFileSystem implements FileSystem {

@@ -21,7 +21,7 @@ export type Program = (
   env: Readonly<Record<string, string>>,
 ) => Promise<number>;
 
-/** What is needed to start a process. `program` is absent when a test drives the process by hand. */
+/** The parameters for starting a process. `program` is absent when a test drives the process by hand. */
 export interface ProcessPlan {
   readonly name: string;
   readonly host: SimulatedHost;
@@ -41,7 +41,7 @@ export interface ProcessPlan {
 
 export type StartProcess = (plan: ProcessPlan) => SimulatedProcess;
 
-/** What happens when no code of a process catches an error. */
+/** How an uncaught error in a simulated process is handled. */
 export type UncaughtPolicy = "fail the run" | "end the process";
 
 export interface KernelOptions {

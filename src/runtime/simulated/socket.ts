@@ -296,8 +296,8 @@ export class SimulatedSocket implements Socket, OwnedResource {
   }
 
   /**
-   * The kernel closes the connection. The peer sees a reset, or the end of the stream and then a reset
-   * to whatever it sends.
+   * Closes the connection at the kernel level. The peer sees a reset, or the end of the stream and then a reset to
+   * whatever it sends.
    */
   #disconnect(reset: boolean): void {
     if (reset) this.#sendReset();

@@ -1,6 +1,5 @@
 /**
- * The trace records what happened: as a rolling hash, in which two runs of one seed must agree,
- * and as lines to read when asked for.
+ * Records events as a rolling hash, which must match between runs of the same seed, and optionally as readable lines.
  */
 
 import { foldNumber } from "../random.ts";

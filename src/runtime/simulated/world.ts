@@ -88,7 +88,7 @@ export class SimulatedWorld {
     return [...this.#kernel.processes.values()];
   }
 
-  /** `Processes.spawn` and `start` find the program by this name. */
+  /** Registers a program under the name by which `Processes.spawn` and `start` find it. */
   registerProgram(name: string, program: Program): void {
     this.#kernel.programs.set(name, program);
   }
@@ -168,7 +168,7 @@ export class SimulatedWorld {
     this.host(name).up = true;
   }
 
-  /** Power off and on: the host is back at once, with nothing running. */
+  /** Power-cycles a host instantly, leaving no process running. */
   crashHost(name: string): void {
     this.powerOff(name);
     this.powerOn(name);

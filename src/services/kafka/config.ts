@@ -4,7 +4,7 @@ import { kafkaPort } from "./port.ts";
 
 export const kafkaConfigName = "server.properties";
 
-/** `zooKeeper`: the servers, as `host:port,host:port`. */
+/** Returns the broker's configuration. `zooKeeper` has the form `host:port,host:port`. */
 export function formatKafkaConfig(zooKeeper: string): string {
   return `# storm-lab wrote this file.
 broker.id=0

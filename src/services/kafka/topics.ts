@@ -12,7 +12,7 @@ const leaderTimeoutMs = 20_000;
 const readyTimeoutMs = 5000;
 const pollMs = 50;
 
-/** Source: Topic.validate of Kafka. */
+/** Returns true for a valid topic name. Source: Topic.validate of Kafka. */
 export function isTopicName(name: string): boolean {
   return /^(?!\.\.?$)[\w.-]{1,249}$/.test(name);
 }
@@ -65,7 +65,7 @@ async function withAdmin<T>(runtime: Runtime, endpoint: Endpoint, use: (admin: K
   }
 }
 
-/** Source: Topic.hasCollision of Kafka. */
+/** The error for names that differ only in dots and underscores. Source: Topic.hasCollision of Kafka. */
 function collisionError(topic: string, other: string): StormLabError {
   return commandValueError({
     what: {

@@ -24,8 +24,8 @@ export function isMysqlRefusal(error: unknown): boolean {
 }
 
 /**
- * Each call of the returned function has a connection of its own; the default user is root. Cells keep the server's
- * text. The statements must limit their rows themselves. The function throws SL-SERVICE-QUERY.
+ * Creates a query function that opens a connection per call, as root by default, and returns cells as text. Statements
+ * must limit their own rows. The function throws SL-SERVICE-QUERY.
  */
 export function createMysqlQuery({ timers }: Pick<Runtime, "timers">, endpoint: Endpoint): MysqlQuery {
   const { host, port, user = "root", password = "" } = endpoint;

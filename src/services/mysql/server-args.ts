@@ -53,7 +53,7 @@ function listPinnedMysqlArgs(home: string): string[] {
     ...["--performance-schema=OFF", "--show-compatibility-56=ON"],
     // Informational messages would push the cause of a failure out of the last lines of the log.
     "--log-error-verbosity=2",
-    // These are as in MariaDB, so that a statement works on both servers.
+    // Match MariaDB's settings, so that the same statements work on both servers.
     ...["--max-allowed-packet=16M", `--sql-mode=${sqlMode}`],
   ];
 }

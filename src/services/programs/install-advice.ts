@@ -42,7 +42,7 @@ export async function describeInstall(runtime: Runtime, servers: readonly Servic
   };
 }
 
-/** Explains how to install without root. conda-forge is no option on Windows, where it lacks these servers. */
+/** Explains how to install without root. conda-forge does not have these servers for Windows. */
 async function describeUserInstall(
   runtime: Runtime,
   { packages, packageSet, downloadPage }: ServicePrograms,

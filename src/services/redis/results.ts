@@ -21,7 +21,7 @@ export const readRedisResults: ReadResults = (runtime, endpoint, query) =>
     return { tables: all.flatMap(({ tables }) => tables), isTruncated: all.some(({ isTruncated }) => isTruncated) };
   });
 
-/** The collections that the topology names come first, and do not wait for the scan of all keys. */
+/** Reads one database. Collections that the topology refers to are read first, without waiting for the key scan. */
 async function readDatabase(redis: Database, selection: Selection): Promise<ServiceResults> {
   const { database, keys, scans, stateKeyPattern, limits } = selection;
   const run = selectDatabase(redis, database);

@@ -36,7 +36,7 @@ export class Scans {
     this.#runtime = runtime;
   }
 
-  /** Undefined means that all scans are complete. */
+  /** The progress of the running scans, or undefined if all are complete. */
   get progress(): ScanProgress | undefined {
     const running = [...this.#slots.values()].filter((slot) => slot.running !== undefined);
     const starts = running.flatMap(({ complete }) => complete?.startMs ?? []).sort((a, b) => a - b);

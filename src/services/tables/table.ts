@@ -18,7 +18,7 @@ export interface StoredTable {
   /** `table` for MySQL, or else the Redis type. A HyperLogLog or a stream has one row with its count. */
   readonly type: "table" | "string" | "hash" | "list" | "set" | "zset" | "hyperloglog" | "stream";
   readonly columns: readonly StoredColumn[];
-  /** Null is SQL's NULL. */
+  /** The rows, in which null represents SQL's NULL. */
   readonly rows: readonly (readonly (string | null)[])[];
   /** Whether any rows were omitted, or any cell was shortened. */
   readonly isTruncated: boolean;

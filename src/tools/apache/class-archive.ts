@@ -18,7 +18,7 @@ export interface ClassArchiveOptions {
   readonly javaHome: string;
   /** The archive's path prefix, to which a digest of the Java installation and the class path is appended. */
   readonly prefix: string;
-  /** The start of the JVM's class path. The archive has classes only from there, and from Java itself. */
+  /** The prefix of the JVM's class path whose classes are archived, in addition to Java's own. */
   readonly classPath: readonly string[];
   /** A class list is used only if it includes this class. Default: Storm's class for a running executor. */
   readonly requiredClass?: string | undefined;

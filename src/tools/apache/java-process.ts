@@ -133,7 +133,7 @@ export function formatLoggingFile(file: string): string {
   return systemFeatures.hasDrives ? pathToFileURL(file).href : file;
 }
 
-/** Storm 3 keeps the jars that daemons and workers share in `lib-common`. Java skips a folder that is missing. */
+/** Returns Storm's class path entries, including Storm 3's `lib-common`, which Java skips if it is missing. */
 export function listStormJars(home: string, library: JarProcessOptions["library"]): string[] {
   return ["", "/lib-common", `/${library}`, "/extlib"].map((folder) => `${home}${folder}/*`);
 }

@@ -13,7 +13,7 @@ import { type Artifact, type ArtifactName, buildPom, type Poms } from "./pom.ts"
 import { type ApacheProgram, type ApacheSoftware, formatSoftwareTitle } from "./software.ts";
 import { formatXml } from "./xml.ts";
 
-/** For `without`: leaves out all dependencies. */
+/** A value for `without` that excludes all transitive dependencies. */
 export const allThatItNeeds: readonly ArtifactName[] = [{ group: "*", artifact: "*" }];
 
 /** Returns the artifacts that a program's daemons need. Their own dependencies come with them. */

@@ -13,7 +13,7 @@ const hint = suggest(
   "storm-lab docs install",
 );
 
-/** The folder has the layout of the channel, so it can serve as a mirror. */
+/** Returns the download cache, which has the channel's layout so that it can serve as a mirror. */
 export function getDownloadsFolder(labHome: string): string {
   return `${labHome}/downloads`;
 }

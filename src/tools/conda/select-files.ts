@@ -40,7 +40,7 @@ const unusedInImage = [
   /^share\/terminfo\/.\/(?!ansi$|dumb|linux|screen|tmux|vt[12]\d0$|xterm)/,
 ];
 
-/** The C library goes to /lib64, and all else below /usr. */
+/** Places the C library in /lib64, and everything else under /usr. */
 function selectImageFile(path: string): string | null {
   if (path.endsWith("/sysroot/usr/bin/getent")) return "usr/bin/getent";
   if (/^\w+-conda[^/]*\//.test(path)) return glibcFile.exec(path)?.[1] ?? null;

@@ -50,8 +50,8 @@ export interface ReadOptions extends CallOptions {
 }
 
 /**
- * The types are ZooKeeper's. `None` means that anything may have changed, so read again.
- * Persistent watches get it after each reconnection, and all watches get it when the servers have lost their data.
+ * A watch event, with ZooKeeper's type names. `None` means that anything may have changed, so read again. Persistent
+ * watches get it after each reconnection, and all watches get it when the servers have lost their data.
  */
 export interface WatchEvent {
   readonly type: "NodeCreated" | "NodeDeleted" | "NodeDataChanged" | "NodeChildrenChanged" | "None";
@@ -158,8 +158,8 @@ export interface ZooKeeperSession extends ZooKeeperOperations {
 }
 
 /**
- * The names are Curator's. `suspended`: disconnected, but the session may be alive. `lost`: the session has ended,
- * and another one is being opened. `failed`: the credentials were refused, and the client has ended.
+ * The connection's state, named as in Curator. `suspended`: disconnected, but the session may be alive. `lost`: the
+ * session has ended, and another one is being opened. `failed`: the credentials were refused, and the client has ended.
  */
 export type ConnectionState = "connected" | "suspended" | "reconnected" | "lost" | "failed" | "closed";
 

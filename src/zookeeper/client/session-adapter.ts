@@ -17,7 +17,10 @@ import type { SessionLifetime } from "./session-lifetime.ts";
 
 export interface SessionAdapter {
   readonly name: string;
-  /** `3.4`: create, delete, exists, getData, setData, ACLs, children, sync, multi. `3.8`: all requests. */
+  /**
+   * The supported protocol. `3.8` has all requests; `3.4` has create, delete, exists, data, ACLs, children, sync and
+   * multi.
+   */
   readonly protocol: "3.4" | "3.8";
   /** Opens a session. Never throws for an unreachable server, and never calls the listener synchronously. */
   open(runtime: Runtime, options: SessionOptions, listener: SessionListener): ProtocolSession;
@@ -45,7 +48,7 @@ export interface SessionListener {
   onConfirm(lifetime: SessionLifetime, zxid: number): void;
   /** Called after a disconnect, once all pending requests have failed with `connectionLoss`. */
   onDisconnect(reason: string): void;
-  /** An attempt to connect has failed. The reason is for error texts. */
+  /** Called when a connection attempt fails. `reason` is used in error messages. */
   onUnreachable(reason: string): void;
   /** The final callback: the session has expired, or the credentials were rejected. */
   onEnd(why: "expired" | "authFailed"): void;

@@ -28,7 +28,7 @@ export class SessionLifetime {
     this.#clock = clock;
   }
 
-  /** The server has answered a handshake that was sent at `sentAtMs`, so the leader knows the session. */
+  /** Records a successful handshake sent at `sentAtMs`, which proves that the leader has the session. */
   onConnect(sentAtMs: number, timeoutMs: number): void {
     this.#timeoutMs = timeoutMs;
     this.confirmedMs = sentAtMs;

@@ -12,7 +12,7 @@ import {
 import type { Text } from "../../platform/i18n/index.ts";
 import { FsError, NetError, toShortageError } from "../../runtime/index.ts";
 
-/** A standalone server has no other copy of its data, so the hint must not suggest to empty anything. */
+/** Returns the recovery hint. It never suggests deleting data, because a standalone server has no other copy. */
 function restoreOr(files: Text): Text {
   return {
     en:
@@ -112,8 +112,8 @@ const zkNoSnapshotError = defineError({
 });
 
 /**
- * ZooKeeper 3.4 writes no snapshot at its start, so its folders are often like this.
- * Source: ZOOKEEPER-3056, and a run of 3.4.14.
+ * The error for logs without a snapshot, which is common with ZooKeeper 3.4 because it takes none at startup. Source:
+ * ZOOKEEPER-3056, and a run of 3.4.14.
  */
 export function noSnapshotError(dataDir: string, start: LogStart): StormLabError {
   const origin = {
@@ -292,7 +292,7 @@ const addressKeys: Readonly<Record<string, string>> = {
   "admin.serverPort": "admin.serverAddress",
 };
 
-/** The server's own election port cannot be opened. */
+/** The error for an election port that cannot be opened. */
 export function electionPortError(error: unknown, host: string, port: number, serverId: number): unknown {
   if (!(error instanceof NetError)) return error;
   const busy = error.code === "EADDRINUSE";

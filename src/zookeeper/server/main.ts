@@ -38,7 +38,7 @@ export interface RunningServer {
   readonly config: ZooConfig;
   /** The port for clients. Null means that the configuration opens none. */
   readonly clientPort: number | null;
-  /** Null means that admin.enableServer is not set. */
+  /** The admin server's port, or null unless admin.enableServer is set. */
   readonly adminPort: number | null;
   /** Returns the server's status in its ensemble's election; null for a standalone server. */
   readonly standing: () => ElectionStatus | null;

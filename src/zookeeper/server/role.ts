@@ -82,8 +82,6 @@ export interface RoleHost {
   respond(request: ServerRequest, error: number): void;
   /** A session has expired, and is being closed. */
   onSessionExpired(sessionId: SessionId, timeoutMs: number): void;
-  /**
-   * The disk has failed, or an invariant is broken: logs it, closes everything, and ends the process with this error.
-   */
+  /** Handles a disk failure or a broken invariant: logs the error, closes everything, and exits the process. */
   fail(error: unknown): void;
 }

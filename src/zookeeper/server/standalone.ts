@@ -24,7 +24,7 @@ export interface StandaloneParts {
 }
 
 interface PendingWrite {
-  /** Null means a sync, which only keeps its place among the writes. */
+  /** The proposal, or null for a sync request, which is queued only to stay in order with the writes. */
   readonly proposal: Proposal | null;
   readonly request: ServerRequest;
 }

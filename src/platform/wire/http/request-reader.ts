@@ -22,7 +22,7 @@ export interface HttpParseFailure {
 }
 
 interface Head extends Omit<HttpRequest, "body"> {
-  /** Null means that the body comes in chunks. */
+  /** The body's length, or null for chunked encoding. */
   readonly length: number | null;
   readonly expectsContinue: boolean;
 }

@@ -68,10 +68,7 @@ class JsonReader implements MessageReader {
   }
 }
 
-/**
- * Parsing many small texts at once is twice as fast.
- * Returns nothing when the result would differ; then each text is parsed alone.
- */
+/** Parses many small messages in one call, which is twice as fast. Returns none if they must be parsed separately. */
 function parseBatch(texts: readonly string[]): readonly unknown[] {
   if (texts.length === 1) return [];
   try {

@@ -28,7 +28,7 @@ export interface HandshakeContext {
 export interface HandshakeGrouping {
   /** The grouping's name in Storm's Thrift, in capitals, such as `SHUFFLE`. */
   readonly type: string;
-  /** Only for `FIELDS`. */
+  /** The field names of a `FIELDS` grouping. */
   readonly fields?: readonly string[];
 }
 
@@ -60,7 +60,7 @@ export interface ChildMessage {
   readonly command: "emit" | "ack" | "fail" | "sync" | "log" | "error" | "metrics";
   readonly id?: unknown;
   readonly tuple?: readonly unknown[];
-  /** Default `default`. */
+  /** The stream to emit to. Default: `default`. */
   readonly stream?: string;
   /** The target task of a direct emit; 0 or absent: the emit is not direct. */
   readonly task?: number;

@@ -84,7 +84,7 @@ function readElements<T>(reader: ThriftReader, element: Type<T>): T[] {
   return items;
 }
 
-/** A container cannot hold an absent value. */
+/** Throws for an unknown element value, because a container cannot represent it as absent. */
 function requireValue<T>(reader: ThriftReader, value: T | undefined): T {
   if (value === undefined) throw reader.bytesError("an enumeration's number that has no name");
   return value;

@@ -62,7 +62,7 @@ export class ThriftReader {
     return (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!;
   }
 
-  /** A number outside ±2⁵³ would not be exact, so it is refused. */
+  /** Reads an i64 as a number. Throws outside ±2⁵³, where it would be inexact. */
   i64(): number {
     const high = this.i32();
     const value = high * twoTo32 + (this.i32() >>> 0);
@@ -179,7 +179,7 @@ export class ThriftReader {
     }
   }
 
-  /** Key type 0 means a list or set. An empty container may name any types. */
+  /** Reads a container's size. Key type 0 means a list or set. The types of an empty container are not checked. */
   #readCount(type: number, otherType: number): number {
     const count = this.i32();
     if (count === 0) return 0;

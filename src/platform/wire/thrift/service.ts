@@ -32,7 +32,7 @@ export const voidType: Type<void> = {
   write: () => {},
 };
 
-/** Arguments are required, except those that a stock client may leave out. */
+/** Defines a service method. Arguments are required, except those that Storm's clients may omit. */
 export function method<const F extends Fields, R>(
   args: F,
   result: Type<R>,
@@ -72,7 +72,7 @@ export class Method<A, R> {
     this.args.write(writer, args);
   }
 
-  /** Null or undefined instead of a result gives the caller MISSING_RESULT, as with Storm. */
+  /** Writes a reply. A null or undefined result reaches the caller as MISSING_RESULT, as in Storm. */
   writeReply(writer: ThriftWriter, sequenceId: number, result: R | null | undefined): void {
     writeMessageHead(writer, messageType.reply, this.#name, sequenceId);
     if (result !== undefined && result !== null && this.result.wireType !== wireType.stop) {

@@ -51,7 +51,7 @@ export class ThriftWriter {
     this.#int(value);
   }
 
-  /** A number outside ±2⁵³ is not exact, so it is refused. */
+  /** Writes a number as an i64. Throws outside ±2⁵³, where it would be inexact. */
   i64(value: number): void {
     if (!Number.isSafeInteger(value)) throw this.valueError(value, "an integer within ±2^53");
     const high = Math.floor(value / twoTo32);

@@ -6,7 +6,7 @@ import { maxBigintBytes, maxDepth, shortStringLimit, tags } from "./value-tags.t
 
 /** For shorter strings, a loop over the characters is faster than a call into native code (measured: 24 characters). */
 const loopLimit = 24;
-/** For shorter strings, three bytes for each character are reserved, and writing shows whether the string is ASCII. */
+/** Strings below this length are written speculatively as UTF-8, which reveals whether they are ASCII. */
 const probeLimit = 4096;
 /** Each new long string costs one credit, and each repeat earns one. At zero, the frame stops deduplicating strings. */
 const firstCredit = 32;

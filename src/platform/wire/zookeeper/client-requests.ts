@@ -31,7 +31,7 @@ export interface CreateRequest {
   readonly acl: readonly Acl[];
   /** A value of `createMode`. */
   readonly flags: number;
-  /** Only for `createTtl`. */
+  /** The time to live, for `createTtl` only. */
   readonly ttlMs?: number;
 }
 
@@ -79,7 +79,7 @@ export function encodeRequest(xid: number, request: ClientRequest): Buffer {
   return finishFrame(writer);
 }
 
-/** The first packet of a connection has no request header. */
+/** Encodes the connect request, which has no request header. */
 export function encodeConnect(request: ConnectRequest): Buffer {
   const writer = new JuteWriter();
   writer.int(0);

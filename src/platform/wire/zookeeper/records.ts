@@ -33,7 +33,7 @@ export interface ConnectRequest {
   readonly protocolVersion: number;
   readonly lastZxidSeen: number;
   readonly timeoutMs: number;
-  /** 0 asks for a new session. */
+  /** The session to resume, or 0 for a new session. */
   readonly sessionId: bigint;
   readonly password: Buffer;
   readonly readOnly: boolean;
@@ -47,7 +47,7 @@ export interface ConnectResponse {
   readonly timeoutMs: number;
   readonly sessionId: bigint;
   readonly password: Buffer;
-  /** Null means that the byte is left out. */
+  /** The read-only flag, or null to omit it for old clients. */
   readonly readOnly: boolean | null;
 }
 

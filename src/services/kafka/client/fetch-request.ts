@@ -47,7 +47,7 @@ export async function sendFetch(
   });
 }
 
-/** For this version, the package takes the topic's name as its id. */
+/** Builds a request's topic entry. For this API version, the library expects the topic's name in the id field. */
 function toRequestTopic([topicId, positions]: readonly [string, readonly PartitionOffset[]]): object {
   return {
     topicId,
@@ -61,7 +61,9 @@ function toRequestTopic([topicId, positions]: readonly [string, readonly Partiti
   };
 }
 
-/** Returns the partitions by `formatPartition`. The package's own parser makes a dozen objects for each record. */
+/**
+ * Returns the partitions keyed by `formatPartition`. Replaces the library's parser, which allocates heavily per record.
+ */
 export function readFetchResponse(
   _id: number,
   _key: number,

@@ -60,8 +60,8 @@ export interface KafkaReader {
   /** Returns the group's committed offsets, by `formatPartition`. */
   fetchCommitted(partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>>;
   /**
-   * Returns the offset of the first existing record, or of the next new one, by `formatPartition`.
-   * With `read_committed`, a partition ends at its first open transaction. Default: the reader's own level.
+   * Returns the earliest or latest offsets, keyed by `formatPartition`. With `read_committed`, a partition ends at its
+   * first open transaction. Default: the reader's own level.
    */
   listOffsets(
     which: "earliest" | "latest",

@@ -115,7 +115,7 @@ async function isTooOld(server: string): Promise<boolean> {
   }
 }
 
-/** The package wraps Kafka's error in several others. */
+/** Searches the library's nested errors for a Kafka error code. */
 function hasErrorCode(error: unknown, code: number): boolean {
   if (error instanceof AggregateError) return error.errors.some((inner) => hasErrorCode(inner, code));
   return (error as { readonly apiCode?: number }).apiCode === code;

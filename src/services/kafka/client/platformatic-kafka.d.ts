@@ -156,7 +156,7 @@ declare module "@platformatic/kafka" {
     /** The ids of a member of a group; each commit carries both. */
     generationId: number;
     memberId: string | null;
-    /** `commit` calls this when Kafka refuses it. */
+    /** Called by `commit` when Kafka rejects the commit. */
     joinGroup(options: object, callback: (error: Error | null) => void): void;
     clearMetadata(): void;
     connectToBrokers(nodes: readonly number[]): Promise<ReadonlyMap<number, object>>;

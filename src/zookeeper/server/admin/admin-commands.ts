@@ -94,7 +94,7 @@ export function listAdminCommands(): string[] {
   return [...always.keys(), ...whenServing.keys()].sort();
 }
 
-/** `query`: the part of the URL after the question mark. */
+/** Runs the named admin command. `query` is the URL's query string. */
 export async function runAdminCommand(server: ZooKeeperServer, requested: string, query: string): Promise<Json> {
   const name = Object.hasOwn(otherNames, requested) ? (otherNames[requested] ?? requested) : requested;
   const parameters = new URLSearchParams(query);

@@ -9,7 +9,7 @@ import type { ZooKeeperServer } from "../server.ts";
 import { collectMeasurements } from "./monitor-values.ts";
 import { isServing } from "./server-report.ts";
 
-/** These are counters in ServerMetrics. */
+/** The metrics that ZooKeeper's ServerMetrics defines as counters. */
 const counters: ReadonlySet<string> = new Set([
   "bytes_received_count",
   "commit_count",

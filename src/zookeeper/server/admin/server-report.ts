@@ -7,7 +7,7 @@ import { versionFolder } from "../disk/file-database.ts";
 import type { ZooKeeperServer } from "../server.ts";
 import { versionText } from "./version.ts";
 
-/** ZooKeeper counts the root twice, since its map has it under two names. */
+/** Counts the nodes as ZooKeeper does, which includes the root twice. */
 export function countNodes(server: ZooKeeperServer): number {
   return server.tree.nodes.size + 1;
 }
@@ -16,7 +16,7 @@ export function isServing(server: ZooKeeperServer): boolean {
   return server.role !== null;
 }
 
-/** Java prints a whole double with one decimal. Averages are rounded to four. */
+/** Formats a number like Java: rounded to four decimals, and with `.0` for a whole number. */
 export function formatJavaDouble(value: number): string {
   const rounded = Math.round(value * 10_000) / 10_000;
   return Number.isInteger(rounded) ? `${rounded}.0` : String(rounded);

@@ -89,7 +89,7 @@ export interface ZooConfig {
   readonly warnings: readonly string[];
 }
 
-/** `source`: the file's name for messages. `windows`: true when this machine has drive letters. */
+/** Parses zoo.cfg. `source` names the file in messages, and `windows` allows paths with drive letters. */
 export function parseZooConfig(text: string, source: string, windows = false): ZooConfig {
   const values = new ConfigReader(source, parseProperties(text));
   const warnings = [...values.repeated, ...checkKeys(values)];

@@ -77,7 +77,7 @@ function parseClientAddress(text: string): ServerSpec["client"] {
   return { host: parts.length === 2 ? (parts[0] ?? null) : null, port };
 }
 
-/** Two servers cannot listen at the same address. This is the usual copy-and-paste mistake. */
+/** Throws if two servers use the same address and port, which is a common copy-and-paste mistake. */
 export function requireDistinctServers(source: string, servers: readonly ServerSpec[]): void {
   const users = new Map<string, Text>();
   for (const server of servers) {

@@ -282,8 +282,7 @@ export class FileDatabase implements Database {
   }
 
   /**
-   * The limit is half fixed and half random, so that the servers of an ensemble do not write
-   * snapshots at the same time.
+   * Randomizes the next snapshot threshold, so that an ensemble's servers do not all take snapshots at the same time.
    */
   #drawSnapshotTime(): void {
     const { snapCount, snapBytes } = this.#options;

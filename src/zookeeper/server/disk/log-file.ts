@@ -19,7 +19,7 @@ const readBytes = 128 * 1024;
 const zeros = Buffer.alloc(readBytes);
 /** This is the size of a transaction header alone, so a shorter entry is invalid. */
 const entryBytesMin = 32;
-/** No multi within jute.maxbuffer makes a longer entry, so a longer one means damage. */
+/** The maximum entry size. No request within jute.maxbuffer can exceed it, so a larger length means corruption. */
 const entryBytesMax = 128 * 1024 * 1024;
 
 export function logName(zxid: number): string {

@@ -174,7 +174,7 @@ export class ElectionConnections {
     );
   }
 
-  /** Call it when the other server has accepted the connection. */
+  /** Handles an outgoing connection that the peer has accepted. */
   #onConnect(peer: Peer, socket: Socket): void {
     if (this.#closed || this.#peers.get(peer.sid) !== peer) {
       this.#ignore(socket);

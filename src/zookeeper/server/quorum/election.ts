@@ -138,7 +138,7 @@ export class Election {
   }
 }
 
-/** Beyond 2⁵³, ids, zxids and epochs occur only as Long.MIN_VALUE, in the vote of an observer. */
+/** Checks that the numbers are safe integers. The only valid exception is Long.MIN_VALUE in an observer's vote. */
 function isExact(notification: Notification): boolean {
   const { leader, zxid, electionEpoch, peerEpoch } = notification;
   return [leader, zxid, electionEpoch, peerEpoch].every((value) => Number.isSafeInteger(value) || value === -(2 ** 63));

@@ -145,8 +145,8 @@ export class FastLeaderElection {
   }
 
   /**
-   * Call it when the timer has expired without a useful notification. `delivered`: a send queue is empty,
-   * so other servers were reached but did not answer. False means that they were not reached.
+   * Handles a notification timeout. `delivered` is true if a send queue is empty, meaning that some server was reached
+   * but has not replied.
    */
   onTimeout(delivered: boolean): ElectionEffect[] {
     if (this.#phase === "finalizing") {

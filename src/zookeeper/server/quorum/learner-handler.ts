@@ -58,7 +58,7 @@ export class LearnerHandler {
     this.#database = master.database;
   }
 
-  /** Never rejects. Returns when the learner has joined, or is gone. */
+  /** Runs the handshake and the sync. Resolves when the learner has joined or disconnected, and never rejects. */
   async run(): Promise<void> {
     const { log } = this.#master.runtime;
     try {

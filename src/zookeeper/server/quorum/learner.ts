@@ -275,7 +275,7 @@ class Synchronisation {
     await this.#database.stopSnapshot();
   }
 
-  /** Answers NEWLEADER: makes everything received durable, then the epoch, and then tells the leader. */
+  /** Handles NEWLEADER: persists the received history, then the epoch, and then sends the ACK. */
   async #ackNewLeader(): Promise<void> {
     assert(this.#database.epochs.accepted === this.#epoch, "a learner joins only the epoch that it has accepted");
     if (this.#imageMode) {

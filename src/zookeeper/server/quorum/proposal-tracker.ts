@@ -55,7 +55,10 @@ export class ProposalTracker {
     else last.onCommit.push(action);
   }
 
-  /** Server `sid` has everything up to `zxid` on disk. Returns the proposals that a quorum has now, oldest first. */
+  /**
+   * Records that server `sid` has everything up to `zxid` on disk. Returns the proposals that a quorum has now, oldest
+   * first.
+   */
   ack(sid: number, zxid: Zxid): OutstandingProposal[] {
     if (!this.#verifier.isVoter(sid) || zxid <= (this.#ackedUpTo.get(sid) ?? -1)) return [];
     this.#ackedUpTo.set(sid, zxid);

@@ -134,13 +134,13 @@ export class Connection implements RequestClient, Reader {
     this.host.forget(this);
   }
 
-  /** Call it when the session is established. Reads packets that have come meanwhile. */
+  /** Starts processing buffered packets once the session is established. */
   onOpen(): void {
     this.state = "open";
     this.#pump();
   }
 
-  /** Call it when the transaction of a request is applied, or when the request was refused with `error`. */
+  /** Completes a request with its transaction's result, or with `error` if it was rejected. */
   complete(request: ServerRequest, result: ApplyResult | null, error: number): void {
     if (this.#closed) return;
     const pending = request as PendingRequest;

@@ -92,7 +92,7 @@ export class Preparer {
     return encodeProposal({ clientId: request.sessionId, cxid: request.cxid, zxid, timeMs, type }, txn);
   }
 
-  /** Call it when the tree contains the transaction with this zxid. */
+  /** Discards the pending changes up to `zxid`, once the tree contains them. */
   onApplied(zxid: number): void {
     this.#records.onApplied(zxid);
   }

@@ -18,9 +18,8 @@ export interface ServerRequest {
   /** The identities that the connection has proved; empty for the server's own requests. */
   readonly ids: readonly Id[];
   /**
-   * The server of the session's client, compared by identity. `localOwner`: a client of this server.
-   * A learner's own object: a request that the learner has forwarded.
-   * Null means the server's own request (expiry), which is not checked.
+   * Identifies the server that the client is connected to: `localOwner`, or a learner's object for a forwarded request.
+   * Null marks an internal request, such as an expiry, whose owner is not checked.
    */
   readonly owner: object | null;
   /**

@@ -97,7 +97,7 @@ export class SessionTracker {
     return session.owner === owner ? errorCode.ok : errorCode.sessionMoved;
   }
 
-  /** Call it when the client has moved to another server. */
+  /** Transfers a session after its client has moved to another server. */
   setOwner(id: SessionId, owner: object): boolean {
     const session = this.#sessions.get(id);
     if (session === undefined || session.closing) return false;
@@ -110,7 +110,7 @@ export class SessionTracker {
     if (session !== undefined) session.closing = true;
   }
 
-  /** Call it when the closeSession transaction is applied. */
+  /** Removes a session once its closeSession transaction has been applied. */
   remove(id: SessionId): void {
     const session = this.#sessions.get(id);
     if (session === undefined) return;

@@ -61,7 +61,7 @@ export class ChangeRecords {
     this.#newest.set(record.path, record);
   }
 
-  /** Call it when the tree contains everything up to `zxid`. */
+  /** Discards the records up to `zxid`, once the tree contains them. */
   onApplied(zxid: number): void {
     while (this.#applied < this.#entries.length && this.#entries[this.#applied]!.record.zxid <= zxid) {
       const { record } = this.#entries[this.#applied]!;

@@ -85,7 +85,7 @@ export function isContainer(owner: bigint): boolean {
   return owner === containerOwner;
 }
 
-/** Where TTL nodes are allowed, server ids end at 254, so no session id begins with 0xff. */
+/** Recognizes a TTL node by the top byte 0xff, which no session id has because server ids end at 254. */
 export function isTtl(owner: bigint): boolean {
   return BigInt.asUintN(64, owner) >> 56n === 0xffn;
 }

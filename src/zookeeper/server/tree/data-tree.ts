@@ -148,7 +148,7 @@ export class DataTree {
     return this.#insert(path, node);
   }
 
-  /** Call it after the last node of a snapshot. */
+  /** Finishes loading a snapshot, after its last node has been inserted. */
   finishSnapshot(): void {
     this.acls.purgeUnused();
     this.#addOwnNodes();

@@ -28,7 +28,7 @@ export const ReadableBlobMeta = struct("ReadableBlobMeta", {
 });
 export type ReadableBlobMeta = TypeOf<typeof ReadableBlobMeta>;
 
-/** At most 100 keys. An empty list ends the listing. */
+/** One page of at most 100 blob keys. An empty page ends the listing. */
 export const ListBlobsResult = struct("ListBlobsResult", {
   keys: required(1, list(string)),
   session: required(2, string),

@@ -19,7 +19,7 @@ export interface NotificationMessage {
   readonly config: string;
 }
 
-/** A longer frame ends the connection. */
+/** The maximum notification size. A larger frame closes the connection. */
 export const maxNotificationBytes = 524_288;
 
 const formatVersion = 2;
@@ -42,10 +42,7 @@ export function encodeNotification(message: Omit<NotificationMessage, "version">
   return bytes;
 }
 
-/**
- * `payload` comes without its length. Returns null if the message is too short or its lengths do not fit;
- * ignore it, as ZooKeeper does.
- */
+/** Decodes a payload without its length prefix. Returns null if it is malformed; ZooKeeper ignores such messages. */
 export function decodeNotification(payload: Uint8Array): NotificationMessage | null {
   if (payload.length < 28) return null;
   const view = new DataView(payload.buffer, payload.byteOffset, payload.length);
